@@ -274,7 +274,7 @@ export class Broker {
         onEpochStarted: (leader) => {
           isr.watch(leader);
           senders.onLeadershipStarted(leader);
-          groups.begun(leader);
+          groups.onLeader(leader);
         },
         watchIsr: (leader) => isr.watch(leader),
         propose: (leader, proposal) => isr.propose(leader, proposal),

@@ -164,33 +164,31 @@ export const maintenanceDelayMsMax = 3_600_000;
 /** How often one request may repeat a group or partition. Kafka allows repetitions. */
 export const groupMentionsMax = 4;
 
-/** Of a coordinator's log in one turn of the event loop: about a thousand records. */
-export const groupLogBytesPerTurn = 128 * 1024;
-/** What one command writes down: a group of ten thousand members, with a kilobyte of each. */
-export const groupBatchBytesMax = 10 * 1024 * 1024;
-/** Commands of one coordinator, and bytes of their records, that may wait for their commit. */
-export const groupCommandsInFlightMax = 10_000;
-export const groupBytesInFlightMax = 16 * 1024 * 1024;
-/** A coordinator waits this long for its followers' echoes before it asks the controllers too. */
+/** The bytes that a coordinator replays in one event-loop tick: about a thousand records. */
+export const coordinatorReplayBytesPerTick = 128 * 1024;
+/** The largest batch of a coordinator: enough for a group of 10,000 members of 1 kB each. */
+export const coordinatorBatchBytesMax = 10 * 1024 * 1024;
+/** The uncommitted commands, and bytes, at which a coordinator shard rejects client requests. */
+export const coordinatorCommandsInFlightMax = 10_000;
+export const coordinatorBytesInFlightMax = 16 * 1024 * 1024;
+/** How long a coordinator waits for its followers to confirm it before it tries the controllers. */
 export const leadershipProbeWaitMs = 20;
-/** A coordinator waits this long for the controllers, which allows for a Raft election. */
-export const leadershipCheckMsMax = 5_000;
+/** How long a coordinator waits for the controllers. This allows for a Raft election. */
+export const coordinatorControllerWaitMsMax = 5_000;
 /** Subscription patterns are matched for this long per tick, or against this many topic names. */
 export const patternMsPerTickMax = 5;
 export const patternMatchesPerTickMax = 2_000;
-/** A group whose records did not commit is looked at again after so long. */
-export const groupRetryMs = 100;
-/** A coordinator whose log could not be read begins anew after so long. */
-export const groupLogRetryMs = 2_000;
-/** Longest wait for a commit that a call of a group may ask for. */
-export const groupCallMsMax = 300_000;
-/** Who asks a coordinator that is still loading waits so long before he is told. */
-export const groupLoadWaitMsMax = 500;
-/** A member whose stream broke has left unless it opens another one within so long ... */
+/** The shortest time after a failed append before a coordinator fires the same key's timer. */
+export const coordinatorRetryMs = 100;
+/** How long a coordinator waits before it reloads a log that it could not read. */
+export const coordinatorReloadDelayMs = 2_000;
+/** The longest timeout of a request to a coordinator. */
+export const coordinatorCallMsMax = 300_000;
+/** How long a request waits for a loading coordinator before it fails. */
+export const coordinatorLoadWaitMsMax = 500;
+/** How long a member whose stream broke has to open a new one before it is removed. */
 export const memberGraceMs = 200;
-/** ... or so long, where it has a new coordinator to find first. */
+/** The same grace period after a failover, when the member must first find the new coordinator. */
 export const memberTakeOverGraceMs = 2_000;
-/** Longest wait for the topic of groups to be created ... */
-export const offsetsTopicCreationMsMax = 5_000;
-/** ... and then for the leader of a group's partition. */
+/** How long FindCoordinator waits for the partition to get a leader. */
 export const coordinatorWaitMsMax = 1_000;

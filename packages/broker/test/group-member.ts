@@ -10,9 +10,9 @@ import type { AskedCommand, GroupsApi, ReplyOf } from "../src/index.ts";
 import { callFrom } from "./client.ts";
 import type { TestCluster } from "./cluster.ts";
 
-const askMs = 500;
+const timeoutMs = 500;
 
-/** A program that speaks to whichever broker coordinates its group, and looks for another one. */
+/** A client that sends requests to its group's coordinator, and finds it again after a failover. */
 export class GroupClient {
   readonly groupId: string;
   readonly #cluster: TestCluster;
@@ -33,17 +33,17 @@ export class GroupClient {
     return new Promise((resolve) => void this.#cluster.time.after(ms, resolve));
   }
 
-  /** Asks one broker once. */
+  /** Sends one request to one broker. */
   at<C extends AskedCommand>(broker: NodeId, command: C): Promise<ReplyOf<C> | Failure> {
     const groups = this.#groupsOf(broker);
-    if (groups === undefined) return Promise.resolve(nobodyThere);
-    return groups.submit(command, callFrom(`${this.#name}:1`, askMs)).reply;
+    if (groups === undefined) return Promise.resolve(unreachable);
+    return groups.submit(command, callFrom(`${this.#name}:1`, timeoutMs)).reply;
   }
 
   async find(): Promise<NodeId> {
     for (;;) {
       for (const id of this.#cluster.network.brokers.keys()) {
-        const call = callFrom(this.#name, askMs);
+        const call = callFrom(this.#name, timeoutMs);
         const found = await this.#groupsOf(id)?.coordinatorOf(this.groupId, call);
         if (typeof found === "number") return (this.#coordinator = found);
       }
@@ -55,78 +55,83 @@ export class GroupClient {
     return this.#cluster.network.brokers.get(broker)?.groups;
   }
 
-  /** Asks again until somebody has an answer that a client would take for one. */
-  async ask<C extends AskedCommand>(command: C): Promise<ReplyOf<C> | Failure> {
+  /** Retries until the reply is not a retriable coordinator error. */
+  async send<C extends AskedCommand>(command: C): Promise<ReplyOf<C> | Failure> {
     for (;;) {
       if (this.#coordinator < 0) await this.find();
       const reply = await this.at(this.#coordinator, command);
-      if (!isFailure(reply) || !isPassing.has(reply.error)) return reply;
+      if (!isFailure(reply) || !retriableErrors.has(reply.error)) return reply;
       if (reply.error !== "COORDINATOR_LOAD_IN_PROGRESS") this.#coordinator = -1;
       await this.sleep(50);
     }
   }
 
-  async commit(topic: string, offset: number, as = nobody): Promise<Failure | null> {
+  async commit(topic: string, offset: number, as = nonMember): Promise<Failure | null> {
     const offsets = [{ topic, partition: 0, offset, leaderEpoch: -1, metadata: "" }];
-    const reply = await this.ask({ ...commitOf(this.groupId, as), offsets });
+    const reply = await this.send({ ...commitOf(this.groupId, as), offsets });
     return isFailure(reply) ? reply : (reply.offsets[0]?.failure ?? null);
   }
 
-  /** The committed offset; null: none. */
+  /** Returns the committed offset, or null if there is none. */
   async committed(topic: string): Promise<number | null | Failure> {
     for (;;) {
-      const answer = await this.committedAt(await this.find(), topic);
-      if (answer === null || typeof answer === "number") return answer;
-      if (!isPassing.has(answer.error)) return answer;
+      const response = await this.committedAt(await this.find(), topic);
+      if (response === null || typeof response === "number") return response;
+      if (!retriableErrors.has(response.error)) return response;
       await this.sleep(50);
     }
   }
 
-  /** What one broker says of it. */
+  /** Fetches the committed offset from one broker, without retrying. */
   async committedAt(broker: NodeId, topic: string): Promise<number | null | Failure> {
-    const asked = { groupId: this.groupId, partitions: [{ topic, partition: 0 }] };
-    const one = [{ ...asked, reader: null, requireStable: false }];
-    const answers = await this.#groupsOf(broker)?.fetchOffsets(one, callFrom(this.#name, askMs));
-    const [answer = nobodyThere] = answers ?? [];
-    return isFailure<typeof answer>(answer) ? answer : (answer[0]?.committed?.offset ?? null);
+    const request = { groupId: this.groupId, partitions: [{ topic, partition: 0 }] };
+    const requests = [{ ...request, reader: null, requireStable: false }];
+    const responses = await this.#groupsOf(broker)?.fetchOffsets(
+      requests,
+      callFrom(this.#name, timeoutMs),
+    );
+    const [response = unreachable] = responses ?? [];
+    return isFailure<typeof response>(response)
+      ? response
+      : (response[0]?.committed?.offset ?? null);
   }
 }
 
-const nobodyThere = failure("NETWORK_EXCEPTION", "nobody there");
+const unreachable = failure("NETWORK_EXCEPTION", "The broker is not running");
 
-interface Speaker {
+interface MemberIdentity {
   readonly memberId: string;
   readonly generation: number;
 }
 
-/** Somebody who is no member. */
-const nobody: Speaker = { memberId: "", generation: -1 };
+/** The identity of a client that is not a member. */
+const nonMember: MemberIdentity = { memberId: "", generation: -1 };
 
-export function commitOf(groupId: string, { memberId, generation }: Speaker) {
+export function commitOf(groupId: string, { memberId, generation }: MemberIdentity) {
   const identity = { memberId, instanceId: null, generation };
   return { kind: "commitOffsets", groupId, ...identity, retentionMs: -1 } as const;
 }
 
-const isPassing = new Set([
+const retriableErrors = new Set([
   "NETWORK_EXCEPTION",
   "NOT_COORDINATOR",
   "COORDINATOR_NOT_AVAILABLE",
   "COORDINATOR_LOAD_IN_PROGRESS",
 ]);
 
-/** A member of a group of the classic protocol; whoever leads shares "a", "b", ... out. */
+/** A classic member. As the leader it assigns "a", "b" and so on. */
 export class GroupMember extends GroupClient {
   memberId = "";
   generation = -1;
-  part = "";
+  assignment = "";
 
-  get speaker(): Speaker {
+  get ownIdentity(): MemberIdentity {
     return { memberId: this.memberId, generation: this.generation };
   }
 
-  /** Joins, and comes again with the id that it is given. */
+  /** Joins and syncs, retrying with the member id that the coordinator issues. */
   async join(): Promise<void> {
-    const question = {
+    const request = {
       kind: "joinGroup",
       groupId: this.groupId,
       memberId: this.memberId,
@@ -138,7 +143,7 @@ export class GroupMember extends GroupClient {
       takesMemberId: true,
       canSkipAssignment: false,
     } as const;
-    const reply = await this.ask(question);
+    const reply = await this.send(request);
     if (isFailure(reply)) {
       if (reply.error === "MEMBER_ID_REQUIRED" && "memberId" in reply) {
         this.memberId = reply.memberId;
@@ -152,20 +157,25 @@ export class GroupMember extends GroupClient {
     const assignments = members.map((member, i) => {
       return { memberId: member.memberId, assignment: utf8Encode("abcdef"[i] ?? "?") };
     });
-    const synced = await this.ask({
+    const synced = await this.send({
       kind: "syncGroup",
-      ...{ groupId: this.groupId, memberId, instanceId: null, generation },
-      ...{ protocolType: null, protocol: null, assignments },
+      groupId: this.groupId,
+      memberId,
+      instanceId: null,
+      generation,
+      protocolType: null,
+      protocol: null,
+      assignments,
     });
     if (isFailure(synced)) return this.join();
-    this.part = utf8Decode(synced.assignment);
+    this.assignment = utf8Decode(synced.assignment);
   }
 
-  /** Null: all is well. */
+  /** Sends a heartbeat. Returns null on success. */
   async beat(): Promise<Failure | null> {
     const { groupId, memberId, generation } = this;
     const identity = { memberId, instanceId: null, generation };
-    const reply = await this.ask({ kind: "heartbeat", groupId, ...identity });
+    const reply = await this.send({ kind: "heartbeat", groupId, ...identity });
     return isFailure(reply) ? reply : null;
   }
 }

@@ -10,7 +10,7 @@ import { commitOf, GroupClient, GroupMember } from "./group-member.ts";
 
 const offsetsTopic = "__consumer_offsets";
 
-/** Lets time pass until somebody has done something. */
+/** Advances virtual time until the promise settles. */
 async function outcome<T>(cluster: TestCluster, what: Promise<T>, msMax = 60_000): Promise<T> {
   let isOver = false;
   void what.finally(() => (isOver = true)).catch(() => undefined);
@@ -24,7 +24,7 @@ async function startWithGroup(): Promise<{ cluster: TestCluster; client: GroupCl
   return { cluster, client: new GroupClient(cluster, "readers") };
 }
 
-test("groups begin once there are as many brokers as their topic has replicas", async () => {
+test("groups become available once there are enough brokers for the offsets topic", async () => {
   const cluster = await TestCluster.start([1, 2]);
   const find = () => cluster.broker(1).groups.coordinatorOf("readers", callFrom("test"));
   const refused = await outcome(cluster, find());
@@ -37,9 +37,9 @@ test("groups begin once there are as many brokers as their topic has replicas", 
   expect(topic.partitions.get(0)?.replicas.length).toBe(3);
 });
 
-test("whoever begins the first group is not told to come again", async () => {
+test("the first request after the offsets topic is created waits instead of failing", async () => {
   const { cluster, client } = await startWithGroup();
-  // The topic is known everywhere before its logs are there.
+  // Slow directory creation makes the topic known in the metadata before its logs exist.
   for (const disk of cluster.disks.values()) {
     disk.onOperation = ({ kind }) => {
       if (kind === "makeDirectory") return new Promise((done) => void cluster.time.after(50, done));
@@ -49,7 +49,7 @@ test("whoever begins the first group is not told to come again", async () => {
   expect(await outcome(cluster, first)).toBeNull();
 });
 
-test("clients may read what brokers keep of groups, and change nothing of it", async () => {
+test("clients can read the offsets topic but cannot change it", async () => {
   const { cluster, client } = await startWithGroup();
   const leader = await outcome(cluster, client.find());
   const { topicId, partitions } = topicByName(cluster.controller.image, offsetsTopic) as TopicImage;
@@ -57,8 +57,8 @@ test("clients may read what brokers keep of groups, and change nothing of it", a
   const ref = { topicId, partition };
   const refused = { error: "INVALID_TOPIC_EXCEPTION" };
   expect(await cluster.at(leader).produce(ref, ["x"])).toMatchObject(refused);
-  const asked = { ...ref, leaderEpoch: -1, beforeOffset: -1 };
-  const deleted = cluster.at(leader).deleteRecords([asked], callFrom("test"));
+  const request = { ...ref, leaderEpoch: -1, beforeOffset: -1 };
+  const deleted = cluster.at(leader).deleteRecords([request], callFrom("test"));
   expect(await outcome(cluster, deleted)).toMatchObject([refused]);
   const names = { names: [offsetsTopic], topicIds: [] };
   const reply = cluster.controller.run({ kind: "deleteTopics", ...names });
@@ -66,14 +66,14 @@ test("clients may read what brokers keep of groups, and change nothing of it", a
   expect(await cluster.at(leader).read(ref)).toEqual([]);
 });
 
-test("members share out, and go on as they are when their coordinator dies", async () => {
+test("members keep their generation and offsets when the coordinator dies", async () => {
   const { cluster } = await startWithGroup();
   const members = ["a", "b"].map((name) => new GroupMember(cluster, "readers", name));
   await outcome(cluster, Promise.all(members.map((member) => member.join())));
-  expect(members.map(({ part }) => part).sort()).toEqual(["a", "b"]);
+  expect(members.map(({ assignment }) => assignment).sort()).toEqual(["a", "b"]);
   const [first, second] = members as [GroupMember, GroupMember];
   expect(first.generation).toBe(second.generation);
-  expect(await outcome(cluster, first.commit("flights", 7, first.speaker))).toBeNull();
+  expect(await outcome(cluster, first.commit("flights", 7, first.ownIdentity))).toBeNull();
 
   const { coordinator } = first;
   cluster.killAndFence(coordinator);
@@ -81,9 +81,9 @@ test("members share out, and go on as they are when their coordinator dies", asy
   expect(await outcome(cluster, beats)).toEqual([null, null]);
   expect(first.coordinator).not.toBe(coordinator);
   expect(await outcome(cluster, second.committed("flights"))).toBe(7);
-  // Another generation is a higher one, and the old one is over (I40).
+  // The next generation has a higher number, and the old one is rejected (I40).
   const { generation } = first;
-  const stale = { ...first.speaker };
+  const stale = { ...first.ownIdentity };
   await outcome(cluster, Promise.all([first.join(), second.join()]));
   expect(first.generation).toBeGreaterThan(generation);
   const late = await outcome(cluster, first.commit("flights", 3, stale));
@@ -91,7 +91,7 @@ test("members share out, and go on as they are when their coordinator dies", asy
   expect(await outcome(cluster, second.committed("flights"))).toBe(7);
 });
 
-test("a coordinator that another has replaced answers nothing as done", async () => {
+test("a deposed coordinator acknowledges no commit", async () => {
   const { cluster, client } = await startWithGroup();
   expect(await outcome(cluster, client.commit("flights", 7))).toBeNull();
   const old = client.coordinator;
@@ -112,17 +112,17 @@ test("a coordinator that another has replaced answers nothing as done", async ()
   expect(newer.coordinator).not.toBe(old);
 });
 
-test("one that is cut off does not say how far a group had come", async () => {
+test("an isolated coordinator serves no committed offsets", async () => {
   const { cluster, client } = await startWithGroup();
   expect(await outcome(cluster, client.commit("flights", 7))).toBeNull();
   const old = client.coordinator;
   for (const other of [1, 2, 3, 101, 102]) if (other !== old) cluster.network.cut(old, other);
-  let answer: unknown;
-  void client.committedAt(old, "flights").then((found) => (answer = found));
+  let response: unknown;
+  void client.committedAt(old, "flights").then((found) => (response = found));
   await cluster.time.advance(200);
-  expect(answer).toBeUndefined();
-  await cluster.time.advance(400); // longer than anybody asks here
-  expect(answer).toMatchObject({ error: "COORDINATOR_NOT_AVAILABLE" });
+  expect(response).toBeUndefined();
+  await cluster.time.advance(400); // longer than the request's timeout
+  expect(response).toMatchObject({ error: "COORDINATOR_NOT_AVAILABLE" });
   cluster.network.heal();
   expect(await outcome(cluster, client.committed("flights"))).toBe(7);
 });
@@ -135,11 +135,11 @@ function logEnds(cluster: TestCluster, { groupId }: GroupClient): readonly unkno
 }
 
 test.each([
-  { unreachable: "nothing", nodes: () => [] },
+  { unreachable: "no node", nodes: () => [] },
   { unreachable: "one follower", nodes: (followers: NodeId[]) => followers.slice(1) },
   { unreachable: "both followers", nodes: (followers: NodeId[]) => followers },
   { unreachable: "the controllers", nodes: () => [101, 102] },
-])("OffsetFetch responds at once and writes nothing without $unreachable", async ({ nodes }) => {
+])("OffsetFetch responds promptly and writes nothing (unreachable: $unreachable)", async ({ nodes }) => {
   const { cluster, client } = await startWithGroup();
   expect(await outcome(cluster, client.commit("flights", 7))).toBeNull();
   const { coordinator } = client;
@@ -155,21 +155,21 @@ test("a deposed coordinator serves no offset although one follower still follows
   const { cluster, client } = await startWithGroup();
   expect(await outcome(cluster, client.commit("flights", 7))).toBeNull();
   const old = client.coordinator;
-  const [next, loyal] = [1, 2, 3].filter((id) => id !== old) as [NodeId, NodeId];
+  const [next, staleFollower] = [1, 2, 3].filter((id) => id !== old) as [NodeId, NodeId];
   for (const other of [next, 101, 102]) cluster.network.cut(old, other);
-  for (const other of [next, 101, 102]) cluster.network.cut(loyal, other);
-  for (const id of [loyal, old]) cluster.controller.fence(id);
+  for (const other of [next, 101, 102]) cluster.network.cut(staleFollower, other);
+  for (const id of [staleFollower, old]) cluster.controller.fence(id);
   await cluster.time.advance(100);
   const fetched = await outcome(cluster, client.committedAt(old, "flights"));
   expect(fetched).toMatchObject({ error: "COORDINATOR_NOT_AVAILABLE" });
 });
 
-test("a new coordinator answers nothing before it knows all that was committed", async () => {
+test("a new coordinator serves nothing until it has loaded all commits", async () => {
   const { cluster, client } = await startWithGroup();
   expect(await outcome(cluster, client.commit("flights", 7))).toBeNull();
   const old = client.coordinator;
   const [next, last] = [1, 2, 3].filter((id) => id !== old) as [NodeId, NodeId];
-  // What the next leader holds commits only once the other one has attached to it.
+  // The next leader cannot commit its log until the remaining follower has connected to it.
   cluster.network.cut(next, last);
   cluster.controller.alterPartitions = "hold";
   cluster.killAndFence(old);
@@ -183,7 +183,7 @@ test("a new coordinator answers nothing before it knows all that was committed",
   expect(await outcome(cluster, client.committed("flights"))).toBe(7);
 });
 
-/** A group's partition, and a broker that reads it from its disk and is about to coordinate it. */
+/** Restarts a follower of the group's partition, so that it must load from disk once it leads. */
 async function nextCoordinator(cluster: TestCluster, client: GroupClient) {
   const { topicId, partitions } = topicByName(cluster.controller.image, offsetsTopic) as TopicImage;
   const partition = partitionOfGroup(client.groupId, partitions.size);
@@ -199,7 +199,7 @@ async function nextCoordinator(cluster: TestCluster, client: GroupClient) {
   return { next, ref, lead };
 }
 
-test("groups go on once their log can be read again", async () => {
+test("groups recover once their log is readable again", async () => {
   const { cluster, client } = await startWithGroup();
   expect(await outcome(cluster, client.commit("flights", 7))).toBeNull();
   const { next, ref, lead } = await nextCoordinator(cluster, client);
@@ -216,7 +216,7 @@ test("groups go on once their log can be read again", async () => {
   expect(await outcome(cluster, client.committed("flights"))).toBe(7);
 });
 
-test("a coordinator whose log has rotted leaves it to another, and may come back", async () => {
+test("a coordinator with a corrupt log hands over, and can lead again after repair", async () => {
   const { cluster, client } = await startWithGroup();
   for (const offset of [5, 6, 7]) {
     expect(await outcome(cluster, client.commit("flights", offset))).toBeNull();
@@ -237,7 +237,7 @@ test("a coordinator whose log has rotted leaves it to another, and may come back
   expect(await outcome(cluster, client.committed("flights"))).toBe(8);
 });
 
-test("offsets of a deleted topic go, whoever coordinates by then", async () => {
+test("the offsets of a deleted topic are removed, even across a failover", async () => {
   const { cluster, client } = await startWithGroup();
   await cluster.topic("trains", { replicas: [1, 2, 3] });
   expect(await outcome(cluster, client.commit("flights", 7))).toBeNull();
@@ -258,23 +258,32 @@ test("offsets of a deleted topic go, whoever coordinates by then", async () => {
   expect(lists.filter((list) => isFailure(list))).toEqual([]);
 });
 
-test("an offset of a deleted topic is not taken for one of the next of that name", async () => {
+test("a commit for a deleted topic does not apply to a new topic with the same name", async () => {
   const { cluster, client } = await startWithGroup();
   const idOfFlights = () => cluster.controller.image.topicIds.get("flights");
-  const place = { topic: "flights", partition: 0 };
-  const offsets = [{ ...place, topicId: idOfFlights(), offset: 7, leaderEpoch: -1, metadata: "" }];
+  const topicPartition = { topic: "flights", partition: 0 };
+  const offsets = [
+    { ...topicPartition, topicId: idOfFlights(), offset: 7, leaderEpoch: -1, metadata: "" },
+  ];
   cluster.controller.run({ kind: "deleteTopics", names: ["flights"], topicIds: [] });
   await cluster.topic("flights", { replicas: [1, 2, 3] });
-  const late = client.ask({ ...commitOf("readers", { memberId: "", generation: -1 }), offsets });
+  const late = client.send({ ...commitOf("readers", { memberId: "", generation: -1 }), offsets });
   const refused = { failure: { error: "UNKNOWN_TOPIC_ID" } };
   expect(await outcome(cluster, late)).toMatchObject({ offsets: [refused] });
-  const asked = { groupId: "readers", partitions: [place], reader: null, requireStable: false };
-  const fetched = cluster.broker(client.coordinator).groups.fetchOffsets([asked], callFrom("test"));
-  const nothing = { ...place, topicId: idOfFlights(), committed: null };
+  const request = {
+    groupId: "readers",
+    partitions: [topicPartition],
+    reader: null,
+    requireStable: false,
+  };
+  const fetched = cluster
+    .broker(client.coordinator)
+    .groups.fetchOffsets([request], callFrom("test"));
+  const nothing = { ...topicPartition, topicId: idOfFlights(), committed: null };
   expect(await outcome(cluster, fetched)).toEqual([[nothing]]);
 });
 
-test("offsets go once nobody has been in their group for long", async () => {
+test("offsets expire only in a group that has no members", async () => {
   const { cluster, client } = await startWithGroup();
   const changes = [
     { key: "offsets.retention.minutes", value: "1" },
@@ -285,7 +294,7 @@ test("offsets go once nobody has been in their group for long", async () => {
   await cluster.time.advance(100);
   const member = new GroupMember(cluster, "travellers");
   await outcome(cluster, member.join());
-  expect(await outcome(cluster, member.commit("flights", 7, member.speaker))).toBeNull();
+  expect(await outcome(cluster, member.commit("flights", 7, member.ownIdentity))).toBeNull();
   expect(await outcome(cluster, client.commit("flights", 7))).toBeNull();
   for (let seconds = 0; seconds < 70; seconds += 5) {
     expect(await outcome(cluster, member.beat())).toBeNull();
@@ -295,16 +304,20 @@ test("offsets go once nobody has been in their group for long", async () => {
   expect(await outcome(cluster, member.committed("flights"))).toBe(7);
 });
 
-test("a consumer group hears of new partitions, and of topics that fit its pattern", async () => {
+test("a consumer group is assigned new partitions and new topics that match its pattern", async () => {
   const { cluster, client } = await startWithGroup();
   let memberEpoch = 0;
   const beat = async (isJoining = false) => {
     const reply = await outcome(
       cluster,
-      client.ask({
+      client.send({
         kind: "consumerHeartbeat",
-        ...{ groupId: "readers", memberId: "me", memberEpoch: isJoining ? 0 : memberEpoch },
-        ...{ instanceId: null, rackId: null, serverAssignor: null },
+        groupId: "readers",
+        memberId: "me",
+        memberEpoch: isJoining ? 0 : memberEpoch,
+        instanceId: null,
+        rackId: null,
+        serverAssignor: null,
         rebalanceTimeoutMs: isJoining ? 10_000 : null,
         subscribedTopicNames: isJoining ? [] : null,
         subscribedTopicRegex: isJoining ? "fl.*" : null,
@@ -326,7 +339,7 @@ test("a consumer group hears of new partitions, and of topics that fit its patte
   expect((await beat())?.toSorted()).toEqual([1, 3]);
 });
 
-test("a member with a stream that died with its coordinator is not waited for", async () => {
+test("a stream member that dies with its coordinator is removed after a short grace period", async () => {
   const { cluster, client } = await startWithGroup();
   const { groupId } = client;
   const groups = async () => cluster.broker(await outcome(cluster, client.find())).groups;
@@ -334,10 +347,17 @@ test("a member with a stream that died with its coordinator is not waited for", 
   const opened = (await groups()).openSession({ groupId, memberId: "" }, events);
   const session = (await outcome(cluster, opened)) as MemberSession;
   for (const memberId of [session.memberId, "polls"]) {
-    const joined = client.ask({
+    const joined = client.send({
       kind: "consumerHeartbeat",
-      ...{ groupId, memberId, memberEpoch: 0, instanceId: null, rackId: null, owned: [] },
-      ...{ subscribedTopicNames: ["flights"], subscribedTopicRegex: null, serverAssignor: null },
+      groupId,
+      memberId,
+      memberEpoch: 0,
+      instanceId: null,
+      rackId: null,
+      owned: [],
+      subscribedTopicNames: ["flights"],
+      subscribedTopicRegex: null,
+      serverAssignor: null,
       rebalanceTimeoutMs: 60_000,
     });
     expect(await outcome(cluster, joined)).toMatchObject({ memberId });
@@ -357,15 +377,21 @@ function configure(cluster: TestCluster, key: string, value: number): Promise<vo
 
 function joining(groupId: string, topics: readonly string[]) {
   return {
-    ...{ groupId, memberId: "me", memberEpoch: 0, instanceId: null, rackId: null },
-    ...{ serverAssignor: null, rebalanceTimeoutMs: 10_000, subscribedTopicRegex: null },
+    groupId,
+    memberId: "me",
+    memberEpoch: 0,
+    instanceId: null,
+    rackId: null,
+    serverAssignor: null,
+    rebalanceTimeoutMs: 10_000,
+    subscribedTopicRegex: null,
     kind: "consumerHeartbeat",
     subscribedTopicNames: topics,
     owned: [],
   } as const;
 }
 
-test("a member whose session ends while its assignment commits is not given it", async () => {
+test("a member whose session expires while its assignment commits does not receive it", async () => {
   const { cluster, client } = await startWithGroup();
   await configure(cluster, "group.consumer.session.timeout.ms", 100);
   expect(await outcome(cluster, client.commit("flights", 7))).toBeNull();
@@ -398,7 +424,7 @@ test("a group's own session timeout and heartbeat interval apply to it alone", a
   expect(await heartbeat("other", 1)).toMatchObject({ error: "UNKNOWN_MEMBER_ID" });
 });
 
-test("all coordinators of a broker share one bound on the memory of members", async () => {
+test("all coordinator shards of a broker share one limit on member memory", async () => {
   const cluster = await TestCluster.start([1]);
   await configure(cluster, "offsets.topic.replication.factor", 1);
   await configure(cluster, "group.consumer.session.timeout.ms", 2_000);
@@ -411,4 +437,21 @@ test("all coordinators of a broker share one bound on the memory of members", as
   expect(await join("b")).toMatchObject({ error: "COORDINATOR_NOT_AVAILABLE" });
   await cluster.time.advance(3_000);
   expect(await join("b")).toMatchObject({ memberEpoch: 1 });
+});
+
+test("a group keeps its members when an append fails below min.insync.replicas", async () => {
+  const { cluster, client } = await startWithGroup();
+  await configure(cluster, "min.insync.replicas", 3);
+  const join = (memberId: string) => ({ ...joining("readers", ["flights"]), memberId });
+  expect(await outcome(cluster, client.send(join("a")))).toMatchObject({ memberEpoch: 1 });
+  const { coordinator } = client;
+  const follower = [1, 2, 3].find((id) => id !== coordinator) as NodeId;
+  cluster.killAndFence(follower);
+  await cluster.time.advance(100);
+  const refused = await outcome(cluster, client.at(coordinator, join("b")));
+  expect(refused).toMatchObject({ error: "COORDINATOR_NOT_AVAILABLE" });
+  const heartbeat = client.at(coordinator, { ...join("a"), memberEpoch: 1, owned: null });
+  expect(await outcome(cluster, heartbeat)).toMatchObject({ memberEpoch: 1 });
+  await cluster.startBroker(follower);
+  expect(await outcome(cluster, client.send(join("b")))).toMatchObject({ memberEpoch: 2 });
 });

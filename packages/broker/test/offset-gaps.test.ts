@@ -10,7 +10,7 @@ import {
 import type { PartitionLog, ReadRequest, ReadResult } from "@sordini/storage";
 import * as fc from "fast-check";
 import { expect, test, vi } from "vitest";
-import { GroupLog } from "../src/groups/group-log.ts";
+import { CoordinatorLog } from "../src/coordinator/coordinator-log.ts";
 import type { LeaderReplica } from "../src/replicas/leader-replica.ts";
 import { batchOf, type TestClient } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
@@ -82,8 +82,10 @@ test("a log of groups waits while its high watermark lies in a hole", async () =
   const followers = { probes: {} };
   const led = { logStart: 0, logEnd: 6, highWatermark: 3, read, observe: vi.fn(), followers };
   const onLoaded = vi.fn();
-  const log = new GroupLog({
-    led: led as unknown as LeaderReplica,
+  const log = new CoordinatorLog({
+    leader: led as unknown as LeaderReplica,
+    emptyImage: null,
+    replay: () => null,
     timers: { soon: (turn) => void turns.push(turn), after: vi.fn() },
     view: { image: emptyImage },
     sync: { barrier: vi.fn() },

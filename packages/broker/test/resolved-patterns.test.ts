@@ -30,7 +30,7 @@ function newPatterns() {
   return { patterns, view, seen, tick: () => ticks.shift()?.() };
 }
 
-test("a cheap pattern resolves at once, internal topics included", () => {
+test("a cheap pattern resolves immediately and matches internal topics", () => {
   expect(newPatterns().patterns.topicsOf("g", "__")).toEqual(["__consumer_offsets"]);
 });
 

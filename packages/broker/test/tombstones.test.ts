@@ -202,7 +202,7 @@ test("a deleted offset stays deleted when an absent replica becomes coordinator"
   expect(await settle(client.commit("other", 1))).toBeNull();
   cluster.killAndFence(absent);
   const offsets = [{ topic: "flights", partition: 0 }];
-  await settle(client.ask({ kind: "deleteOffsets", groupId: "readers", offsets }));
+  await settle(client.send({ kind: "deleteOffsets", groupId: "readers", offsets }));
   expect(await settle(client.commit("other", 2))).toBeNull();
   await cluster.time.advance(removalMs);
   expect(tombstonesOn(first)?.held).toBeTruthy();

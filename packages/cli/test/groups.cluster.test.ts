@@ -85,10 +85,10 @@ async function member(groupId: string) {
 test("a new cluster has no groups", async () => {
   expect(await outputOf("group list")).toEqual(["GROUP STATE TYPE PROTOCOL"]);
   expect(await outputOf("group lag -o json")).toEqual(["[]"]);
-  await refused("group describe nosuch", 'there is no group "nosuch" (see `sordini group list`');
+  await refused("group describe nosuch", 'Group "nosuch" not found (see `sordini group list`');
 });
 
-test("classic members start at the reset offsets, and their lag is outputOf", async () => {
+test("classic members start at the reset offsets, and their lag is shown", async () => {
   await outputOf("group reset billing --topic orders --to 9");
   await using first = await member("billing");
   await expect.poll(() => first.seen.toSorted(), longTimeout).toEqual(["0@9", "1@9"]);
@@ -120,9 +120,9 @@ test("offsets of an active group cannot be reset or deleted", async () => {
     const message = 'Group "busy" has active members ("kafkajs" at 127.0.0.1). Stop them first.';
     await refused("group reset busy --to latest", message);
     await refused("group reset busy --to latest --dry-run", message);
-    await refused("group delete busy", "has members");
+    await refused("group delete busy", "has active members");
     const both = "group delete-offsets busy --topic orders --topic refunds";
-    expect(await refused(both, 'reads topic "orders"')).toBe("deleted the offset of refunds-0\n");
+    expect(await refused(both, 'to topic "orders"')).toBe("deleted the offset of refunds-0\n");
     expect(await offsetsOf("busy")).toEqual([2, 2]);
   }
   await refused("group delete-offsets busy --topic orders:1,7", "no committed offset in orders-7");

@@ -2,12 +2,12 @@ import { type PartitionKey, partitionKey, type TopicId } from "@sordini/base";
 import { compareText } from "@sordini/metadata";
 
 /**
- * Partitions by topic. Invariant: topics in order of id, none without partitions, and those in
- * order: so two assignments of the same partitions are the same bytes in a record.
+ * A set of partitions, grouped by topic. Topics are sorted by id, partitions are sorted by number,
+ * and no topic is empty, so equal assignments are encoded as equal bytes.
  */
 export type Assignment = ReadonlyMap<TopicId, readonly number[]>;
 
-/** As messages and records have it. */
+/** One topic of an assignment, in the form that requests and records use. */
 export interface TopicPartitions {
   readonly topicId: TopicId;
   readonly partitions: readonly number[];
@@ -15,6 +15,7 @@ export interface TopicPartitions {
 
 export const noPartitions: Assignment = new Map();
 
+/** Builds an assignment from a list that may be unsorted and may contain duplicates. */
 export function assignmentOf(topics: readonly TopicPartitions[]): Assignment {
   const partitions = new Map<TopicId, Set<number>>();
   for (const topic of topics) {
@@ -22,48 +23,50 @@ export function assignmentOf(topics: readonly TopicPartitions[]): Assignment {
     partitions.set(topic.topicId, known);
     for (const partition of topic.partitions) known.add(partition);
   }
-  return inOrder([...partitions].map(([topicId, numbers]) => [topicId, [...numbers]]));
+  return normalized([...partitions].map(([topicId, numbers]) => [topicId, [...numbers]]));
 }
 
-function inOrder(topics: readonly (readonly [TopicId, number[]])[]): Assignment {
+function normalized(topics: readonly (readonly [TopicId, number[]])[]): Assignment {
   const filled = topics.filter(([, partitions]) => partitions.length > 0);
   for (const [, partitions] of filled) partitions.sort((a, b) => a - b);
   return new Map(filled.sort(([a], [b]) => compareText(a, b)));
 }
 
+/** Converts an assignment to the form that requests and records use. */
 export function topicPartitionsOf(assignment: Assignment): readonly TopicPartitions[] {
   return [...assignment].map(([topicId, partitions]) => ({ topicId, partitions }));
 }
 
-/** Those of `assignment` for which `isWanted` holds. */
+/** Returns the partitions of `assignment` that `isWanted` accepts. */
 export function filtered(
   assignment: Assignment,
   isWanted: (topicId: TopicId, partition: number) => boolean,
 ): Assignment {
-  return inOrder(
+  return normalized(
     [...assignment].map(([topicId, partitions]) => {
       return [topicId, partitions.filter((partition) => isWanted(topicId, partition))];
     }),
   );
 }
 
+/** Returns the partitions that are in `a` or in `b`. */
 export function joined(a: Assignment, b: Assignment): Assignment {
   if (a.size === 0) return b;
   return b.size === 0 ? a : assignmentOf([...topicPartitionsOf(a), ...topicPartitionsOf(b)]);
 }
 
-/** Those of `a` that are in `b` too. */
+/** Returns the partitions that are in both `a` and `b`. */
 export function common(a: Assignment, b: Assignment): Assignment {
-  return partOf(a, b, true);
+  return selectByPresence(a, b, true);
 }
 
-/** Those of `a` that are not in `b`. */
+/** Returns the partitions of `a` that are not in `b`. */
 export function without(a: Assignment, b: Assignment): Assignment {
-  return partOf(a, b, false);
+  return selectByPresence(a, b, false);
 }
 
-function partOf(a: Assignment, b: Assignment, isCommon: boolean): Assignment {
-  return inOrder(
+function selectByPresence(a: Assignment, b: Assignment, isCommon: boolean): Assignment {
+  return normalized(
     [...a].map(([topicId, partitions]) => {
       const others = new Set(b.get(topicId));
       return [topicId, partitions.filter((partition) => others.has(partition) === isCommon)];
@@ -71,14 +74,17 @@ function partOf(a: Assignment, b: Assignment, isCommon: boolean): Assignment {
   );
 }
 
+/** Returns whether every partition of `a` is also in `b`. */
 export function isWithin(a: Assignment, b: Assignment): boolean {
   return without(a, b).size === 0;
 }
 
+/** Returns whether `a` and `b` contain the same partitions. */
 export function isSame(a: Assignment, b: Assignment): boolean {
   return a === b || keysOf(a).join() === keysOf(b).join();
 }
 
+/** Returns the key of every partition in the assignment. */
 export function keysOf(assignment: Assignment): readonly PartitionKey[] {
   return [...assignment].flatMap(([topicId, partitions]) =>
     partitions.map((partition) => partitionKey(topicId, partition)),

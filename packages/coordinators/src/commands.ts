@@ -1,8 +1,8 @@
 import type { Epoch, Failure, Millis, Offset, TopicId } from "@sordini/base";
 import type { TopicPartitions } from "./assignment.ts";
 
-// What can be asked of a group's coordinator, and what it answers. A command concerns one group.
-// Versions of Kafka's protocol end at the listener: what a client can do is a field here.
+// The commands of the group coordinator and their replies. Each command concerns one group.
+// Protocol versions end at the listener, so a client's capabilities appear here as fields.
 
 export type GroupCommand =
   | JoinGroup
@@ -12,11 +12,11 @@ export type GroupCommand =
   | ConsumerHeartbeat
   | CommitOffsets
   | DeleteOffsets
-  | ForgetTopic
+  | DeleteTopicOffsets
   | DeleteGroup
   | WakeGroup;
 
-/** Whom an answer is for that comes later: any number, larger for each new question. */
+/** Identifies a request whose reply may be deferred. Later requests have larger ids. */
 export type CallId = number;
 
 export type GroupReply =
@@ -30,14 +30,14 @@ export type GroupReply =
   | Done
   | Failure;
 
-/** There is nothing to say but that it is so. */
+/** A successful reply without data. */
 export interface Done {
   readonly kind: "done";
 }
 
 export const done: Done = { kind: "done" };
 
-/** So much had no room in one batch: the same command does it once this one has committed. */
+/** The work did not fit in one batch. The same command continues it after this batch commits. */
 export interface Remaining {
   readonly kind: "remaining";
   readonly remaining: number;
@@ -45,15 +45,15 @@ export interface Remaining {
 
 // -------------------------------------------------------------------------------- classic protocol
 
-/** A way of sharing out that a member knows, with what it has to say to a leader who uses it. */
+/** An assignment protocol that a member supports, with the member's metadata for the leader. */
 export interface Protocol {
   readonly name: string;
   readonly metadata: Uint8Array;
 }
 
-/** As whom somebody speaks. */
+/** The ids by which a request identifies a member. */
 export interface Identity {
-  /** "": whoever has the instance id. */
+  /** The member id, or "" for the member that holds the instance id. */
   readonly memberId: string;
   readonly instanceId: string | null;
 }
@@ -62,7 +62,7 @@ export interface JoinGroup {
   readonly kind: "joinGroup";
   readonly groupId: string;
   readonly call: CallId;
-  /** "": it has none yet. */
+  /** The member id, or "" if the member has none yet. */
   readonly memberId: string;
   readonly instanceId: string | null;
   readonly clientId: string;
@@ -70,11 +70,11 @@ export interface JoinGroup {
   readonly sessionTimeoutMs: Millis;
   readonly rebalanceTimeoutMs: Millis;
   readonly protocolType: string;
-  /** Those that it likes best first. */
+  /** The supported protocols, most preferred first. */
   readonly protocols: readonly Protocol[];
-  /** It can be told an id and asked to come again with it (KIP-394). */
+  /** Whether the client can handle MEMBER_ID_REQUIRED (KIP-394). */
   readonly takesMemberId: boolean;
-  /** It can be told that it leads a generation that is shared out already (KIP-814). */
+  /** Whether the client can lead a generation that already has an assignment (KIP-814). */
   readonly canSkipAssignment: boolean;
 }
 
@@ -85,7 +85,7 @@ export interface JoinGroupReply {
   readonly protocolType: string;
   readonly protocol: string;
   readonly leader: string;
-  /** For the leader, who is to assign, or at least to know of whom there is. */
+  /** All members of the generation in the leader's reply, and empty in the other replies. */
   readonly members: readonly JoinedMember[];
   readonly skipAssignment: boolean;
 }
@@ -96,7 +96,7 @@ export interface JoinedMember {
   readonly metadata: Uint8Array;
 }
 
-/** MEMBER_ID_REQUIRED: come again as `memberId`. */
+/** MEMBER_ID_REQUIRED, which tells the client to rejoin with `memberId`. */
 export interface MemberIdRequired extends Failure {
   readonly memberId: string;
 }
@@ -106,10 +106,10 @@ export interface SyncGroup extends Identity {
   readonly groupId: string;
   readonly call: CallId;
   readonly generation: number;
-  /** Null: the client does not say. */
+  /** Null if the request version does not include the field. */
   readonly protocolType: string | null;
   readonly protocol: string | null;
-  /** From the leader. */
+  /** The assignment of each member. Only the leader sends it. */
   readonly assignments: readonly { readonly memberId: string; readonly assignment: Uint8Array }[];
 }
 
@@ -134,11 +134,11 @@ export interface LeaveGroup {
 
 export interface LeaveGroupReply {
   readonly kind: "leaveGroup";
-  /** In the order in which they were named. */
+  /** The result for each member, in request order. */
   readonly members: readonly (Identity & { readonly failure: Failure | null })[];
 }
 
-/** The time has come that `wakeAt` told, or the records of a plan did not commit. */
+/** Runs the group's due work: its `wakeAt` time has come, or a subscribed topic has changed. */
 export interface WakeGroup {
   readonly kind: "wakeGroup";
   readonly groupId: string;
@@ -147,15 +147,15 @@ export interface WakeGroup {
 // ------------------------------------------------------------------------------- consumer protocol
 
 /**
- * All that a member says to a coordinator that assigns (KIP-848). What is null has not changed
- * since it said so last.
+ * The only request that a member of a KIP-848 group sends. A null field has not changed since the
+ * member's previous heartbeat.
  */
 export interface ConsumerHeartbeat {
   readonly kind: "consumerHeartbeat";
   readonly groupId: string;
-  /** Made by the client; "": by the coordinator, when it joins. */
+  /** The id that the client generated. With "", the coordinator generates one when it joins. */
   readonly memberId: string;
-  /** 0: it joins, and has nothing. -1: it leaves. -2: a static member that will be back. */
+  /** 0 joins the group, -1 leaves it, and -2 leaves it temporarily as a static member. */
   readonly memberEpoch: number;
   readonly instanceId: string | null;
   readonly rackId: string | null;
@@ -163,12 +163,13 @@ export interface ConsumerHeartbeat {
   readonly clientHost: string;
   readonly rebalanceTimeoutMs: Millis | null;
   readonly subscribedTopicNames: readonly string[] | null;
-  /** "": none any more. */
+  /** "" removes the pattern. */
   readonly subscribedTopicRegex: string | null;
   readonly serverAssignor: string | null;
   /**
-   * What it reads from, or was told to and may yet begin with: everything else is given to others
-   * at once. Null while it is letting go, or has nothing new to say.
+   * The partitions that the member consumes or may still start to consume. The coordinator may give
+   * any other partition to another member immediately. Null while the member is revoking
+   * partitions, or if nothing has changed.
    */
   readonly owned: readonly TopicPartitions[] | null;
 }
@@ -177,11 +178,11 @@ export interface ConsumerHeartbeatReply {
   readonly kind: "consumerHeartbeat";
   readonly memberId: string;
   readonly memberEpoch: number;
-  /** When the next heartbeat is expected. */
+  /** How long the member should wait before its next heartbeat. */
   readonly heartbeatIntervalMs: Millis;
   /**
-   * What it is to have now; null: it has not changed. Whoever has lost an answer says all that
-   * there is to say, and hears all.
+   * The member's assignment, or null if it has not changed. A member that lost a response sends a
+   * full request, and then always gets its assignment.
    */
   readonly assignment: readonly TopicPartitions[] | null;
 }
@@ -191,26 +192,26 @@ export interface ConsumerHeartbeatReply {
 export interface CommitOffsets extends Identity {
   readonly kind: "commitOffsets";
   readonly groupId: string;
-  /** -1: it is no member, but an administrator, or a consumer that shares with nobody. */
+  /** -1 for a non-member, such as an administrator or a consumer with a manual assignment. */
   readonly generation: number;
-  /** How long they are kept, whatever becomes of the group; -1: as the settings say. */
+  /** How long to keep the offsets regardless of the group's state, or -1 for the default. */
   readonly retentionMs: Millis;
   readonly offsets: readonly NewOffset[];
 }
 
 export interface NewOffset {
   readonly topic: string;
-  /** Where the client said it: until this is planned, another topic may have taken the name. */
+  /** The topic id, if the client sent one. The topic may be recreated before this is planned. */
   readonly topicId?: TopicId | undefined;
   readonly partition: number;
-  /** Of the record that is to be read next. */
+  /** The offset of the next record to consume. */
   readonly offset: Offset;
-  /** Of the last record that was read; -1: not said. */
+  /** The leader epoch of the last consumed record, or -1 if unknown. */
   readonly leaderEpoch: Epoch;
   readonly metadata: string;
 }
 
-/** Of each partition, in the order of the command: null, or why not. */
+/** The result for each partition, in request order. */
 export interface CommitOffsetsReply {
   readonly kind: "commitOffsets";
   readonly offsets: readonly OffsetResult[];
@@ -233,9 +234,9 @@ export interface DeleteOffsetsReply {
   readonly offsets: readonly OffsetResult[];
 }
 
-/** A topic was deleted (`offsetsOfGoneTopics` says whom it concerns). */
-export interface ForgetTopic {
-  readonly kind: "forgetTopic";
+/** Deletes a group's offsets for a deleted topic. `offsetsOfDeletedTopics` finds such groups. */
+export interface DeleteTopicOffsets {
+  readonly kind: "deleteTopicOffsets";
   readonly groupId: string;
   readonly topic: string;
   readonly topicId: TopicId;

@@ -2,9 +2,9 @@ import { MalformedError } from "@sordini/base";
 import { compareText } from "@sordini/metadata";
 import { array, bytes, type DataOf, data, int32, string } from "@sordini/wire/data";
 
-// What the members of a classic group of type "consumer" say to each other, by way of the
-// coordinator. It is theirs; it is read here to know of which topics a group is about, and to let
-// its members be together with those of the consumer protocol.
+// The subscriptions and assignments that classic members of protocol type "consumer" exchange
+// through the coordinator. The coordinator parses them to learn which topics a group subscribes to,
+// and to let classic members take part in a KIP-848 group.
 
 export const consumerSubscription = data({
   name: "ConsumerProtocolSubscription",
@@ -34,17 +34,17 @@ export const consumerAssignment = data({
   },
 });
 
-/** Null: the member speaks in a way of its own. */
+/** Parses a subscription. Returns null if the member uses a custom format. */
 export function readSubscription(
   subscription: Uint8Array,
 ): DataOf<typeof consumerSubscription> | null {
-  return readable(() => consumerSubscription.decode(subscription));
+  return nullIfMalformed(() => consumerSubscription.decode(subscription));
 }
 
-/** Of one that has nothing there may be no bytes at all. */
+/** Parses an assignment, which may be zero bytes long. Returns null for a custom format. */
 export function readAssignment(assignment: Uint8Array): readonly TopicNamePartitions[] | null {
   if (assignment.length === 0) return [];
-  return readable(() => consumerAssignment.decode(assignment).assignedPartitions);
+  return nullIfMalformed(() => consumerAssignment.decode(assignment).assignedPartitions);
 }
 
 export interface TopicNamePartitions {
@@ -58,10 +58,12 @@ export interface TopicNamePartitions {
  * fields than their version number claims.
  */
 export function subscribedTopics(subscription: Uint8Array): readonly string[] | null {
-  return readable(() => subscriptionPrefix.decode(subscription).topics.toSorted(compareText));
+  return nullIfMalformed(() =>
+    subscriptionPrefix.decode(subscription).topics.toSorted(compareText),
+  );
 }
 
-function readable<T>(read: () => T): T | null {
+function nullIfMalformed<T>(read: () => T): T | null {
   try {
     return read();
   } catch (error) {

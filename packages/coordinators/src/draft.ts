@@ -2,45 +2,52 @@ import type { Failure, Millis, Rng } from "@sordini/base";
 import type { Image as ClusterImage } from "@sordini/metadata";
 import type { CallId, GroupReply } from "./commands.ts";
 import type { ConsumerGroup } from "./consumer/group.ts";
-import type { ClassicGroup, Image } from "./image.ts";
+import { type ClassicGroup, classicGroupOf, consumerGroupOf, type Image } from "./image.ts";
 import type { CoordinatorRecord } from "./log/records.ts";
 import { replay } from "./replay.ts";
-import { emptyRoster, type Roster, type RosterMember } from "./roster.ts";
+import {
+  asClassic,
+  asConsumer,
+  type ConsumerSessions,
+  emptyMembership,
+  type LiveGroup,
+  type ClassicMembership,
+  type LiveMember,
+} from "./live-group.ts";
 import type { GroupSettings } from "./settings.ts";
 import type { CoordinatorState } from "./state.ts";
 
-/** A decision that changes nothing yet. */
+/** The outcome of a command. It has no effect until the coordinator runtime applies it. */
 export interface Plan {
-  /** To be appended as one batch. */
+  /** The records to append as one batch. */
   readonly records: readonly CoordinatorRecord[];
-  /** Null: whoever asks has to wait, until a later plan wakes him. */
+  /** The reply, or null if it is deferred until a later plan lists it in `deferredReplies`. */
   readonly reply: GroupReply | null;
-  /** Those who have waited long enough. */
-  readonly woken: readonly Woken[];
-  /** What it leads to. */
+  /** The replies to earlier requests that this command completes. */
+  readonly deferredReplies: readonly DeferredReply[];
+  /** The state after the command. */
   readonly state: CoordinatorState;
-  /**
-   * When the group wants to be woken, by the monotonic clock; Infinity: only by a command. It
-   * replaces what was said before.
-   */
+  /** The monotonic time at which to wake the group, or Infinity. It replaces any earlier time. */
   readonly wakeAt: Millis;
+  /** Whether the group's live state stays valid if the records fail to commit. */
+  readonly survivesFailedAppend: boolean;
 }
 
-export interface Woken {
+export interface DeferredReply {
   readonly call: CallId;
   readonly reply: GroupReply;
 }
 
-/** What a plan may use besides the state. */
+/** The inputs of a plan other than the state and the command. */
 export interface PlanContext {
-  /** By the monotonic clock, for sessions and waits. */
+  /** The monotonic time, which is used for sessions and deadlines. */
   readonly now: Millis;
-  /** By the wall clock, for what is written down. */
+  /** The wall-clock time, which is used in records. */
   readonly wallMs: Millis;
-  /** For member ids. */
+  /** The source of member ids. */
   readonly rng: Rng;
   readonly settings: GroupSettings;
-  /** Which topics there are. */
+  /** The cluster metadata. */
   readonly cluster: ClusterImage;
   readonly patterns: TopicPatterns;
   /** The sum of `memberBytesOf` over all groups that this broker coordinates. */
@@ -59,7 +66,7 @@ export interface TopicPatterns {
 }
 
 /**
- * A plan for one group in the making. Each record is replayed as it is added, so that later
+ * A plan under construction for one group. Each record is replayed as it is added, so that later
  * decisions of the same command see the earlier ones.
  */
 export class Draft {
@@ -67,96 +74,120 @@ export class Draft {
   readonly context: PlanContext;
   readonly #before: CoordinatorState;
   readonly #records: CoordinatorRecord[] = [];
-  readonly #woken: Woken[] = [];
+  readonly #deferredReplies: DeferredReply[] = [];
+  readonly #initialGeneration: number;
   #image: Image;
-  #roster: Roster;
+  #live: LiveGroup;
 
   constructor(state: CoordinatorState, groupId: string, context: PlanContext) {
     this.groupId = groupId;
     this.context = context;
     this.#before = state;
     this.#image = state.image;
-    this.#roster = state.rosters.get(groupId) ?? emptyRoster;
+    this.#live = state.liveGroups.get(groupId) ?? emptyMembership;
+    this.#initialGeneration = this.#generation;
   }
 
   get now(): Millis {
     return this.context.now;
   }
 
-  /** As it will be once the records so far have committed. */
+  /** The image with all records of this draft applied. */
   get image(): Image {
     return this.#image;
   }
 
+  /** The stored group, if it is a classic group. */
   get group(): ClassicGroup | undefined {
-    return this.#image.groups.get(this.groupId);
+    return classicGroupOf(this.#image, this.groupId);
   }
 
+  /** The stored group, if it is a consumer group. */
   get consumerGroup(): ConsumerGroup | undefined {
-    return this.#image.consumerGroups.get(this.groupId);
+    return consumerGroupOf(this.#image, this.groupId);
   }
 
   /**
-   * The last generation, or epoch: the next one is higher, also when the group changes its protocol
-   * (I40). 0: there was none.
+   * The latest generation or group epoch, or 0 for a new group. It carries over when this plan
+   * changes the type of the group, so that the next one is always higher (I40).
    */
   get lastGeneration(): number {
-    return Math.max(this.consumerGroup?.epoch ?? 0, this.group?.generation ?? 0);
+    return Math.max(this.#initialGeneration, this.#generation);
   }
 
-  /** Whatever protocol they use. */
+  /** Whether the group has members of either protocol. */
   get hasMembers(): boolean {
-    return this.#roster.members.size > 0 || (this.consumerGroup?.members.size ?? 0) > 0;
+    return this.membership.members.size > 0 || (this.consumerGroup?.members.size ?? 0) > 0;
   }
 
-  get roster(): Roster {
-    return this.#roster;
+  /** The group's in-memory state, of either type. */
+  get live(): LiveGroup {
+    return this.#live;
   }
 
-  /** As `stateOf` wants it. */
-  get rosters(): Pick<CoordinatorState["rosters"], "get"> {
-    return { get: () => this.#roster };
+  /** The in-memory state of a classic group. It is empty if the group is of the other type. */
+  get membership(): ClassicMembership {
+    return asClassic(this.#live);
   }
 
+  /** The in-memory state of a consumer group. It is empty if the group is of the other type. */
+  get sessions(): ConsumerSessions {
+    return asConsumer(this.#live);
+  }
+
+  /** Lets `stateOf` read a draft like a `CoordinatorState`. */
+  get liveGroups(): Pick<CoordinatorState["liveGroups"], "get"> {
+    return { get: () => this.#live };
+  }
+
+  /** Adds a record to the plan and applies it to the draft's image. */
   add(record: CoordinatorRecord): void {
     this.#image = replay(this.#image, record);
     this.#records.push(record);
   }
 
-  /** Gives the group another roster. */
-  enroll(roster: Roster): void {
-    this.#roster = roster;
+  /** Replaces the group's in-memory state. */
+  setLive(live: LiveGroup): void {
+    this.#live = live;
   }
 
-  /** The group has something to see to after so long. */
+  /** Ensures that the group is woken after at most `delayMs`. */
   wakeWithin(delayMs: Millis): void {
-    const wakeAt = Math.min(this.#roster.wakeAt, this.now + delayMs);
-    this.#roster = { ...this.#roster, wakeAt };
+    this.#live = { ...this.#live, wakeAt: Math.min(this.#live.wakeAt, this.now + delayMs) };
   }
 
-  /** Answers somebody who waits. */
-  wake(call: CallId | undefined, reply: GroupReply): void {
-    if (call !== undefined) this.#woken.push({ call, reply });
+  /** Replies to a deferred request. Does nothing if `call` is undefined. */
+  respond(call: CallId | undefined, reply: GroupReply): void {
+    if (call !== undefined) this.#deferredReplies.push({ call, reply });
   }
 
-  member(memberId: string): RosterMember | undefined {
-    return this.#roster.members.get(memberId);
+  /** Returns a live member of a classic group. */
+  member(memberId: string): LiveMember | undefined {
+    return this.membership.members.get(memberId);
   }
 
-  /** The finished plan. */
-  plan(reply: GroupReply | null): Plan {
-    const { rosters } = this.#before;
-    const roster = this.#roster;
-    const isIdle = roster.wakeAt === Number.POSITIVE_INFINITY;
+  /** Finishes the plan. A group without any deadline needs no live state, so that is dropped. */
+  plan(reply: GroupReply | null, { survivesFailedAppend } = { survivesFailedAppend: false }): Plan {
+    const { liveGroups } = this.#before;
+    const { wakeAt } = this.#live;
+    const isIdle = wakeAt === Number.POSITIVE_INFINITY;
     return {
       records: this.#records,
       reply,
-      woken: this.#woken,
+      deferredReplies: this.#deferredReplies,
       state: {
         image: this.#image,
-        rosters: isIdle ? rosters.delete(this.groupId) : rosters.set(this.groupId, roster),
+        liveGroups: isIdle
+          ? liveGroups.delete(this.groupId)
+          : liveGroups.set(this.groupId, this.#live),
       },
-      wakeAt: roster.wakeAt,
+      wakeAt,
+      survivesFailedAppend,
     };
+  }
+
+  get #generation(): number {
+    const group = this.#image.groups.get(this.groupId);
+    return group?.type === "consumer" ? group.epoch : (group?.generation ?? 0);
   }
 }

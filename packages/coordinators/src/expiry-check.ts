@@ -6,6 +6,6 @@ import type { Draft } from "./draft.ts";
  */
 export function scheduleExpiryCheck(draft: Draft): void {
   const intervalMs = draft.context.settings.offsetsRetentionCheckIntervalMs;
-  draft.enroll({ ...draft.roster, expiryCheckAt: draft.now + intervalMs });
+  draft.setLive({ ...draft.live, expiryCheckAt: draft.now + intervalMs });
   draft.wakeWithin(intervalMs);
 }

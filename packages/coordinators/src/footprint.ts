@@ -1,12 +1,12 @@
-// Estimates of the memory that is kept for what members say. They are used to bound it
-// (member-bytes.ts), so they are cheap and rather too high.
+// Estimates of the memory that member metadata occupies. They enforce a limit (member-bytes.ts), so
+// they are cheap to compute and err on the high side.
 
-/** Of a member or a promised member id, whatever it says: its objects and its places in maps. */
+/** The fixed cost of a member or a pending member id: its objects and its map entries. */
 export const entryBytes = 1_024;
-/** Of a string or a byte array, beside its content. */
+/** The fixed cost of a string or a byte array. */
 const fieldBytes = 64;
 
-/** In bytes, of a member with all its strings and byte arrays; 0 where there is none. */
+/** Returns the estimated bytes of a member with all its strings and byte arrays, or 0 for none. */
 export function footprintOf(member: object | undefined): number {
   return member === undefined ? 0 : entryBytes + contentBytesOf(member);
 }

@@ -2,71 +2,81 @@ import type { Epoch, Millis, Offset, TopicId } from "@sordini/base";
 import { PersistentMap } from "@sordini/metadata";
 import type { ConsumerGroup } from "./consumer/group.ts";
 
-// What the log of one coordinator says: an immutable value, of which two neighbours share all that
-// did not change. So a change of one group costs nothing for the others.
-
+/**
+ * The state that one partition of `__consumer_offsets` describes. It is immutable, and successive
+ * images share everything that did not change, so a change to one group copies no other group.
+ */
 export interface Image {
-  readonly groups: PersistentMap<string, ClassicGroup>;
-  /** A group is in one of the two at most. */
-  readonly consumerGroups: PersistentMap<string, ConsumerGroup>;
-  /** By group, also of those without members or a protocol: they only keep offsets here. */
+  readonly groups: PersistentMap<string, Group>;
+  /** The committed offsets by group id. A group that only stores offsets is not in `groups`. */
   readonly offsets: PersistentMap<string, GroupOffsets>;
 }
 
-/** By topic and partition. */
+export type Group = ClassicGroup | ConsumerGroup;
+
+/** A group's committed offsets, by topic name and partition. */
 export type GroupOffsets = PersistentMap<string, TopicOffsets>;
 export type TopicOffsets = PersistentMap<number, CommittedOffset>;
 
 export interface CommittedOffset {
-  /** Of the record that is to be read next. */
+  /** The offset of the next record to consume. */
   readonly offset: Offset;
-  /** Of the last record that was read; -1: not said. */
+  /** The leader epoch of the last consumed record, or -1 if unknown. */
   readonly leaderEpoch: Epoch;
-  /** What the client wanted to keep with it. */
+  /** Arbitrary text that the client stored with the offset. */
   readonly metadata: string;
-  /** Wall clock. */
+  /** The wall-clock time of the commit. */
   readonly committedAt: Millis;
-  /** Wall clock; null: as the settings say. Only old clients ask for anything else. */
+  /** The wall-clock time of expiry, or null for the default. Only old clients set it. */
   readonly expiresAt: Millis | null;
-  /** Null: not known. Another topic of the same name has another one. */
+  /** The topic id, or null if unknown. It distinguishes a recreated topic from the original. */
   readonly topicId: TopicId | null;
 }
 
-/** A group whose members agree among themselves who reads what: one of them assigns. */
+/** A group that uses the classic protocol, in which one member computes the assignment. */
 export interface ClassicGroup {
-  /** "consumer", "connect" and the like: what the members' protocols are about. */
+  readonly type: "classic";
+  /** The kind of application, such as "consumer" or "connect". */
   readonly protocolType: string;
-  /** Grows by one whenever the members change or share out anew (I40). */
+  /** The generation id, which increases with every rebalance (I40). */
   readonly generation: number;
-  /** That of the members' protocols by which this generation shares out; null: it is empty. */
+  /** The selected assignment protocol, or null if the generation is empty. */
   readonly protocol: string | null;
-  /** The member that assigns; null: the generation is empty. */
+  /** The member that computes the assignment, or null if the generation is empty. */
   readonly leader: string | null;
-  /** Since when it is stable or empty, by the wall clock; -1: its leader has yet to assign. */
+  /** The wall-clock time at which the group became stable or empty, or -1 before the assignment. */
   readonly settledAt: Millis;
-  /** In order of id. */
+  /** The members, sorted by id. */
   readonly members: ReadonlyMap<string, ClassicMember>;
   /** Index: the sum of the members' footprints. */
   readonly memberBytes: number;
 }
 
-/** Of one generation. */
+/** A member of one generation, as it is stored in the log. */
 export interface ClassicMember {
   readonly memberId: string;
-  /** Given by whoever runs the member: it survives a restart (KIP-345). Null: a dynamic member. */
+  /** The `group.instance.id` of a static member (KIP-345), or null for a dynamic member. */
   readonly instanceId: string | null;
   readonly clientId: string;
   readonly clientHost: string;
   readonly rebalanceTimeoutMs: Millis;
   readonly sessionTimeoutMs: Millis;
-  /** What it said to the leader, in the form of the generation's protocol. */
+  /** The member's metadata for the selected protocol. */
   readonly subscription: Uint8Array;
-  /** What the leader said to it. */
+  /** The assignment that the leader computed for the member. */
   readonly assignment: Uint8Array;
 }
 
-export const emptyImage: Image = {
-  groups: PersistentMap.empty(),
-  consumerGroups: PersistentMap.empty(),
-  offsets: PersistentMap.empty(),
-};
+export const emptyImage: Image = { groups: PersistentMap.empty(), offsets: PersistentMap.empty() };
+
+/** Returns the group if it exists and is a classic group. */
+export function classicGroupOf({ groups }: Image, groupId: string): ClassicGroup | undefined {
+  const group = groups.get(groupId);
+  return group?.type === "classic" ? group : undefined;
+}
+
+/** Returns the group if it exists and is a consumer group. */
+export function consumerGroupOf({ groups }: Image, groupId: string): ConsumerGroup | undefined {
+  const group = groups.get(groupId);
+  return group?.type === "consumer" ? group : undefined;
+}

@@ -1,36 +1,42 @@
 /**
- * Characters of a name that ends up in a record: a group's, a member's, a client's. Kafka's strings
- * hold 32,767 bytes, of which a character takes up to three; a member's id adds its uuid.
+ * The longest name that may go into a record, such as a group, member or client id, in characters.
+ * A Kafka string holds 32,767 bytes, a character takes up to three, and a member id adds a UUID.
  */
 export const nameLengthMax = 10_000;
-/** Member ids of one group that were given out and not used yet (KIP-394). */
-export const promisedIdsMax = 10_000;
+/** The most member ids that one group may have issued and not yet seen used (KIP-394). */
+export const pendingIdsMax = 10_000;
 /**
- * How long a new member may wait for a generation. It cannot send heartbeats before it knows its
- * id, so that whoever has given up would otherwise be waited for.
+ * How long a new member may wait for its first generation. It cannot send heartbeats until then, so
+ * without this limit the group could wait for a client that has gone.
  */
 export const newMemberWaitMsMax = 300_000;
-/** Offsets that one plan takes back: about a tenth of a megabyte. The rest follows in others. */
+/** The most offsets that one plan deletes, which is about 100 kB. Later plans delete the rest. */
 export const offsetsPerPlanMax = 1_000;
-/** Fewer where the group's id, which each of them repeats, would take more characters. */
+/** Every tombstone repeats the group id. This limits the total length of those ids in one plan. */
 export const groupIdLengthPerPlanMax = 250_000;
-/** The same of what a client commits or deletes, which cannot go in steps: more is refused. */
+/**
+ * The same limit for OffsetCommit and OffsetDelete, which are atomic and fail if they exceed it.
+ */
 export const groupIdLengthPerRequestMax = 4_000_000;
-/** Protocols that one member may name: clients know a handful, and each join compares them all. */
+/** The most protocols that one member may list. Each JoinGroup compares all of them. */
 export const protocolsMax = 64;
-/** Characters of a client id, or of an instance id, with which a new member id begins. */
+/** The most characters of a client id or an instance id that go into a generated member id. */
 export const memberIdPrefixLengthMax = 255;
 /**
- * A classic group waits at least so long for its members, whatever they say: in no time nobody can
- * join or sync, and the group would call them together again and again.
+ * The lower bound on a classic group's rebalance timeout. With a timeout of zero no member could
+ * join or sync in time, and the group would rebalance forever.
  */
 export const rebalanceTimeoutMsMin = 1_000;
-/** Of the memory for members, what newcomers may fill: the rest lets present groups rebalance. */
-export const newcomersShareMax = 0.75;
 /**
- * Bytes of the keys of a consumer group's members, each of which repeats the group's id: ten
- * thousand usual ones. One plan may write each four times, and must fit a batch of ten megabytes.
+ * The share of member memory that new members may fill. The rest lets existing groups rebalance.
+ */
+export const newMembersShareMax = 0.75;
+/**
+ * The total size of the record keys of a consumer group's members, enough for 10,000 typical ones.
+ * One plan may write each key four times and must fit in a 10 MB batch.
  */
 export const memberKeysBytesMax = 1_500_000;
-/** Bytes of what the generation says of its members with which a group becomes classic again. */
+/**
+ * The largest total member metadata with which a consumer group is downgraded to a classic group.
+ */
 export const downgradeBytesMax = 3_000_000;

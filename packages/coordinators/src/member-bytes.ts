@@ -2,27 +2,27 @@ import { type Failure, failure } from "@sordini/base";
 import type { GroupCommand } from "./commands.ts";
 import type { PlanContext } from "./draft.ts";
 import { entryBytes } from "./footprint.ts";
-import { newcomersShareMax } from "./limits.ts";
-import { type CoordinatorState, isMember } from "./state.ts";
+import { newMembersShareMax } from "./limits.ts";
+import { type CoordinatorState, isMember, membershipOf } from "./state.ts";
 
-// Members say what they like, and a coordinator keeps it for as long as their sessions last. Kafka
-// bounds the members of one group only; here the bytes of all groups of a broker are bounded.
+// Members can send arbitrary metadata, which the coordinator keeps for as long as their sessions
+// last. Kafka limits only the size of each group. Sordini also limits the bytes of all groups on a
+// broker.
 
-/** Estimated bytes that are kept for a group's members. Costs the same however many they are. */
-export function memberBytesOf({ image, rosters }: CoordinatorState, groupId: string): number {
-  const roster = rosters.get(groupId);
-  const keepers = [roster, image.groups.get(groupId), image.consumerGroups.get(groupId)];
-  const promisedBytes = (roster?.promised.size ?? 0) * entryBytes;
-  const bytes = keepers.reduce((sum, each) => sum + (each?.memberBytes ?? 0), promisedBytes);
+/** Returns the estimated memory of a group's members in bytes. It takes constant time. */
+export function memberBytesOf(state: CoordinatorState, groupId: string): number {
+  const { memberBytes: liveBytes, pendingIds } = membershipOf(state, groupId);
+  const storedBytes = state.image.groups.get(groupId)?.memberBytes ?? 0;
+  const bytes = liveBytes + storedBytes + pendingIds.size * entryBytes;
   return bytes === 0 ? 0 : bytes + 2 * groupId.length;
 }
 
 /**
- * Refuses what a member says when there is no room for it: COORDINATOR_NOT_AVAILABLE, after which
- * clients try again. Leaving and waking are never refused, though a generation that they complete
- * counts its members a second time.
+ * Rejects a command that would exceed the memory limit with COORDINATOR_NOT_AVAILABLE, which
+ * clients retry. Leaving and waking are never rejected, although they can complete a generation,
+ * which counts its members a second time.
  */
-export function checkRoom(
+export function checkMemberMemory(
   command: GroupCommand,
   { before, after }: { readonly before: CoordinatorState; readonly after: CoordinatorState },
   { memberBytes, settings }: PlanContext,
@@ -32,12 +32,12 @@ export function checkRoom(
   if (kind === "consumerHeartbeat" && command.memberEpoch < 0) return null;
   const addedBytes = memberBytesOf(after, groupId) - memberBytesOf(before, groupId);
   if (addedBytes <= 0) return null;
-  const share = isMember(before, command) ? 1 : newcomersShareMax;
+  const share = isMember(before, command) ? 1 : newMembersShareMax;
   const bytesMax = Math.floor(settings.memberBytesMax * share);
   if (memberBytes + addedBytes <= bytesMax) return null;
   return failure(
     "COORDINATOR_NOT_AVAILABLE",
-    `group members take ${memberBytes} of ${bytesMax} bytes on this broker, and this one needs ` +
-      `${addedBytes} more: try again later, or raise sordini.group.members.max.bytes`,
+    `Group members use ${memberBytes} of ${bytesMax} bytes on this broker, and this request ` +
+      `needs ${addedBytes} more. Retry later, or raise sordini.group.members.max.bytes.`,
   );
 }

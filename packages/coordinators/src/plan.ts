@@ -1,4 +1,4 @@
-import { unreachable } from "@sordini/base";
+import { isFailure, unreachable } from "@sordini/base";
 import { planDeleteGroup } from "./admin/delete-group.ts";
 import { planHeartbeat } from "./classic/heartbeat.ts";
 import { planJoinGroup } from "./classic/join-group.ts";
@@ -8,9 +8,8 @@ import type { GroupCommand, GroupReply } from "./commands.ts";
 import { planConsumerHeartbeat, withMemberId } from "./consumer/heartbeat.ts";
 import { checkKeyBytes } from "./consumer/key-bytes.ts";
 import { Draft, type Plan, type PlanContext } from "./draft.ts";
-import { checkRoom } from "./member-bytes.ts";
-import { downgrade, isClassicAgain } from "./migration/downgrade.ts";
-import { undoLostMigration } from "./migration/lost.ts";
+import { checkMemberMemory } from "./member-bytes.ts";
+import { downgrade, hasOnlyClassicMembers } from "./migration/downgrade.ts";
 import {
   planHeartbeatInMixedGroup,
   planJoinMixedGroup,
@@ -19,33 +18,58 @@ import {
 } from "./migration/mixed-group.ts";
 import { planUpgrade } from "./migration/upgrade.ts";
 import { planCommitOffsets } from "./offsets/commit-offsets.ts";
-import { planDeleteOffsets, planForgetTopic } from "./offsets/forget-offsets.ts";
-import type { CoordinatorState } from "./state.ts";
+import { planDeleteOffsets, planDeleteTopicOffsets } from "./offsets/delete-offsets.ts";
+import { unknownMember } from "./errors.ts";
+import { type CoordinatorState, isMember } from "./state.ts";
 import { planWakeGroup } from "./wake-group.ts";
 
 /**
- * Decides what `command` does to `state`, and changes nothing. The state must hold every plan that
- * was made before. Reply and waking answers leave after the records have committed; if they do not,
- * everybody whom the plan answers is told so instead, and the group must be woken.
+ * Decides what `command` does to `state`, without side effects. The state must include all earlier
+ * plans. The caller sends the replies only after the records have committed. If they do not,
+ * it fails those requests and rebuilds the group with `restore`.
  */
 export function plan(state: CoordinatorState, command: GroupCommand, context: PlanContext): Plan {
   const draft = new Draft(state, command.groupId, context);
-  undoLostMigration(draft);
   const before = draft.consumerGroup?.members;
   const reply = decide(draft, command);
   const { consumerGroup } = draft;
   if (consumerGroup !== undefined && consumerGroup.members !== before) {
-    if (isClassicAgain(consumerGroup)) downgrade(draft, consumerGroup);
+    if (hasOnlyClassicMembers(consumerGroup)) downgrade(draft, consumerGroup);
   }
-  const planned = draft.plan(reply);
+  // Offsets do not affect membership, so a failed commit must not abort a rebalance.
+  const survivesFailedAppend = command.kind === "commitOffsets" && draft.hasMembers;
+  const planned = draft.plan(reply, { survivesFailedAppend });
   const refused =
     checkKeyBytes(draft, before) ??
-    checkRoom(command, { before: state, after: planned.state }, context);
+    checkMemberMemory(command, { before: state, after: planned.state }, context);
   return refused === null ? planned : new Draft(state, command.groupId, context).plan(refused);
 }
 
+/**
+ * Checks a reply against the latest state just before it is sent. A commit can take longer than a
+ * session. A member that expired meanwhile gets UNKNOWN_MEMBER_ID instead of partitions that may
+ * already belong to another member (I39).
+ */
+export function revalidateReply(
+  state: CoordinatorState,
+  command: GroupCommand,
+  reply: GroupReply,
+): GroupReply {
+  const { groupId } = command;
+  const memberId = assigneeOf(command, reply);
+  if (memberId === null || isMember(state, { groupId, memberId })) return reply;
+  return unknownMember(groupId, memberId);
+}
+
+/** Returns the member to which the reply assigns partitions, or null if it assigns none. */
+function assigneeOf(command: GroupCommand, reply: GroupReply): string | null {
+  if (isFailure(reply)) return null;
+  if (command.kind === "syncGroup") return command.memberId;
+  return reply.kind === "consumerHeartbeat" && reply.assignment !== null ? reply.memberId : null;
+}
+
 function decide(draft: Draft, command: GroupCommand): GroupReply | null {
-  // Its coordinator assigns, whichever protocol a member speaks.
+  // A consumer group with members serves classic requests itself (migration/mixed-group.ts).
   const isMixed = (draft.consumerGroup?.members.size ?? 0) > 0;
   switch (command.kind) {
     case "joinGroup":
@@ -57,15 +81,15 @@ function decide(draft: Draft, command: GroupCommand): GroupReply | null {
     case "leaveGroup":
       return isMixed ? planLeaveMixedGroup(draft, command) : planLeaveGroup(draft, command);
     case "consumerHeartbeat":
-      return command.memberEpoch === 0 && draft.roster.members.size > 0
+      return command.memberEpoch === 0 && draft.membership.members.size > 0
         ? planUpgrade(draft, withMemberId(draft, command))
         : planConsumerHeartbeat(draft, withMemberId(draft, command));
     case "commitOffsets":
       return planCommitOffsets(draft, command);
     case "deleteOffsets":
       return planDeleteOffsets(draft, command);
-    case "forgetTopic":
-      return planForgetTopic(draft, command);
+    case "deleteTopicOffsets":
+      return planDeleteTopicOffsets(draft, command);
     case "deleteGroup":
       return planDeleteGroup(draft);
     case "wakeGroup":

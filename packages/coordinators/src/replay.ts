@@ -2,56 +2,79 @@ import { PersistentMap } from "@sordini/metadata";
 import { zeroUuid } from "@sordini/wire/data";
 import { replayConsumerGroup } from "./consumer/replay.ts";
 import { footprintOf } from "./footprint.ts";
-import type { ClassicGroup, CommittedOffset, GroupOffsets, Image } from "./image.ts";
+import {
+  type ClassicGroup,
+  type CommittedOffset,
+  consumerGroupOf,
+  type Group,
+  type GroupOffsets,
+  type Image,
+  type TopicOffsets,
+} from "./image.ts";
 import type { CoordinatorRecord, RecordOf } from "./log/records.ts";
 
-/** The image after `record`. It cannot refuse. */
+/** Returns the image after `record`. Replay cannot fail. */
 export function replay(image: Image, record: CoordinatorRecord): Image {
   switch (record.kind) {
     case "offsetCommit":
       return replayOffsetCommit(image, record);
-    case "groupMetadata":
-      return replayGroupMetadata(image, record);
+    case "groupMetadata": {
+      // The generation may decrease if the group was recreated and its tombstone compacted away.
+      const group = record.value === null ? undefined : toClassicGroup(record.value);
+      return withGroup(image, { groupId: record.key.group, type: "classic" }, group);
+    }
     default: {
       const { groupId } = record.key;
-      const { consumerGroups } = image;
-      const group = replayConsumerGroup(consumerGroups.get(groupId), record);
-      if (group === undefined) return { ...image, consumerGroups: consumerGroups.delete(groupId) };
-      return { ...image, consumerGroups: consumerGroups.set(groupId, group) };
+      const group = replayConsumerGroup(consumerGroupOf(image, groupId), record);
+      return withGroup(image, { groupId, type: "consumer" }, group);
     }
   }
 }
 
 /**
- * As `replay` of one after the other. Neighbours that commit offsets of one group in one topic,
- * which is most of a log, change the image once.
+ * Stores or deletes a group. A tombstone deletes only a group of its own type: when a group changes
+ * type, the tombstone of the old type may follow the first records of the new type.
+ */
+function withGroup(
+  image: Image,
+  { groupId, type }: { readonly groupId: string; readonly type: Group["type"] },
+  group: Group | undefined,
+): Image {
+  const { groups } = image;
+  if (group !== undefined) return { ...image, groups: groups.set(groupId, group) };
+  return groups.get(groupId)?.type === type ? { ...image, groups: groups.delete(groupId) } : image;
+}
+
+/**
+ * Replays the records in order. Consecutive commits for one group and topic, which make up most of
+ * a log, are applied to the image in one step.
  */
 export function replayAll(before: Image, records: Iterable<CoordinatorRecord>): Image {
   let image = before;
-  let run: { readonly of: GroupTopic; readonly offsets: [number, CommittedOffset][] } | null = null;
-  const endRun = (): void => {
-    if (run === null) return;
-    const { of, offsets } = run;
+  let pending: { readonly of: GroupTopic; readonly offsets: [number, CommittedOffset][] } | null =
+    null;
+  const flush = (): void => {
+    if (pending === null) return;
+    const { of, offsets } = pending;
     image = changeOffsets(image, of, (ofTopic) => ofTopic.setAll(offsets));
-    run = null;
+    pending = null;
   };
   for (const record of records) {
     if (record.kind !== "offsetCommit" || record.value === null) {
-      endRun();
+      flush();
       image = replay(image, record);
       continue;
     }
     const { key, value } = record;
-    if (run?.of.group !== key.group || run.of.topic !== key.topic) endRun();
-    run ??= { of: key, offsets: [] };
-    run.offsets.push([key.partition, committedOffsetOf(value)]);
+    if (pending?.of.group !== key.group || pending.of.topic !== key.topic) flush();
+    pending ??= { of: key, offsets: [] };
+    pending.offsets.push([key.partition, committedOffsetOf(value)]);
   }
-  endRun();
+  flush();
   return image;
 }
 
 type GroupTopic = Pick<RecordOf<"offsetCommit">["key"], "group" | "topic">;
-type TopicOffsets = PersistentMap<number, CommittedOffset>;
 
 function replayOffsetCommit(image: Image, { key, value }: RecordOf<"offsetCommit">): Image {
   const { partition } = key;
@@ -87,13 +110,7 @@ function committedOffsetOf(value: NonNullable<RecordOf<"offsetCommit">["value"]>
   };
 }
 
-function replayGroupMetadata(image: Image, { key, value }: RecordOf<"groupMetadata">): Image {
-  if (value === null) return { ...image, groups: image.groups.delete(key.group) };
-  // The generation may go back: the group began anew, and compaction took the tombstone in between.
-  return { ...image, groups: image.groups.set(key.group, classicGroupOf(value)) };
-}
-
-function classicGroupOf(value: NonNullable<RecordOf<"groupMetadata">["value"]>): ClassicGroup {
+function toClassicGroup(value: NonNullable<RecordOf<"groupMetadata">["value"]>): ClassicGroup {
   const { protocolType, generation, protocol, leader, currentStateTimestamp } = value;
   const members = value.members.map((member) => ({
     memberId: member.memberId,
@@ -106,6 +123,7 @@ function classicGroupOf(value: NonNullable<RecordOf<"groupMetadata">["value"]>):
     assignment: member.assignment,
   }));
   return {
+    type: "classic",
     protocolType,
     generation,
     protocol,

@@ -1,23 +1,23 @@
 import type { Millis } from "@sordini/base";
 
-/** The broker's settings for groups. Each has Kafka's name in `defaultSettings`. */
+/** The broker's group settings. `defaultSettings` gives the configuration key of each. */
 export interface GroupSettings {
   readonly sessionTimeoutMsMin: Millis;
   readonly sessionTimeoutMsMax: Millis;
   readonly initialRebalanceDelayMs: Millis;
-  /** Members of a classic group. */
+  /** The most members that a classic group may have. */
   readonly groupSizeMax: number;
-  /** Of members of consumer groups, who do not choose one. */
+  /** The session timeout in consumer groups, whose members cannot choose their own. */
   readonly consumerSessionTimeoutMs: Millis;
   readonly consumerHeartbeatIntervalMs: Millis;
-  /** Members of a consumer group. */
+  /** The most members that a consumer group may have. */
   readonly consumerGroupSizeMax: number;
   /** Memory for the members of all groups of one broker. */
   readonly memberBytesMax: number;
   /** How long the offsets of a group are kept after its last member has left. */
   readonly offsetsRetentionMs: Millis;
   readonly offsetsRetentionCheckIntervalMs: Millis;
-  /** Characters of what a client keeps with an offset. */
+  /** The longest metadata that a client may store with an offset, in characters. */
   readonly offsetMetadataLengthMax: number;
 }
 

@@ -1,68 +1,81 @@
 import { PersistentMap } from "@sordini/metadata";
 import type { ConsumerGroup } from "./consumer/group.ts";
 import { emptyImage, type Image } from "./image.ts";
-import { emptyRoster, type Roster } from "./roster.ts";
+import {
+  asClassic,
+  emptyMembership,
+  type LiveGroup,
+  type ClassicMembership,
+} from "./live-group.ts";
 
-/**
- * All that a coordinator decides upon. A plan changes both halves at once, but only the records are
- * sure to come true: a roster must be right, or mend itself, whatever became of them.
- */
+/** The complete state of the group coordinator for one partition of `__consumer_offsets`. */
 export interface CoordinatorState {
-  /** What the log says. */
+  /** The state that the log describes. */
   readonly image: Image;
-  /**
-   * By group, what is known besides: who was heard from, who waits for whom. It is gone with the
-   * coordinator, and `takeOver` begins it anew from the image. Absent: nobody is here.
-   */
-  readonly rosters: PersistentMap<string, Roster>;
+  /** The in-memory state of each group that has a deadline. */
+  readonly liveGroups: PersistentMap<string, LiveGroup>;
 }
 
-export const emptyState: CoordinatorState = { image: emptyImage, rosters: PersistentMap.empty() };
+export const emptyState: CoordinatorState = {
+  image: emptyImage,
+  liveGroups: PersistentMap.empty(),
+};
 
-/** Whether the group counts it among its members at this moment, whichever protocol it speaks. */
+/** Returns the ids of all groups that have metadata or offsets in the image. */
+export function groupIdsOf({ groups, offsets }: Image): readonly string[] {
+  return [...new Set([...groups.keys(), ...offsets.keys()])];
+}
+
+/** Returns the current members of a classic group. It is empty for any other group. */
+export function membershipOf({ liveGroups }: StateView, groupId: string): ClassicMembership {
+  return asClassic(liveGroups.get(groupId) ?? emptyMembership);
+}
+
+/** Returns whether the member currently belongs to the group, whichever protocol it uses. */
 export function isMember(
-  { image, rosters }: CoordinatorState,
+  state: CoordinatorState,
   { groupId, memberId }: { readonly groupId: string; readonly memberId: string },
 ): boolean {
-  const keepers = [rosters.get(groupId), image.consumerGroups.get(groupId)];
-  return keepers.some((keeper) => keeper?.members.has(memberId) === true);
+  if (membershipOf(state, groupId).members.has(memberId)) return true;
+  const group = state.image.groups.get(groupId);
+  return group?.type === "consumer" && group.members.has(memberId);
 }
 
-/** As Kafka names them. */
+/** The states of a group, with Kafka's names. */
 export type GroupState =
   | "Empty"
   | "PreparingRebalance"
   | "CompletingRebalance"
   | "Stable"
-  /** Members of a consumer group have yet to let go of something, or to get it. */
+  /** Some members of a consumer group have not reached their target assignment yet. */
   | "Reconciling"
-  /** There is no such group. */
+  /** The group does not exist. */
   | "Dead";
 
-interface Known {
+interface StateView {
   readonly image: Image;
-  readonly rosters: Pick<CoordinatorState["rosters"], "get">;
+  readonly liveGroups: Pick<CoordinatorState["liveGroups"], "get">;
 }
 
-export function stateOf({ image, rosters }: Known, groupId: string): GroupState {
-  const consumerGroup = image.consumerGroups.get(groupId);
-  if (consumerGroup !== undefined) return stateOfConsumerGroup(consumerGroup);
-  const group = image.groups.get(groupId);
-  const { round, promised, expiryCheckAt } = rosters.get(groupId) ?? emptyRoster;
+/** Returns the state that ListGroups and DescribeGroups report for the group. */
+export function stateOf(state: StateView, groupId: string): GroupState {
+  const group = state.image.groups.get(groupId);
+  if (group?.type === "consumer") return stateOfConsumerGroup(group);
+  const { round, pendingIds, expiryCheckAt } = membershipOf(state, groupId);
   if (round?.kind === "join") return "PreparingRebalance";
   if (group === undefined) {
-    const exists = image.offsets.has(groupId) || promised.size > 0 || expiryCheckAt > 0;
+    const exists = state.image.offsets.has(groupId) || pendingIds.size > 0 || expiryCheckAt > 0;
     return exists ? "Empty" : "Dead";
   }
   if (group.members.size === 0) return "Empty";
   return group.settledAt === -1 ? "CompletingRebalance" : "Stable";
 }
 
-function stateOfConsumerGroup({ members, parts, epoch }: ConsumerGroup): GroupState {
+function stateOfConsumerGroup({ members, assignments, epoch }: ConsumerGroup): GroupState {
   if (members.size === 0) return "Empty";
-  const isFollowed = members.keys().every((memberId) => {
-    const part = parts.get(memberId);
-    return part?.state === "stable" && part.epoch === epoch;
+  const isReconciled = members.keys().every((memberId) => {
+    const current = assignments.get(memberId);
+    return current?.state === "stable" && current.epoch === epoch;
   });
-  return isFollowed ? "Stable" : "Reconciling";
+  return isReconciled ? "Stable" : "Reconciling";
 }

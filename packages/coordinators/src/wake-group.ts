@@ -1,13 +1,15 @@
-import { endWaits } from "./classic/end-waits.ts";
+import { expireClassicDeadlines } from "./classic/deadlines.ts";
 import { type Done, done } from "./commands.ts";
-import { endSessions } from "./consumer/end-sessions.ts";
+import { updateConsumerGroup } from "./consumer/update.ts";
 import type { Draft } from "./draft.ts";
 import { expireOffsets } from "./offsets/expire-offsets.ts";
+import { nextDeadline } from "./live-group.ts";
 
-/** Does what is due, and finds out when the next thing is. */
+/** Handles the group's expired deadlines and offsets, and computes when to wake it next. */
 export function planWakeGroup(draft: Draft): Done {
-  endSessions(draft);
-  const wakeAt = Math.min(endWaits(draft), expireOffsets(draft));
-  draft.enroll({ ...draft.roster, wakeAt });
+  updateConsumerGroup(draft);
+  if (draft.live.type === "classic") expireClassicDeadlines(draft);
+  const wakeAt = Math.min(nextDeadline(draft.live), expireOffsets(draft));
+  draft.setLive({ ...draft.live, wakeAt });
   return done;
 }

@@ -5,16 +5,16 @@ import { range } from "../src/assignors/range.ts";
 import { uniform } from "../src/assignors/uniform.ts";
 import { keysOf, noPartitions } from "../src/index.ts";
 
-/** Partition `i` of a topic has its replicas in racks `i` and `i + 1` of three. */
+/** Partition `i` has its replicas in racks `i` and `i + 1`, modulo three. */
 function topicWith(partitions: number) {
   const racksOf = (partition: number) => [`r${partition % 3}`, `r${(partition + 1) % 3}`];
   return { partitions, racksOf };
 }
 
 interface Group {
-  /** Partitions of topics "0", "1", ... */
+  /** The partition counts of topics "0", "1" and so on. */
   readonly topics: readonly number[];
-  /** Of each member, which topics it wants. */
+  /** The topics that each member subscribes to. */
   readonly members: readonly (readonly string[])[];
 }
 
@@ -35,7 +35,7 @@ const topics = fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLengt
 const wanted = fc.uniqueArray(fc.constantFrom("0", "1", "2", "3"), { minLength: 1 });
 const group = fc.record({ topics, members: fc.array(wanted, { minLength: 1, maxLength: 6 }) });
 const all = ["0", "1", "2", "3"];
-const alike = fc.record({
+const uniformGroup = fc.record({
   topics,
   members: fc.array(fc.constant(all), { minLength: 1, maxLength: 6 }),
 });
@@ -44,7 +44,7 @@ function partitionsOf(targets: Targets): readonly string[] {
   return [...targets.values()].flatMap(keysOf).toSorted();
 }
 
-/** How many partitions have another owner. */
+/** Counts the partitions whose owner changed. */
 function moved(before: Targets, after: Targets): number {
   const kept = [...after].flatMap(([memberId, target]) => {
     const had = new Set(keysOf(before.get(memberId) ?? noPartitions));
@@ -59,8 +59,8 @@ const both: readonly (readonly [string, Assignor])[] = [
 ];
 
 describe.each(both)("%s", (_, assign) => {
-  test("gives each partition that somebody wants to one who wants it", () => {
-    const law = fc.property(group, group, (earlier, later) => {
+  test("assigns every subscribed partition to exactly one subscriber", () => {
+    const property = fc.property(group, group, (earlier, later) => {
       const input = inputOf(later, assign(inputOf(earlier)));
       const targets = assign(input);
       const expected = [...input.topics].flatMap(([topicId, { partitions }]) => {
@@ -73,10 +73,10 @@ describe.each(both)("%s", (_, assign) => {
         expect(given.filter((topicId) => !subscribed.has(topicId))).toEqual([]);
       }
     });
-    fc.assert(law, { numRuns: 100 });
+    fc.assert(property, { numRuns: 100 });
   });
 
-  test("gives members that join one by one the partitions of their racks", () => {
+  test("gives members that join one by one the partitions in their racks", () => {
     const topic = { partitions: 6, racksOf: (partition: number) => [`r${partition % 3}`] };
     let targets: Targets = new Map();
     for (const length of [1, 2, 3]) {
@@ -87,18 +87,18 @@ describe.each(both)("%s", (_, assign) => {
     expect(shown).toEqual(["0,3", "1,4", "2,5"]);
   });
 
-  test("leaves everything where it is when nothing changes", () => {
-    const law = fc.property(group, (same) => {
+  test("moves nothing when the input does not change", () => {
+    const property = fc.property(group, (same) => {
       const before = assign(inputOf(same));
       expect(assign(inputOf(same, before))).toEqual(before);
     });
-    fc.assert(law, { numRuns: 100 });
+    fc.assert(property, { numRuns: 100 });
   });
 });
 
 describe("uniform", () => {
-  test("gives all who want the same as much, and moves no more than that takes", () => {
-    const law = fc.property(alike, alike, (earlier, later) => {
+  test("balances members with equal subscriptions and moves few partitions", () => {
+    const property = fc.property(uniformGroup, uniformGroup, (earlier, later) => {
       const before = uniform(inputOf(earlier));
       const after = uniform(inputOf(later, before));
       const sizes = [...after.values()].map((target) => keysOf(target).length);
@@ -111,23 +111,23 @@ describe("uniform", () => {
         };
         return Math.min(keysOf(target).filter(stays).length, most);
       });
-      // At most one more for each member that may have one more than others.
+      // Allow one extra move for each member, since a member may get one partition more.
       const total = partitionsOf(after).length;
       const unavoidable = total - kept.reduce((a, b) => a + b, 0);
       expect(moved(before, after)).toBeLessThanOrEqual(unavoidable + later.members.length);
     });
-    fc.assert(law, { numRuns: 200 });
+    fc.assert(property, { numRuns: 200 });
   });
 
   test("prefers replicas in the member's rack", () => {
     const targets = uniform(inputOf({ topics: [6], members: [["0"], ["0"], ["0"]] }));
     const shown = [...targets].map(([memberId, target]) => `${memberId} ${keysOf(target).join()}`);
-    // Partition 1 is in racks r1 and r2, so that it goes to m1 or m2, which are there.
+    // Partition 1 is in racks r1 and r2, so it goes to m1 or m2.
     expect(shown).toEqual(["m0 0:0,0:3", "m1 0:1,0:4", "m2 0:2,0:5"]);
   });
 });
 
-test("range gives the same numbers of topics that are alike to one member", () => {
+test("range gives a member the same partition numbers of co-partitioned topics", () => {
   const input = inputOf({ topics: [5, 5], members: [all, all] });
   const shown = (targets: Targets) =>
     [...targets.values()].map((target) => [...target.values()].join(" "));

@@ -1,15 +1,22 @@
 import { assert, isFailure } from "@sordini/base";
 import * as fc from "fast-check";
-import type { CallId, GroupReply, Heartbeat, JoinGroupReply } from "../src/index.ts";
+import {
+  type CallId,
+  classicGroupOf,
+  consumerGroupOf,
+  type GroupReply,
+  type Heartbeat,
+  type JoinGroupReply,
+} from "../src/index.ts";
 import {
   consumerAssignment,
   consumerSubscription,
   readAssignment,
 } from "../src/consumer-protocol.ts";
-import { Coordinator, isReply, type Question } from "./coordinator.ts";
+import { Coordinator, isReply, type Request } from "./coordinator.ts";
 
-// Consumers that do what Kafka's clients do, and a hand that lets them join, stop and come back,
-// and coordinators fail, in any order.
+// Models of Kafka's classic consumers, and random events that start, stop and restart them and make
+// the coordinator fail.
 
 export const groupId = "readers";
 export const partitions: readonly number[] = [0, 1, 2, 3];
@@ -39,11 +46,11 @@ export const events: fc.Arbitrary<readonly Event[]> = fc.array(
 
 interface Client {
   readonly name: string;
-  /** Two of them are static members. */
+  /** The last two clients are static members. */
   readonly instanceId: string | null;
   memberId: string;
   generation: JoinGroupReply | null;
-  /** What it reads, and where it is. */
+  /** The client's position in each partition that it owns. */
   owned: Map<number, number> | null;
   waitsFor: CallId | null;
   isRunning: boolean;
@@ -54,7 +61,7 @@ export class Clients {
   readonly clients: readonly Client[] = [null, null, null, "d", "e"].map((instanceId, i) => ({
     name: `client${i}`,
     instanceId,
-    ...nobody,
+    ...freshClient,
   }));
   #commits = true;
 
@@ -62,71 +69,74 @@ export class Clients {
     this.coordinator = coordinator;
   }
 
-  happen(event: Event): void {
+  apply(event: Event): void {
     const { coordinator } = this;
     if (event.kind === "pass") for (const _ of coordinator.pass(event.seconds * 1000));
-    else if ("client" in event) this.#happenTo(this.clients[event.client] as Client, event.kind);
+    else if ("client" in event) this.#applyTo(this.clients[event.client] as Client, event.kind);
     else if (event.kind === "failOver") coordinator.failOver();
     else this.#commits = false;
-    this.listen();
+    this.deliverReplies();
   }
 
-  /** Those who wait hear what became of it. */
-  listen(): void {
+  /** Delivers the replies to deferred requests. */
+  deliverReplies(): void {
     for (const client of this.clients) {
-      const answer = this.coordinator.answers.get(client.waitsFor ?? 0);
-      if (answer !== undefined) this.#hear(client, answer);
+      const reply = this.coordinator.replies.get(client.waitsFor ?? 0);
+      if (reply !== undefined) this.#receive(client, reply);
     }
   }
 
-  /** Where whoever gets the partition begins. */
+  /** Returns the committed offset, at which a new owner of the partition starts. */
   committed(partition: number): number {
     const offsets = this.coordinator.state.image.offsets.get(groupId);
     return offsets?.get("flights")?.get(partition)?.offset ?? 0;
   }
 
-  #happenTo(client: Client, kind: Act): void {
+  #applyTo(client: Client, kind: Act): void {
     if (kind === "act") {
       if (client.isRunning && client.waitsFor === null) this.#act(client);
       return;
     }
     const { memberId, instanceId } = client;
     if (kind === "leave" && client.waitsFor === null && instanceId === null && memberId !== "") {
-      this.#ask(client, { kind: "leaveGroup", groupId, members: [{ memberId, instanceId }] });
+      this.#send(client, { kind: "leaveGroup", groupId, members: [{ memberId, instanceId }] });
     }
-    Object.assign(client, { ...nobody, isRunning: kind === "restart" });
+    Object.assign(client, { ...freshClient, isRunning: kind === "restart" });
   }
 
-  /** Joins, asks for its part, or says that it is alive: whatever comes next. */
+  /** Sends the client's next request: JoinGroup, SyncGroup, Heartbeat or OffsetCommit. */
   #act(client: Client): void {
     const { memberId, instanceId, generation, owned } = client;
     if (generation === null) {
-      this.#ask(client, joinAs(client));
+      this.#send(client, joinAs(client));
       return;
     }
     const identity = { groupId, memberId, instanceId, generation: generation.generation };
-    const beat: Question = { kind: "heartbeat", ...identity };
+    const heartbeat: Request = { kind: "heartbeat", ...identity };
     if (owned !== null) {
-      this.#ask(client, this.coordinator.now % 2_000 === 0 ? progress(identity, owned) : beat);
+      this.#send(
+        client,
+        this.coordinator.now % 2_000 === 0 ? progress(identity, owned) : heartbeat,
+      );
       return;
     }
     const isLeader = generation.leader === memberId && !generation.skipAssignment;
-    const assignments = isLeader ? shareOut(generation) : [];
+    const assignments = isLeader ? assignRoundRobin(generation) : [];
     const protocol = { protocolType: "consumer", protocol: generation.protocol };
-    this.#ask(client, { kind: "syncGroup", ...identity, ...protocol, assignments });
+    this.#send(client, { kind: "syncGroup", ...identity, ...protocol, assignments });
   }
 
-  #ask(client: Client, question: Question): void {
+  #send(client: Client, request: Request): void {
     const commits = this.#commits;
-    const { plan, call } = this.coordinator.submit(question, { commits });
+    const { plan, call } = this.coordinator.submit(request, { commits });
     const isLost = !commits && plan.records.length > 0;
     if (isLost) this.#commits = true;
     client.waitsFor = call;
-    if (plan.reply !== null) this.#hear(client, isLost ? null : plan.reply);
+    if (plan.reply !== null) this.#receive(client, isLost ? null : plan.reply);
   }
 
-  /** Null: the coordinator is gone, or could not write down what it had decided. */
-  #hear(client: Client, reply: GroupReply | null): void {
+  /** Handles a reply. Null means that the coordinator failed or its records did not commit. */
+  #receive(client: Client, reply: GroupReply | null): void {
     client.waitsFor = null;
     if (isReply(reply, "joinGroup")) {
       client.memberId = reply.memberId;
@@ -134,12 +144,12 @@ export class Clients {
       client.owned = null;
     } else if (isReply(reply, "done")) {
       const { image } = this.coordinator.state;
-      const epoch = image.consumerGroups.get(groupId)?.parts.get(client.memberId)?.epoch;
-      const present = image.groups.get(groupId)?.generation ?? epoch;
-      assert(client.generation?.generation === present, "only its newest members are heard (I40)");
+      const epoch = consumerGroupOf(image, groupId)?.assignments.get(client.memberId)?.epoch;
+      const current = classicGroupOf(image, groupId)?.generation ?? epoch;
+      assert(client.generation?.generation === current, "I40: an old generation was accepted");
     } else if (isReply(reply, "syncGroup")) {
-      const part = readAssignment(reply.assignment)?.flatMap((topic) => topic.partitions) ?? [];
-      client.owned = new Map(part.map((partition) => [partition, this.committed(partition)]));
+      const assigned = readAssignment(reply.assignment)?.flatMap((topic) => topic.partitions) ?? [];
+      client.owned = new Map(assigned.map((partition) => [partition, this.committed(partition)]));
     } else if (reply !== null && isFailure(reply)) {
       if ("memberId" in reply) client.memberId = reply.memberId as string;
       if (reply.error === "UNKNOWN_MEMBER_ID") client.memberId = "";
@@ -150,11 +160,17 @@ export class Clients {
   }
 }
 
-const nobody = { memberId: "", generation: null, owned: null, waitsFor: null, isRunning: true };
+const freshClient = {
+  memberId: "",
+  generation: null,
+  owned: null,
+  waitsFor: null,
+  isRunning: true,
+};
 
 const subscription = consumerSubscription.encode({ topics: ["flights"], userData: null }, 1);
 
-function joinAs({ name, memberId, instanceId }: Client): Question {
+function joinAs({ name, memberId, instanceId }: Client): Request {
   return {
     kind: "joinGroup",
     groupId,
@@ -162,7 +178,7 @@ function joinAs({ name, memberId, instanceId }: Client): Question {
     instanceId,
     clientId: name,
     clientHost: "/10.0.0.1",
-    // Static members outlast a generation that they did not join.
+    // The longer session lets a static member survive a generation that it did not join.
     sessionTimeoutMs: instanceId === null ? 10_000 : 30_000,
     rebalanceTimeoutMs: 8_000,
     protocolType: "consumer",
@@ -172,8 +188,8 @@ function joinAs({ name, memberId, instanceId }: Client): Question {
   };
 }
 
-/** It has read a record more of each. */
-function progress(identity: Omit<Heartbeat, "kind">, owned: Map<number, number>): Question {
+/** Consumes one record from each partition and builds the commit. */
+function progress(identity: Omit<Heartbeat, "kind">, owned: Map<number, number>): Request {
   for (const [partition, offset] of owned) owned.set(partition, offset + 1);
   const offsets = [...owned].map(([partition, offset]) => {
     return { topic: "flights", partition, offset, leaderEpoch: -1, metadata: "" };
@@ -181,10 +197,10 @@ function progress(identity: Omit<Heartbeat, "kind">, owned: Map<number, number>)
   return { kind: "commitOffsets", ...identity, retentionMs: -1, offsets };
 }
 
-function shareOut({ members }: JoinGroupReply) {
+function assignRoundRobin({ members }: JoinGroupReply) {
   return members.map(({ memberId }, i) => {
-    const part = partitions.filter((partition) => partition % members.length === i);
-    const assignedPartitions = [{ topic: "flights", partitions: part }];
+    const assigned = partitions.filter((partition) => partition % members.length === i);
+    const assignedPartitions = [{ topic: "flights", partitions: assigned }];
     return {
       memberId,
       assignment: consumerAssignment.encode({ assignedPartitions, userData: null }),

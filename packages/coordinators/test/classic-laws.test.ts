@@ -5,22 +5,24 @@ import { Clients, type Event, events, groupId, partitions } from "./classic-clie
 
 const runs = { numRuns: 20 * inject("runsFactor") };
 
-/** Every plan on the way is checked, too (invariants.ts). */
+/** Applies the events. Every plan is also checked against invariants.ts. */
 function clientsAfter(history: readonly Event[]): Clients {
   const clients = new Clients();
-  for (const event of history) clients.happen(event);
+  for (const event of history) clients.apply(event);
   return clients;
 }
 
-describe("whatever clients, time and coordinators do", () => {
-  test("no partition has two readers in a generation (I39), and no offset goes back (I41)", () => {
-    const law = fc.property(events, (history) => {
+describe("a classic group under any sequence of client actions and failures", () => {
+  test("never has two owners of a partition in a generation (I39) or loses an offset (I41)", () => {
+    const property = fc.property(events, (history) => {
       const clients = new Clients();
       let before = partitions.map(() => 0);
       for (const event of history) {
-        clients.happen(event);
-        const owned = clients.clients.flatMap(({ generation, owned: part }) =>
-          [...(part?.keys() ?? [])].map((partition) => `${generation?.generation}:${partition}`),
+        clients.apply(event);
+        const owned = clients.clients.flatMap(({ generation, owned: positions }) =>
+          [...(positions?.keys() ?? [])].map(
+            (partition) => `${generation?.generation}:${partition}`,
+          ),
         );
         expect(new Set(owned).size).toBe(owned.length);
         const now = partitions.map((partition) => clients.committed(partition));
@@ -30,35 +32,35 @@ describe("whatever clients, time and coordinators do", () => {
       const { log, state } = clients.coordinator;
       expect(replayAll(emptyImage, log.map(decodeRecord))).toEqual(state.image);
     });
-    fc.assert(law, runs);
+    fc.assert(property, runs);
   });
 
-  test("every wait ends, also when nobody says anything any more", () => {
-    const law = fc.property(events, (history) => {
+  test("completes every waiting request, even if all clients fall silent", () => {
+    const property = fc.property(events, (history) => {
       const clients = clientsAfter(history);
-      clients.happen({ kind: "pass", seconds: 301 });
+      clients.apply({ kind: "pass", seconds: 301 });
       expect(clients.coordinator.waiting.size).toBe(0);
-      clients.happen({ kind: "pass", seconds: 30 });
+      clients.apply({ kind: "pass", seconds: 30 });
       expect(["Empty", "Dead"]).toContain(stateOf(clients.coordinator.state, groupId));
-      clients.happen({ kind: "pass", seconds: 8 * 86_400 });
-      const { image, rosters } = clients.coordinator.state;
-      expect([image.groups.size, image.offsets.size, rosters.size]).toEqual([0, 0, 0]);
+      clients.apply({ kind: "pass", seconds: 8 * 86_400 });
+      const { image, liveGroups } = clients.coordinator.state;
+      expect([image.groups.size, image.offsets.size, liveGroups.size]).toEqual([0, 0, 0]);
     });
-    fc.assert(law, runs);
+    fc.assert(property, runs);
   });
 
-  test("the group converges once it is left in peace: everybody reads something (L5)", () => {
-    const law = fc.property(events, (history) => {
+  test("converges to a stable, complete assignment once the failures stop (L5)", () => {
+    const property = fc.property(events, (history) => {
       const clients = clientsAfter(history);
-      for (const [client] of clients.clients.entries()) clients.happen({ kind: "restart", client });
+      for (const [client] of clients.clients.entries()) clients.apply({ kind: "restart", client });
       for (let second = 0; second < 90; second += 1) {
-        for (const [client] of clients.clients.entries()) clients.happen({ kind: "act", client });
-        clients.happen({ kind: "pass", seconds: 1 });
+        for (const [client] of clients.clients.entries()) clients.apply({ kind: "act", client });
+        clients.apply({ kind: "pass", seconds: 1 });
       }
       const owned = clients.clients.flatMap((client) => [...(client.owned?.keys() ?? [])]);
       expect(owned.toSorted((a, b) => a - b)).toEqual(partitions);
       expect(stateOf(clients.coordinator.state, groupId)).toBe("Stable");
     });
-    fc.assert(law, { numRuns: 10 });
+    fc.assert(property, { numRuns: 10 });
   });
 });

@@ -1,6 +1,6 @@
 import { emptyImage, type Image, replay, topicByName } from "@sordini/metadata";
 
-/** An id in Kafka's form that shows the name it was made of. */
+/** Returns a valid Kafka UUID in which the name is still readable. */
 export function uuidOf(name: string): string {
   return (
     name
@@ -10,7 +10,7 @@ export function uuidOf(name: string): string {
   );
 }
 
-/** The cluster with a topic more, whose partition `i` is on brokers `i` and `i + 1` of three. */
+/** Adds a topic whose partition `i` is on brokers `i` and `i + 1`, modulo three. */
 export function withTopic(
   cluster: Image,
   name: string,

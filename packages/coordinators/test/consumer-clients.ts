@@ -3,6 +3,7 @@ import * as fc from "fast-check";
 import {
   type Assignment,
   assignmentOf,
+  consumerGroupOf,
   type ConsumerHeartbeatReply,
   isWithin,
   joined,
@@ -10,10 +11,10 @@ import {
   noPartitions,
   topicPartitionsOf,
 } from "../src/index.ts";
-import { Coordinator, isReply, type Question } from "./coordinator.ts";
+import { Coordinator, isReply, type Request } from "./coordinator.ts";
 
-// Members of a consumer group that do what Kafka's clients do, and a hand that lets them come and
-// go, and coordinators fail, in any order.
+// Models of Kafka's KIP-848 consumers, and random events that start, stop and restart them and make
+// the coordinator fail.
 
 export const groupId = "readers";
 
@@ -21,7 +22,7 @@ type Act = "act" | "linger" | "stop" | "leave" | "restart";
 export type Event =
   | { readonly kind: Act; readonly client: number }
   | { readonly kind: "pass"; readonly seconds: number }
-  | { readonly kind: "failOver" | "loseNextCommit" | "loseNextAnswer" | "grow" };
+  | { readonly kind: "failOver" | "loseNextCommit" | "loseNextResponse" | "grow" };
 
 const client = fc.nat({ max: 4 });
 export const events: fc.Arbitrary<readonly Event[]> = fc.array(
@@ -37,7 +38,7 @@ export const events: fc.Arbitrary<readonly Event[]> = fc.array(
       }),
     },
     fc.record({
-      kind: fc.constantFrom("failOver", "loseNextCommit", "loseNextAnswer", "grow"),
+      kind: fc.constantFrom("failOver", "loseNextCommit", "loseNextResponse", "grow"),
     }),
   ),
   { maxLength: 60, size: "max" },
@@ -47,15 +48,15 @@ interface Client {
   readonly name: string;
   readonly instanceId: string | null;
   readonly topics: readonly string[];
-  /** Each process makes itself a new one. */
+  /** Each new process generates a new member id. */
   memberId: string;
   epoch: number;
-  /** What it reads from. */
+  /** The partitions that the client is consuming. */
   owned: Assignment;
-  /** What it was told to have. */
+  /** The latest assignment that the client received. */
   assigned: Assignment;
-  /** An answer was lost: it says all that there is to say, to hear all. */
-  isUnsure: boolean;
+  /** Whether the client lost a response and must therefore send a full request. */
+  needsFullRequest: boolean;
   isRunning: boolean;
 }
 
@@ -69,54 +70,56 @@ export class Clients {
   }));
   #processes = 0;
   #commits = true;
-  #answers = true;
+  #responds = true;
 
   constructor(coordinator = new Coordinator()) {
     this.coordinator = coordinator;
   }
 
-  happen(event: Event): void {
+  apply(event: Event): void {
     const { coordinator } = this;
     if (event.kind === "pass") for (const _ of coordinator.pass(event.seconds * 1000));
-    else if ("client" in event) this.#happenTo(this.clients[event.client] as Client, event.kind);
+    else if ("client" in event) this.#applyTo(this.clients[event.client] as Client, event.kind);
     else if (event.kind === "failOver") coordinator.failOver();
     else if (event.kind === "loseNextCommit") this.#commits = false;
-    else if (event.kind === "loseNextAnswer") this.#answers = false;
+    else if (event.kind === "loseNextResponse") this.#responds = false;
     else {
       coordinator.addPartitions("flights", 1);
       coordinator.submit({ kind: "wakeGroup", groupId });
     }
   }
 
-  /** Clients that the coordinator knows, and that have not lost touch. */
+  /** The running clients that the coordinator still considers members. */
   get members(): readonly Client[] {
-    const parts = this.coordinator.state.image.consumerGroups.get(groupId)?.parts;
+    const assignments = consumerGroupOf(this.coordinator.state.image, groupId)?.assignments;
     return this.clients.filter(({ memberId, epoch, isRunning }) => {
-      const part = parts?.get(memberId);
-      return isRunning && part !== undefined && [part.epoch, part.previousEpoch].includes(epoch);
+      const current = assignments?.get(memberId);
+      return (
+        isRunning && current !== undefined && [current.epoch, current.previousEpoch].includes(epoch)
+      );
     });
   }
 
-  #happenTo(client: Client, kind: Act): void {
+  #applyTo(client: Client, kind: Act): void {
     if (kind === "act" || kind === "linger") {
-      // It lets go of what it is not to have any more, and begins with what is new.
+      // With "act" the client applies its latest assignment. With "linger" it delays that.
       if (kind === "act") client.owned = client.assigned;
-      if (client.isRunning) this.#beat(client, kind === "linger" && client.epoch > 0);
+      if (client.isRunning) this.#heartbeat(client, kind === "linger" && client.epoch > 0);
       return;
     }
     if (kind === "leave" && client.isRunning && client.epoch > 0) {
-      this.#ask({ ...beatOf(client), memberEpoch: client.instanceId === null ? -1 : -2 });
+      this.#send({ ...heartbeatOf(client), memberEpoch: client.instanceId === null ? -1 : -2 });
     }
     this.#processes += 1;
     Object.assign(client, joining(`${client.name}.${this.#processes}`));
     client.isRunning = kind === "restart";
   }
 
-  #beat(client: Client, isLingering: boolean): void {
+  #heartbeat(client: Client, isLingering: boolean): void {
     const read = topicPartitionsOf(joined(client.owned, client.assigned));
-    const owned = client.isUnsure ? read : null;
-    const reply = this.#ask(isLingering ? { ...beatOf(client), owned } : beatOf(client));
-    client.isUnsure = reply === null;
+    const owned = client.needsFullRequest ? read : null;
+    const reply = this.#send(isLingering ? { ...heartbeatOf(client), owned } : heartbeatOf(client));
+    client.needsFullRequest = reply === null;
     if (reply === null) return;
     if (isFailure(reply)) {
       Object.assign(client, { epoch: 0, owned: noPartitions, assigned: noPartitions });
@@ -124,35 +127,34 @@ export class Clients {
     }
     client.epoch = reply.memberEpoch;
     if (reply.assignment !== null) client.assigned = assignmentOf(reply.assignment);
-    const part = this.coordinator.state.image.consumerGroups
-      .get(groupId)
-      ?.parts.get(client.memberId);
+    const group = consumerGroupOf(this.coordinator.state.image, groupId);
+    const current = group?.assignments.get(client.memberId);
     assert(
-      part !== undefined && isWithin(client.assigned, part.assigned),
-      "it has what it is told",
+      current !== undefined && isWithin(client.assigned, current.assigned),
+      "a client received partitions that the coordinator has not assigned to it",
     );
   }
 
-  /** Null: it hears nothing. */
-  #ask(question: Question) {
+  /** Sends the request. Returns null if the response is lost. */
+  #send(request: Request) {
     const commits = this.#commits;
-    const { plan } = this.coordinator.submit(question, { commits });
+    const { plan } = this.coordinator.submit(request, { commits });
     const isLost = !commits && plan.records.length > 0;
     if (isLost) this.#commits = true;
-    const isHeard = !isLost && this.#answers;
-    this.#answers = true;
+    const isDelivered = !isLost && this.#responds;
+    this.#responds = true;
     const reply = plan.reply as ConsumerHeartbeatReply;
-    assert(isFailure(reply) || isReply(reply, "consumerHeartbeat"), "a heartbeat is answered");
-    return isHeard ? reply : null;
+    assert(isFailure(reply) || isReply(reply, "consumerHeartbeat"), "a heartbeat got no reply");
+    return isDelivered ? reply : null;
   }
 }
 
 function joining(memberId: string) {
   const nothing = { owned: noPartitions, assigned: noPartitions };
-  return { memberId, epoch: 0, ...nothing, isUnsure: false, isRunning: true };
+  return { memberId, epoch: 0, ...nothing, needsFullRequest: false, isRunning: true };
 }
 
-function beatOf(client: Client): Extract<Question, { kind: "consumerHeartbeat" }> {
+function heartbeatOf(client: Client): Extract<Request, { kind: "consumerHeartbeat" }> {
   const { name, memberId, epoch, instanceId, topics, owned } = client;
   return {
     kind: "consumerHeartbeat",
@@ -171,7 +173,7 @@ function beatOf(client: Client): Extract<Question, { kind: "consumerHeartbeat" }
   };
 }
 
-/** What the client reads from until it has said otherwise. */
+/** Returns the partitions that the client may be consuming until it confirms a revocation. */
 export function readBy({ owned, assigned }: Client): readonly string[] {
   return [...new Set([...keysOf(owned), ...keysOf(assigned)])];
 }

@@ -3,29 +3,29 @@ import { describe, expect, inject, test } from "vitest";
 import { decodeRecord, emptyImage, keysOf, replayAll, stateOf } from "../src/index.ts";
 import { Clients, events, groupId, readBy } from "./consumer-clients.ts";
 
-describe("whatever members, time and coordinators do", () => {
-  test("no partition has two readers, also while it moves (I39), and the log says it all", () => {
-    const law = fc.property(events, (history) => {
+describe("a consumer group under any sequence of client actions and failures", () => {
+  test("never has two owners of a partition (I39), and its log reproduces its image", () => {
+    const property = fc.property(events, (history) => {
       const clients = new Clients();
       for (const event of history) {
-        clients.happen(event);
+        clients.apply(event);
         const read = clients.members.flatMap(readBy);
         expect(new Set(read).size).toBe(read.length);
       }
       const { log, state } = clients.coordinator;
       expect(replayAll(emptyImage, log.map(decodeRecord))).toEqual(state.image);
     });
-    fc.assert(law, { numRuns: 20 * inject("runsFactor") });
+    fc.assert(property, { numRuns: 20 * inject("runsFactor") });
   });
 
-  test("the group converges once it is left in peace: everything is read (L5)", () => {
-    const law = fc.property(events, (history) => {
+  test("converges to a stable, complete assignment once the failures stop (L5)", () => {
+    const property = fc.property(events, (history) => {
       const clients = new Clients();
-      for (const event of history) clients.happen(event);
-      for (const [client] of clients.clients.entries()) clients.happen({ kind: "restart", client });
-      for (let beat = 0; beat < 30; beat += 1) {
-        for (const [client] of clients.clients.entries()) clients.happen({ kind: "act", client });
-        clients.happen({ kind: "pass", seconds: 5 });
+      for (const event of history) clients.apply(event);
+      for (const [client] of clients.clients.entries()) clients.apply({ kind: "restart", client });
+      for (let round = 0; round < 30; round += 1) {
+        for (const [client] of clients.clients.entries()) clients.apply({ kind: "act", client });
+        clients.apply({ kind: "pass", seconds: 5 });
       }
       const { state, cluster } = clients.coordinator;
       const sizes = clients.clients.map(({ owned }) => keysOf(owned).length);
@@ -33,19 +33,19 @@ describe("whatever members, time and coordinators do", () => {
       expect(sizes.reduce((a, b) => a + b, 0)).toBe(topics.reduce((a, b) => a + b, 0));
       expect(stateOf(state, groupId)).toBe("Stable");
     });
-    fc.assert(law, { numRuns: 12 });
+    fc.assert(property, { numRuns: 12 });
   });
 
-  test("whoever is silent is given up, and what he said is forgotten in the end", () => {
-    const law = fc.property(events, (history) => {
+  test("removes silent members and eventually deletes the group", () => {
+    const property = fc.property(events, (history) => {
       const clients = new Clients();
-      for (const event of history) clients.happen(event);
-      clients.happen({ kind: "pass", seconds: 46 });
+      for (const event of history) clients.apply(event);
+      clients.apply({ kind: "pass", seconds: 46 });
       expect(["Empty", "Dead"]).toContain(stateOf(clients.coordinator.state, groupId));
-      clients.happen({ kind: "pass", seconds: 8 * 86_400 });
-      const { image, rosters } = clients.coordinator.state;
-      expect([image.consumerGroups.size, rosters.size]).toEqual([0, 0]);
+      clients.apply({ kind: "pass", seconds: 8 * 86_400 });
+      const { image, liveGroups } = clients.coordinator.state;
+      expect([image.groups.size, liveGroups.size]).toEqual([0, 0]);
     });
-    fc.assert(law, { numRuns: 20 });
+    fc.assert(property, { numRuns: 20 });
   });
 });

@@ -1,18 +1,18 @@
 import { isFailure } from "@sordini/base";
 import type { ConsumerHeartbeat, TopicPartitions } from "../src/index.ts";
 import { isReply } from "./coordinator.ts";
-import { renderParts } from "./render.ts";
+import { renderPartitions } from "./render.ts";
 import type { ScriptCommand } from "./script.ts";
 import type { World } from "./world.ts";
 
-// Members of consumer groups in golden scripts. Each is known by its name, and remembers its epoch
-// and what it has.
+// The golden-script commands of KIP-848 members. A script refers to a member by name, and the
+// member remembers its epoch and its partitions.
 
 interface Member {
   epoch: number;
   instanceId: string | null;
   owned: readonly TopicPartitions[];
-  /** What it was told to have: it lets go of the rest before it says so. */
+  /** The latest assignment that the member received. It becomes `owned` with the next `tell`. */
   assigned: readonly TopicPartitions[];
 }
 
@@ -26,12 +26,12 @@ function memberOf(world: World, name: string): Member {
   return member;
 }
 
-type Said = Partial<ConsumerHeartbeat>;
+type Fields = Partial<ConsumerHeartbeat>;
 
-function say(world: World, command: ScriptCommand, said: Said): string {
+function sendHeartbeat(world: World, command: ScriptCommand, fields: Fields): string {
   const [groupId = "", name = ""] = command.words;
   const member = memberOf(world, name);
-  const question = {
+  const request = {
     kind: "consumerHeartbeat",
     groupId,
     memberId: name,
@@ -45,10 +45,10 @@ function say(world: World, command: ScriptCommand, said: Said): string {
     subscribedTopicRegex: null,
     serverAssignor: null,
     owned: null,
-    ...said,
+    ...fields,
   } as const;
   const commits = command.options.get("commits") !== "no";
-  const { plan } = world.coordinator.submit(question, { commits });
+  const { plan } = world.coordinator.submit(request, { commits });
   const lines = world.show(plan, { commits });
   const { reply } = plan;
   if (!commits && plan.records.length > 0) lines.push(`${name}: did not commit`);
@@ -58,8 +58,11 @@ function say(world: World, command: ScriptCommand, said: Said): string {
     member.epoch = reply.memberEpoch;
     Object.assign(world.client(name), { memberId: name, generation: reply.memberEpoch });
     member.assigned = reply.assignment ?? member.assigned;
-    const part = reply.assignment && renderParts(reply.assignment, world.coordinator.cluster);
-    lines.push(`${name}: epoch ${reply.memberEpoch}${part === null ? "" : `, has ${part}`}`);
+    const rendered =
+      reply.assignment && renderPartitions(reply.assignment, world.coordinator.cluster);
+    lines.push(
+      `${name}: epoch ${reply.memberEpoch}${rendered === null ? "" : `, has ${rendered}`}`,
+    );
   }
   return [...lines, ...world.group(groupId)].join("\n");
 }
@@ -73,7 +76,7 @@ export const consumerVerbs: Readonly<Record<string, Verb>> = {
     const member = memberOf(world, command.words[1] ?? "");
     Object.assign(member, { epoch: 0, owned: [], instanceId: options.get("instance") ?? null });
     const topics = options.get("topics") ?? (options.has("regex") ? "" : "flights");
-    return say(world, command, {
+    return sendHeartbeat(world, command, {
       rackId: options.get("rack") ?? null,
       rebalanceTimeoutMs: 30_000,
       subscribedTopicNames: topics.split(",").filter(Boolean),
@@ -82,22 +85,23 @@ export const consumerVerbs: Readonly<Record<string, Verb>> = {
       owned: [],
     });
   },
-  // tell GROUP NAME [topics=a,b] [holds: it does not let go yet]: a heartbeat with what it has.
+  // tell GROUP NAME [topics=a,b] [holds]: sends a heartbeat with the owned partitions. With "holds"
+  // the member has not revoked anything yet.
   tell(world, command) {
     const topics = command.options.get("topics")?.split(",") ?? null;
     const member = memberOf(world, command.words[1] ?? "");
     if (!command.words.includes("holds")) member.owned = member.assigned;
-    return say(world, command, { owned: member.owned, subscribedTopicNames: topics });
+    return sendHeartbeat(world, command, { owned: member.owned, subscribedTopicNames: topics });
   },
-  // ping GROUP NAME: a heartbeat that says nothing but its epoch.
-  ping: (world, command) => say(world, command, { owned: null }),
-  exit: (world, command) => say(world, command, { memberEpoch: -1 }),
-  // A static member that will be back.
-  pause: (world, command) => say(world, command, { memberEpoch: -2 }),
-  // more TOPIC COUNT: partitions are added, and the groups that read it are woken.
+  // ping GROUP NAME: sends a heartbeat that contains only the member epoch.
+  ping: (world, command) => sendHeartbeat(world, command, { owned: null }),
+  exit: (world, command) => sendHeartbeat(world, command, { memberEpoch: -1 }),
+  // pause GROUP NAME: a static member leaves temporarily.
+  pause: (world, command) => sendHeartbeat(world, command, { memberEpoch: -2 }),
+  // more TOPIC COUNT: adds partitions and wakes the subscribed groups.
   more(world, { words }) {
     const [name = "", count] = words;
     world.coordinator.addPartitions(name, Number(count));
-    return world.wakeReaders(name);
+    return world.wakeSubscribers(name);
   },
 };

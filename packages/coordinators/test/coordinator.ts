@@ -10,41 +10,46 @@ import {
   type GroupCommand,
   type GroupReply,
   type GroupSettings,
+  groupIdsOf,
   type KeyAndValue,
   memberBytesOf,
   type Plan,
   type PlanContext,
   plan,
   replay,
-  takeOver,
+  restore,
 } from "../src/index.ts";
 import { smallCluster, withPartition } from "./cluster.ts";
 import { checkPlan } from "./invariants.ts";
 
-/** A command that may have to wait brings its own number; here it is given one. */
+/** A command without its call id, which `Coordinator.submit` assigns. */
 type Unnumbered<C> = C extends { readonly call: CallId } ? Omit<C, "call"> : C;
-export type Question = Unnumbered<GroupCommand>;
+export type Request = Unnumbered<GroupCommand>;
 
 export interface Outcome {
   readonly plan: Plan;
   readonly call: CallId;
 }
 
-/** Carries out plans, without a log that other nodes hold: nothing waits for a commit. */
+/**
+ * A synchronous stand-in for the coordinator runtime, in which records commit or fail immediately.
+ */
 export class Coordinator {
   state = emptyState;
-  /** By the monotonic clock. The wall clock is a day ahead. */
+  /** The monotonic time. The wall clock is one day ahead. */
   now = 0;
   settings: GroupSettings = defaultSettings;
   cluster = smallCluster;
-  /** All records that committed, as the topic has them. */
+  /** All committed records, encoded. */
   readonly log: KeyAndValue[] = [];
-  /** By group: when it wants to be woken. */
-  readonly alarms = new Map<string, number>();
-  /** Questions that have no answer yet, by group. */
+  /** When to wake each group. */
+  readonly timers = new Map<string, number>();
+  /** The group id of each deferred request. */
   readonly waiting = new Map<CallId, string>();
-  /** What became of them; null: the coordinator was gone, or could not write it down. */
-  readonly answers = new Map<CallId, GroupReply | null>();
+  /**
+   * The replies to deferred requests. Null: the coordinator failed or the records did not commit.
+   */
+  readonly replies = new Map<CallId, GroupReply | null>();
   readonly #rng = new Prng(7);
   #calls = 0;
 
@@ -52,43 +57,58 @@ export class Coordinator {
     const { now, settings, cluster } = this;
     const patterns = patternsOf(cluster);
     const wallMs = now + 86_400_000;
-    const groupIds = this.state.rosters.keys();
+    const groupIds = this.state.liveGroups.keys();
     const memberBytes = groupIds.reduce((sum, id) => sum + memberBytesOf(this.state, id), 0);
     return { now, wallMs, rng: this.#rng, settings, cluster, patterns, memberBytes };
   }
 
-  /** With `commits` false the records of the plan are lost, and everybody is told so. */
-  submit(question: Question, { commits } = { commits: true }): Outcome {
+  /** Plans and applies a command. If `commits` is false, its records fail to commit. */
+  submit(request: Request, { commits } = { commits: true }): Outcome {
     const call = ++this.#calls;
     const before = this.state;
-    const planned = plan(before, { ...question, call } as GroupCommand, this.context);
+    const planned = plan(before, { ...request, call } as GroupCommand, this.context);
     checkPlan(before, planned);
-    if (planned.reply === null) this.waiting.set(call, question.groupId);
-    for (const woken of planned.woken) {
-      assert(this.waiting.delete(woken.call), "only who waits is woken, and once");
+    if (planned.reply === null) this.waiting.set(call, request.groupId);
+    for (const deferred of planned.deferredReplies) {
+      assert(this.waiting.delete(deferred.call), "a plan replied to a request that is not waiting");
     }
     const isLost = !commits && planned.records.length > 0;
-    for (const woken of planned.woken) this.answers.set(woken.call, isLost ? null : woken.reply);
+    for (const deferred of planned.deferredReplies)
+      this.replies.set(deferred.call, isLost ? null : deferred.reply);
+    const { groupId } = request;
     this.state = isLost ? { ...planned.state, image: before.image } : planned.state;
     if (!isLost) this.log.push(...planned.records.map(encodeRecord));
-    // What is due is not put off by whatever comes in between.
-    const isDue = (this.alarms.get(question.groupId) ?? Infinity) <= this.now;
-    const isKept = isLost || (isDue && question.kind !== "wakeGroup");
-    this.alarms.set(question.groupId, isKept ? this.now : planned.wakeAt);
+    else if (!planned.survivesFailedAppend) this.#restore(groupId);
+    // As in the runtime, a command cannot postpone a timer that is already due.
+    const isDue =
+      (this.timers.get(groupId) ?? Infinity) <= this.now && request.kind !== "wakeGroup";
+    this.timers.set(
+      groupId,
+      isDue ? this.now : (this.state.liveGroups.get(groupId)?.wakeAt ?? Infinity),
+    );
     return { plan: planned, call };
   }
 
-  /** Lets time pass, and wakes whoever wants to be woken meanwhile. */
+  #restore(groupId: string): void {
+    this.state = restore(this.state, [groupId], this.context);
+    for (const [call, waitsIn] of this.waiting) {
+      if (waitsIn !== groupId) continue;
+      this.waiting.delete(call);
+      this.replies.set(call, null);
+    }
+  }
+
+  /** Advances the clock and wakes each group whose time comes. */
   *pass(forMs: number): Generator<{ groupId: string; plan: Plan }, void> {
     const until = this.now + forMs;
     for (;;) {
-      const [next] = [...this.alarms].sort(([, a], [, b]) => a - b);
+      const [next] = [...this.timers].sort(([, a], [, b]) => a - b);
       if (next === undefined || next[1] > until) break;
       const [groupId, at] = next;
       this.now = Math.max(this.now, at);
       const { plan: planned } = this.submit({ kind: "wakeGroup", groupId });
       const isDone = planned.wakeAt > this.now || planned.records.length > 0;
-      assert(isDone, `${groupId} wants to be woken again at once`);
+      assert(isDone, `group ${groupId} is woken in a loop`);
       yield { groupId, plan: planned };
     }
     this.now = until;
@@ -101,20 +121,20 @@ export class Coordinator {
     }
   }
 
-  /** Another node leads, which knows the log alone. Whoever waits finds nobody at the other end. */
+  /** Replaces the coordinator by one that loads the log. Returns the requests that were waiting. */
   failOver(): readonly CallId[] {
     const image = this.log.map(decodeRecord).reduce(replay, emptyImage);
     const lost = [...this.waiting.keys()];
-    for (const call of lost) this.answers.set(call, null);
+    for (const call of lost) this.replies.set(call, null);
     this.waiting.clear();
-    this.alarms.clear();
-    this.state = takeOver(image, this.context);
-    for (const [groupId, { wakeAt }] of this.state.rosters) this.alarms.set(groupId, wakeAt);
+    this.timers.clear();
+    this.state = restore({ ...emptyState, image }, groupIdsOf(image), this.context);
+    for (const [groupId, { wakeAt }] of this.state.liveGroups) this.timers.set(groupId, wakeAt);
     return lost;
   }
 }
 
-/** Resolves the patterns of tests at once, with JavaScript's own engine. */
+/** Resolves patterns synchronously, using JavaScript's regular expressions. */
 export function patternsOf(cluster: PlanContext["cluster"]): PlanContext["patterns"] {
   return {
     check: (pattern) =>

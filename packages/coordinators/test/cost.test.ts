@@ -3,17 +3,19 @@ import { expect, test } from "vitest";
 import {
   defaultSettings,
   emptyImage,
+  emptyState,
   type GroupCommand,
+  groupIdsOf,
   plan,
   replay,
-  takeOver,
+  restore,
 } from "../src/index.ts";
-import { emptyRoster, type Roster, withMember } from "../src/roster.ts";
+import { emptyMembership, type ClassicMembership, withMember } from "../src/live-group.ts";
 import { smallCluster } from "./cluster.ts";
 import { patternsOf } from "./coordinator.ts";
 
-// What a command costs must follow what it changes. The number of objects that the new state does
-// not share with the old one tells on any machine, however busy.
+// The cost of a command must be proportional to what it changes. These tests count the objects that
+// the new state does not share with the old one, which is independent of machine load.
 
 const context = {
   now: 0,
@@ -47,16 +49,16 @@ function stateWith({ groups, members }: { groups: number; members: number }) {
     };
     image = replay(image, { kind: "groupMetadata", key: { group: `g${group}` }, value });
   }
-  return takeOver(image, context);
+  return restore({ ...emptyState, image }, groupIdsOf(image), context);
 }
 
-/** Objects in `after` that are not in `before`; a map counts with its entries. */
-function madeAnew(before: object, after: object): number {
+/** Counts the objects in `after` that are not in `before`. A Map counts once for each entry. */
+function newObjects(before: object, after: object): number {
   const known = new Set<unknown>();
   const walk = (value: unknown, visit: (value: object) => boolean): void => {
     if (typeof value !== "object" || value === null || !visit(value)) return;
-    const parts = value instanceof Map ? value.values() : Object.values(value);
-    for (const part of parts) walk(part, visit);
+    const children = value instanceof Map ? value.values() : Object.values(value);
+    for (const child of children) walk(child, visit);
   };
   walk(before, (value) => !known.has(value) && known.add(value) !== undefined);
   let count = 0;
@@ -84,7 +86,7 @@ test.each([
   };
   const { state, reply, records } = plan(before, heartbeat, { ...context, now: 5 });
   expect([reply, records]).toEqual([{ kind: "done" }, []]);
-  expect(madeAnew(before, state)).toBeLessThan(30);
+  expect(newObjects(before, state)).toBeLessThan(30);
 });
 
 function consumerStateWith(members: number) {
@@ -101,18 +103,18 @@ function consumerStateWith(members: number) {
     serverAssignor: null,
     classicMemberMetadata: null,
   };
-  const part = { memberEpoch: 1, previousMemberEpoch: 0, state: 0 };
+  const child = { memberEpoch: 1, previousMemberEpoch: 0, state: 0 };
   const nothing = { assignedPartitions: [], partitionsPendingRevocation: [] };
   for (let i = 0; i < members; i += 1) {
     const ofMember = { ...key, memberId: `m${i}` };
     image = replay(image, { kind: "consumerGroupMemberMetadata", key: ofMember, value: member });
-    const value = { ...part, ...nothing };
+    const value = { ...child, ...nothing };
     image = replay(image, { kind: "consumerGroupCurrentMemberAssignment", key: ofMember, value });
   }
-  return takeOver(image, context);
+  return restore({ ...emptyState, image }, groupIdsOf(image), context);
 }
 
-test.each([4, 3_000])("so does one in a consumer group of %i members", (members) => {
+test.each([4, 3_000])("a heartbeat costs the same in a consumer group of %i members", (members) => {
   const before = consumerStateWith(members);
   const heartbeat: GroupCommand = {
     kind: "consumerHeartbeat",
@@ -131,16 +133,16 @@ test.each([4, 3_000])("so does one in a consumer group of %i members", (members)
   };
   const { state, reply, records } = plan(before, heartbeat, context);
   expect([reply, records]).toMatchObject([{ memberEpoch: 1, assignment: null }, []]);
-  expect(madeAnew(before, state)).toBeLessThan(30);
+  expect(newObjects(before, state)).toBeLessThan(30);
 });
 
-test("a member that comes does not copy the protocols of all others", () => {
-  const joined = (roster: Roster, memberId: string): Roster => {
+test("a new member does not copy the protocols of all other members", () => {
+  const joined = (membership: ClassicMembership, memberId: string): ClassicMembership => {
     const protocols = [{ name: memberId, metadata: new Uint8Array(0) }];
     const identity = { memberId, instanceId: null, clientId: "", clientHost: "" };
     const times = { sessionTimeoutMs: 0, rebalanceTimeoutMs: 0, deadline: 0 };
-    return withMember(roster, { ...identity, ...times, protocols });
+    return withMember(membership, { ...identity, ...times, protocols });
   };
-  const before = Array.from({ length: 1_000 }, (_, i) => `m${i}`).reduce(joined, emptyRoster);
-  expect(madeAnew(before, joined(before, "new"))).toBeLessThan(50);
+  const before = Array.from({ length: 1_000 }, (_, i) => `m${i}`).reduce(joined, emptyMembership);
+  expect(newObjects(before, joined(before, "new"))).toBeLessThan(50);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { decodeRecord, encodeRecord } from "../src/index.ts";
-import { newWorld, play } from "./story.ts";
+import { newWorld, play } from "./play.ts";
 
 // KIP-1251. Anna has all four partitions in epoch 1, gives two to Bob, and gets them back.
 

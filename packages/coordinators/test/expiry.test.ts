@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { plan } from "../src/index.ts";
-import { newWorld, play } from "./story.ts";
+import { newWorld, play } from "./play.ts";
 
 /** Offsets are kept for 60 s and checked every 10 s. Members outlive every test. */
 function shortRetention() {
@@ -28,7 +28,7 @@ test.each(protocols)("an active $protocol group loses unsubscribed offsets only"
   expect(play(world, "wait 1000", "offsets g")).toBe("flights-0 at 1");
 });
 
-test.each(protocols)("an empty $protocol group without offsets goes at the next check", (each) => {
+test.each(protocols)("the next check deletes an empty $protocol group without offsets", (each) => {
   const world = shortRetention();
   play(world, ...each.enter, each.leave);
   expect(play(world, "wait 9", "list")).toBe("g Empty consumer");
@@ -42,7 +42,7 @@ test.each(protocols)("retention of a $protocol group counts from when it became 
   expect(play(world, "wait 15", "list")).toBe("no groups");
 });
 
-test("nothing expires in a classic group that rebalances or is not of consumers", () => {
+test("nothing expires in a classic group that is rebalancing or has another protocol type", () => {
   const world = shortRetention();
   play(world, `${join} rebalance=900000`, "sync g anna", commitBoth, "join g bob old");
   expect(play(world, "wait 200", "offsets g")).toContain("trains-0 at 2");
@@ -77,10 +77,10 @@ test("a pattern that is not resolved yet keeps the group's assignment and offset
   const { state, context } = world.coordinator;
   const later = { now: context.now + 100_000, wallMs: context.wallMs + 100_000 };
   const patterns = { ...context.patterns, topicsOf: () => null };
-  const woken = plan(
+  const planned = plan(
     state,
     { kind: "wakeGroup", groupId: "g" },
     { ...context, ...later, patterns },
   );
-  expect(woken.records).toEqual([]);
+  expect(planned.records).toEqual([]);
 });

@@ -1,15 +1,24 @@
 import { expect, test } from "vitest";
-import { decodeRecord, memberBytesOf, type Protocol } from "../src/index.ts";
-import { newWorld, play } from "./story.ts";
+import { decodeRecord, memberBytesOf, membershipOf, type Protocol } from "../src/index.ts";
+import { newWorld, play } from "./play.ts";
 import type { World } from "./world.ts";
 
 const long = "x".repeat(9_000);
 
 function join({ coordinator }: World, protocols: readonly Protocol[], memberId = "") {
   return coordinator.submit({
-    ...{ kind: "joinGroup", groupId: "g", memberId, instanceId: null },
-    ...{ clientId: "anna", clientHost: "", sessionTimeoutMs: 10_000, rebalanceTimeoutMs: 10_000 },
-    ...{ protocolType: "connect", protocols, takesMemberId: false, canSkipAssignment: false },
+    kind: "joinGroup",
+    groupId: "g",
+    memberId,
+    instanceId: null,
+    clientId: "anna",
+    clientHost: "",
+    sessionTimeoutMs: 10_000,
+    rebalanceTimeoutMs: 10_000,
+    protocolType: "connect",
+    protocols,
+    takesMemberId: false,
+    canSkipAssignment: false,
   }).plan;
 }
 
@@ -18,7 +27,7 @@ test.each([
   ["classic groups", (i: number) => `join g${i} m${i} old topics=${long}`],
   ["member ids that are never used", (i: number) => `join g${i} m${i}`],
   ["members of a consumer group", (i: number) => `enter g m${i} topics=${long}`],
-])("%s take bounded memory, and give all of it back", (_, command) => {
+])("%s use bounded memory and release all of it", (_, command) => {
   const world = newWorld();
   const { coordinator } = world;
   play(world, "settings memberBytesMax=50000");
@@ -31,7 +40,7 @@ test.each([
   expect(play(world, command(50))).not.toContain("COORDINATOR_NOT_AVAILABLE");
 });
 
-test("where newcomers find no room, members go on, and cannot grow without bound", () => {
+test("existing members can proceed when new ones are rejected, but only up to the limit", () => {
   const world = newWorld();
   play(world, "settings memberBytesMax=50000", "join g anna old");
   play(world, ...Array.from({ length: 50 }, (_, i) => `join other m${i}`));
@@ -42,11 +51,11 @@ test("where newcomers find no room, members go on, and cannot grow without bound
   expect(memberBytesOf(world.coordinator.state, "g")).toBe(bytes);
 });
 
-// `slice` of Node's Buffer is a view, where that of any other Uint8Array is a copy.
-test("what is kept of a member holds neither its request nor the batch that was loaded", () => {
+// `Buffer.slice` returns a view, whereas `Uint8Array.slice` returns a copy.
+test("stored member metadata does not retain the request buffer or the loaded batch", () => {
   const world = newWorld();
   const { state } = join(world, [{ name: "p", metadata: Buffer.alloc(1 << 16).subarray(0, 4) }]);
-  const [member] = state.rosters.get("g")?.members.values() ?? [];
+  const [member] = membershipOf(state, "g").members.values();
   expect(member?.protocols[0]?.metadata.buffer.byteLength).toBe(4);
   const { key, value } = world.coordinator.log[0]!;
   const batch = Buffer.from(value!);
@@ -55,24 +64,24 @@ test("what is kept of a member holds neither its request nor the batch that was 
   expect(loaded).toEqual(decodeRecord({ key, value }));
 });
 
-test("a member may not name protocols by the thousand", () => {
+test("a member that lists a thousand protocols is rejected", () => {
   const metadata = new Uint8Array(0);
   const protocols = Array.from({ length: 1_000 }, (_, i) => ({ name: `${i}`, metadata }));
   expect(join(newWorld(), protocols).reply).toMatchObject({ error: "INVALID_REQUEST" });
 });
 
-test("a join that names one protocol many times is not compared in all pairs", () => {
+test("a join that repeats one protocol many times does not take quadratic time", () => {
   const world = newWorld();
-  let looks = 0;
+  let reads = 0;
   const protocols = Array.from({ length: 64 }, (_, i) => ({
     name: "range",
     get metadata() {
-      looks += 1;
+      reads += 1;
       return Uint8Array.of(i);
     },
   }));
-  const [memberId] = join(world, protocols).state.rosters.get("g")?.members.keys() ?? [];
-  looks = 0;
+  const [memberId] = membershipOf(join(world, protocols).state, "g").members.keys();
+  reads = 0;
   join(world, protocols, memberId);
-  expect(looks).toBeLessThan(10 * protocols.length);
+  expect(reads).toBeLessThan(10 * protocols.length);
 });

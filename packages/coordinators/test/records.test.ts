@@ -22,7 +22,7 @@ const offsetCommit: fc.Arbitrary<RecordOf<"offsetCommit">> = fc.record({
         taggedExpireTimestamp: fc.constantFrom(-1, 6),
         topicId: fc.constantFrom(zeroUuid, "dG9waWMtb25lLi4uLi4uLg"),
       })
-      // No version has both: only old clients say when an offset expires.
+      // Version 1, the only one with `expireTimestamp`, has none of these fields.
       .map((value) =>
         value.expireTimestamp === -1
           ? value
@@ -127,28 +127,28 @@ const consumerGroup: fc.Arbitrary<CoordinatorRecord> = fc.oneof(
 const record = fc.oneof(offsetCommit, groupMetadata, consumerGroup);
 
 test("decode(encode(x)) = x", () => {
-  const law = fc.property(record, (value) => {
+  const property = fc.property(record, (value) => {
     expect(decodeRecord(encodeRecord(value))).toEqual(value);
   });
-  fc.assert(law, { numRuns: 200 });
+  fc.assert(property, { numRuns: 200 });
 });
 
-test("cut anywhere a record is malformed", () => {
-  const law = fc.property(record, (whole) => {
+test("a record that is truncated at any byte is malformed", () => {
+  const property = fc.property(record, (whole) => {
     const { key, value } = encodeRecord(whole);
     for (let end = 0; end < key.length; end += 1) {
       expect(() => decodeRecord({ key: key.subarray(0, end), value })).toThrow(MalformedError);
     }
     for (let end = 0; end < (value?.length ?? 0); end += 1) {
-      const cut = value?.subarray(0, end) ?? null;
-      expect(() => decodeRecord({ key, value: cut })).toThrow(MalformedError);
+      const truncated = value?.subarray(0, end) ?? null;
+      expect(() => decodeRecord({ key, value: truncated })).toThrow(MalformedError);
     }
   });
-  fc.assert(law, { numRuns: 20 });
+  fc.assert(property, { numRuns: 20 });
 });
 
-// Put together by hand from Kafka's public definitions, field by field.
-const g = "0001 67"; // "g", behind a length of two bytes
+// These bytes were assembled by hand from Kafka's public definitions.
+const g = "0001 67"; // "g" with a two-byte length prefix
 const known: [name: string, record: CoordinatorRecord, hex: readonly [string, string]][] = [
   [
     "offset, version 3",
@@ -243,7 +243,7 @@ known.push(
     [`0005 ${g} 0001 6d`, `0000 00 0272 0263 022f 02 0274 00 00000010 0275 ${tag}`],
   ],
   [
-    "what a member of a consumer group has",
+    "current assignment of a consumer group member",
     {
       kind: "consumerGroupCurrentMemberAssignment",
       key: { groupId: "g", memberId: "m" },
@@ -265,7 +265,7 @@ known.push(
   ],
 );
 
-describe("bytes as Kafka has them", () => {
+describe("records are encoded exactly as in Kafka", () => {
   test.each(known)("%s", (_, value, hex) => {
     const [key, written] = hex.map((digits) => {
       return new Uint8Array(Buffer.from(digits.replaceAll(" ", ""), "hex"));
@@ -274,17 +274,17 @@ describe("bytes as Kafka has them", () => {
   });
 });
 
-describe("what is newer than this program says so", () => {
+describe("decoding rejects a record from a newer version", () => {
   const { key } = encodeRecord({ kind: "groupMetadata", key: { group: "g" }, value: null });
 
-  test("a version", () => {
+  test("with an unknown value version", () => {
     const value = Uint8Array.of(0, 9, 0, 0);
-    const message = "GroupMetadataValue of version 9: this program reads version 0 to 4";
+    const message = "GroupMetadataValue has version 9; only versions 0 to 4 are supported";
     expect(() => decodeRecord({ key, value })).toThrow(message);
   });
 
-  test("a kind", () => {
+  test("with an unknown type", () => {
     const unknown = Uint8Array.of(0, 99, 0, 0);
-    expect(() => decodeRecord({ key: unknown, value: null })).toThrow("record of kind 99");
+    expect(() => decodeRecord({ key: unknown, value: null })).toThrow("record type 99");
   });
 });

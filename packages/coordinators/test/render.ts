@@ -8,9 +8,9 @@ import type {
   JoinGroupReply,
   TopicPartitions,
 } from "../src/index.ts";
-import { stateOf } from "../src/index.ts";
+import { classicGroupOf, consumerGroupOf, membershipOf, stateOf } from "../src/index.ts";
 
-/** Member ids end in a uuid, which says nothing to a reader: he sees "anna.1", "anna.2". */
+/** Replaces the UUID in generated member ids by a counter: "anna.1", "anna.2". */
 export class Names {
   readonly #shown = new Map<string, string>();
   readonly #counts = new Map<string, number>();
@@ -18,7 +18,7 @@ export class Names {
   of(memberId: string): string {
     const known = this.#shown.get(memberId);
     if (known !== undefined) return known;
-    if (!/-[\w-]{22}$/.test(memberId)) return memberId || "nobody";
+    if (!/-[\w-]{22}$/.test(memberId)) return memberId || "(empty id)";
     const name = memberId.slice(0, -23);
     const count = (this.#counts.get(name) ?? 0) + 1;
     this.#counts.set(name, count);
@@ -26,18 +26,21 @@ export class Names {
     return `${name}.${count}`;
   }
 
-  /** A sentence with the ids in it. */
+  /** Replaces all member ids in a message. */
   in(text: string): string {
     return text.replaceAll(/[\w.]+-[\w-]{22}(?![\w-])/g, (memberId) => this.of(memberId));
   }
 }
 
-interface Known {
+interface RenderContext {
   readonly names: Names;
   readonly coordinator: { readonly cluster: ClusterImage };
 }
 
-export function renderRecord(record: CoordinatorRecord, { names, coordinator }: Known): string {
+export function renderRecord(
+  record: CoordinatorRecord,
+  { names, coordinator }: RenderContext,
+): string {
   const { cluster } = coordinator;
   switch (record.kind) {
     case "consumerGroupMetadata": {
@@ -54,23 +57,23 @@ export function renderRecord(record: CoordinatorRecord, { names, coordinator }: 
       const pattern = value.subscribedTopicRegex;
       const wanted = [...value.subscribedTopicNames, ...(pattern === null ? [] : [`/${pattern}/`])];
       const protocol = value.classicMemberMetadata === null ? "" : " (classic)";
-      return `${names.of(key.memberId)} wants ${wanted.join()}${protocol}`;
+      return `${names.of(key.memberId)} subscribes to ${wanted.join()}${protocol}`;
     }
     case "consumerGroupTargetAssignmentMetadata":
       return `targets of epoch ${record.value?.assignmentEpoch ?? "none"}`;
     case "consumerGroupTargetAssignmentMember": {
       const { key, value } = record;
-      if (value === null) return `${names.of(key.memberId)} is to have nothing`;
-      return `${names.of(key.memberId)} is to have ${renderParts(value.topicPartitions, cluster)}`;
+      if (value === null) return `${names.of(key.memberId)} has no target`;
+      return `${names.of(key.memberId)} target ${renderPartitions(value.topicPartitions, cluster)}`;
     }
     case "consumerGroupCurrentMemberAssignment": {
       const { key, value } = record;
       if (value === null) return `${names.of(key.memberId)} has nothing`;
       const { memberEpoch, state, assignedPartitions, partitionsPendingRevocation } = value;
-      const part = renderParts(assignedPartitions, cluster);
-      const revoked = renderParts(partitionsPendingRevocation, cluster);
-      const todo = ["", `, lets go of ${revoked}`, ", waits for more"][state] ?? "?";
-      return `${names.of(key.memberId)} epoch=${memberEpoch} has ${part}${todo}`;
+      const assigned = renderPartitions(assignedPartitions, cluster);
+      const revoked = renderPartitions(partitionsPendingRevocation, cluster);
+      const todo = ["", `, revoking ${revoked}`, ", waiting for more"][state] ?? "?";
+      return `${names.of(key.memberId)} epoch=${memberEpoch} has ${assigned}${todo}`;
     }
     case "groupMetadata": {
       const { key, value } = record;
@@ -81,8 +84,8 @@ export function renderRecord(record: CoordinatorRecord, { names, coordinator }: 
       const shown = members.map(({ memberId, assignment }) =>
         isAssigned ? `${names.of(memberId)}=${renderAssignment(assignment)}` : names.of(memberId),
       );
-      const facts = `generation=${generation} protocol=${protocol} leader=${names.of(leader)}`;
-      return `${key.group} ${facts}: ${shown.join(" ")}`;
+      const summary = `generation=${generation} protocol=${protocol} leader=${names.of(leader)}`;
+      return `${key.group} ${summary}: ${shown.join(" ")}`;
     }
     case "offsetCommit": {
       const { key, value } = record;
@@ -94,15 +97,18 @@ export function renderRecord(record: CoordinatorRecord, { names, coordinator }: 
   }
 }
 
-/** "flights-0,1 trains-0" */
-export function renderParts(topics: readonly TopicPartitions[], cluster: ClusterImage): string {
+/** Renders partitions as "flights-0,1 trains-0". */
+export function renderPartitions(
+  topics: readonly TopicPartitions[],
+  cluster: ClusterImage,
+): string {
   const shown = topics.map(({ topicId, partitions }) => {
     return `${cluster.topics.get(topicId)?.name ?? "?"}-${partitions.join()}`;
   });
   return shown.toSorted().join(" ") || "nothing";
 }
 
-/** Most scripts have text for it, which is as good for a coordinator that does not read it. */
+/** Most scripts use plain text as the assignment, which is opaque to a classic coordinator. */
 function renderAssignment(assignment: Uint8Array): string {
   const named = readAssignment(assignment);
   if (named === null) return utf8Decode(assignment);
@@ -145,27 +151,27 @@ export function renderReply(reply: GroupReply, names: Names): string {
 
 function renderJoin(reply: JoinGroupReply, names: Names): string {
   const { memberId, generation, protocol, leader, members, skipAssignment } = reply;
-  const facts = `is ${names.of(memberId)} in generation ${generation}`;
-  if (leader === "") return `${facts}, led by the coordinator`;
-  if (leader !== memberId) return `${facts}, led by ${names.of(leader)}`;
+  const summary = `is ${names.of(memberId)} in generation ${generation}`;
+  if (leader === "") return `${summary}, led by the coordinator`;
+  if (leader !== memberId) return `${summary}, led by ${names.of(leader)}`;
   const others = members.map(
     (member) => `${names.of(member.memberId)} (${subscribedTopics(member.metadata)?.join()})`,
   );
-  const task = skipAssignment ? "leads, and has nothing to do" : `assigns by ${protocol}`;
-  return `${facts}, ${task}: ${others.join(" ")}`;
+  const task = skipAssignment ? "leads and skips the assignment" : `assigns by ${protocol}`;
+  return `${summary}, ${task}: ${others.join(" ")}`;
 }
 
-/** The group after a command: its state, and who is in it. */
+/** Renders the group's state and members. "..." marks a member that waits for a response. */
 export function renderGroup(
   state: CoordinatorState,
   groupId: string,
   names: Names,
 ): readonly string[] {
-  const roster = state.rosters.get(groupId);
-  const consumerGroup = state.image.consumerGroups.get(groupId);
+  const membership = membershipOf(state, groupId);
+  const consumerGroup = consumerGroupOf(state.image, groupId);
   if (consumerGroup !== undefined) {
     const { epoch, members: known } = consumerGroup;
-    const facts = [
+    const summary = [
       stateOf(state, groupId),
       `epoch=${epoch}`,
       ...known
@@ -173,11 +179,11 @@ export function renderGroup(
         .map((id) => names.of(id))
         .toSorted(),
     ];
-    return [`  ${groupId} ${facts.join(" ")}`];
+    return [`  ${groupId} ${summary.join(" ")}`];
   }
-  const generation = state.image.groups.get(groupId)?.generation ?? 0;
-  const members = (roster?.members.keys() ?? []).map((memberId) => {
-    const waits = roster?.round?.waiting.has(memberId) === true ? "..." : "";
+  const generation = classicGroupOf(state.image, groupId)?.generation ?? 0;
+  const members = membership.members.keys().map((memberId) => {
+    const waits = membership.round?.waiting.has(memberId) === true ? "..." : "";
     return `${names.of(memberId)}${waits}`;
   });
   const shown = [stateOf(state, groupId), `generation=${generation}`, ...members.toSorted()];

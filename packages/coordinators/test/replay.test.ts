@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type CoordinatorRecord, emptyImage, replay, replayAll } from "../src/index.ts";
 
-/** One request's worth: -1 takes an offset back. */
+/** The records of one request. An offset of -1 stands for a tombstone. */
 const commits = fc
   .record({
     group: fc.constantFrom("a", "b"),
@@ -25,7 +25,7 @@ function valueOf(offset: number) {
   return { offset, leaderEpoch: -1, metadata: "", ...times, topicId: zeroUuid };
 }
 
-test("to replay all at once is to replay one after the other", () => {
+test("replayAll gives the same image as replaying the records one by one", () => {
   fc.assert(
     fc.property(fc.array(commits), (requests) => {
       const records = requests.flat();

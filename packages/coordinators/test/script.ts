@@ -1,11 +1,12 @@
-// Golden scripts: blocks of one command line, "----" and the output, separated by empty lines; "#"
-// begins a comment that stays. Rendering a script again must give the file that it was read from.
+// A golden script consists of blocks separated by empty lines. Each block has one command line,
+// "----" and the expected output. Lines that start with "#" are comments. Running a script must
+// reproduce its file exactly.
 
 export interface ScriptCommand {
   readonly verb: string;
-  /** Words without "=", in order. */
+  /** The arguments without "=", in order. */
   readonly words: readonly string[];
-  /** Words with "=", by what stands before it. */
+  /** The key=value arguments. */
   readonly options: ReadonlyMap<string, string>;
 }
 

@@ -11,30 +11,30 @@ import {
   type GroupReply,
   groupsSubscribedTo,
   listGroups,
-  offsetsOfGoneTopics,
+  offsetsOfDeletedTopics,
   type Plan,
   type Protocol,
 } from "../src/index.ts";
 import { uuidOf, withoutTopic, withTopic } from "./cluster.ts";
 import { consumerVerbs } from "./consumer-script.ts";
-import { Coordinator, isReply, type Question } from "./coordinator.ts";
+import { Coordinator, isReply, type Request } from "./coordinator.ts";
 import { Names, renderGroup, renderRecord, renderReply } from "./render.ts";
 import type { ScriptCommand } from "./script.ts";
 
 type Verb = (world: World, command: ScriptCommand) => string;
 
-/** A consumer as it sees itself. */
+/** What a consumer knows about its own membership. */
 interface Client {
   memberId: string;
   generation: number;
 }
 
-/** A coordinator and its clients, whom golden scripts call by name. */
+/** A coordinator and its clients, which golden scripts refer to by name. */
 export class World {
   readonly coordinator = new Coordinator();
   readonly names = new Names();
   readonly #clients = new Map<string, Client>();
-  readonly #askers = new Map<CallId, string>();
+  readonly #senders = new Map<CallId, string>();
 
   run(command: ScriptCommand): string {
     const verb = verbs[command.verb];
@@ -48,29 +48,29 @@ export class World {
     return client;
   }
 
-  ask(name: string, question: Question, command: ScriptCommand): string {
+  send(name: string, request: Request, command: ScriptCommand): string {
     const commits = command.options.get("commits") !== "no";
-    const { plan, call } = this.coordinator.submit(question, { commits });
-    this.#askers.set(call, name);
+    const { plan, call } = this.coordinator.submit(request, { commits });
+    this.#senders.set(call, name);
     const lines = this.show(plan, { commits });
-    const isAnswered = plan.woken.some((woken) => woken.call === call);
-    if (plan.reply === null) lines.push(...(isAnswered ? [] : [`${name}: waits`]));
-    else if (commits || plan.records.length === 0) lines.push(this.#hear(name, plan.reply));
-    return [...lines, ...this.group(question.groupId)].join("\n");
+    const hasReply = plan.deferredReplies.some((deferred) => deferred.call === call);
+    if (plan.reply === null) lines.push(...(hasReply ? [] : [`${name}: waits`]));
+    else if (commits || plan.records.length === 0) lines.push(this.#receive(name, plan.reply));
+    return [...lines, ...this.group(request.groupId)].join("\n");
   }
 
-  show({ records, woken }: Plan, { commits } = { commits: true }): string[] {
+  show({ records, deferredReplies }: Plan, { commits } = { commits: true }): string[] {
     const sign = commits ? "+" : "lost:";
     const lines = records.map((record) => `${sign} ${renderRecord(record, this)}`);
     const isLost = !commits && records.length > 0;
-    for (const { call, reply } of woken) {
-      const name = this.#askers.get(call) ?? "?";
-      lines.push(isLost ? `${name}: did not commit` : this.#hear(name, reply));
+    for (const { call, reply } of deferredReplies) {
+      const name = this.#senders.get(call) ?? "?";
+      lines.push(isLost ? `${name}: did not commit` : this.#receive(name, reply));
     }
     return lines;
   }
 
-  #hear(name: string, reply: GroupReply): string {
+  #receive(name: string, reply: GroupReply): string {
     const client = this.client(name);
     if (isReply(reply, "joinGroup")) {
       client.memberId = reply.memberId;
@@ -81,14 +81,14 @@ export class World {
     return `${name}: ${renderReply(reply, this.names)}`;
   }
 
-  /** What a broker does when a topic has changed. */
-  wakeReaders(topic: string): string {
+  /** Wakes the groups that subscribe to the topic, as the broker does when a topic changes. */
+  wakeSubscribers(topic: string): string {
     const groups = groupsSubscribedTo(this.coordinator.state.image, new Set([topic]));
     const lines = groups.flatMap((groupId) => {
       const { plan } = this.coordinator.submit({ kind: "wakeGroup", groupId });
       return [...this.show(plan), ...this.group(groupId)];
     });
-    return lines.join("\n") || "nobody reads it";
+    return lines.join("\n") || "no subscribers";
   }
 
   group(groupId: string): readonly string[] {
@@ -104,14 +104,15 @@ const verbs: Readonly<Record<string, Verb>> = {
     return "ok";
   },
   // join GROUP NAME [topics=a,b] [protocols=range,roundrobin] [instance=ID] [type=consumer]
-  //   [session=MS] [rebalance=MS] [anew: without its member id] [old: cannot take one] [skips]
+  //   [session=MS] [rebalance=MS] [fresh: without its member id] [old: before KIP-394]
+  //   [skips: supports KIP-814]
   join(world, command) {
     const [groupId = "", name = "", ...flags] = command.words;
     const { options } = command;
-    const question: Question = {
+    const request: Request = {
       kind: "joinGroup",
       groupId: groupId === "''" ? "" : groupId,
-      memberId: flags.includes("anew") ? "" : world.client(name).memberId,
+      memberId: flags.includes("fresh") ? "" : world.client(name).memberId,
       instanceId: options.get("instance") ?? null,
       clientId: name,
       clientHost: "/10.0.0.1",
@@ -122,7 +123,7 @@ const verbs: Readonly<Record<string, Verb>> = {
       takesMemberId: !flags.includes("old"),
       canSkipAssignment: flags.includes("skips"),
     };
-    return world.ask(name, question, command);
+    return world.send(name, request, command);
   },
   // sync GROUP NAME [OTHER=PARTITIONS]... [generation=N]
   sync(world, command) {
@@ -130,11 +131,11 @@ const verbs: Readonly<Record<string, Verb>> = {
     const { memberId, generation } = world.client(name);
     const assignments = [...command.options]
       .filter(([key]) => key !== "commits" && key !== "generation")
-      .map(([other, part]) => ({
+      .map(([other, assigned]) => ({
         memberId: world.client(other).memberId,
-        assignment: part.includes("-") ? assignmentFrom(part) : utf8Encode(part),
+        assignment: assigned.includes("-") ? assignmentFrom(assigned) : utf8Encode(assigned),
       }));
-    const question: Question = {
+    const request: Request = {
       kind: "syncGroup",
       groupId,
       memberId,
@@ -144,7 +145,7 @@ const verbs: Readonly<Record<string, Verb>> = {
       protocol: null,
       assignments,
     };
-    return world.ask(name, question, command);
+    return world.send(name, request, command);
   },
   beat(world, command) {
     const [groupId = "", name = ""] = command.words;
@@ -152,8 +153,8 @@ const verbs: Readonly<Record<string, Verb>> = {
     const generation = Number(command.options.get("generation") ?? client.generation);
     const instanceId = command.options.get("instance") ?? null;
     const { memberId } = client;
-    const question = { kind: "heartbeat", groupId, memberId, instanceId, generation } as const;
-    const { plan } = world.coordinator.submit(question);
+    const request = { kind: "heartbeat", groupId, memberId, instanceId, generation } as const;
+    const { plan } = world.coordinator.submit(request);
     return `${name}: ${renderReply(plan.reply as GroupReply, world.names)}`;
   },
   // leave GROUP NAME... [instances=a,b]
@@ -164,7 +165,7 @@ const verbs: Readonly<Record<string, Verb>> = {
       ...names.map((name) => ({ memberId: world.client(name).memberId, instanceId: null })),
       ...instances.map((instanceId) => ({ memberId: "", instanceId })),
     ];
-    return world.ask(names[0] ?? "admin", { kind: "leaveGroup", groupId, members }, command);
+    return world.send(names[0] ?? "admin", { kind: "leaveGroup", groupId, members }, command);
   },
   // wait SECONDS [quiet]
   wait(world, { words }) {
@@ -193,8 +194,8 @@ const verbs: Readonly<Record<string, Verb>> = {
     const generation = Number(command.options.get("generation") ?? client.generation);
     const retentionMs = Number(command.options.get("retention") ?? -1);
     const identity = { memberId: client.memberId, instanceId: null, generation };
-    const question = { kind: "commitOffsets", groupId, ...identity, retentionMs, offsets } as const;
-    return world.ask(name, question, command);
+    const request = { kind: "commitOffsets", groupId, ...identity, retentionMs, offsets } as const;
+    return world.send(name, request, command);
   },
   // offsets GROUP [TOPIC-PARTITION]...
   offsets(world, { words }) {
@@ -209,30 +210,30 @@ const verbs: Readonly<Record<string, Verb>> = {
   },
   "delete-offsets"(world, command) {
     const [groupId = "", ...names] = command.words;
-    const question = { kind: "deleteOffsets", groupId, offsets: names.map(partitionOf) } as const;
-    return world.ask("admin", question, command);
+    const request = { kind: "deleteOffsets", groupId, offsets: names.map(partitionOf) } as const;
+    return world.send("admin", request, command);
   },
   "delete-group"(world, command) {
-    return world.ask("admin", { kind: "deleteGroup", groupId: command.words[0] ?? "" }, command);
+    return world.send("admin", { kind: "deleteGroup", groupId: command.words[0] ?? "" }, command);
   },
-  // topic NAME PARTITIONS: a new one, with a new id.
+  // topic NAME PARTITIONS: creates a topic with a new id.
   topic(world, { words }) {
     const { coordinator } = world;
     const [name = "", partitions] = words;
     const topicId = uuidOf(`${name}-${coordinator.now}`);
     const topic = { partitions: Number(partitions), topicId };
     coordinator.cluster = withTopic(coordinator.cluster, name, topic);
-    return world.wakeReaders(name);
+    return world.wakeSubscribers(name);
   },
   "delete-topic"(world, command) {
     const { coordinator } = world;
     const [topic = ""] = command.words;
     coordinator.cluster = withoutTopic(coordinator.cluster, topic);
     const { state, cluster } = coordinator;
-    const lines = offsetsOfGoneTopics({ image: state.image, cluster }).map((gone) => {
-      return world.ask("controller", { kind: "forgetTopic", ...gone }, command);
+    const lines = offsetsOfDeletedTopics({ image: state.image, cluster }).map((gone) => {
+      return world.send("controller", { kind: "deleteTopicOffsets", ...gone }, command);
     });
-    return [...lines, world.wakeReaders(topic)].join("\n");
+    return [...lines, world.wakeSubscribers(topic)].join("\n");
   },
   list({ coordinator }) {
     const groups = listGroups(coordinator.state);
@@ -246,32 +247,34 @@ const verbs: Readonly<Record<string, Verb>> = {
     const { groupId, state, protocolType, protocol, members } = described;
     const lines = members.map(({ memberId, clientId, clientHost, ...member }) => {
       const topics = subscribedTopics(member.subscription)?.join() ?? "?";
-      const part = utf8Decode(member.assignment) || "nothing";
-      return `${names.of(memberId)} (${clientId} at ${clientHost}) reads ${part} of ${topics}`;
+      const assigned = utf8Decode(member.assignment) || "nothing";
+      return `${names.of(memberId)} (${clientId} at ${clientHost}) reads ${assigned} of ${topics}`;
     });
     return [`${groupId} ${state} ${protocolType} ${protocol}`.trimEnd(), ...lines].join("\n");
   },
   failover(world) {
     const lost = world.coordinator.failOver();
-    const { groups: classic, consumerGroups } = world.coordinator.state.image;
-    const groups = [...classic.keys(), ...consumerGroups.keys()].toSorted();
+    const groups = world.coordinator.state.image.groups.keys().toSorted();
     const lines = groups.flatMap((groupId) => world.group(groupId));
-    return [`${lost.length} requests get no answer`, ...lines].join("\n");
+    return [`${lost.length} requests get no response`, ...lines].join("\n");
   },
 };
 
-/** "flights-0" */
+/** Parses "flights-0". */
 function partitionOf(text: string): { topic: string; partition: number } {
   const dash = text.lastIndexOf("-");
   return { topic: text.slice(0, dash), partition: Number(text.slice(dash + 1)) };
 }
 
-/** "flights-0,1" as the members of a group of type "consumer" write it. */
+/** Encodes "flights-0,1" as a consumer protocol assignment. */
 function assignmentFrom(text: string): Uint8Array {
-  return consumerAssignment.encode({ assignedPartitions: partsOf(text), userData: null });
+  return consumerAssignment.encode({
+    assignedPartitions: topicPartitionsFrom(text),
+    userData: null,
+  });
 }
 
-function partsOf(text: string) {
+function topicPartitionsFrom(text: string) {
   const [topic = "", partitions = ""] = text.split("-");
   return [{ topic, partitions: partitions.split(",").map(Number) }];
 }
@@ -279,7 +282,7 @@ function partsOf(text: string) {
 function protocolsOf(options: ReadonlyMap<string, string>): readonly Protocol[] {
   const topics = (options.get("topics") ?? "flights").split(",");
   const owned = options.get("owned");
-  const ownedPartitions = owned === undefined ? [] : partsOf(owned);
+  const ownedPartitions = owned === undefined ? [] : topicPartitionsFrom(owned);
   const metadata = consumerSubscription.encode({ topics, userData: null, ownedPartitions }, 1);
   metadata[1] = Number(options.get("version") ?? 1); // may claim more fields than there are
   const names = (options.get("protocols") ?? "range").split(",").filter(Boolean);

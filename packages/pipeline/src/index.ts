@@ -1,2 +1,2 @@
-export * from "./pipeline.ts";
+export * from "./command-pipeline.ts";
 export type * from "./replicated-log.ts";

@@ -1,36 +1,36 @@
 import type { NodeId } from "@sordini/base";
 
 /**
- * A log that this node leads, as a `Pipeline` sees it: the metadata log of a controller, or a
- * partition of a broker. Whoever adapts one also replays what commits.
+ * A log that this node leads, as a `CommandPipeline` sees it: the controller's metadata log or a
+ * broker's partition. The implementation also replays the entries that commit.
  */
 export interface ReplicatedLog<State> {
-  /** The state after the last committed entry. */
+  /** Returns the state after the last committed entry. */
   committed(): State;
   /**
-   * Appends behind everything that was appended before. `done` is called exactly once: for a commit
-   * when `committed()` holds the entry, and in the order of the log. An entry that did not commit
-   * takes along all that were appended behind it until its `done` was called.
+   * Appends an entry and calls `done` exactly once. Commits are reported in log order, after
+   * `committed()` includes the entry. If an entry fails, so do all entries that were appended after
+   * it and before its `done` was called.
    */
   append(entry: Uint8Array, done: (end: AppendEnd) => void): void;
   /**
-   * Null once it is known that this node still led when it was asked, and `committed()` holds all
-   * that anybody had committed by then.
+   * Resolves to null once it is certain that this node was still the leader at the time of the
+   * call, and that `committed()` includes everything that had been committed by then.
    */
   confirm(): Promise<Refused | null>;
 }
 
 export type AppendEnd = { readonly outcome: "committed" } | Refused | InDoubt;
 
-/** It is not in the log, and never will be. */
+/** The entry is not in the log and never will be. */
 export interface Refused {
   readonly outcome: "refused";
   readonly reason: "busy" | "notLeading";
-  /** Who leads instead, where that is known. */
+  /** The current leader, if it is known. */
   readonly leaderId: NodeId | null;
 }
 
-/** Leadership was lost on the way: it may have committed, or may do so yet. */
+/** Leadership was lost after the append, so the entry may or may not commit. */
 export interface InDoubt {
   readonly outcome: "inDoubt";
   readonly leaderId: NodeId | null;

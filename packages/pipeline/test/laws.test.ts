@@ -1,13 +1,13 @@
 import * as fc from "fast-check";
 import { expect, inject, test } from "vitest";
-import { type Answer, Pipeline } from "../src/index.ts";
+import { type Outcome, CommandPipeline } from "../src/index.ts";
 import { type Add, ledger, refused, ScriptedLog, settled } from "./ledger.ts";
 
 type Event =
   | { readonly kind: "submit"; readonly command: Add }
   | { readonly kind: "commit"; readonly count: number }
   | { readonly kind: "refuse"; readonly kept: number }
-  | { readonly kind: "turn" | "confirm" | "settle" };
+  | { readonly kind: "tick" | "confirm" | "settle" };
 
 const event: fc.Arbitrary<Event> = fc.oneof(
   {
@@ -31,48 +31,47 @@ const event: fc.Arbitrary<Event> = fc.oneof(
   {
     weight: 4,
     arbitrary: fc.record({
-      kind: fc.constantFrom("turn", "turn", "confirm", "settle", "settle"),
+      kind: fc.constantFrom("tick", "tick", "confirm", "settle", "settle"),
     }),
   },
 );
 
 /**
- * Whatever commits when: each change is replayed upon the total for which it was decided (the
- * ledger asserts it), no reply tells a total that had not committed when it left, and everybody is
- * answered.
+ * Under any schedule, each change is replayed on the total that it was planned on (the ledger
+ * asserts this), no reply reports a total that had not committed, and every command completes.
  */
-test("every answer is true of the committed log", async () => {
+test("every reply is consistent with the committed log", async () => {
   const property = fc.asyncProperty(
     fc.array(event, { maxLength: 40, size: "max" }),
     async (events) => {
       const log = new ScriptedLog();
-      const turns: (() => void)[] = [];
-      const pipeline = new Pipeline({
+      const ticks: (() => void)[] = [];
+      const pipeline = new CommandPipeline({
         core: ledger,
         log,
         limits: { entryBytesMax: 100, commandsInFlightMax: 10, bytesInFlightMax: 1_000 },
-        timers: { soon: (callback) => void turns.push(callback) },
+        timers: { soon: (callback) => void ticks.push(callback) },
       });
-      const answers: Promise<void>[] = [];
-      const check = (answer: Answer<number>) => {
-        expect(log.totals).toContain(answer.outcome === "done" ? answer.reply : 0);
+      const results: Promise<void>[] = [];
+      const check = (result: Outcome<number>) => {
+        expect(log.totals).toContain(result.outcome === "done" ? result.reply : 0);
       };
-      const happen = async (next: Event): Promise<void> => {
-        if (next.kind === "submit") answers.push(pipeline.submit(next.command).then(check));
+      const apply = async (next: Event): Promise<void> => {
+        if (next.kind === "submit") results.push(pipeline.submit(next.command).then(check));
         else if (next.kind === "commit") log.commit(next.count);
-        else if (next.kind === "turn") turns.shift()?.();
-        else if (next.kind === "confirm") log.answer();
+        else if (next.kind === "tick") ticks.shift()?.();
+        else if (next.kind === "confirm") log.confirmAll();
         else if (next.kind === "refuse") log.fail(refused("busy"), next.kept);
         else await settled();
       };
-      for (const next of events) await happen(next);
-      for (let quiet = false; !quiet; ) {
+      for (const next of events) await apply(next);
+      for (let isIdle = false; !isIdle; ) {
         await settled();
-        quiet = turns.length === 0 && log.waiting.length === 0;
-        for (const kind of ["turn", "confirm"] as const) await happen({ kind });
+        isIdle = ticks.length === 0 && log.waiting.length === 0;
+        for (const kind of ["tick", "confirm"] as const) await apply({ kind });
         log.commit();
       }
-      await Promise.all(answers);
+      await Promise.all(results);
     },
   );
   await fc.assert(property, { numRuns: 300 * inject("runsFactor") });

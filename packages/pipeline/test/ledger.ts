@@ -1,12 +1,12 @@
 import { assert, failure, type NodeId } from "@sordini/base";
 import type { AppendEnd, Core, Refused, ReplicatedLog } from "../src/index.ts";
 
-// The smallest state machine that notices what must not happen: each change says upon which total
-// it was decided, and can be replayed upon no other.
+// A minimal state machine that detects a stale plan: each change records the total that it was
+// planned on, and replay asserts that total.
 
 export interface Add {
   readonly amount: number;
-  /** How often the decision may be interrupted. */
+  /** How many times the plan yields. */
   readonly pauses?: number;
 }
 
@@ -15,12 +15,12 @@ interface Change {
   readonly to: number;
 }
 
-/** Keeps a total that is never below zero. An `Add` of 0 asks for it, and changes nothing. */
+/** Keeps a total that is never negative. Adding 0 reads the total and changes nothing. */
 export const ledger: Core<number, Add, Change, number> = {
   *plan(total, { amount, pauses = 0 }) {
     for (let i = 0; i < pauses; i += 1) yield;
     const to = total + amount;
-    if (to < 0) return failure("INVALID_REQUEST", `there are ${total}`);
+    if (to < 0) return failure("INVALID_REQUEST", `the total is ${total}`);
     return { changes: amount === 0 ? [] : [{ from: total, to }], reply: to, state: to };
   },
   replay,
@@ -28,7 +28,7 @@ export const ledger: Core<number, Add, Change, number> = {
 };
 
 function replay(total: number, { from, to }: Change): number {
-  assert(total === from, `decided upon ${from}, replayed upon ${total}`);
+  assert(total === from, `planned on ${from}, but replayed on ${total}`);
   return to;
 }
 
@@ -37,12 +37,12 @@ interface Appended {
   readonly done: (end: AppendEnd) => void;
 }
 
-/** A log whose entries commit, and fail, when the test says so. */
+/** A log whose entries commit or fail when the test decides. */
 export class ScriptedLog implements ReplicatedLog<number> {
-  /** Every total that was committed, the newest last. */
+  /** Every committed total, oldest first. */
   readonly totals = [0];
   waiting: Appended[] = [];
-  #confirming: ((answer: Refused | null) => void)[] = [];
+  #confirming: ((result: Refused | null) => void)[] = [];
 
   committed(): number {
     return this.totals.at(-1) as number;
@@ -57,7 +57,7 @@ export class ScriptedLog implements ReplicatedLog<number> {
     return new Promise((resolve) => void this.#confirming.push(resolve));
   }
 
-  /** The next entries in line commit. */
+  /** Commits the oldest `count` waiting entries. */
   commit(count = this.waiting.length): void {
     for (const { changes, done } of this.waiting.splice(0, count)) {
       this.totals.push(changes.reduce(replay, this.committed()));
@@ -65,13 +65,13 @@ export class ScriptedLog implements ReplicatedLog<number> {
     }
   }
 
-  /** Only the first `kept` of those that wait may still commit. */
+  /** Fails all waiting entries except the oldest `kept`. */
   fail(end: Exclude<AppendEnd, { outcome: "committed" }>, kept = 0): void {
     for (const { done } of this.waiting.splice(kept)) done(end);
   }
 
-  /** Answers whoever asked whether this node leads. */
-  answer(refused: Refused | null = null): void {
+  /** Resolves the pending leadership confirmations. */
+  confirmAll(refused: Refused | null = null): void {
     for (const resolve of this.#confirming.splice(0)) resolve(refused);
   }
 }
@@ -80,7 +80,7 @@ export function refused(reason: Refused["reason"], leaderId: NodeId | null = nul
   return { outcome: "refused", reason, leaderId };
 }
 
-/** After this everything has run that waits for no log and no turn. */
+/** Resolves after all pending microtasks have run. */
 export function settled(): Promise<void> {
   return new Promise((resolve) => setImmediate(resolve));
 }

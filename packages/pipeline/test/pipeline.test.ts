@@ -1,166 +1,171 @@
 import { describe, expect, test } from "vitest";
-import { type Answer, Pipeline } from "../src/index.ts";
+import { type Outcome, CommandPipeline } from "../src/index.ts";
 import { type Add, ledger, refused, ScriptedLog, settled } from "./ledger.ts";
 
 const limits = { entryBytesMax: 100, commandsInFlightMax: 3, bytesInFlightMax: 1_000 };
 
-/** A pipeline whose log and whose turns go on when the test says so. */
-class Bench {
+/** A pipeline whose log and event-loop ticks the test controls. */
+class Fixture {
   readonly log = new ScriptedLog();
-  readonly turns: (() => void)[] = [];
-  readonly pipeline = new Pipeline({
+  readonly ticks: (() => void)[] = [];
+  readonly pipeline = new CommandPipeline({
     core: ledger,
     log: this.log,
     limits,
-    timers: { soon: (callback) => void this.turns.push(callback) },
+    timers: { soon: (callback) => void this.ticks.push(callback) },
   });
-  /** In the order in which they came. */
-  readonly answers: Answer<number>[] = [];
+  /** The results in order of completion. */
+  readonly results: Outcome<number>[] = [];
 
   submit(...commands: readonly Add[]): void {
     for (const command of commands) {
-      void this.pipeline.submit(command).then((answer) => this.answers.push(answer));
+      void this.pipeline.submit(command).then((result) => this.results.push(result));
     }
   }
 
-  async turn(): Promise<void> {
-    this.turns.shift()?.();
+  async tick(): Promise<void> {
+    this.ticks.shift()?.();
     await settled();
   }
 }
 
 const done = (reply: number) => ({ outcome: "done", reply });
 
-describe("an answer", () => {
-  test("leaves when its own command has committed, and no command waits for another", async () => {
-    const bench = new Bench();
-    const { log, answers } = bench;
-    bench.submit({ amount: 5 }, { amount: 2 }, { amount: -7 });
+describe("a reply", () => {
+  test("is sent when its command commits, and commands are appended without waiting", async () => {
+    const fixture = new Fixture();
+    const { log, results } = fixture;
+    fixture.submit({ amount: 5 }, { amount: 2 }, { amount: -7 });
     await settled();
     expect(log.waiting).toHaveLength(3);
-    expect(answers).toEqual([]);
+    expect(results).toEqual([]);
     log.commit(1);
     await settled();
-    expect(answers).toEqual([done(5)]);
+    expect(results).toEqual([done(5)]);
     log.commit();
     await settled();
-    expect(answers).toEqual([done(5), done(7), done(0)]);
+    expect(results).toEqual([done(5), done(7), done(0)]);
   });
 
-  test("that rests on what is in flight waits for it, and for the leadership", async () => {
-    const bench = new Bench();
-    const { log, answers } = bench;
-    bench.submit({ amount: 5 }, { amount: 0 }, { amount: -6 });
-    log.answer();
+  test("without changes waits for the appends in flight and for a leadership check", async () => {
+    const fixture = new Fixture();
+    const { log, results } = fixture;
+    fixture.submit({ amount: 5 }, { amount: 0 }, { amount: -6 });
+    log.confirmAll();
     await settled();
-    expect(answers).toEqual([]);
+    expect(results).toEqual([]);
     log.commit();
     await settled();
-    const no = { outcome: "failed", failure: { error: "INVALID_REQUEST", message: "there are 5" } };
-    expect(answers).toEqual([done(5), done(5), no]);
-    bench.submit({ amount: 0 });
+    const no = {
+      outcome: "failed",
+      failure: { error: "INVALID_REQUEST", message: "the total is 5" },
+    };
+    expect(results).toEqual([done(5), done(5), no]);
+    fixture.submit({ amount: 0 });
     await settled();
-    log.answer(refused("notLeading", 2));
+    log.confirmAll(refused("notLeading", 2));
     await settled();
-    expect(answers.at(-1)).toEqual(refused("notLeading", 2));
+    expect(results.at(-1)).toEqual(refused("notLeading", 2));
   });
 
-  test("that rests on what did not commit is none", async () => {
-    const bench = new Bench();
-    const { log, answers } = bench;
-    bench.submit({ amount: 5 }, { amount: 0 });
-    log.answer();
+  test("is not sent if it depends on an append that failed", async () => {
+    const fixture = new Fixture();
+    const { log, results } = fixture;
+    fixture.submit({ amount: 5 }, { amount: 0 });
+    log.confirmAll();
     log.fail({ outcome: "inDoubt", leaderId: 3 });
     await settled();
-    expect(answers).toEqual([{ outcome: "inDoubt", leaderId: 3 }, refused("notLeading", 3)]);
+    expect(results).toEqual([{ outcome: "inDoubt", leaderId: 3 }, refused("notLeading", 3)]);
   });
 });
 
-describe("after a refusal", () => {
-  test("the next command is planned upon what may still commit", async () => {
-    const bench = new Bench();
-    const { log, answers } = bench;
-    bench.submit({ amount: 5 }, { amount: 2 });
+describe("after a refused append", () => {
+  test("the next command is planned on the entries that may still commit", async () => {
+    const fixture = new Fixture();
+    const { log, results } = fixture;
+    fixture.submit({ amount: 5 }, { amount: 2 });
     log.fail(refused("busy"), 1);
-    bench.submit({ amount: 1 });
+    fixture.submit({ amount: 1 });
     log.commit();
     await settled();
-    expect(answers).toEqual([refused("busy"), done(5), done(6)]);
+    expect(results).toEqual([refused("busy"), done(5), done(6)]);
   });
 
-  test("what is asked next does not rest on it", async () => {
-    const bench = new Bench();
-    const { log, answers } = bench;
-    bench.submit({ amount: 5 });
+  test("a later read does not depend on the refused entry", async () => {
+    const fixture = new Fixture();
+    const { log, results } = fixture;
+    fixture.submit({ amount: 5 });
     log.fail(refused("busy"));
     await settled();
-    bench.submit({ amount: 0 });
-    log.answer();
+    fixture.submit({ amount: 0 });
+    log.confirmAll();
     await settled();
-    expect(answers).toEqual([refused("busy"), done(0)]);
+    expect(results).toEqual([refused("busy"), done(0)]);
   });
 
-  test("what was being planned upon it is not appended", async () => {
-    const bench = new Bench();
-    const { log, answers } = bench;
-    bench.submit({ amount: 5 }, { amount: 1, pauses: 2 });
+  test("a slow plan that depends on the refused entry is not appended", async () => {
+    const fixture = new Fixture();
+    const { log, results } = fixture;
+    fixture.submit({ amount: 5 }, { amount: 1, pauses: 2 });
     log.fail(refused("busy"));
-    await bench.turn();
+    await fixture.tick();
     expect(log.waiting).toEqual([]);
-    expect(answers).toEqual([refused("busy"), refused("busy")]);
+    expect(results).toEqual([refused("busy"), refused("busy")]);
   });
 });
 
-describe("a command that is planned in turns", () => {
-  test("holds up those behind it, which are planned upon it", async () => {
-    const bench = new Bench();
-    const { log, answers } = bench;
-    bench.submit({ amount: 5 }, { amount: 2, pauses: 2 }, { amount: 1 });
+describe("a command that is planned in time slices", () => {
+  test("delays later commands, which are planned on its result", async () => {
+    const fixture = new Fixture();
+    const { log, results } = fixture;
+    fixture.submit({ amount: 5 }, { amount: 2, pauses: 2 }, { amount: 1 });
     await settled();
     expect(log.waiting).toHaveLength(1);
-    await bench.turn();
+    await fixture.tick();
     log.commit();
-    await bench.turn();
+    await fixture.tick();
     expect(log.waiting).toHaveLength(2);
     for (const count of [1, 1]) {
       log.commit(count);
       await settled();
     }
-    expect(answers).toEqual([done(5), done(7), done(8)]);
+    expect(results).toEqual([done(5), done(7), done(8)]);
   });
 
-  test("is given up when the leadership ends, with all behind it", async () => {
-    const bench = new Bench();
-    const { log, answers } = bench;
-    bench.submit({ amount: 5, pauses: 2 }, { amount: 1 });
-    await bench.turn();
-    bench.pipeline.stop();
-    await bench.turn();
+  test("is abandoned with all later commands when the leadership ends", async () => {
+    const fixture = new Fixture();
+    const { log, results } = fixture;
+    fixture.submit({ amount: 5, pauses: 2 }, { amount: 1 });
+    await fixture.tick();
+    fixture.pipeline.stop();
+    await fixture.tick();
     expect(log.waiting).toEqual([]);
-    expect(answers).toEqual([refused("notLeading"), refused("notLeading")]);
+    expect(results).toEqual([refused("notLeading"), refused("notLeading")]);
   });
 });
 
-test("too large an entry is not appended, and nothing is planned upon it", async () => {
+test("an oversized entry is not appended and does not affect later plans", async () => {
   const log = new ScriptedLog();
-  const pipeline = new Pipeline({
+  const pipeline = new CommandPipeline({
     core: { ...ledger, encode: () => new Uint8Array(limits.entryBytesMax + 1) },
-    ...{ log, limits, timers: { soon: () => undefined } },
+    log,
+    limits,
+    timers: { soon: () => undefined },
   });
   const sizeBytes = limits.entryBytesMax + 1;
   expect(await pipeline.submit({ amount: 5 })).toEqual({ outcome: "tooLarge", sizeBytes });
-  const asked = pipeline.submit({ amount: 0 });
-  log.answer();
-  expect(await asked).toEqual(done(0));
+  const read = pipeline.submit({ amount: 0 });
+  log.confirmAll();
+  expect(await read).toEqual(done(0));
 });
 
-test("is full while too many commands are in flight", () => {
-  const bench = new Bench();
-  const { log } = bench;
-  bench.submit({ amount: 1 }, { amount: 1 });
-  expect(bench.pipeline.isFull).toBe(false);
-  bench.submit({ amount: 1 });
-  expect(bench.pipeline.isFull).toBe(true);
+test("the pipeline is full while too many commands are in flight", () => {
+  const fixture = new Fixture();
+  const { log } = fixture;
+  fixture.submit({ amount: 1 }, { amount: 1 });
+  expect(fixture.pipeline.isFull).toBe(false);
+  fixture.submit({ amount: 1 });
+  expect(fixture.pipeline.isFull).toBe(true);
   log.commit(1);
-  expect(bench.pipeline.isFull).toBe(false);
+  expect(fixture.pipeline.isFull).toBe(false);
 });

@@ -3,14 +3,14 @@ import { type Decode, structDecoder } from "./decoder.ts";
 import { type Encode, structEncoder } from "./encoder.ts";
 import type { Draft, Fields, Message } from "./schema.ts";
 
-/** What a file of messages/ says: an API key and the schemas of its two messages. */
+/** The contents of a file in messages/: an API key and the schemas of its request and response. */
 export interface ApiDefinition<Request extends Fields = Fields, Response extends Fields = Fields> {
   readonly key: number;
-  /** As Kafka calls it, for logs and metrics. */
+  /** Kafka's name for the API, used in logs and metrics. */
   readonly name: string;
-  /** First and last version that the schemas describe; a listener may serve fewer. */
+  /** The first and last version that the schemas describe. A listener may serve fewer. */
   readonly versions: readonly [first: number, last: number];
-  /** The first version with compact lengths and tagged fields; null: it has none. */
+  /** The first version with compact lengths and tagged fields, or null if there is none. */
   readonly flexibleSince: number | null;
   readonly request: Request;
   readonly response: Response;
@@ -18,13 +18,13 @@ export interface ApiDefinition<Request extends Fields = Fields, Response extends
 
 export interface Api<Request extends Fields = Fields, Response extends Fields = Fields>
   extends ApiDefinition<Request, Response> {
-  /** Of one of `versions`; made when it is used first. */
+  /** Returns the codec of one of `versions`, compiling it on first use. */
   codec(version: number): Codec;
 }
 
-/** What a handler is given. */
+/** The decoded request that a handler receives. */
 export type RequestOf<A extends Api> = Message<A["request"]>;
-/** What a handler answers. */
+/** The response that a handler returns. */
 export type ResponseOf<A extends Api> = Draft<A["response"]>;
 
 export interface Codec {
@@ -35,6 +35,7 @@ export interface Codec {
   readonly encodeResponse: Encode;
 }
 
+/** Creates an API from its definition. */
 export function api<Request extends Fields, Response extends Fields>(
   definition: ApiDefinition<Request, Response>,
 ): Api<Request, Response> {
@@ -59,7 +60,7 @@ function codecOf(definition: ApiDefinition, version: number): Codec {
   };
 }
 
-/** True when `version` is one that the schemas describe. */
+/** Returns whether the schemas describe `version`. */
 export function speaks({ versions: [first, last] }: ApiDefinition, version: number): boolean {
   return version >= first && version <= last;
 }

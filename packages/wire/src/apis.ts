@@ -38,7 +38,7 @@ import { describeTopicPartitions } from "./messages/75-describe-topic-partitions
 import { addRaftVoter } from "./messages/80-add-raft-voter.ts";
 import { removeRaftVoter } from "./messages/81-remove-raft-voter.ts";
 
-/** Every API that we have the schemas of. */
+/** All APIs that have schemas. */
 export const apis = {
   produce,
   fetch,
@@ -80,7 +80,7 @@ export const apis = {
   removeRaftVoter,
 } as const;
 
-/** By the number that stands in a request's header. */
+/** The APIs by the API key in the request header. */
 export const apiByKey: ReadonlyMap<number, Api> = new Map(
   Object.values(apis).map((api) => [api.key, api]),
 );

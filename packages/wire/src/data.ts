@@ -5,34 +5,36 @@ import { MessageReader } from "./message-reader.ts";
 import { MessageWriter } from "./message-writer.ts";
 import type { Draft, Fields, Message } from "./schema.ts";
 
-// What Kafka keeps in records, or carries inside of other messages, has schemas like theirs and no
-// header: two bytes in front of it say its version.
+// Data that Kafka stores in records or embeds in messages uses the same schemas as requests.
+// Instead of a header it has a two-byte version prefix.
 
 export interface DataDefinition<F extends Fields = Fields> {
-  /** As Kafka calls it, for errors. */
+  /** Kafka's name for the format, used in error messages. */
   readonly name: string;
   readonly versions: readonly [first: number, last: number];
   readonly flexibleSince: number | null;
   readonly fields: F;
   /**
-   * True: later versions only add to the end, so that one beyond the last is read as the last.
-   * Otherwise it is malformed: to guess what it says would be worse than to stop.
+   * True if later versions only append fields, so that an unknown version can be read as the last
+   * known one. Otherwise an unknown version is malformed, because guessing could corrupt state.
    */
   readonly isExtensible?: boolean;
 }
 
 export interface Data<F extends Fields = Fields> extends DataDefinition<F> {
   /**
-   * Throws MalformedError. Bytes in it are views of `bytes`. `isOwn`: a broker has written them,
-   * and whatever it could write must be read, also beyond `entriesMax`.
+   * Decodes the data or throws MalformedError. Byte fields are views of `bytes`. Set `isOwn` for
+   * data that a broker wrote itself, which must be readable even if it exceeds `entriesMax`.
    */
-  decode(bytes: Uint8Array, how?: { readonly isOwn: boolean }): Message<F>;
+  decode(bytes: Uint8Array, options?: { readonly isOwn: boolean }): Message<F>;
+  /** Encodes the data, by default in the last version. */
   encode(value: Draft<F>, version?: number): Uint8Array;
 }
 
-/** What is read, with every field. */
+/** The decoded data, which has every field regardless of its version. */
 export type DataOf<D extends Data> = Message<D["fields"]>;
 
+/** Creates the codec of a data format. */
 export function data<F extends Fields>(definition: DataDefinition<F>): Data<F> {
   const { name, versions, flexibleSince, fields } = definition;
   const [first, last] = versions;
@@ -43,13 +45,13 @@ export function data<F extends Fields>(definition: DataDefinition<F>): Data<F> {
   };
   return {
     ...definition,
-    decode(bytes, how) {
+    decode(bytes, options) {
       const reader = new MessageReader(bytes);
-      if (how?.isOwn === true) reader.trust();
+      if (options?.isOwn === true) reader.trust();
       const version = readableVersion(definition, reader.int16());
       const value = (decoders[version] ??= structDecoder(fields, formatOf(version)))(reader);
       if (reader.remaining > 0 && definition.isExtensible !== true) {
-        throw new MalformedError(`${reader.remaining} bytes too many after ${name}`);
+        throw new MalformedError(`${name} is followed by ${reader.remaining} unexpected bytes`);
       }
       return value as Message<F>;
     },
@@ -63,7 +65,7 @@ export function data<F extends Fields>(definition: DataDefinition<F>): Data<F> {
   };
 }
 
-/** The version that stands before the fields, or for a record's key which kind of key it is. */
+/** Returns the version prefix. In the key of a record it identifies the record type. */
 export function versionOfData(bytes: Uint8Array): number {
   return new ByteReader(bytes).int16();
 }
@@ -73,8 +75,8 @@ function readableVersion(definition: DataDefinition, version: number): number {
   const [first, last] = versions;
   if (version >= first && version <= last) return version;
   if (version > last && isExtensible === true) return last;
-  const known = first === last ? `${first}` : `${first} to ${last}`;
-  throw new MalformedError(`${name} of version ${version}: this program reads version ${known}`);
+  const known = first === last ? `version ${first} is` : `versions ${first} to ${last} are`;
+  throw new MalformedError(`${name} has version ${version}; only ${known} supported`);
 }
 
 function joined(writer: MessageWriter): Uint8Array {

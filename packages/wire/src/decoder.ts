@@ -5,12 +5,12 @@ import type { MessageReader } from "./message-reader.ts";
 import type { Fields, FieldType } from "./schema.ts";
 import { uuidOfBytes } from "./uuid.ts";
 
-/** Reads one value, which begins at the reader's position. */
+/** Reads one value at the reader's position. */
 export type Decode = (reader: MessageReader) => unknown;
 
 /**
- * Makes the decoder of a struct in one version. What it reads has every field of the schema, with
- * defaults for those that the version lacks, so that no handler asks for a version.
+ * Compiles the decoder of a struct in one version. The result has every field of the schema, with
+ * defaults for those that the version lacks, so that handlers need not check the version.
  */
 export function structDecoder(fields: Fields, format: Format): Decode {
   const defaults = defaultsOf(fields);
@@ -44,7 +44,9 @@ function taggedDecoder(tagged: ReadonlyMap<number, PlacedField>, format: Format)
       const end = reader.position + size;
       value[field.name] = field.decode(reader);
       if (reader.position !== end) {
-        throw new MalformedError(`tagged field ${field.name} is not ${size} bytes long`);
+        throw new MalformedError(
+          `Tagged field ${field.name} does not have its declared size ${size}`,
+        );
       }
     }
   };
@@ -58,12 +60,12 @@ function fieldDecoder({ name, type, isNullable }: Slot, format: Format): Decode 
   return hasLength(type) ? notNull(name, decode) : decode;
 }
 
-// A byte before it says whether the struct is there.
+// A nullable struct is preceded by a byte that says whether it is present.
 function markedStruct(decode: Decode): Decode {
   return (reader) => (reader.int8() < 0 ? null : decode(reader));
 }
 
-/** What begins with a length can be null by it, also where it must not. */
+/** A length prefix can encode null even in a field that is not nullable. */
 function hasLength({ kind }: FieldType): boolean {
   return kind === "string" || kind === "bytes" || kind === "array";
 }
@@ -71,7 +73,7 @@ function hasLength({ kind }: FieldType): boolean {
 function notNull(name: string, decode: Decode): Decode {
   return (reader) => {
     const value = decode(reader);
-    if (value === null) throw new MalformedError(`${name} must not be null`);
+    if (value === null) throw new MalformedError(`Field ${name} must not be null`);
     return value;
   };
 }
@@ -106,8 +108,9 @@ function valueDecoder({ name, type }: Omit<Slot, "isNullable">, format: Format):
   }
 }
 
-// Lengths are -1 for null; compact ones are one more, so that null is 0.
+// A length of -1 means null. A compact length is stored plus one, so that 0 means null.
 
+/** Reads a nullable string with an int16 length. */
 export function string(reader: MessageReader): string | null {
   const length = reader.int16();
   return length < 0 ? null : text(reader, length);
@@ -119,15 +122,15 @@ function compactString(reader: MessageReader): string | null {
 }
 
 /**
- * What is read here can be written again: an answer may have to repeat it. And what was written can
- * be read again: a coordinator's log may keep it.
+ * Reads a string and ensures that it can be encoded again, because a response may have to repeat it
+ * or a coordinator may store it.
  */
 function text(reader: MessageReader, length: number): string {
-  if (length > stringBytesMax) throw new MalformedError(`a string of ${length} bytes`);
+  if (length > stringBytesMax) throw new MalformedError(`A string of ${length} bytes is too long`);
   const value = reader.string(length);
-  // Each byte that is no UTF-8 has become U+FFFD, which takes three.
+  // Each invalid UTF-8 byte has become U+FFFD, which takes three bytes.
   if (3 * length > stringBytesMax && utf8Encode(value).length > stringBytesMax) {
-    throw new MalformedError(`a string of ${length} bytes that is no UTF-8`);
+    throw new MalformedError(`A string of ${length} bytes is not valid UTF-8`);
   }
   return value;
 }

@@ -11,8 +11,8 @@ export type Encode = (writer: MessageWriter, value: unknown) => void;
 type Struct = Readonly<Record<string, unknown>>;
 
 /**
- * Makes the encoder of a struct in one version. Fields that the version lacks are left out; what
- * they would have said is lost, as it is between Kafka's own versions.
+ * Compiles the encoder of a struct in one version. As in Kafka, fields that the version lacks are
+ * silently omitted.
  */
 export function structEncoder(fields: Fields, format: Format): Encode {
   const { plain, tagged } = layoutOf(fields, format);
@@ -39,10 +39,11 @@ function taggedEncoder(tagged: ReadonlyMap<number, PlacedField>, format: Format)
     encode: fieldEncoder(field, format),
   }));
   return (writer: MessageWriter, struct: Struct): void => {
-    const said = encoders.filter((field) => !isDefault(struct[field.name], field));
-    writer.uvarint(said.length);
-    for (const { name, tag, encode } of said) {
-      // A size of one to five bytes stands before the value. Tagged fields are small and rare.
+    const present = encoders.filter((field) => !isDefault(struct[field.name], field));
+    writer.uvarint(present.length);
+    for (const { name, tag, encode } of present) {
+      // The size prefix has a variable length, so the value is encoded separately first. That is
+      // cheap, because tagged fields are small and rare.
       const content = new MessageWriter(64);
       encode(content, struct[name]);
       writer.uvarint(tag).uvarint(content.size);
@@ -51,7 +52,7 @@ function taggedEncoder(tagged: ReadonlyMap<number, PlacedField>, format: Format)
   };
 }
 
-/** A tagged field that says nothing new takes no bytes. */
+/** A tagged field that has its default value is omitted. */
 function isDefault(value: unknown, field: Pick<PlacedField, "type" | "default">): boolean {
   if (value === undefined || value === field.default) return true;
   if (value === null || field.default === null) return false;
@@ -65,7 +66,7 @@ function isDefault(value: unknown, field: Pick<PlacedField, "type" | "default">)
 
 function fieldEncoder({ name, type, isNullable }: PlacedField, format: Format): Encode {
   const encode = valueEncoder(type, format);
-  const encodeNull = isNullable ? nullEncoder(type, format) : () => refuseNull(name, format);
+  const encodeNull = isNullable ? nullEncoder(type, format) : () => rejectNull(name, format);
   const isMarked = isNullable && type.kind === "struct";
   return (writer, value) => {
     if (value === null) {
@@ -77,7 +78,7 @@ function fieldEncoder({ name, type, isNullable }: PlacedField, format: Format): 
   };
 }
 
-function refuseNull(name: string, { version }: Format): never {
+function rejectNull(name: string, { version }: Format): never {
   throw new AssertionError(`${name} cannot be null in version ${version}`);
 }
 
@@ -113,6 +114,7 @@ function valueEncoder(type: FieldType, format: Format): Encode {
   }
 }
 
+/** Writes a string with an int16 length. */
 export function string(writer: MessageWriter, value: unknown): void {
   const text = shortText(value as string);
   writer.int16(text.length).raw(text);
@@ -125,7 +127,9 @@ function compactString(writer: MessageWriter, value: unknown): void {
 
 function shortText(value: string): Uint8Array {
   const text = utf8Encode(value);
-  if (text.length > stringBytesMax) throw new AssertionError(`a string of ${text.length} bytes`);
+  if (text.length > stringBytesMax) {
+    throw new AssertionError(`a string of ${text.length} bytes is too long to encode`);
+  }
   return text;
 }
 

@@ -5,23 +5,23 @@ import { MessageReader } from "./message-reader.ts";
 import { MessageWriter } from "./message-writer.ts";
 import type { Draft, Message } from "./schema.ts";
 
-// On the connection, each message is a frame: int32 size, header, body.
+// On the connection, each message is a frame that consists of an int32 size, a header and a body.
 
 export interface RequestHeader {
   readonly apiKey: number;
   readonly apiVersion: number;
-  /** The response repeats it. */
+  /** The id that the response must repeat. */
   readonly correlationId: number;
   readonly clientId: string | null;
 }
 
-/** A request of which nothing but the header was read: we may not know its API or version. */
+/** A request of which only the header has been read. Its API or version may be unsupported. */
 export interface IncomingRequest {
   readonly header: RequestHeader;
   readonly body: MessageReader;
 }
 
-/** Reads the header of a request. `frame` is without its size, and views of it live on. */
+/** Reads the header of a request. `frame` excludes the size, and the request keeps views of it. */
 export function openRequest(frame: Uint8Array): IncomingRequest {
   const body = new MessageReader(frame);
   const header = {
@@ -34,8 +34,8 @@ export function openRequest(frame: Uint8Array): IncomingRequest {
 }
 
 /**
- * Reads the body of a request, once. Throws MalformedError; `api` must speak the header's version.
- * What stands behind the message is ignored, as Kafka does.
+ * Reads the body of a request, which can be done only once. `api` must support the header's
+ * version. Trailing bytes are ignored, as in Kafka. Throws MalformedError.
  */
 export function decodeRequest<A extends Api>(api: A, { header, body }: IncomingRequest) {
   const codec = api.codec(header.apiVersion);
@@ -43,7 +43,7 @@ export function decodeRequest<A extends Api>(api: A, { header, body }: IncomingR
   return codec.decodeRequest(body) as RequestOf<A>;
 }
 
-/** The frame of a response in pieces, to be written in one go. Long record bytes are not copied. */
+/** Encodes a response frame as pieces for one vectored write. Large record bytes are not copied. */
 export function encodeResponse<A extends Api>(
   api: A,
   to: Pick<RequestHeader, "apiVersion" | "correlationId">,
@@ -57,7 +57,7 @@ export function encodeResponse<A extends Api>(
   return finished(writer);
 }
 
-/** What a client sends: the counterpart of `openRequest` and `decodeRequest`. */
+/** Encodes a request frame, as a client does. */
 export function encodeRequest<A extends Api>(
   api: A,
   header: Omit<RequestHeader, "apiKey">,
@@ -73,7 +73,9 @@ export function encodeRequest<A extends Api>(
   return finished(writer);
 }
 
-/** What a client reads. `frame` is without its size; `apiVersion` is that of the request. */
+/**
+ * Decodes a response, as a client does. `frame` excludes the size. `apiVersion` is the request's.
+ */
 export function decodeResponse<A extends Api>(api: A, apiVersion: number, frame: Uint8Array) {
   const reader = new MessageReader(frame);
   const correlationId = reader.int32();
@@ -84,7 +86,7 @@ export function decodeResponse<A extends Api>(api: A, apiVersion: number, frame:
 
 const apiVersionsKey = 18;
 
-// A client that asks for the versions cannot know yet which header we have.
+// ApiVersions always uses the old header, because the client does not know our versions yet.
 function hasTaggedHeader(api: Api, version: number): boolean {
   return api.codec(version).isFlexible && api.key !== apiVersionsKey;
 }

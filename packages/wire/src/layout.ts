@@ -1,7 +1,7 @@
 import type { Field, Fields, FieldType } from "./schema.ts";
 import { zeroUuid } from "./schema.ts";
 
-// What a schema says about one version. Decoder and encoder are both built from it.
+// A layout is a schema resolved for one version. The decoder and the encoder are built from it.
 
 /** A version, and whether it has compact lengths and tagged fields. */
 export interface Format {
@@ -18,12 +18,13 @@ export interface PlacedField {
 
 /** The fields of a struct in one version. */
 export interface Layout {
-  /** In the order of the wire. */
+  /** The untagged fields, in wire order. */
   readonly plain: readonly PlacedField[];
-  /** By their tag. */
+  /** The tagged fields, by tag. */
   readonly tagged: ReadonlyMap<number, PlacedField>;
 }
 
+/** Returns the fields that a struct has in one version. */
 export function layoutOf(fields: Fields, { version }: Format): Layout {
   const plain: PlacedField[] = [];
   const tagged: [number, PlacedField][] = [];
@@ -62,7 +63,7 @@ function zeroOf(type: FieldType): unknown {
   }
 }
 
-/** A struct whose fields all have their defaults. */
+/** Returns a struct in which every field has its default value. */
 export function defaultsOf(fields: Fields): Readonly<Record<string, unknown>> {
   const entries = Object.entries(fields).map(([name, field]) => [name, defaultOf(field)]);
   return Object.freeze(Object.fromEntries(entries));

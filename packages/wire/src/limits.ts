@@ -1,14 +1,14 @@
 /**
- * Entries of all arrays of one message together. An entry takes up to 50 times its bytes once it is
- * decoded, so that bytes alone would be no bound. More than any client asks about at once.
+ * The most entries in all arrays of one message together. A decoded entry can take 50 times its
+ * encoded size, so a byte limit alone would not bound memory. No real client comes close.
  */
 export const entriesMax = 250_000;
 
-/** Of a string. Kafka's clients refuse longer ones, also where their length has room for them. */
+/** The longest string, in bytes. Kafka's clients reject longer ones, even with a compact length. */
 export const stringBytesMax = 0x7fff;
 
 /**
- * Up to here record bytes are copied into the frame; above, the frame refers to them. A piece more
- * costs a socket about as much as copying this does.
+ * Byte fields up to this size are copied into the frame, and larger ones are sent as separate
+ * pieces. An extra piece costs the socket about as much as copying this many bytes.
  */
 export const copiedBytesMax = 2048;

@@ -1,21 +1,23 @@
 import { ByteReader, MalformedError } from "@sordini/base";
 import { entriesMax } from "./limits.ts";
 
-/** Reads the fields of one message, and counts the entries that it makes of them. */
+/** Reads the fields of one message, and limits the total number of array entries. */
 export class MessageReader extends ByteReader {
   #entriesLeft = entriesMax;
 
-  /** For bytes that are no stranger's: they may have any number of entries. */
+  /** Lifts the limit on entries, for data that a broker wrote itself. */
   trust(): void {
     this.#entriesLeft = Number.POSITIVE_INFINITY;
   }
 
-  /** Comes before entries are made: each has a byte or more, and a message has a limit. */
+  /** Validates an array's length before it is allocated. Every entry takes at least one byte. */
   expectEntries(count: number): void {
     if (count > this.remaining) {
-      throw new MalformedError(`${count} entries cannot lie in ${this.remaining} bytes`);
+      throw new MalformedError(`${count} array entries cannot fit in ${this.remaining} bytes`);
     }
     this.#entriesLeft -= count;
-    if (this.#entriesLeft < 0) throw new MalformedError(`more than ${entriesMax} entries`);
+    if (this.#entriesLeft < 0) {
+      throw new MalformedError(`The message has more than ${entriesMax} entries`);
+    }
   }
 }

@@ -2,25 +2,25 @@ import { ByteWriter } from "@sordini/base";
 import { copiedBytesMax } from "./limits.ts";
 
 interface Insertion {
-  /** How many of the written bytes stand before it. */
+  /** The number of written bytes that precede the insertion. */
   readonly position: number;
   readonly bytes: Uint8Array;
 }
 
 /**
- * Writes the fields of one message. Long record bytes are not copied: the message is a list of
- * pieces, which a socket writes in one call.
+ * Writes the fields of one message. Large record bytes are not copied. The message is instead a
+ * list of pieces, which a socket sends in one vectored write.
  */
 export class MessageWriter extends ByteWriter {
   readonly #insertions: Insertion[] = [];
   #insertedBytes = 0;
 
-  /** Bytes of the whole message so far. */
+  /** The size of the whole message so far, in bytes. */
   get size(): number {
     return this.length + this.#insertedBytes;
   }
 
-  /** Appends `bytes`, which must stay as they are until the pieces were sent. */
+  /** Appends `bytes`, which must not change until the pieces have been sent. */
   append(bytes: Uint8Array): void {
     if (bytes.length <= copiedBytesMax) {
       this.raw(bytes);
@@ -30,7 +30,7 @@ export class MessageWriter extends ByteWriter {
     this.#insertedBytes += bytes.length;
   }
 
-  /** The whole message, in order. */
+  /** Returns the whole message as a list of pieces. */
   pieces(): Uint8Array[] {
     const pieces: Uint8Array[] = [];
     let start = 0;

@@ -1,23 +1,23 @@
 import type { Uuid } from "@sordini/base";
 
-// The language of the schemas in messages/. A schema is data: field names in the order of the wire,
-// each with its type and, where versions differ, with what differs. It reads line by line beside
-// Kafka's public message definitions, and the types of the messages are inferred from it.
+// The language of the schemas in messages/. A schema lists the fields in wire order, each with its
+// type and the versions that it applies to. It can be compared line by line with Kafka's public
+// message definitions, and the TypeScript types of the messages are inferred from it.
 
-/** What can be said of a field beside its type. Versions are those of the API, all inclusive. */
+/** The properties of a field other than its type. Version bounds are inclusive. */
 export interface FieldOptions<Value> {
   /** The first version that has the field. */
   readonly since?: number;
-  /** The last one. */
+  /** The last version that has the field. */
   readonly until?: number;
-  /** True: it may be null. A number: it may be since that version. */
+  /** True if the field is always nullable, or the first version in which it is. */
   readonly nullable?: true | number;
-  /** Its number among the tagged fields, which stand behind the others where they say something. */
+  /** The tag of a tagged field. Tagged fields follow the others and are omitted if default. */
   readonly tag?: number;
   /**
-   * What is read in a version without the field, and written for a field that was left out. When
-   * this is not said: null if it may be, else 0, false, "", `zeroUuid`, no entries, a struct of
-   * defaults.
+   * The value that is decoded in a version without the field, and encoded if the field is omitted.
+   * It defaults to null for a nullable field, and otherwise to 0, false, "", `zeroUuid`, an empty
+   * array or a struct of defaults.
    */
   readonly default?: Value | null;
 }
@@ -38,7 +38,9 @@ export type FieldType =
   | { readonly kind: "struct"; readonly fields: Fields }
   | { readonly kind: "array"; readonly entry: FieldType };
 
-/** `Read` is what a decoder gives, `Draft` what an encoder takes: types, never values. */
+/**
+ * A field of a schema. `Read` is its decoded type and `Draft` the type that the encoder accepts.
+ */
 export interface Field<Read = unknown, Draft = unknown, IsOptional = boolean> {
   readonly type: FieldType;
   readonly options: FieldOptions<unknown>;
@@ -49,7 +51,7 @@ export interface Field<Read = unknown, Draft = unknown, IsOptional = boolean> {
   };
 }
 
-/** A struct or a whole message, in the order of the wire. */
+/** The fields of a struct or a whole message, in wire order. */
 export type Fields = Readonly<Record<string, Field>>;
 
 type TypesOf<F> =
@@ -61,10 +63,10 @@ type OptionalNames<F extends Fields> = {
   [Name in keyof F]: TypesOf<F[Name]>["isOptional"] extends true ? Name : never;
 }[keyof F];
 
-/** A decoded message: it has every field, whatever the version. */
+/** A decoded message, which has every field regardless of its version. */
 export type Message<F extends Fields> = { readonly [Name in keyof F]: TypesOf<F[Name]>["read"] };
 
-/** A message to encode: what some version lacks, or what has a default, may be left out. */
+/** A message to encode. Fields that have a default, or that some version lacks, may be omitted. */
 export type Draft<F extends Fields> = {
   readonly [Name in Exclude<keyof F, OptionalNames<F>>]: TypesOf<F[Name]>["draft"];
 } & {
@@ -95,17 +97,18 @@ export const int8 = scalar<number>("int8");
 export const int16 = scalar<number>("int16");
 export const uint16 = scalar<number>("uint16");
 export const int32 = scalar<number>("int32");
-/** A safe integer (docs/adr/0003): what is beyond 2^53 - 1 is malformed. */
+/** An int64 as a number. Values beyond ±(2^53 - 1) are clamped when decoded (docs/adr/0003). */
 export const int64 = scalar<number>("int64");
 export const uuid = scalar<Uuid>("uuid");
 export const string = scalar<string>("string");
-/** A view of the message that was read, also for `records`: copy what is to live longer. */
+/** Bytes, decoded as a view of the frame. Copy them if they must outlive the request. */
 export const bytes = scalar<Uint8Array>("bytes");
 export const records = bytes;
 
-/** How an absent uuid is written. */
+/** The UUID that stands for "none". */
 export const zeroUuid: Uuid = "AAAAAAAAAAAAAAAAAAAAAA";
 
+/** Declares a nested struct. */
 export function struct<F extends Fields, const O extends FieldOptions<never>>(
   fields: F,
   options?: O,
@@ -113,7 +116,7 @@ export function struct<F extends Fields, const O extends FieldOptions<never>>(
   return { type: { kind: "struct", fields }, options: options ?? {} };
 }
 
-/** `array(int32)` of scalars, `array({ ... })` of structs. */
+/** Declares an array of scalars, as in `array(int32)`, or of structs, as in `array({ ... })`. */
 export function array<Value, const O extends FieldOptions<readonly Value[]>>(
   entry: () => Field<Value>,
   options?: O,

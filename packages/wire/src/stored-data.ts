@@ -1,5 +1,5 @@
-// `@sordini/wire/data`: what it takes to declare and read stored data, without the schemas of all
-// requests, which a server loads with its first client of Kafka's.
+// The entry point `@sordini/wire/data`. It has what is needed to declare and read stored data. It
+// omits the request schemas, which a server loads only when the first Kafka client connects.
 
 export * from "./data.ts";
 export {

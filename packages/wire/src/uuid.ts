@@ -4,12 +4,10 @@ const digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_
 const valueOfCode = new Uint8Array(128);
 for (let i = 0; i < digits.length; i++) valueOfCode[digits.charCodeAt(i)] = i;
 
-/**
- * Used again for each id. Text that is put together piece by piece is a tree of a dozen strings.
- */
+/** A reusable buffer. Concatenating characters would leave V8 with a rope of many small strings. */
 const codes = Array.from({ length: 22 }, () => 0);
 
-/** The form in which people and the rest of Sordini know 16 bytes: base64url without padding. */
+/** Converts 16 bytes to Kafka's text form of a UUID, which is base64url without padding. */
 export function uuidOfBytes(bytes: Uint8Array): Uuid {
   for (let i = 0; i < codes.length; i++) {
     const bit = 6 * i;

@@ -2,7 +2,9 @@ import { layoutOf } from "../src/layout.ts";
 import type { Fields, FieldType } from "../src/schema.ts";
 import type { Value } from "./other-clients.ts";
 
-/** A message as Kafka writes it in JSON: the fields of that version, and bytes in base64. */
+/**
+ * Converts a message to Kafka's JSON form: only the fields of that version, with bytes in base64.
+ */
 export function toJson(message: Value, fields: Fields, version: number): Value {
   const bytes = (value: unknown) => Buffer.from(value as Uint8Array).toString("base64");
   return mapped(message, { fields, version, bytes });

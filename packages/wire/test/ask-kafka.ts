@@ -17,8 +17,8 @@ export interface Message {
 export type Written = Message & { readonly bytes: string };
 
 /**
- * Random messages of every API and version, as Apache Kafka's own code writes them. `classpath` has
- * the jars of kafka-clients and jackson-databind.
+ * Encodes random messages of every API and version with Apache Kafka's own code. `classpath` must
+ * contain the jars of kafka-clients and jackson-databind.
  */
 export function askKafka(classpath: string): readonly Written[] {
   const messages = Object.values(apis).flatMap((api: Api) =>
@@ -29,8 +29,8 @@ export function askKafka(classpath: string): readonly Written[] {
   );
   const program = join(import.meta.dirname, "WriteMessages.java");
   const input = messages.map((message) => `${JSON.stringify(message)}\n`).join("");
-  const said = execFileSync("java", ["-cp", classpath, program], { input, maxBuffer: 1 << 26 });
-  const bodies = said.toString().split("\n");
+  const output = execFileSync("java", ["-cp", classpath, program], { input, maxBuffer: 1 << 26 });
+  const bodies = output.toString().split("\n");
   return messages.map((message, i) => ({ ...message, bytes: bodies[i] ?? "" }));
 }
 

@@ -12,25 +12,25 @@ const note = data(definition);
 const open = data({ ...definition, flexibleSince: null, isExtensible: true });
 
 describe("data", () => {
-  test("has its version in front, and is read with every field", () => {
+  test("starts with its version and is decoded with every field", () => {
     const written = note.encode({ text: "a" }, 1);
     expect([...written]).toEqual([0, 1, 0, 1, 0x61]);
     expect(note.decode(written)).toEqual({ text: "a", lines: [] });
     expect(note.decode(note.encode({ text: "a", lines: [7] }))).toEqual({ text: "a", lines: [7] });
   });
 
-  test("of an unknown version is malformed, unless later ones only add to the end", () => {
+  test("of an unknown version is malformed unless the format is extensible", () => {
     const later = Uint8Array.of(0, 3, 0, 1, 0x61, 0, 0, 0, 0, 42);
     expect(() => note.decode(later)).toThrow(
-      new MalformedError("Note of version 3: this program reads version 1 to 2"),
+      new MalformedError("Note has version 3; only versions 1 to 2 are supported"),
     );
     expect(open.decode(later)).toEqual({ text: "a", lines: [] });
     later[1] = 0;
-    expect(() => open.decode(later)).toThrow("Note of version 0");
+    expect(() => open.decode(later)).toThrow("Note has version 0");
   });
 
-  test("with bytes behind it is malformed", () => {
+  test("with trailing bytes is malformed", () => {
     const longer = Uint8Array.of(...note.encode({ text: "a" }), 0);
-    expect(() => note.decode(longer)).toThrow("1 bytes too many after Note");
+    expect(() => note.decode(longer)).toThrow("Note is followed by 1 unexpected bytes");
   });
 });

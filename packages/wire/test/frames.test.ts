@@ -20,17 +20,17 @@ const versionsOfApis = Object.values(apis).flatMap((api: Api) => {
   return Array.from({ length: last - first + 1 }, (_, i) => ({ api, version: first + i }));
 });
 
-/** The frame without its size, which must be right. */
+/** Checks the size prefix and returns the rest of the frame. */
 function bodyOf(pieces: readonly Uint8Array[]): Uint8Array {
   const frame = Buffer.concat(pieces);
   expect(frame.readInt32BE()).toBe(frame.length - 4);
   return new Uint8Array(frame.subarray(4));
 }
 
-describe("laws of every API in every version", () => {
+describe("every API in every version", () => {
   test.each(versionsOfApis)("$api.name v$version: decode(encode(x)) = x", ({ api, version }) => {
     const header = { apiVersion: version, correlationId: 7, clientId: "me" };
-    const law = fc.property(
+    const property = fc.property(
       messageOf(api.request, version),
       messageOf(api.response, version),
       (request, response) => {
@@ -39,24 +39,24 @@ describe("laws of every API in every version", () => {
         expect(decodeRequest(api, incoming)).toEqual(request);
         expect(incoming.body.remaining).toBe(0);
 
-        const answer = decodeResponse(api, version, bodyOf(encodeResponse(api, header, response)));
-        expect(answer).toEqual({ correlationId: 7, response });
+        const decoded = decodeResponse(api, version, bodyOf(encodeResponse(api, header, response)));
+        expect(decoded).toEqual({ correlationId: 7, response });
       },
     );
-    fc.assert(law, { numRuns: 12 });
+    fc.assert(property, { numRuns: 12 });
   });
 
-  test.each(versionsOfApis)("$api.name v$version: cut anywhere it is malformed", (sample) => {
+  test.each(versionsOfApis)("$api.name v$version: a truncated frame is malformed", (sample) => {
     const { api, version } = sample;
     const header = { apiVersion: version, correlationId: 7, clientId: null };
-    const law = fc.property(messageOf(api.request, version), (request) => {
+    const property = fc.property(messageOf(api.request, version), (request) => {
       const whole = bodyOf(encodeRequest(api, header, request));
       for (let end = 0; end < whole.length; end++) {
         const read = () => decodeRequest(api, openRequest(whole.subarray(0, end)));
         expect(read).toThrow(MalformedError);
       }
     });
-    fc.assert(law, { numRuns: 2 });
+    fc.assert(property, { numRuns: 2 });
   });
 });
 
@@ -87,8 +87,8 @@ describe("record bytes", () => {
   });
 });
 
-describe("what a version lacks", () => {
-  test("is not written, and read as its default", () => {
+describe("a field that a version lacks", () => {
+  test("is not encoded and is decoded as its default", () => {
     const request = { topics: [{ name: "t" }], allowAutoTopicCreation: false };
     const read = (apiVersion: number) => {
       const header = { apiVersion, correlationId: 1, clientId: null };
@@ -98,14 +98,14 @@ describe("what a version lacks", () => {
     expect([read(3), read(4)]).toEqual([true, false]);
   });
 
-  test("null where a version has none is a bug of the caller", () => {
+  test("cannot be null, if only later versions allow that", () => {
     const header = { apiVersion: 0, correlationId: 1, clientId: null };
     const write = () => encodeRequest(apis.metadata, header, { topics: null });
     expect(write).toThrow("topics cannot be null in version 0");
   });
 });
 
-describe("bytes from a stranger", () => {
+describe("untrusted input", () => {
   // ApiVersions v3: two compact strings and the tagged fields.
   const requestOf = (...body: number[]) =>
     openRequest(Uint8Array.of(0, 18, 0, 3, 0, 0, 0, 1, 0xff, 0xff, 0, ...body));
@@ -135,7 +135,7 @@ describe("bytes from a stranger", () => {
   });
 
   test.each([
-    ["null for a string that has none", () => decodeRequest(apis.apiVersions, requestOf(0, 1, 0))],
+    ["null in a non-nullable string", () => decodeRequest(apis.apiVersions, requestOf(0, 1, 0))],
     ["more entries than bytes", () => decodeRequest(apis.metadata, metadataOf(0x7f, 0, 0, 0, 0))],
     [
       "a tagged field beyond the end",
@@ -145,7 +145,7 @@ describe("bytes from a stranger", () => {
     expect(read).toThrow(MalformedError);
   });
 
-  test("what is read as a string can be written again", () => {
+  test("every string that is decoded can be encoded again", () => {
     const written = (byte: number, length: number) => {
       const name = new Uint8Array(length).fill(byte);
       const head = Uint8Array.of(0, 3, 0, 1, 0, 0, 0, 1, 0xff, 0xff, 0, 0, 0, 1);
@@ -159,7 +159,7 @@ describe("bytes from a stranger", () => {
     expect(() => written(0xff, stringBytesMax)).toThrow(MalformedError);
   });
 
-  test("entries are limited, however few bytes each takes", () => {
+  test("the number of entries is limited, however small they are", () => {
     const emptyNames = new Uint8Array(2 * (entriesMax + 1));
     const frame = Buffer.concat([
       Uint8Array.of(0, 3, 0, 1, 0, 0, 0, 1, 0xff, 0xff),
@@ -172,14 +172,14 @@ describe("bytes from a stranger", () => {
 });
 
 test.each([
-  { said: 2n ** 63n - 1n, read: Number.MAX_SAFE_INTEGER },
-  { said: -(2n ** 63n), read: Number.MIN_SAFE_INTEGER },
-])("$said is read as the nearest safe integer", ({ said, read }) => {
+  { sent: 2n ** 63n - 1n, read: Number.MAX_SAFE_INTEGER },
+  { sent: -(2n ** 63n), read: Number.MIN_SAFE_INTEGER },
+])("$said is read as the nearest safe integer", ({ sent, read }) => {
   const header = { apiVersion: 1, correlationId: 1, clientId: "" };
   const topics = [{ name: "t", partitions: [{ partitionIndex: 0, timestamp: 0 }] }];
   const pieces = encodeRequest(apis.listOffsets, header, { replicaId: -1, topics });
   const body = Buffer.from(bodyOf(pieces));
-  body.writeBigInt64BE(said, body.length - 8);
+  body.writeBigInt64BE(sent, body.length - 8);
   const request = decodeRequest(apis.listOffsets, openRequest(body));
   expect(request.topics[0]?.partitions[0]?.timestamp).toBe(read);
 });

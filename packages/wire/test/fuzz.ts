@@ -12,9 +12,9 @@ import {
 } from "../src/index.ts";
 import { messageOf } from "./message-arbitrary.ts";
 
-// `npm run fuzz -- --runs N --seed S`: requests of every API and version, damaged in the ways in
-// which strangers and bugs damage them. Each is read or refused: by MalformedError, in time, and
-// without making more of it than its bytes can hold.
+// `npm run fuzz -- --runs N --seed S` corrupts requests of every API and version. Each must be
+// decoded or rejected with MalformedError, in bounded time and with memory proportional to its
+// size.
 
 export interface FuzzReport {
   readonly runs: number;
@@ -24,36 +24,36 @@ export interface FuzzReport {
   readonly mostValuesPerByte: number;
 }
 
-/** An input takes microseconds; this is for loops that the length of an input does not bound. */
+/** An input takes microseconds. This limit catches loops that the input size does not bound. */
 const inputMsMax = 10;
-/** An entry has a byte or more for most of its fields; the others have defaults. */
+/** Most fields of an entry take at least one byte. The others get default values. */
 const valuesPerByteMax = 4;
 
-/** Throws when an input is not handled as it should; the message has the input. */
+/** Runs the fuzzer. Throws an error that contains the input if one is mishandled. */
 export function fuzz({ runs, seed }: { readonly runs: number; readonly seed: number }): FuzzReport {
   const rng = new Prng(seed);
-  const frames = wholeFrames(seed);
+  const frames = validFrames(seed);
   const pick = (): Uint8Array => frames[randomBelow(rng, frames.length)] as Uint8Array;
   const report = { runs, read: 0, refused: 0, slowestMs: 0, mostValuesPerByte: 0 };
   for (let run = 0; run < runs; run++) {
-    const input = damaged(pick(), pick(), rng);
+    const input = mutated(pick(), pick(), rng);
     const { isRead, ms, values } = attempt(input);
     if (isRead) report.read += 1;
     else report.refused += 1;
     report.slowestMs = Math.max(report.slowestMs, ms);
     report.mostValuesPerByte = Math.max(report.mostValuesPerByte, values / input.length);
-    if (ms > inputMsMax) refuse(input, `took ${ms} ms`);
-    if (values > valuesPerByteMax * input.length) refuse(input, `became ${values} values`);
+    if (ms > inputMsMax) fail(input, `took ${ms} ms`);
+    if (values > valuesPerByteMax * input.length) fail(input, `became ${values} values`);
   }
   return report;
 }
 
-function refuse(input: Uint8Array, what: string, cause?: unknown): never {
+function fail(input: Uint8Array, what: string, cause?: unknown): never {
   throw new Error(`${what}: ${Buffer.from(input).toString("hex")}`, { cause });
 }
 
-/** Five requests of each API in each version, without their sizes. */
-function wholeFrames(seed: number): readonly Uint8Array[] {
+/** Returns five valid requests of each API and version, without the size prefix. */
+function validFrames(seed: number): readonly Uint8Array[] {
   return Object.values(apis).flatMap((api: Api) => {
     const [first, last] = api.versions;
     return Array.from({ length: last - first + 1 }, (_, i) => first + i).flatMap((apiVersion) => {
@@ -67,12 +67,12 @@ function wholeFrames(seed: number): readonly Uint8Array[] {
   });
 }
 
-/** Bytes at which lengths and numbers change their meaning. */
+/** Boundary values at which lengths and numbers change their meaning. */
 const edges = [0x00, 0x01, 0x7f, 0x80, 0xfe, 0xff];
 
-/** `frame` after one to four accidents; `other` is a frame that some of it may be replaced with. */
-function damaged(frame: Uint8Array, other: Uint8Array, rng: Prng): Uint8Array {
-  // Key and version mostly stay, as little is read of a request with unknown ones.
+/** Applies one to four mutations to `frame`. A mutation may splice in bytes of `other`. */
+function mutated(frame: Uint8Array, other: Uint8Array, rng: Prng): Uint8Array {
+  // The API key and version are rarely mutated, since unknown ones end the decoding early.
   const from = randomBelow(rng, 16) === 0 ? 0 : 4;
   let bytes: Uint8Array = frame.slice();
   for (let left = 1 + randomBelow(rng, 4); left > 0; left--) {
@@ -116,25 +116,25 @@ interface Attempt {
 
 function attempt(input: Uint8Array): Attempt {
   const startedAt = performance.now();
-  const read = readOrRefuse(input);
+  const read = tryDecode(input);
   let ms = performance.now() - startedAt;
-  // Another process may have had the processor in between.
+  // Measure again, because the process may have been preempted.
   for (let tries = 0; ms > inputMsMax && tries < 10; tries++) {
     const againAt = performance.now();
-    readOrRefuse(input);
+    tryDecode(input);
     ms = Math.min(ms, performance.now() - againAt);
   }
   if (read === null) return { isRead: false, ms, values: 0 };
   const { api, apiVersion, request } = read;
   const header = { apiVersion, correlationId: 1, clientId: null };
   const written = Buffer.concat(encodeRequest(api, header, request)).subarray(4);
-  const again = readOrRefuse(Uint8Array.from(written))?.request;
-  if (!isDeepStrictEqual(again, request)) refuse(input, "is read differently when written again");
+  const again = tryDecode(Uint8Array.from(written))?.request;
+  if (!isDeepStrictEqual(again, request)) fail(input, "changed in a round trip");
   return { isRead: true, ms, values: countValues(request) };
 }
 
-/** Null for what is malformed, or of an API or version that nobody would read. */
-function readOrRefuse(input: Uint8Array) {
+/** Returns null if the input is malformed or has an unsupported API or version. */
+function tryDecode(input: Uint8Array) {
   try {
     const incoming = openRequest(input);
     const { apiKey, apiVersion } = incoming.header;
@@ -143,7 +143,7 @@ function readOrRefuse(input: Uint8Array) {
     return { api, apiVersion, request: decodeRequest(api, incoming) };
   } catch (error) {
     if (error instanceof MalformedError) return null;
-    return refuse(input, "is neither read nor malformed", error);
+    return fail(input, "threw an error other than MalformedError", error);
   }
 }
 

@@ -5,8 +5,8 @@ import { fromJson, toJson } from "./as-json.ts";
 import { askKafka, type Written } from "./ask-kafka.ts";
 import { readRequest, responseBytes, type Value } from "./other-clients.ts";
 
-// What Apache Kafka makes of a message of every API and version is, to the byte, what our code
-// makes of it, and is read as that message. With KAFKA_CLASSPATH it is asked anew.
+// For every API and version, our encoding must equal Apache Kafka's byte for byte, and must decode
+// to the same message. Setting KAFKA_CLASSPATH regenerates the expected bytes.
 
 const file = new URL("../testdata/kafka.jsonl", import.meta.url);
 const { KAFKA_CLASSPATH: classpath } = process.env;
@@ -20,7 +20,7 @@ type Sample = Written & { readonly api: Api; readonly body: string };
 
 const apiByName = new Map<string, Api>(Object.values(apis).map((api) => [api.name, api]));
 
-/** The header's tagged fields, of which there are none. Answers to ApiVersions never have any. */
+/** Returns the header's empty tagged fields in hex. ApiVersions responses never have them. */
 function tagsOf({ flexibleSince }: Api, { name, version }: Written): string {
   const isFlexible = flexibleSince !== null && version >= flexibleSince;
   return isFlexible && name !== "ApiVersionsResponse" ? "00" : "";

@@ -2,7 +2,7 @@ import { createRequire } from "node:module";
 import { describe, expect, test } from "vitest";
 import { type Api, apis, zeroUuid } from "../src/index.ts";
 import {
-  type Dialect,
+  type ClientFormat,
   readRequest,
   requestsOf,
   responseBytes,
@@ -12,21 +12,21 @@ import {
   versionsOf,
 } from "./other-clients.ts";
 
-// The same as platformatic.test.ts with kafkajs, which speaks the older versions.
+// The same comparison as platformatic.test.ts, but with kafkajs, which covers the older versions.
 
 interface Sample {
   readonly api: Api;
-  /** Its names of our fields, where they differ. */
+  /** The names that kafkajs uses for our fields, where they differ. */
   readonly names: Readonly<Record<string, string>>;
-  /** What it says by itself. */
+  /** The fields whose values kafkajs chooses itself. */
   readonly fixed?: Value;
-  /** Where names are not enough. */
+  /** Adapts the arguments where renaming fields is not enough. */
   readonly reshape?: (request: Value) => unknown;
-  /** The versions that take these arguments; otherwise all. */
+  /** The versions that take these arguments. The default is all versions. */
   readonly versions?: readonly [first: number, last: number];
 }
 
-// It does not tell an empty array from null, so that some arrays have to have an entry.
+// kafkajs does not distinguish an empty array from null, so some arrays need a fixed entry.
 
 const samples: readonly Sample[] = [
   {
@@ -131,7 +131,7 @@ const samples: readonly Sample[] = [
   { api: apis.deleteGroups, names: {}, reshape: ({ groupsNames }) => groupsNames },
 ];
 
-// kafkajs has no types for what lies inside.
+// kafkajs has no type declarations for its internals.
 interface Exchange {
   readonly request: { readonly encode: () => Promise<{ readonly buffer: Buffer }> };
   readonly response: { readonly decode: (body: Buffer) => Promise<unknown> };
@@ -150,7 +150,7 @@ function kafkajsNameOf({ name }: Api): string {
   return name === "FindCoordinator" ? "GroupCoordinator" : name;
 }
 
-const dialect: Dialect = {
+const clientFormat: ClientFormat = {
   scalar(value, kind) {
     if (kind === "int64") return String(value);
     return kind === "bytes" ? Buffer.from(value as Uint8Array) : value;
@@ -165,7 +165,7 @@ function leavesOf(value: unknown): readonly string[] {
   return Object.values(value).flatMap(leavesOf);
 }
 
-/** What kafkajs adds to a response by itself: no throttling, and that a config is no default. */
+/** The values that kafkajs adds to a response itself, such as the throttle time and `isDefault`. */
 const added = ["0", "undefined", "false"];
 
 const cases = samples.flatMap((sample) => {
@@ -178,16 +178,16 @@ const cases = samples.flatMap((sample) => {
 });
 
 describe("kafkajs", () => {
-  test.each(cases)("$api.name v$version: we read what it sends", async (sample) => {
+  test.each(cases)("$api.name v$version: we decode its requests", async (sample) => {
     const { api, version, names, fixed, reshape = (same) => same, call } = sample;
     for (const request of requestsOf(api, version, fixed)) {
-      const args = reshape(translated(request, api.request, { ...dialect, names }));
+      const args = reshape(translated(request, api.request, { ...clientFormat, names }));
       const { buffer } = await call(args).request.encode();
       expect(readRequest(api, version, buffer)).toEqual(request);
     }
   });
 
-  test.each(cases)("$api.name v$version: it reads what we answer", async (sample) => {
+  test.each(cases)("$api.name v$version: it decodes our responses", async (sample) => {
     const { api, version, call } = sample;
     for (const response of responsesOf(api, version)) {
       const { decode } = call({ topics: [] }).response;

@@ -4,7 +4,9 @@ import type { Field, Fields, FieldType } from "../src/schema.ts";
 
 type Value = Readonly<Record<string, unknown>>;
 
-/** Messages as a decoder gives them: fields that `version` lacks have their defaults. */
+/**
+ * Generates messages as the decoder returns them: fields that `version` lacks have their defaults.
+ */
 export function messageOf(fields: Fields, version: number): fc.Arbitrary<Value> {
   const defaults = defaultsOf(fields);
   const arbitraries = Object.entries(fields).map(([name, field]) => [

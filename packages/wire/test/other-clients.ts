@@ -4,43 +4,43 @@ import { type Api, decodeRequest, encodeResponse, openRequest } from "../src/ind
 import type { Fields, FieldType } from "../src/schema.ts";
 import { messageOf } from "./message-arbitrary.ts";
 
-// Shared by the comparisons with clients that were written by others. The values are random ones;
-// a table for each client says what it calls our fields.
+// Helpers for the comparisons with third-party clients. The values are random, and a table for each
+// client maps our field names to its own.
 
 export type Value = Readonly<Record<string, unknown>>;
 
-/** How a client wants our values. */
-export interface Dialect {
+/** How a client represents our values. */
+export interface ClientFormat {
   readonly scalar: (value: unknown, kind: FieldType["kind"]) => unknown;
-  /** Its names of our fields, where they differ. */
+  /** The client's names for our fields, where they differ. */
   readonly names?: Readonly<Record<string, string>>;
 }
 
-/** `message` as a client would have it from its user. */
-export function translated(message: Value, fields: Fields, dialect: Dialect): Value {
-  const { names = {} } = dialect;
+/** Converts a message to the arguments that the client takes. */
+export function translated(message: Value, fields: Fields, clientFormat: ClientFormat): Value {
+  const { names = {} } = clientFormat;
   const entries = Object.entries(fields).map(([name, { type }]) => [
     names[name] ?? name,
-    translatedValue(message[name], type, dialect),
+    translatedValue(message[name], type, clientFormat),
   ]);
   return Object.fromEntries(entries);
 }
 
-function translatedValue(value: unknown, type: FieldType, dialect: Dialect): unknown {
+function translatedValue(value: unknown, type: FieldType, clientFormat: ClientFormat): unknown {
   if (value === null) return null;
-  if (type.kind === "struct") return translated(value as Value, type.fields, dialect);
-  if (type.kind !== "array") return dialect.scalar(value, type.kind);
+  if (type.kind === "struct") return translated(value as Value, type.fields, clientFormat);
+  if (type.kind !== "array") return clientFormat.scalar(value, type.kind);
   const entries = value as readonly unknown[];
-  return entries.map((entry) => translatedValue(entry, type.entry, dialect));
+  return entries.map((entry) => translatedValue(entry, type.entry, clientFormat));
 }
 
-/** Random requests, in which the fields of `fixed` have the values that the client gives them. */
+/** Returns random requests in which the fields of `fixed` have the given values. */
 export function requestsOf(api: Api, version: number, fixed: Value): readonly Value[] {
   const requests = messageOf(api.request, version).map((value) => withFixed(value, fixed) as Value);
   return fc.sample(requests, { numRuns: 5, seed: version });
 }
 
-/** Random responses; without errors, which clients throw, and without records. */
+/** Returns random responses without records, and without errors, which clients would throw. */
 export function responsesOf(api: Api, version: number): readonly Value[] {
   const fixed = {
     errorCode: 0,
@@ -56,7 +56,7 @@ export function responsesOf(api: Api, version: number): readonly Value[] {
   return fc.sample(responses, { numRuns: 5, seed: version });
 }
 
-/** Wherever a field has a name of `fixed`, at any depth, it gets that value. */
+/** Replaces every field that is named in `fixed`, at any depth. */
 function withFixed(value: unknown, fixed: Value): unknown {
   if (Array.isArray(value)) return value.map((entry) => withFixed(entry, fixed));
   if (value === null || typeof value !== "object" || value instanceof Uint8Array) return value;
@@ -79,7 +79,7 @@ export function readRequest(api: Api, version: number, body: Uint8Array): unknow
   return request;
 }
 
-/** What stands behind the correlation id. */
+/** Encodes a response and returns the bytes after the correlation id. */
 export function responseBytes(api: Api, version: number, response: Value): Buffer {
   const pieces = encodeResponse(api, { apiVersion: version, correlationId: 0 }, response);
   return Buffer.concat(pieces).subarray(8);

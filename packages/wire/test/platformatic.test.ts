@@ -2,7 +2,7 @@ import * as platformatic from "@platformatic/kafka";
 import { describe, expect, test } from "vitest";
 import { type Api, apis, zeroUuid } from "../src/index.ts";
 import {
-  type Dialect,
+  type ClientFormat,
   readRequest,
   requestsOf,
   responseBytes,
@@ -12,18 +12,18 @@ import {
   versionsOf,
 } from "./other-clients.ts";
 
-// What @platformatic/kafka sends is read to the values that it was given, and what we answer is
-// read by it to the values that we answered, in each version that both speak.
+// We must decode the requests of @platformatic/kafka, and it must decode our responses, to the
+// original values in every version that both support.
 
 interface Sample {
   readonly api: Api;
-  /** The versions in which it takes these arguments and gives such answers; otherwise all. */
+  /** The versions in which the client uses these arguments and responses. The default is all. */
   readonly versions?: readonly [first: number, last: number];
-  /** Our names of the arguments that its function takes, in their order. */
+  /** The arguments of the client's function, in order, by our field names. */
   readonly takes: string;
-  /** What it says by itself. */
+  /** The fields whose values the client chooses itself. */
   readonly fixed?: Value;
-  /** Its names of our fields, where they differ. */
+  /** The client's names for our fields, where they differ. */
   readonly names?: Readonly<Record<string, string>>;
 }
 
@@ -114,7 +114,7 @@ const samples: readonly Sample[] = [
   { api: apis.describeTopicPartitions, takes: "topics responsePartitionLimit cursor" },
 ];
 
-/** What an API function of it hands to its connection. */
+/** What one of the client's API functions passes to its connection. */
 interface Sent {
   readonly body: () => Uint8Array;
   readonly read: (body: Buffer) => unknown;
@@ -130,8 +130,8 @@ function functionOf(api: Api, version: number): Call | undefined {
 
 function sentBy(call: Call, args: readonly unknown[]): Sent {
   let sent: Sent | null = null;
-  const send = (...said: readonly unknown[]): void => {
-    const [key, version, write, parse, isRequestTagged, isResponseTagged] = said as [
+  const send = (...sendArgs: readonly unknown[]): void => {
+    const [key, version, write, parse, isRequestTagged, isResponseTagged] = sendArgs as [
       number,
       number,
       () => { readonly buffer: Buffer },
@@ -148,11 +148,11 @@ function sentBy(call: Call, args: readonly unknown[]): Sent {
     };
   };
   call({ send }, ...args);
-  if (sent === null) throw new Error("it sent nothing");
+  if (sent === null) throw new Error("the client sent no request");
   return sent;
 }
 
-const dialect: Dialect = {
+const clientFormat: ClientFormat = {
   scalar(value, kind) {
     if (kind === "int64") return BigInt(value as number);
     if (kind === "uuid") return hyphenated(value as string);
@@ -165,15 +165,15 @@ function hyphenated(uuid: string): string {
   return hex.replace(/^(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
 }
 
-/** What of `ours` the client has a field for. */
-function alike(ours: unknown, theirs: unknown): unknown {
+/** Returns `ours` restricted to the fields that the client's result has. */
+function restrictedTo(ours: unknown, theirs: unknown): unknown {
   if (Array.isArray(ours) && Array.isArray(theirs)) {
-    return ours.map((entry, i) => alike(entry, theirs[i]));
+    return ours.map((entry, i) => restrictedTo(entry, theirs[i]));
   }
   if (!isStruct(ours) || !isStruct(theirs)) return ours;
   const entries = Object.entries(theirs).map(([name, value]) => [
     name,
-    name in ours ? alike(ours[name], value) : value,
+    name in ours ? restrictedTo(ours[name], value) : value,
   ]);
   return Object.fromEntries(entries);
 }
@@ -190,25 +190,25 @@ const cases = samples.flatMap((sample) =>
 );
 
 describe("@platformatic/kafka", () => {
-  test.each(cases)("$api.name v$version: we read what it sends", (sample) => {
+  test.each(cases)("$api.name v$version: we decode its requests", (sample) => {
     const { api, version, call, takes, fixed, names } = sample;
     for (const request of requestsOf(api, version, fixed)) {
-      const given = translated(request, api.request, { ...dialect, names });
+      const given = translated(request, api.request, { ...clientFormat, names });
       const args = takes.split(" ").map((name) => given[name]);
       expect(readRequest(api, version, sentBy(call, args).body())).toEqual(request);
     }
   });
 
-  test.each(cases)("$api.name v$version: it reads what we answer", (sample) => {
+  test.each(cases)("$api.name v$version: it decodes our responses", (sample) => {
     const { api, version, call, names } = sample;
     for (const response of responsesOf(api, version)) {
-      const expected = translated(response, api.response, { ...dialect, names });
+      const expected = translated(response, api.response, { ...clientFormat, names });
       const theirs = sentBy(call, []).read(responseBytes(api, version, response));
-      expect(theirs).toEqual(alike(expected, theirs));
+      expect(theirs).toEqual(restrictedTo(expected, theirs));
     }
   });
 
-  test.each(versionsOf(apis.produce))("Produce v%i: records arrive as they are", (version) => {
+  test.each(versionsOf(apis.produce))("Produce v%i: record bytes arrive unchanged", (version) => {
     const call = functionOf(apis.produce, version);
     if (call === undefined) return; // newer than the client
     const message = { topic: "t", partition: 3, timestamp: 1000n, value: Buffer.from("v") };

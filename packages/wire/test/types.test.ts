@@ -7,7 +7,7 @@ type FetchResponse = ResponseOf<typeof apis.fetch>;
 type MetadataRequest = RequestOf<typeof apis.metadata>;
 
 describe("the types of messages follow from their schemas", () => {
-  test("a handler reads every field, whatever the version", () => {
+  test("a request has every field, regardless of its version", () => {
     type Topic = FetchRequest["topics"][number];
     expectTypeOf<Topic["partitions"][number]["fetchOffset"]>().toEqualTypeOf<number>();
     expectTypeOf<Topic["topicId"]>().toEqualTypeOf<Uuid>();
@@ -18,7 +18,7 @@ describe("the types of messages follow from their schemas", () => {
     >();
   });
 
-  test("an answer may leave out what has a default, and nothing else", () => {
+  test("a response may omit only the fields that have a default", () => {
     type Partition = FetchResponse["responses"][number]["partitions"][number];
     const partition = {
       partitionIndex: 0,

@@ -25,48 +25,49 @@ import type {
 import type { Call } from "../admission/caller.ts";
 
 /**
- * Consumer groups, as far as this broker coordinates them. Whatever is asked of a group is asked of
- * its coordinator; every other broker answers NOT_COORDINATOR, and one that has just become it
- * COORDINATOR_LOAD_IN_PROGRESS. COORDINATOR_NOT_AVAILABLE: nobody knows what became of it, ask
- * again. Nothing here rejects.
+ * The group coordinator, as the listeners call it. Errors are returned and never thrown:
+ *
+ * - NOT_COORDINATOR: another broker coordinates the group.
+ * - COORDINATOR_LOAD_IN_PROGRESS: this broker is still loading the group.
+ * - COORDINATOR_NOT_AVAILABLE: the outcome is unknown, and the client should retry.
  */
 export interface GroupsApi {
   /**
-   * The broker that coordinates a group. The first who asks creates the topic in which groups are
-   * kept. COORDINATOR_NOT_AVAILABLE: there are too few brokers for it yet, or its partition has no
-   * leader.
+   * Returns the broker that coordinates a group. The first call creates `__consumer_offsets`.
+   * Returns COORDINATOR_NOT_AVAILABLE if there are too few brokers for that topic, or if the
+   * group's partition has no leader.
    */
   coordinatorOf(groupId: string, call: Call): Promise<NodeId | Failure>;
   /**
-   * Carries a member's, or an administrator's, command out and answers once that has committed, or
-   * after the call's time. A join, and a sync, may wait for other members, for as long as these
-   * take.
+   * Runs a command of a member or an administrator, and replies once it has committed or the call
+   * has timed out. JoinGroup and SyncGroup may wait for other members beyond that timeout.
    */
   submit<C extends AskedCommand>(command: C, call: Call): GroupCall<C>;
   /**
-   * Ties a member of a consumer group (KIP-848) to a stream, and ends its last one. It joins and
-   * commits by `submit` like any other. An empty `memberId` asks for a new one.
+   * Attaches a stream to a member of a consumer group (KIP-848) and ends the member's previous
+   * stream. The member still joins and commits through `submit`. If `memberId` is empty, the
+   * coordinator generates one.
    */
   openSession(member: MemberName, events: MemberEvents): Promise<MemberSession | Failure>;
   /**
-   * How far groups have come, in the order of `asked`. What was never committed is no error: its
-   * offset is null, also of a group that does not exist.
+   * Returns the committed offsets for each request, in order. A missing offset or group is not an
+   * error and yields a null offset.
    */
   fetchOffsets(
-    asked: readonly OffsetsAsked[],
+    requests: readonly OffsetsAsked[],
     call: Call,
   ): Promise<readonly (readonly FetchedOffset[] | Failure)[]>;
   /**
-   * Groups of both kinds, in order of id: those that are kept in these partitions of
-   * `__consumer_offsets`; by default all that this broker coordinates.
+   * Lists the groups of both types in these partitions of `__consumer_offsets`, sorted by id. By
+   * default it lists all groups that this broker coordinates.
    */
   list(call: Call, partitions?: readonly number[]): Promise<readonly ListedGroup[] | Failure>;
-  /** In the order of `groupIds`. Of a group that does not exist the state is "Dead". */
+  /** Describes classic groups, in request order. A group that does not exist has the state Dead. */
   describe(
     groupIds: readonly string[],
     call: Call,
   ): Promise<readonly (GroupDescription | Failure)[]>;
-  /** The same of consumer groups (KIP-848). GROUP_ID_NOT_FOUND: none, or a classic one. */
+  /** Describes KIP-848 groups. A missing group or a classic group yields GROUP_ID_NOT_FOUND. */
   describeConsumerGroups(
     groupIds: readonly string[],
     call: Call,
@@ -79,57 +80,62 @@ export interface MemberName {
 }
 
 export interface MemberEvents {
-  /** A heartbeat would tell the member something new. */
+  /** Called when a heartbeat would bring the member a new epoch, new partitions or an error. */
   onNews(): void;
-  /** Nothing more of this stream may be carried out. Nothing follows. */
-  onEnded(why: Failure): void;
+  /** Called at most once. After it, no further request of this stream may be executed. */
+  onEnded(reason: Failure): void;
 }
 
 export interface MemberSession {
   readonly memberId: string;
-  /** The member has all that it is to have in its epoch, and nothing else. */
+  /** Returns whether the member has exactly its target assignment for its epoch. */
   isSettled(): boolean;
-  /** The stream is gone: without another one within `memberGraceMs` the member leaves. */
+  /**
+   * Reports that the stream closed. The member is removed unless it reconnects in `memberGraceMs`.
+   */
   close(): void;
 }
 
-/** A command under way. */
+/** A command in flight. */
 export interface GroupCall<C extends AskedCommand> {
   readonly reply: Promise<ReplyOf<C> | Failure>;
   /**
-   * Its connection went away: nobody is answered any more. The member stays until its session ends,
-   * since it may be back by another connection.
+   * Abandons the reply because the connection closed. The member stays until its session expires,
+   * since it may return on another connection.
    */
   cancel(): void;
 }
 
-/** The caller says who and where the client is, and the coordinator how to wake it. */
-type Asked<C> = Omit<C, "call" | "clientId" | "clientHost">;
+/** A command without the fields that the coordinator fills in from the call. */
+type FromClient<C> = Omit<C, "call" | "clientId" | "clientHost">;
 
-/** What can be asked of a group, and what is answered; all may answer a Failure instead. */
+/** Each command that a listener may submit, with its reply. Any of them may also fail. */
 interface Commands {
-  readonly joinGroup: { asked: Asked<JoinGroup>; reply: JoinGroupReply | MemberIdRequired };
-  readonly syncGroup: { asked: Asked<SyncGroup>; reply: SyncGroupReply };
-  readonly heartbeat: { asked: Heartbeat; reply: Done };
-  readonly leaveGroup: { asked: LeaveGroup; reply: LeaveGroupReply };
-  readonly consumerHeartbeat: { asked: Asked<ConsumerHeartbeat>; reply: ConsumerHeartbeatReply };
-  readonly commitOffsets: { asked: CommitOffsets; reply: CommitOffsetsReply };
-  readonly deleteOffsets: { asked: DeleteOffsets; reply: DeleteOffsetsReply };
-  readonly deleteGroup: { asked: DeleteGroup; reply: Done };
+  readonly joinGroup: { request: FromClient<JoinGroup>; reply: JoinGroupReply | MemberIdRequired };
+  readonly syncGroup: { request: FromClient<SyncGroup>; reply: SyncGroupReply };
+  readonly heartbeat: { request: Heartbeat; reply: Done };
+  readonly leaveGroup: { request: LeaveGroup; reply: LeaveGroupReply };
+  readonly consumerHeartbeat: {
+    request: FromClient<ConsumerHeartbeat>;
+    reply: ConsumerHeartbeatReply;
+  };
+  readonly commitOffsets: { request: CommitOffsets; reply: CommitOffsetsReply };
+  readonly deleteOffsets: { request: DeleteOffsets; reply: DeleteOffsetsReply };
+  readonly deleteGroup: { request: DeleteGroup; reply: Done };
 }
 
-export type AskedCommand = Commands[keyof Commands]["asked"];
+export type AskedCommand = Commands[keyof Commands]["request"];
 export type ReplyOf<C extends AskedCommand> = Commands[C["kind"]]["reply"];
 
 export interface OffsetsAsked {
   readonly groupId: string;
-  /** Null: all that the group has ever committed. */
+  /** The partitions to fetch, or null for all that have a committed offset. */
   readonly partitions: readonly PartitionName[] | null;
   /**
-   * A member of a consumer group that asks for itself, in its epoch (UNKNOWN_MEMBER_ID,
-   * STALE_MEMBER_EPOCH); null: anybody.
+   * The consumer group member that sends the request, or null for any other client. A member is
+   * validated (UNKNOWN_MEMBER_ID, STALE_MEMBER_EPOCH).
    */
   readonly reader: { readonly memberId: string; readonly generation: number } | null;
-  /** Not what a transaction may yet change (UNSTABLE_OFFSET_COMMIT). There are none so far. */
+  /** Whether to reject offsets that a transaction may still change. It has no effect yet. */
   readonly requireStable: boolean;
 }

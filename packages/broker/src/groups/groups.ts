@@ -1,21 +1,16 @@
 import {
-  type Clock,
-  type Crc32c,
   type Failure,
   failure,
   FairScheduler,
   isFailure,
-  type LogSink,
-  type Millis,
   type NodeId,
   quoted,
   randomUuid,
   type Rng,
-  type Timers,
 } from "@sordini/base";
 import {
   checkNames,
-  checkReader,
+  checkOffsetFetch,
   type ConsumerGroupDescription,
   type CoordinatorState,
   describeConsumerGroup,
@@ -27,227 +22,168 @@ import {
   type GroupReply,
   type ListedGroup,
   listGroups,
+  noSuchGroup,
   stateOf,
 } from "@sordini/coordinators";
 import { compareText, type TopicDelta } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
-import type { DeadlineWheel } from "../admission/deadlines.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
-import type { MetadataSync } from "../controller/metadata-sync.ts";
-import {
-  groupCallMsMax,
-  groupLoadWaitMsMax,
-  groupLogRetryMs,
-  groupMentionsMax,
-  patternMatchesPerTickMax,
-  patternMsPerTickMax,
-} from "../limits.ts";
+import type { PendingCall } from "../coordinator/pending-call.ts";
+import { type CoordinatorPorts, CoordinatorRuntime } from "../coordinator/runtime.ts";
+import { groupMentionsMax, patternMatchesPerTickMax, patternMsPerTickMax } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type {
   AskedCommand,
   GroupCall,
   GroupsApi,
+  MemberEvents,
   MemberName,
   MemberSession,
   OffsetsAsked,
   ReplyOf,
-  MemberEvents,
 } from "./api.ts";
-import { Conditions } from "./conditions.ts";
-import { Coordinator, type CoordinatorHost } from "./coordinator.ts";
+import { GroupShard } from "./group-shard.ts";
+import { groupStateMachine, type GroupTypes } from "./group-state-machine.ts";
+import { parsePattern } from "./internal-topic-patterns.ts";
 import { MemberMemory } from "./member-memory.ts";
 import { sessionMemberPrefix } from "./member-sessions.ts";
-import { parsePattern } from "./internal-topic-patterns.ts";
-import { OffsetsTopic, offsetsTopic, type OffsetsTopicOptions } from "./offsets-topic.ts";
-import { OpenCall } from "./open-call.ts";
-import { RecordBatches } from "./record-batches.ts";
-import { SettingsInForce } from "./settings.ts";
+import { offsetsTopicSpec } from "./offsets-topic.ts";
 import type { MatchTopics } from "./resolved-patterns.ts";
+import { SettingsInForce } from "./settings.ts";
 
-export interface GroupsOptions extends OffsetsTopicOptions {
-  readonly nodeId: NodeId;
+export interface GroupsOptions extends CoordinatorPorts {
   readonly view: ClusterView;
-  readonly clock: Clock;
-  readonly timers: Timers;
-  readonly wheel: DeadlineWheel;
   readonly rng: Rng;
-  readonly crc32c: Crc32c;
-  readonly log: LogSink;
   readonly matchTopics: MatchTopics;
-  readonly sync: MetadataSync;
-  /** See `GroupLogOptions`. */
-  readonly isInTouch: () => boolean;
 }
 
-/** The consumer groups that this broker coordinates. */
+/** The group coordinator of a broker: the group state machine on the coordinator runtime. */
 export class Groups implements GroupsApi {
   readonly #options: GroupsOptions;
-  readonly #topic: OffsetsTopic;
-  readonly #host: Omit<CoordinatorHost, "onLoaded" | "onLost" | "onEnded">;
-  /** By partition of `__consumer_offsets`, for those that are led here. */
-  readonly #coordinators = new Map<number, Coordinator>();
-  /** Who waits until a coordinator has loaded. */
-  readonly #loading: Conditions;
-  #lastCall = 0;
+  readonly #scheduler: FairScheduler<object>;
+  readonly #runtime: CoordinatorRuntime<GroupTypes, GroupShard>;
 
   constructor(options: GroupsOptions) {
-    const { view, clock, rng, crc32c } = options;
-    this.#options = options;
-    this.#topic = new OffsetsTopic(options);
-    this.#loading = new Conditions(options.wheel);
-    const settings = new SettingsInForce(view);
-    const batches = new RecordBatches({ clock, crc32c });
+    const settings = new SettingsInForce(options.view);
     const memory = new MemberMemory(options.log, () => settings.current.memberBytesMax);
-    this.#host = {
-      ...options,
-      memory,
-      scheduler: new FairScheduler({
-        timers: options.timers,
-        costPerTick: patternMatchesPerTickMax,
-        timeSlice: { clock, ms: patternMsPerTickMax },
-      }),
-      encode: (records) => batches.encode(records),
-      context: (patterns) => ({
-        now: clock.monotonicMs(),
-        wallMs: clock.wallMs(),
-        rng,
-        settings: settings.current,
-        cluster: view.image,
-        patterns,
-        memberBytes: memory.bytes,
-      }),
-    };
-  }
-
-  /** This broker leads the partition, from now on or still. */
-  begun(led: LeaderReplica): void {
-    const { partition, topicId } = led.ref;
-    if (this.#options.view.image.topicIds.get(offsetsTopic) !== topicId) return;
-    if (!this.#coordinators.has(partition)) this.#coordinate(led);
-  }
-
-  #coordinate(led: LeaderReplica): void {
-    const { partition } = led.ref;
-    const coordinator: Coordinator = new Coordinator(led, {
-      ...this.#host,
-      onLost: () => {
-        this.#options.timers.after(groupLogRetryMs, () => {
-          if (this.#coordinators.get(partition) !== coordinator) return;
-          coordinator.retire();
-          this.#coordinate(led);
-        });
-      },
-      onLoaded: () => this.#loading.look(),
-      onEnded: () => {
-        this.#coordinators.delete(partition);
-        this.#loading.look();
-      },
+    const scheduler = new FairScheduler<object>({
+      timers: options.timers,
+      costPerTick: patternMatchesPerTickMax,
+      timeSlice: { clock: options.clock, ms: patternMsPerTickMax },
     });
-    this.#coordinators.set(partition, coordinator);
-    coordinator.start();
+    this.#options = options;
+    this.#scheduler = scheduler;
+    this.#runtime = new CoordinatorRuntime<GroupTypes, GroupShard>(
+      {
+        topic: offsetsTopicSpec(options.view),
+        keyName: "group",
+        machine: groupStateMachine,
+        createHandler: (shard) =>
+          new GroupShard(shard, { ...options, settings, memory, scheduler }),
+        tooLargeError: ({ kind }) =>
+          kind === "commitOffsets" ? "INVALID_COMMIT_OFFSET_SIZE" : "UNKNOWN_SERVER_ERROR",
+      },
+      options,
+    );
   }
 
+  /** Called whenever this broker is elected or re-elected as the leader of any partition. */
+  onLeader(leader: LeaderReplica): void {
+    this.#runtime.onLeader(leader);
+  }
+
+  /** Called after each change to the cluster metadata. */
   onMetadata({ delta }: MetadataChange): void {
-    this.#topic.onNews();
-    this.#loading.look();
-    const names = new Set(delta.topics.filter(hasOtherPartitions).map(({ name }) => name));
+    this.#runtime.onMetadata();
+    const names = new Set(delta.topics.filter(affectsSubscribers).map(({ name }) => name));
     if (names.size === 0) return;
-    const isAnyGone = delta.topics.some(({ change }) => change === "deleted");
-    for (const coordinator of this.#coordinators.values()) {
-      coordinator.onTopics(names);
-      if (isAnyGone) coordinator.onTopicsGone();
+    const isAnyDeleted = delta.topics.some(({ change }) => change === "deleted");
+    for (const shard of this.#runtime.shards.values()) {
+      if (shard.checkActive() !== null) continue;
+      shard.handler.onTopics(names);
+      if (isAnyDeleted) void shard.handler.deleteOffsetsOfDeletedTopics();
     }
   }
 
   coordinatorOf(groupId: string, { timeoutMs }: Call): Promise<NodeId | Failure> {
-    return this.#topic.leaderOf(groupId, timeoutMs);
+    return this.#runtime.coordinatorOf(groupId, timeoutMs);
   }
 
-  submit<C extends AskedCommand>(asked: C, { caller, timeoutMs }: Call): GroupCall<C> {
-    const { promise: reply, resolve } = Promise.withResolvers<ReplyOf<C> | Failure>();
-    this.#lastCall += 1;
-    // A coordinator answers a command in its own kind; only the types cannot say it.
-    const tell = (answer: GroupReply): void => resolve(answer as ReplyOf<C> | Failure);
-    const call = new OpenCall<GroupReply>(this.#lastCall, this.#options.wheel, tell);
-    call.start(msOf({ timeoutMs }));
+  submit<C extends AskedCommand>(request: C, { caller, timeoutMs }: Call): GroupCall<C> {
+    const call = this.#runtime.newCall(timeoutMs);
     const clientHost = `/${caller.address.replace(/:\d+$/, "")}`;
     const client = { call: call.id, clientId: caller.clientId, clientHost };
-    void this.#carryOut({ ...client, ...asked }, call);
+    void this.#submit({ ...client, ...request }, call);
+    // Each kind of command has its own kind of reply, which the state machine's types do not show.
+    const reply = call.reply as Promise<ReplyOf<C> | Failure>;
     return { reply, cancel: () => call.cancel() };
   }
 
-  async #carryOut(command: GroupCommand, call: OpenCall): Promise<void> {
+  async #submit(command: GroupCommand, call: PendingCall<GroupReply>): Promise<void> {
     const compiling = this.#compilePattern(command, call);
     if (compiling !== null) await compiling;
-    const coordinator = this.#find(command.groupId) ?? (await this.#findSoon(command.groupId));
-    if (call.isOver) return;
-    if (isFailure<Coordinator>(coordinator)) return call.answer(coordinator);
-    await coordinator.submit(command, call);
+    await this.#runtime.submit(command, call);
   }
 
   /**
    * A plan validates the pattern of a heartbeat by compiling it. Doing that first, within the
    * scheduler's budget, keeps a burst of large patterns from stalling the event loop.
    */
-  #compilePattern(command: GroupCommand, call: OpenCall): Promise<void> | null {
+  #compilePattern(command: GroupCommand, call: PendingCall<GroupReply>): Promise<void> | null {
     const pattern = command.kind === "consumerHeartbeat" ? command.subscribedTopicRegex : null;
     if (pattern === null || pattern === "") return null;
     const compile = (): void => {
-      if (!call.isOver) this.#options.matchTopics(parsePattern(pattern).expression, []);
+      if (!call.isFinished) this.#options.matchTopics(parsePattern(pattern).expression, []);
     };
-    const { scheduler } = this.#host;
-    if (scheduler.tryStart(call)) {
+    if (this.#scheduler.tryStart(call)) {
       compile();
       return null;
     }
-    return new Promise((resolve) => scheduler.enqueue(call, () => resolve(compile())));
+    return new Promise((resolve) => this.#scheduler.enqueue(call, () => resolve(compile())));
   }
 
-  async openSession(asked: MemberName, events: MemberEvents): Promise<MemberSession | Failure> {
-    const { groupId } = asked;
-    const memberId = asked.memberId || sessionMemberPrefix + randomUuid(this.#options.rng);
+  async openSession(member: MemberName, events: MemberEvents): Promise<MemberSession | Failure> {
+    const { groupId } = member;
+    const memberId = member.memberId || sessionMemberPrefix + randomUuid(this.#options.rng);
     const refused = checkNames(groupId, [memberId]);
     if (refused !== null) return refused;
-    const coordinator = this.#find(groupId) ?? (await this.#findSoon(groupId));
-    if (isFailure<Coordinator>(coordinator)) return coordinator;
-    return coordinator.openSession({ groupId, memberId }, events);
+    const shard = await this.#runtime.shardOf(groupId);
+    if (isFailure<typeof shard>(shard)) return shard;
+    return shard.checkActive() ?? shard.handler.sessions.open({ groupId, memberId }, events);
   }
 
   fetchOffsets(
-    asked: readonly OffsetsAsked[],
-    call: Call,
+    requests: readonly OffsetsAsked[],
+    { timeoutMs }: Call,
   ): Promise<readonly (readonly FetchedOffset[] | Failure)[]> {
-    const refused = checkMentions(
-      "group",
-      asked.map(({ groupId }) => groupId),
-    );
-    const answers = asked.map(async ({ groupId, partitions, reader }) => {
+    const groupIds = requests.map(({ groupId }) => groupId);
+    const refused = checkRepeats("group", groupIds);
+    const results = requests.map(async ({ groupId, partitions, reader }) => {
       if (refused !== null) return refused;
-      const state = await this.#stateOf(groupId, { ...call, isNewest: true });
+      const state = await this.#runtime.read(groupId, { timeoutMs, isLinearizable: true });
       if (isFailure<CoordinatorState>(state)) return state;
       const { image } = state;
-      const { image: cluster } = this.#options.view; // not older than the offsets
-      const stranger = reader === null ? null : checkReader(image, groupId, reader);
-      if (stranger !== null) return stranger;
+      const invalidMember = reader === null ? null : checkOffsetFetch(image, groupId, reader);
+      if (invalidMember !== null) return invalidMember;
+      // The metadata is read after the offsets, so that it is never older than they are.
+      const cluster = this.#options.view.image;
       const fetched = fetchOffsets({ image, cluster }, groupId, partitions);
       const found = fetched.flatMap(({ committed }) => committed ?? []);
-      return checkMentions("partition", found) ?? fetched;
+      return checkRepeats("partition", found) ?? fetched;
     });
-    return Promise.all(answers);
+    return Promise.all(results);
   }
 
   async list(
-    call: Call,
-    partitions: readonly number[] = [...this.#coordinators.keys()],
+    { timeoutMs }: Call,
+    partitions: readonly number[] = [...this.#runtime.shards.keys()],
   ): Promise<readonly ListedGroup[] | Failure> {
-    const asked = partitions.map(async (partition) => {
-      const state = this.#coordinators.get(partition)?.state({ isNewest: false });
-      if (state !== undefined) return this.#inTime(state, call);
-      return failure("NOT_COORDINATOR", `this broker does not lead ${offsetsTopic}-${partition}`);
-    });
+    const reads = partitions.map((partition) =>
+      this.#runtime.readPartition(partition, { timeoutMs, isLinearizable: false }),
+    );
     const groups: ListedGroup[] = [];
-    for (const state of await Promise.all(asked)) {
+    for (const state of await Promise.all(reads)) {
       if (isFailure<CoordinatorState>(state)) return state;
       for (const group of listGroups(state)) groups.push(group);
     }
@@ -266,77 +202,35 @@ export class Groups implements GroupsApi {
     call: Call,
   ): Promise<readonly (ConsumerGroupDescription | Failure)[]> {
     return this.#describe(groupIds, call, (state, groupId) => {
-      const name = quoted(groupId);
-      const isClassic = stateOf(state, groupId) !== "Dead";
-      const message = isClassic ? `group ${name} is a classic one` : `there is no group ${name}`;
+      if (stateOf(state, groupId) === "Dead") return noSuchGroup(groupId);
+      const message = `Group ${quoted(groupId)} is not a consumer group`;
       return describeConsumerGroup(state, groupId) ?? failure("GROUP_ID_NOT_FOUND", message);
     });
   }
 
   #describe<D extends object>(
     groupIds: readonly string[],
-    call: Call,
+    { timeoutMs }: Call,
     describe: (state: CoordinatorState, groupId: string) => D,
   ): Promise<readonly (D | Failure)[]> {
-    const refused = checkMentions("group", groupIds);
+    const refused = checkRepeats("group", groupIds);
     const described = groupIds.map(async (groupId) => {
       if (refused !== null) return refused;
-      const state = await this.#stateOf(groupId, { ...call, isNewest: false });
+      const state = await this.#runtime.read(groupId, { timeoutMs, isLinearizable: false });
       return isFailure<CoordinatorState>(state) ? state : describe(state, groupId);
     });
     return Promise.all(described);
   }
-
-  async #stateOf(
-    groupId: string,
-    how: Call & { readonly isNewest: boolean },
-  ): Promise<CoordinatorState | Failure> {
-    const coordinator = this.#find(groupId) ?? (await this.#findSoon(groupId));
-    return isFailure<Coordinator>(coordinator)
-      ? coordinator
-      : this.#inTime(coordinator.state(how), how);
-  }
-
-  /** A coordinator that is cut off may never know what it is asked. */
-  #inTime<T extends object>(answer: Promise<T | Failure>, call: Call): Promise<T | Failure> {
-    return new Promise((resolve) => {
-      const open = new OpenCall<T>(0, this.#options.wheel, resolve);
-      open.start(msOf(call));
-      void answer.then((reply) => open.answer(reply));
-    });
-  }
-
-  /** Null: it will be known soon. */
-  #find(groupId: string): Coordinator | Failure | null {
-    const { partition = -1, leader = -1 } = this.#topic.partitionOf(groupId) ?? {};
-    const coordinator = this.#coordinators.get(partition);
-    if (coordinator !== undefined) return coordinator.isLoading ? null : coordinator;
-    // The metadata is a little ahead of the replicas.
-    if (leader === this.#options.nodeId) return null;
-    const message = `this broker does not coordinate group ${quoted(groupId)}`;
-    return failure("NOT_COORDINATOR", message);
-  }
-
-  /** Most logs are loaded sooner than somebody would ask again, and some clients take it ill. */
-  async #findSoon(groupId: string): Promise<Coordinator | Failure> {
-    await this.#loading.until(() => this.#find(groupId) !== null, groupLoadWaitMsMax);
-    const message = `this broker has yet to load group ${quoted(groupId)}: ask again soon`;
-    return this.#find(groupId) ?? failure("COORDINATOR_LOAD_IN_PROGRESS", message);
-  }
 }
 
-/** A mention takes a few bytes and its answer kilobytes, or megabytes. */
-function checkMentions(what: string, mentioned: readonly unknown[]): Failure | null {
-  const alike = [...Map.groupBy(mentioned, (each) => each).values()];
-  if (alike.every(({ length }) => length <= groupMentionsMax)) return null;
-  return failure("INVALID_REQUEST", `the request names one ${what} many times; name each once`);
+/** Limits repeated entries, because a few request bytes can produce megabytes of response. */
+function checkRepeats(what: string, entries: readonly unknown[]): Failure | null {
+  const repeats = [...Map.groupBy(entries, (each) => each).values()];
+  if (repeats.every(({ length }) => length <= groupMentionsMax)) return null;
+  return failure("INVALID_REQUEST", `The request names one ${what} many times; name each once`);
 }
 
-function msOf({ timeoutMs }: Pick<Call, "timeoutMs">): Millis {
-  return Math.min(Math.max(0, timeoutMs), groupCallMsMax);
-}
-
-/** Most changes of a topic are of who leads it, and nothing to its readers' groups. */
-function hasOtherPartitions({ change, partitions }: TopicDelta): boolean {
+/** Groups care only about created, deleted and expanded topics, not about leader or ISR changes. */
+function affectsSubscribers({ change, partitions }: TopicDelta): boolean {
   return change !== "changed" || partitions.some(({ before }) => before === null);
 }

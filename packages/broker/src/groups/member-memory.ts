@@ -1,6 +1,6 @@
 import type { LogSink } from "@sordini/base";
 
-/** What the members of all groups that this broker coordinates take, in estimated bytes. */
+/** The estimated bytes that the members of all groups on this broker occupy. */
 export class MemberMemory {
   readonly #log: LogSink;
   readonly #bytesMax: () => number;
@@ -16,7 +16,10 @@ export class MemberMemory {
     return this.#bytes;
   }
 
-  /** Negative to give back. Warns before anybody is refused: JoinGroup has no room for a reason. */
+  /**
+   * Adds bytes, or releases them if negative. It logs a warning well before the limit is reached,
+   * because a JoinGroup response cannot carry an error message.
+   */
   add(bytes: number): void {
     this.#bytes += bytes;
     const bytesMax = this.#bytesMax();
@@ -24,6 +27,6 @@ export class MemberMemory {
     if (this.#hasWarned || this.#bytes <= bytesMax / 2) return;
     this.#hasWarned = true;
     const fields = { bytes: this.#bytes, bytesMax };
-    this.#log.warn("group members take over half of sordini.group.members.max.bytes", fields);
+    this.#log.warn("Group members use over half of sordini.group.members.max.bytes", fields);
   }
 }

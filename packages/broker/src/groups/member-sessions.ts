@@ -8,55 +8,58 @@ import {
   type Timers,
 } from "@sordini/base";
 import {
-  awayEpoch,
   type ConsumerHeartbeat,
+  consumerGroupOf,
   type GroupReply,
-  hasNews,
+  hasUpdate,
   type Image,
+  staticLeaveEpoch,
 } from "@sordini/coordinators";
 import { memberGraceMs, memberTakeOverGraceMs } from "../limits.ts";
 import type { MemberName, MemberSession, MemberEvents } from "./api.ts";
 
-// A member that keeps a stream to its coordinator need not poll, and its death need not be waited
-// for. Both are shortcuts in time only: what the group decides is decided by the same heartbeats as
-// for everybody else (docs/adr/0026).
+// A member that keeps a stream open to its coordinator does not need to poll for changes, and its
+// failure is noticed without waiting for a session timeout. Streams only speed things up: the group
+// still makes every decision through ordinary heartbeats (docs/adr/0026).
 
-/** Ids of such members begin so: by it the next coordinator knows whose streams to expect. */
+/** The prefix of these members' ids. It tells a new coordinator which members should reconnect. */
 export const sessionMemberPrefix = "sordini-session-";
 
 export interface MemberSessionsHost {
   readonly timers: Timers;
-  /** The groups, once all that is under way has committed. */
+  /** Returns the latest image, including changes that have not committed yet. */
   readonly image: () => Image;
-  readonly carryOut: (command: ConsumerHeartbeat) => Promise<GroupReply | null>;
+  readonly execute: (command: ConsumerHeartbeat) => Promise<GroupReply | null>;
 }
 
 type Presence =
   | { readonly kind: "connected"; readonly events: MemberEvents }
   | { readonly kind: "expected"; readonly timer: Timer };
 
-/** The members with streams of one coordinator's groups. */
+/** Tracks the members of one shard that are connected by a stream. */
 export class MemberSessions {
   readonly #host: MemberSessionsHost;
-  /** By group and member. */
+  /** The state of each stream, by group id and member id. */
   readonly #groups = new Map<string, Map<string, Presence>>();
-  /** Groups whose members are looked at when this turn ends. */
+  /** The groups whose members will be checked for updates in the next tick. */
   readonly #changed = new Set<string>();
 
   constructor(host: MemberSessionsHost) {
     this.#host = host;
   }
 
-  /** The log is loaded: whoever died together with the last coordinator will not come. */
+  /** Starts a grace period for all stream members, as some may have died with the old leader. */
   takeOver(): void {
-    for (const [groupId, { parts }] of this.#host.image().consumerGroups) {
-      for (const [memberId, { epoch }] of parts) {
-        const isExpected = memberId.startsWith(sessionMemberPrefix) && epoch !== awayEpoch;
+    for (const [groupId, group] of this.#host.image().groups) {
+      if (group.type !== "consumer") continue;
+      for (const [memberId, { epoch }] of group.assignments) {
+        const isExpected = memberId.startsWith(sessionMemberPrefix) && epoch !== staticLeaveEpoch;
         if (isExpected) this.#expect({ groupId, memberId }, memberTakeOverGraceMs);
       }
     }
   }
 
+  /** Registers a member's stream, and ends its previous one. */
   open(member: MemberName, events: MemberEvents): MemberSession {
     const { groupId, memberId } = member;
     const before = this.#presenceOf(member);
@@ -65,42 +68,44 @@ export class MemberSessions {
     if (before !== undefined) end(before, replaced);
     return {
       memberId,
-      isSettled: () =>
-        this.#host.image().consumerGroups.get(groupId)?.parts.get(memberId)?.state === "stable",
+      isSettled: () => {
+        const group = consumerGroupOf(this.#host.image(), groupId);
+        return group?.assignments.get(memberId)?.state === "stable";
+      },
       close: () => {
         if (this.#presenceOf(member) === presence) this.#expect(member, memberGraceMs);
       },
     };
   }
 
-  /** The group's members, or what they have, may be others now. */
+  /** Notifies the connected members of a changed group that have an update to fetch. */
   onChanged(groupId: string): void {
     if (!this.#groups.has(groupId) || this.#changed.has(groupId)) return;
     this.#changed.add(groupId);
     this.#host.timers.soon(() => {
       this.#changed.delete(groupId);
-      const group = this.#host.image().consumerGroups.get(groupId);
+      const group = consumerGroupOf(this.#host.image(), groupId);
       for (const [memberId, presence] of this.#groups.get(groupId) ?? []) {
-        if (presence.kind === "connected" && hasNews(group, memberId)) presence.events.onNews();
+        if (presence.kind === "connected" && hasUpdate(group, memberId)) presence.events.onNews();
       }
     });
   }
 
-  /** Ends every stream. Nobody leaves on that account. */
-  stop(why: Failure): void {
+  /** Ends every stream without removing any member. */
+  stop(reason: Failure): void {
     const all = [...this.#groups.values()].flatMap((members) => [...members.values()]);
     this.#groups.clear();
-    for (const presence of all) end(presence, why);
+    for (const presence of all) end(presence, reason);
   }
 
   #expect(member: MemberName, withinMs: Millis): void {
-    const timer = this.#host.timers.after(withinMs, () => void this.#giveUp(member));
+    const timer = this.#host.timers.after(withinMs, () => void this.#removeMember(member));
     this.#set(member, { kind: "expected", timer });
   }
 
-  async #giveUp(member: MemberName): Promise<void> {
+  async #removeMember(member: MemberName): Promise<void> {
     const presence = this.#presenceOf(member);
-    const reply = await this.#host.carryOut(leaveOf(member, this.#host.image()));
+    const reply = await this.#host.execute(leaveOf(member, this.#host.image()));
     if (this.#presenceOf(member) !== presence) return;
     if (reply !== null && isFailure(reply) && isRetriable(reply.error)) {
       return this.#expect(member, memberGraceMs);
@@ -120,21 +125,21 @@ export class MemberSessions {
   }
 }
 
-const replaced = failure("NETWORK_EXCEPTION", "the member has opened another stream");
+const replaced = failure("NETWORK_EXCEPTION", "The member has opened another stream");
 
-function end(presence: Presence, why: Failure): void {
-  if (presence.kind === "connected") presence.events.onEnded(why);
+function end(presence: Presence, reason: Failure): void {
+  if (presence.kind === "connected") presence.events.onEnded(reason);
   else presence.timer.cancel();
 }
 
-/** What the member would have said. A static one keeps its partitions for its next process. */
+/** Builds the heartbeat with which the member leaves. A static member leaves only temporarily. */
 function leaveOf({ groupId, memberId }: MemberName, image: Image): ConsumerHeartbeat {
-  const instanceId = image.consumerGroups.get(groupId)?.members.get(memberId)?.instanceId ?? null;
+  const instanceId = consumerGroupOf(image, groupId)?.members.get(memberId)?.instanceId ?? null;
   return {
     kind: "consumerHeartbeat",
     groupId,
     memberId,
-    memberEpoch: instanceId === null ? -1 : awayEpoch,
+    memberEpoch: instanceId === null ? -1 : staticLeaveEpoch,
     instanceId,
     rackId: null,
     clientId: "",

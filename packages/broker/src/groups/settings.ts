@@ -1,7 +1,7 @@
 import type { GroupSettings } from "@sordini/coordinators";
 import type { ClusterView } from "../controller/cluster-view.ts";
 
-/** The settings in force. They are looked up anew when any has changed, not for each command. */
+/** The effective group settings, cached until a dynamic config changes. */
 export class SettingsInForce {
   readonly #view: ClusterView;
   #configs: ClusterView["image"]["configs"] | null = null;

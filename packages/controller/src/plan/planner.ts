@@ -13,7 +13,7 @@ import {
 import {
   type AppendEnd,
   type Core,
-  Pipeline,
+  CommandPipeline,
   type Refused,
   type ReplicatedLog,
 } from "@sordini/pipeline";
@@ -40,11 +40,11 @@ export interface PlannerOptions {
 /** Plans the commands of one term, each on top of the previous ones, and commits them via Raft. */
 export class Planner {
   readonly #nodeId: NodeId;
-  readonly #pipeline: Pipeline<Image, Command, MetadataRecord, CommandReply>;
+  readonly #pipeline: CommandPipeline<Image, Command, MetadataRecord, CommandReply>;
 
   constructor({ nodeId, context, proposer, committed, timers }: PlannerOptions) {
     this.#nodeId = nodeId;
-    this.#pipeline = new Pipeline({
+    this.#pipeline = new CommandPipeline({
       core: metadataCore(context),
       log: metadataLog(proposer, committed),
       limits: {

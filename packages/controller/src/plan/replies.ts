@@ -1,10 +1,10 @@
 import { failure, type NodeId, unreachable } from "@sordini/base";
 import type { CommandReply, Redirect } from "@sordini/metadata";
-import type { Answer } from "@sordini/pipeline";
+import type { Outcome } from "@sordini/pipeline";
 import { commandBytesMax } from "../limits.ts";
 
 /** Converts the outcome of a command to the reply of controller `nodeId`. */
-export function toReply(answer: Answer<CommandReply>, nodeId: NodeId): CommandReply | Redirect {
+export function toReply(answer: Outcome<CommandReply>, nodeId: NodeId): CommandReply | Redirect {
   switch (answer.outcome) {
     case "done":
       return answer.reply;

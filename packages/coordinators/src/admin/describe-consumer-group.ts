@@ -1,7 +1,8 @@
 import { compareText } from "@sordini/metadata";
 import { joined, type TopicPartitions, topicPartitionsOf } from "../assignment.ts";
-import { electedAssignor } from "../consumer/epoch.ts";
-import { type ConsumerMember, newPart } from "../consumer/group.ts";
+import { selectAssignor } from "../consumer/epoch.ts";
+import { type ConsumerMember, initialAssignment } from "../consumer/group.ts";
+import { consumerGroupOf } from "../image.ts";
 import { type CoordinatorState, type GroupState, stateOf } from "../state.ts";
 
 export interface ConsumerGroupDescription {
@@ -9,9 +10,9 @@ export interface ConsumerGroupDescription {
   readonly state: GroupState;
   readonly epoch: number;
   readonly assignmentEpoch: number;
-  /** By which it shares out. */
+  /** The name of the server-side assignor that the group uses. */
   readonly assignor: string;
-  /** In order of id. */
+  /** The members, sorted by id. */
   readonly members: readonly ConsumerMemberDescription[];
 }
 
@@ -19,30 +20,38 @@ export interface ConsumerMemberDescription extends ConsumerMember {
   readonly memberEpoch: number;
   /** Includes the partitions that the member has been told to revoke but still owns. */
   readonly assigned: readonly TopicPartitions[];
-  /** What it is to have. */
+  /** The member's target assignment. */
   readonly target: readonly TopicPartitions[];
 }
 
-/** Null: there is none, or it is a classic one. */
+/** Describes a KIP-848 group. Returns null if the group does not exist or is a classic group. */
 export function describeConsumerGroup(
   state: CoordinatorState,
   groupId: string,
 ): ConsumerGroupDescription | null {
-  const group = state.image.consumerGroups.get(groupId);
+  const group = consumerGroupOf(state.image, groupId);
   if (group === undefined) return null;
   const members = group.members.values().map((member) => {
-    const { epoch: memberEpoch, assigned, revoking } = group.parts.get(member.memberId) ?? newPart;
+    const {
+      epoch: memberEpoch,
+      assigned,
+      revoking,
+    } = group.assignments.get(member.memberId) ?? initialAssignment;
     const target = group.targets.get(member.memberId) ?? new Map();
     const owned = joined(assigned, revoking);
-    const parts = { assigned: topicPartitionsOf(owned), target: topicPartitionsOf(target) };
-    return { ...member, memberEpoch, ...parts };
+    return {
+      ...member,
+      memberEpoch,
+      assigned: topicPartitionsOf(owned),
+      target: topicPartitionsOf(target),
+    };
   });
   return {
     groupId,
     state: stateOf(state, groupId),
     epoch: group.epoch,
     assignmentEpoch: group.assignmentEpoch,
-    assignor: electedAssignor(group.members.values()),
+    assignor: selectAssignor(group.members.values()),
     members: members.sort((a, b) => compareText(a.memberId, b.memberId)),
   };
 }

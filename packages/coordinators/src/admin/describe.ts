@@ -1,18 +1,25 @@
 import { compareText } from "@sordini/metadata";
-import { nothingAssigned } from "../classic/generation.ts";
-import { type CoordinatorState, type GroupState, stateOf } from "../state.ts";
+import { emptyAssignment } from "../classic/generation.ts";
+import { classicGroupOf } from "../image.ts";
+import {
+  type CoordinatorState,
+  groupIdsOf,
+  type GroupState,
+  membershipOf,
+  stateOf,
+} from "../state.ts";
 
-/** A line of a list. */
+/** One entry of a ListGroups response. */
 export interface ListedGroup {
   readonly groupId: string;
   readonly type: "classic" | "consumer";
   readonly state: GroupState;
-  /** "" for a group that only keeps offsets. */
+  /** The protocol type, or "" for a group that only stores offsets. */
   readonly protocolType: string;
 }
 
 export interface GroupDescription extends ListedGroup {
-  /** "" while the group does not share out by one. */
+  /** The selected protocol, or "" unless the group is stable. */
   readonly protocol: string;
   readonly members: readonly MemberDescription[];
 }
@@ -22,43 +29,40 @@ export interface MemberDescription {
   readonly instanceId: string | null;
   readonly clientId: string;
   readonly clientHost: string;
-  /** Both are empty unless the group is stable: it may be about to change them. */
+  /** The subscription and the assignment are empty unless the group is stable. */
   readonly subscription: Uint8Array;
   readonly assignment: Uint8Array;
 }
 
-/** All groups of this coordinator, in order of id. */
+/** Lists all groups of this coordinator, sorted by id. */
 export function listGroups(state: CoordinatorState): readonly ListedGroup[] {
-  const { image, rosters } = state;
-  const joining = rosters.keys().filter((groupId) => stateOf(state, groupId) !== "Dead");
-  const { groups, consumerGroups, offsets } = image;
-  const ids = new Set([...groups.keys(), ...consumerGroups.keys(), ...offsets.keys(), ...joining]);
-  return [...ids].sort(compareText).map((groupId) => listed(state, groupId));
+  const unwritten = state.liveGroups.keys().filter((groupId) => stateOf(state, groupId) !== "Dead");
+  const ids = new Set([...groupIdsOf(state.image), ...unwritten]);
+  return [...ids].sort(compareText).map((groupId) => summaryOf(state, groupId));
 }
 
-function listed(state: CoordinatorState, groupId: string): ListedGroup {
-  if (state.image.consumerGroups.has(groupId)) {
-    const type = "consumer";
-    return { groupId, type, state: stateOf(state, groupId), protocolType: type };
+function summaryOf(state: CoordinatorState, groupId: string): ListedGroup {
+  const group = state.image.groups.get(groupId);
+  if (group?.type === "consumer") {
+    return { groupId, type: "consumer", state: stateOf(state, groupId), protocolType: "consumer" };
   }
-  const roster = state.rosters.get(groupId);
-  const protocolType = state.image.groups.get(groupId)?.protocolType ?? roster?.protocolType ?? "";
+  const protocolType = group?.protocolType ?? membershipOf(state, groupId).protocolType;
   return { groupId, type: "classic", state: stateOf(state, groupId), protocolType };
 }
 
-/** One classic group and who is in it; of one that does not exist the state is Dead. */
+/** Describes a classic group and its members. A group that does not exist has the state Dead. */
 export function describeGroup(state: CoordinatorState, groupId: string): GroupDescription {
-  const group = state.image.groups.get(groupId);
-  const facts = listed(state, groupId);
-  const isStable = facts.state === "Stable";
-  const present = state.rosters.get(groupId)?.members.values() ?? [];
+  const group = classicGroupOf(state.image, groupId);
+  const summary = summaryOf(state, groupId);
+  const isStable = summary.state === "Stable";
+  const present = membershipOf(state, groupId).members.values();
   const members = present.map(({ memberId, instanceId, clientId, clientHost }) => {
-    const part = isStable ? group?.members.get(memberId) : undefined;
-    const { subscription = nothingAssigned, assignment = nothingAssigned } = part ?? {};
+    const stored = isStable ? group?.members.get(memberId) : undefined;
+    const { subscription = emptyAssignment, assignment = emptyAssignment } = stored ?? {};
     return { memberId, instanceId, clientId, clientHost, subscription, assignment };
   });
   return {
-    ...facts,
+    ...summary,
     protocol: isStable ? (group?.protocol ?? "") : "",
     members: members.sort((a, b) => compareText(a.memberId, b.memberId)),
   };

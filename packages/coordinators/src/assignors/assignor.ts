@@ -1,33 +1,33 @@
 import type { TopicId } from "@sordini/base";
 import type { Assignment } from "../assignment.ts";
 
-// An assignor shares out the partitions of a group's topics among its members. It is a function of
-// what it is given and of nothing else, so that any coordinator decides the same.
+// An assignor distributes the partitions of a group's topics among its members. It is a pure
+// function, so every coordinator computes the same result from the same input.
 
 export interface AssignorInput {
-  /** In order of member id. */
+  /** The members, sorted by member id. */
   readonly members: readonly AssignorMember[];
   readonly topics: ReadonlyMap<TopicId, AssignorTopic>;
 }
 
 export interface AssignorMember {
   readonly memberId: string;
-  /** A static member keeps its place in line by it. */
+  /** The range assignor sorts static members by this id, so that a restart keeps their order. */
   readonly instanceId: string | null;
   readonly rack: string | null;
-  /** Of those in the input. */
+  /** The subscribed topics. All of them are in `AssignorInput.topics`. */
   readonly topics: ReadonlySet<TopicId>;
-  /** What it was to have so far. */
+  /** The member's previous target assignment. */
   readonly target: Assignment;
 }
 
 export interface AssignorTopic {
   readonly partitions: number;
-  /** Where the partition has replicas. */
+  /** Returns the racks that hold a replica of the partition. */
   racksOf(partition: number): readonly string[];
 }
 
-/** By member id; whoever is absent gets nothing. */
+/** Target assignments by member id. A member without an entry gets no partitions. */
 export type Targets = ReadonlyMap<string, Assignment>;
 
 export type Assignor = (input: AssignorInput) => Targets;

@@ -2,7 +2,7 @@ import type { Assignor } from "./assignor.ts";
 import { range } from "./range.ts";
 import { uniform } from "./uniform.ts";
 
-/** By the names that members know them by. */
+/** The server-side assignors, by the names that clients use in `group.remote.assignor`. */
 export const assignors: ReadonlyMap<string, Assignor> = new Map([
   ["uniform", uniform],
   ["range", range],

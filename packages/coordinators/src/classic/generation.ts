@@ -3,9 +3,9 @@ import { compareText } from "@sordini/metadata";
 import type { JoinGroupReply } from "../commands.ts";
 import type { Draft } from "../draft.ts";
 import type { ClassicGroup, ClassicMember } from "../image.ts";
-import type { Roster, RosterMember } from "../roster.ts";
+import type { ClassicMembership, LiveMember } from "../live-group.ts";
 
-/** What changes from one generation to the next, or when a part of one is written anew. */
+/** The contents of a classic group's metadata record. */
 export interface GenerationChange {
   readonly protocolType: string;
   readonly generation: number;
@@ -15,11 +15,11 @@ export interface GenerationChange {
   readonly members: readonly ClassicMember[];
 }
 
-/** Writes down how the group stands. */
+/** Writes the group's metadata record. The generation must not decrease (I40). */
 export function writeGeneration(draft: Draft, change: GenerationChange): void {
   const { protocolType, generation, protocol, leader, isSettled } = change;
   const before = draft.group?.generation ?? 0;
-  assert(generation >= before, `generation ${generation} after ${before} (I40)`);
+  assert(generation >= before, `I40: generation ${generation} must not follow ${before}`);
   const members = change.members.toSorted((a, b) => compareText(a.memberId, b.memberId));
   draft.add({
     kind: "groupMetadata",
@@ -44,37 +44,37 @@ export function writeGeneration(draft: Draft, change: GenerationChange): void {
   });
 }
 
-export const nothingAssigned: Uint8Array = new Uint8Array(0);
+export const emptyAssignment: Uint8Array = new Uint8Array(0);
 
-/** How a member is written down under `protocol`, which it must know. */
+/** Converts a live member to its stored form. The member must support `protocol`. */
 export function memberOf(
-  member: RosterMember,
+  member: LiveMember,
   protocol: string,
-  assignment = nothingAssigned,
+  assignment = emptyAssignment,
 ): ClassicMember {
   const { protocols, deadline: _, ...identity } = member;
   const chosen = protocols.find(({ name }) => name === protocol);
-  assert(chosen !== undefined, `${member.memberId} does not know protocol ${protocol}`);
+  assert(chosen !== undefined, `member ${member.memberId} does not support protocol ${protocol}`);
   return { ...identity, subscription: chosen.metadata, assignment };
 }
 
 /**
- * The protocol of the next generation: each member votes for the one that it likes best among those
- * that all know. Of two with as many votes it is the first by name, so that every coordinator
- * chooses the same.
+ * Selects the protocol of the next generation. Each member votes for its most preferred protocol
+ * among those that all members support. Ties are broken by name, so that every coordinator selects
+ * the same protocol.
  */
-export function electedProtocol({ members, supporters }: Roster): string {
+export function selectProtocol({ members, protocolCounts }: ClassicMembership): string {
   const votes = new Map<string, number>();
   for (const { protocols } of members.values()) {
-    const vote = protocols.find(({ name }) => supporters.get(name) === members.size);
+    const vote = protocols.find(({ name }) => protocolCounts.get(name) === members.size);
     if (vote !== undefined) votes.set(vote.name, (votes.get(vote.name) ?? 0) + 1);
   }
   const [elected] = [...votes].sort(([a, x], [b, y]) => y - x || compareText(a, b));
-  assert(elected !== undefined, "no protocol is known to all members");
+  assert(elected !== undefined, "the members have no protocol in common");
   return elected[0];
 }
 
-/** What a member is told of the present generation. */
+/** Builds a member's JoinGroup response for the current generation. */
 export function generationFor(group: ClassicGroup, memberId: string): JoinGroupReply {
   const { protocolType, generation, protocol, leader, members } = group;
   assert(protocol !== null && leader !== null, `generation ${generation} is empty`);

@@ -1,178 +1,166 @@
 import { type Failure, failure, quoted, randomUuid } from "@sordini/base";
 import type { JoinGroup, JoinGroupReply, MemberIdRequired, Protocol } from "../commands.ts";
 import type { Draft } from "../draft.ts";
-import type { ClassicGroup } from "../image.ts";
 import {
   memberIdPrefixLengthMax,
-  nameLengthMax,
   newMemberWaitMsMax,
-  promisedIdsMax,
+  pendingIdsMax,
   protocolsMax,
 } from "../limits.ts";
-import { groupIsFull, unknownMember } from "../refusals.ts";
-import { copied, type RosterMember, withMember } from "../roster.ts";
+import { checkNames, groupIsFull, unknownMember } from "../errors.ts";
+import { copyProtocols, type LiveMember, withMember } from "../live-group.ts";
 import { generationFor } from "./generation.ts";
 import { checkMember, renewSession } from "./membership.ts";
 import { awaitGeneration, beginRebalance } from "./rebalance.ts";
 import { replaceStaticMember } from "./static-members.ts";
 
-/** Null: the member is told of its generation later. */
-type JoinAnswer = JoinGroupReply | MemberIdRequired | Failure | null;
+/** Null means that the response is deferred until the rebalance completes. */
+type JoinResult = JoinGroupReply | MemberIdRequired | Failure | null;
 
 /**
- * A member comes, comes again, or has something new to say to the leader. Answered with the next
- * generation, or with the present one where nothing has changed.
+ * Handles JoinGroup. A new or changed member starts a rebalance and gets its response with the next
+ * generation. An unchanged member gets the current generation immediately.
  */
-export function planJoinGroup(draft: Draft, command: JoinGroup): JoinAnswer {
-  const refused = checkJoinRequest(draft, command) ?? checkFits(draft, command);
+export function planJoinGroup(draft: Draft, command: JoinGroup): JoinResult {
+  const refused = checkJoinRequest(draft, command) ?? checkCompatible(draft, command);
   if (refused !== null) return refused;
   const { memberId, instanceId, takesMemberId } = command;
-  const { roster } = draft;
-  if (roster.promised.has(memberId) && instanceId === null) return enter(draft, command, memberId);
+  const { membership } = draft;
+  if (membership.pendingIds.has(memberId) && instanceId === null)
+    return addMember(draft, command, memberId);
   if (memberId !== "") return rejoin(draft, command);
   const newId = newMemberId(draft, command);
-  const replacedId = instanceId === null ? undefined : roster.instances.get(instanceId);
+  const replacedId = instanceId === null ? undefined : membership.instances.get(instanceId);
   if (replacedId !== undefined) {
     const member = memberFrom(command, newId, draft.now + command.sessionTimeoutMs);
     return replaceStaticMember(draft, { command, replacedId, member });
   }
-  if (instanceId === null && takesMemberId) return promiseId(draft, command, newId);
-  return enter(draft, command, newId);
+  if (instanceId === null && takesMemberId) return issuePendingId(draft, command, newId);
+  return addMember(draft, command, newId);
 }
 
-/** As in Kafka it begins with a name that people know the member by. */
+/** Generates a member id. As in Kafka, it starts with the instance id or the client id. */
 export function newMemberId({ context }: Draft, { instanceId, clientId }: JoinGroup): string {
   const prefix = Array.from(instanceId ?? clientId).slice(0, memberIdPrefixLengthMax);
   return `${prefix.join("")}-${randomUuid(context.rng)}`;
 }
 
+/** Validates the parts of a JoinGroup request that do not depend on the state of the group. */
 export function checkJoinRequest({ context }: Draft, command: JoinGroup): Failure | null {
   const { groupId, memberId, instanceId, clientId, clientHost, sessionTimeoutMs } = command;
-  if (groupId === "" || groupId.length > nameLengthMax) {
-    const why = groupId === "" ? "is empty" : `is longer than ${nameLengthMax} characters`;
-    return failure("INVALID_GROUP_ID", `the group id ${why}: set group.id`);
-  }
-  if (command.protocols.length > protocolsMax) {
-    const message = `${command.protocols.length} protocols: a member may name ${protocolsMax}`;
-    return failure("INVALID_REQUEST", message);
-  }
-  const protocols = [command.protocolType, ...command.protocols.map(({ name }) => name)];
-  const names = [memberId, instanceId ?? "", clientId, clientHost, ...protocols];
-  const tooLong = names.find((name) => name.length > nameLengthMax);
-  if (tooLong !== undefined) {
-    const message = `${quoted(tooLong)} is longer than ${nameLengthMax} characters`;
+  const protocols = command.protocols.map(({ name }) => name);
+  const names = [memberId, instanceId ?? "", clientId, clientHost, command.protocolType];
+  const invalidName = checkNames(groupId, [...names, ...protocols]);
+  if (invalidName !== null) return invalidName;
+  if (protocols.length > protocolsMax) {
+    const message = `The member lists ${protocols.length} protocols; the limit is ${protocolsMax}`;
     return failure("INVALID_REQUEST", message);
   }
   const { sessionTimeoutMsMin, sessionTimeoutMsMax } = context.settings;
   if (sessionTimeoutMs < sessionTimeoutMsMin || sessionTimeoutMs > sessionTimeoutMsMax) {
     return failure(
       "INVALID_SESSION_TIMEOUT",
-      `a session timeout of ${sessionTimeoutMs} ms: set session.timeout.ms to something from ` +
-        `${sessionTimeoutMsMin} to ${sessionTimeoutMsMax}`,
+      `The session timeout of ${sessionTimeoutMs} ms is not allowed. Set session.timeout.ms to a ` +
+        `value between ${sessionTimeoutMsMin} and ${sessionTimeoutMsMax}.`,
     );
   }
   return null;
 }
 
-/** Whether the group has room for the member, and a protocol that it shares with all others. */
-function checkFits(draft: Draft, command: JoinGroup): Failure | null {
-  const { groupId, roster, context } = draft;
-  const { members, supporters, round } = roster;
+/** Checks the group's size limit, and that the member shares a protocol with all other members. */
+function checkCompatible(draft: Draft, command: JoinGroup): Failure | null {
+  const { groupId, membership, context } = draft;
+  const { members, protocolCounts, round } = membership;
   const { memberId, protocolType, protocols } = command;
   const { groupSizeMax } = context.settings;
-  // While members gather, whoever is late makes room: there may be more than a lowered limit lets.
-  const isInside = round?.kind === "join" ? round.waiting.has(memberId) : members.has(memberId);
+  // During a rebalance only the members that have rejoined count. This shrinks a group that exceeds
+  // a lowered limit.
+  const isCounted = round?.kind === "join" ? round.waiting.has(memberId) : members.has(memberId);
   const size = round?.kind === "join" ? round.waiting.size : members.size;
-  if (!isInside && size >= groupSizeMax) return groupIsFull(groupId, size);
+  if (!isCounted && size >= groupSizeMax) return groupIsFull(groupId, size);
   if (protocolType === "" || protocols.length === 0) {
-    return failure("INCONSISTENT_GROUP_PROTOCOL", "a member must name a protocol, and its type");
+    const message = "The request must include a protocol type and at least one protocol";
+    return failure("INCONSISTENT_GROUP_PROTOCOL", message);
   }
   if (members.size === 0) return null;
-  if (protocolType !== roster.protocolType) {
+  if (protocolType !== membership.protocolType) {
     return failure(
       "INCONSISTENT_GROUP_PROTOCOL",
-      `group ${quoted(groupId)} is one of type ${quoted(roster.protocolType)}, not of ` +
-        `${quoted(protocolType)}: give each application a group.id of its own`,
+      `Group ${quoted(groupId)} has protocol type ${quoted(membership.protocolType)}, not ` +
+        `${quoted(protocolType)}. Give each application its own group.id.`,
     );
   }
-  if (protocols.some(({ name }) => supporters.get(name) === members.size)) return null;
-  const common = supporters.keys().filter((name) => supporters.get(name) === members.size);
+  if (protocols.some(({ name }) => protocolCounts.get(name) === members.size)) return null;
+  const common = protocolCounts.keys().filter((name) => protocolCounts.get(name) === members.size);
   return failure(
     "INCONSISTENT_GROUP_PROTOCOL",
-    `all members of group ${quoted(groupId)} know ${common.sort().join(", ")}, ` +
-      "and this one does not: add it to partition.assignment.strategy",
+    `The member supports none of the protocols of group ${quoted(groupId)} ` +
+      `(${common.sort().join(", ")}). Add one to partition.assignment.strategy.`,
   );
 }
 
-/** So that a client whose answer is lost does not leave a member behind (KIP-394). */
-function promiseId(draft: Draft, command: JoinGroup, memberId: string): JoinAnswer {
-  const { roster } = draft;
-  if (roster.promised.size >= promisedIdsMax) return groupIsFull(draft.groupId, promisedIdsMax);
+/** Issues a member id to rejoin with, so that a lost response leaves no member behind (KIP-394). */
+function issuePendingId(draft: Draft, command: JoinGroup, memberId: string): JoinResult {
+  const { membership } = draft;
+  if (membership.pendingIds.size >= pendingIdsMax) return groupIsFull(draft.groupId, pendingIdsMax);
   const until = draft.now + command.sessionTimeoutMs;
-  draft.enroll({
-    ...roster,
-    promised: roster.promised.set(memberId, until),
-    wakeAt: Math.min(roster.wakeAt, until),
+  draft.setLive({
+    ...membership,
+    pendingIds: membership.pendingIds.set(memberId, until),
+    wakeAt: Math.min(membership.wakeAt, until),
   });
-  const message = `join again as member ${memberId}`;
+  const message = `Rejoin the group with member id ${memberId}`;
   return { ...failure("MEMBER_ID_REQUIRED", message), memberId };
 }
 
-function enter(draft: Draft, command: JoinGroup, memberId: string): null {
-  const { roster } = draft;
-  const protocolType = roster.members.size === 0 ? command.protocolType : roster.protocolType;
+function addMember(draft: Draft, command: JoinGroup, memberId: string): null {
+  const { membership } = draft;
+  const protocolType =
+    membership.members.size === 0 ? command.protocolType : membership.protocolType;
   const member = memberFrom(command, memberId, draft.now + newMemberWaitMsMax);
-  draft.enroll(withMember({ ...roster, protocolType }, member));
+  draft.setLive(withMember({ ...membership, protocolType }, member));
   beginRebalance(draft);
   return awaitGeneration(draft, memberId, command.call);
 }
 
-function memberFrom(command: JoinGroup, memberId: string, deadline: number): RosterMember {
+function memberFrom(command: JoinGroup, memberId: string, deadline: number): LiveMember {
   const { instanceId, clientId, clientHost, sessionTimeoutMs } = command;
-  const protocols = copied(command.protocols);
-  // Version 0 of the protocol has one timeout for both.
+  const protocols = copyProtocols(command.protocols);
+  // JoinGroup v0 has no rebalance timeout and uses the session timeout for both.
   const rebalanceTimeoutMs =
     command.rebalanceTimeoutMs < 0 ? sessionTimeoutMs : command.rebalanceTimeoutMs;
   const timeouts = { sessionTimeoutMs, rebalanceTimeoutMs };
   return { memberId, instanceId, clientId, clientHost, ...timeouts, protocols, deadline };
 }
 
-function rejoin(draft: Draft, command: JoinGroup): JoinAnswer {
+function rejoin(draft: Draft, command: JoinGroup): JoinResult {
   const { memberId, call } = command;
   const refused = checkMember(draft, command);
   if (refused !== null) return refused;
-  const { group, roster } = draft;
-  const known = roster.members.get(memberId);
+  const { group, membership } = draft;
+  const known = membership.members.get(memberId);
   if (known === undefined) return unknownMember(draft.groupId, memberId);
   const { instanceId } = known;
   const member = { ...memberFrom(command, memberId, Number.POSITIVE_INFINITY), instanceId };
-  const isInGeneration =
-    roster.round?.kind !== "join" && group !== undefined && isWrittenDown(group, command);
-  // The leader joins again when what it shares out has changed, such as a topic's partitions.
-  const leadsAgain = group?.leader === memberId && group.settledAt !== -1;
-  if (isInGeneration && !leadsAgain && isSaidAgain(known.protocols, command.protocols)) {
-    draft.enroll(withMember(roster, { ...member, deadline: known.deadline }));
+  const isInGeneration = membership.round?.kind !== "join" && group !== undefined;
+  // The leader rejoins to force a rebalance, for example when a topic has gained partitions.
+  const isLeaderRejoin = group?.leader === memberId && group.settledAt !== -1;
+  if (isInGeneration && !isLeaderRejoin && isUnchanged(known.protocols, command.protocols)) {
+    draft.setLive(withMember(membership, { ...member, deadline: known.deadline }));
     renewSession(draft, memberId);
     return generationFor(group, memberId);
   }
-  draft.enroll(withMember(roster, member));
+  draft.setLive(withMember(membership, member));
   beginRebalance(draft);
   return awaitGeneration(draft, memberId, call);
 }
 
-/** The roster may know more than the leader was told: of a generation that did not commit. */
-function isWrittenDown({ members, protocol }: ClassicGroup, command: JoinGroup): boolean {
-  const metadata = members.get(command.memberId)?.subscription;
-  if (metadata === undefined || protocol === null) return false;
-  return isSaidAgain([{ name: protocol, metadata }], command.protocols);
-}
-
-/** Its answer was lost: all that is known of it is in its request, too. */
-function isSaidAgain(known: readonly Protocol[], said: readonly Protocol[]): boolean {
+/** Returns whether the request repeats every known protocol, as a retry does. */
+function isUnchanged(known: readonly Protocol[], requested: readonly Protocol[]): boolean {
   return known.every(({ name, metadata }) => {
-    // Of several with one name the first counts, as in `memberOf`.
-    const again = said.find((protocol) => protocol.name === name);
-    return again !== undefined && hasSameBytes(again.metadata, metadata);
+    // If several protocols have the same name, the first one counts, as in `memberOf`.
+    const repeated = requested.find((protocol) => protocol.name === name);
+    return repeated !== undefined && hasSameBytes(repeated.metadata, metadata);
   });
 }
 

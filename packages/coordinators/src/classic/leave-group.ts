@@ -1,29 +1,30 @@
 import type { Failure } from "@sordini/base";
 import type { Identity, LeaveGroup, LeaveGroupReply } from "../commands.ts";
 import type { Draft } from "../draft.ts";
-import { unknownMember } from "../refusals.ts";
+import { unknownMember } from "../errors.ts";
 import { checkMember } from "./membership.ts";
-import { beginRebalance, completeIfAllJoined, dismiss } from "./rebalance.ts";
+import { beginRebalance, completeIfAllJoined, removeMember } from "./rebalance.ts";
 
-/** Members go, or somebody who runs them takes them out by their instance ids. */
+/** Handles LeaveGroup, sent by a member or by an administrator who names instance ids. */
 export function planLeaveGroup(draft: Draft, { members }: LeaveGroup): LeaveGroupReply {
-  const before = draft.roster;
+  const before = draft.live;
+  const sizeBefore = draft.membership.members.size;
   const left = members.map((identity) => ({ ...identity, failure: leave(draft, identity) }));
-  if (draft.roster.members.size < before.members.size) beginRebalance(draft);
-  if (draft.roster !== before) completeIfAllJoined(draft);
+  if (draft.membership.members.size < sizeBefore) beginRebalance(draft);
+  if (draft.live !== before) completeIfAllJoined(draft);
   return { kind: "leaveGroup", members: left };
 }
 
 function leave(draft: Draft, { memberId, instanceId }: Identity): Failure | null {
-  const { roster } = draft;
-  if (roster.promised.has(memberId)) {
-    draft.enroll({ ...roster, promised: roster.promised.delete(memberId) });
+  const { membership } = draft;
+  if (membership.pendingIds.has(memberId)) {
+    draft.setLive({ ...membership, pendingIds: membership.pendingIds.delete(memberId) });
     return null;
   }
   const named =
-    memberId === "" && instanceId !== null ? roster.instances.get(instanceId) : memberId;
+    memberId === "" && instanceId !== null ? membership.instances.get(instanceId) : memberId;
   if (named === undefined) return unknownMember(draft.groupId, instanceId ?? "");
   const refused = checkMember(draft, { memberId: named, instanceId });
-  if (refused === null) dismiss(draft, named);
+  if (refused === null) removeMember(draft, named);
   return refused;
 }

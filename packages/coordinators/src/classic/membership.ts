@@ -1,37 +1,38 @@
 import { type Failure, failure, quoted } from "@sordini/base";
 import type { Identity } from "../commands.ts";
 import type { Draft } from "../draft.ts";
-import { fencedInstance, unknownMember } from "../refusals.ts";
-import { isWaiting, withDeadline } from "../roster.ts";
+import { fencedInstance, unknownMember } from "../errors.ts";
+import { isWaiting, withDeadline } from "../live-group.ts";
 
 /**
- * Whether `identity` is a member at this moment. UNKNOWN_MEMBER_ID: join anew. FENCED_INSTANCE_ID:
- * another process has taken over under the same instance id, and this one must stop (I42).
+ * Checks that `identity` is a current member. After UNKNOWN_MEMBER_ID the client must rejoin. After
+ * FENCED_INSTANCE_ID it must stop, because another process has taken over its instance id (I42).
  */
-export function checkMember({ groupId, roster }: Draft, identity: Identity): Failure | null {
+export function checkMember({ groupId, membership }: Draft, identity: Identity): Failure | null {
   const { memberId, instanceId } = identity;
-  const member = roster.members.get(memberId);
+  const member = membership.members.get(memberId);
   if (member !== undefined && (instanceId === null || member.instanceId === instanceId)) {
     return null;
   }
-  const holder = instanceId === null ? undefined : roster.instances.get(instanceId);
+  const holder = instanceId === null ? undefined : membership.instances.get(instanceId);
   return holder === undefined
     ? unknownMember(groupId, memberId)
     : fencedInstance(groupId, instanceId as string);
 }
 
+/** Returns ILLEGAL_GENERATION unless `generation` is the group's current one. */
 export function checkGeneration({ groupId, group }: Draft, generation: number): Failure | null {
-  const present = group?.generation ?? 0;
-  if (generation === present) return null;
+  const current = group?.generation ?? 0;
+  if (generation === current) return null;
   return failure(
     "ILLEGAL_GENERATION",
-    `group ${quoted(groupId)} is in generation ${present}, not in ${generation}: join it again`,
+    `Group ${quoted(groupId)} is in generation ${current}, not ${generation}. Rejoin the group.`,
   );
 }
 
-/** The member was heard from. While it waits for an answer it is not expected to say anything. */
+/** Renews the member's session. The session of a member that waits for a response is suspended. */
 export function renewSession(draft: Draft, memberId: string): void {
   const member = draft.member(memberId);
-  if (member === undefined || isWaiting(draft.roster, memberId)) return;
-  draft.enroll(withDeadline(draft.roster, member, draft.now + member.sessionTimeoutMs));
+  if (member === undefined || isWaiting(draft.membership, memberId)) return;
+  draft.setLive(withDeadline(draft.membership, member, draft.now + member.sessionTimeoutMs));
 }

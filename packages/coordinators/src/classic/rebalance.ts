@@ -2,99 +2,105 @@ import { assert } from "@sordini/base";
 import { PersistentMap } from "@sordini/metadata";
 import type { CallId } from "../commands.ts";
 import type { Draft } from "../draft.ts";
-import { forgetConsumerGroup } from "../forget-group.ts";
+import { deleteConsumerGroup } from "../tombstones.ts";
 import { scheduleExpiryCheck } from "../expiry-check.ts";
-import { rebalancing, unknownMember } from "../refusals.ts";
+import { rebalancing, unknownMember } from "../errors.ts";
 import {
   type JoinRound,
   rebalanceTimeoutMs,
   type SyncRound,
   withoutMember,
   withRound,
-} from "../roster.ts";
-import { electedProtocol, generationFor, memberOf, writeGeneration } from "./generation.ts";
+} from "../live-group.ts";
+import { selectProtocol, generationFor, memberOf, writeGeneration } from "./generation.ts";
 import { renewSession } from "./membership.ts";
 
-// From one generation to the next. Members learn by their heartbeats that the group rebalances,
-// stop what they do, and join; when all have, or the time is over, the next generation is written
-// down and told to them. So a partition is handed on only after its owner has let go of it, or is
-// out (I39). Then they ask for their parts, which the leader gives (sync-group.ts).
+// A rebalance leads from one generation to the next. Members learn of it from a heartbeat response,
+// revoke their partitions and rejoin. When all have rejoined or the rebalance timeout expires, the
+// coordinator writes the next generation and responds to them. A partition therefore moves only
+// after its owner has revoked it or has been removed (I39). The members then fetch the assignment
+// that their leader computes (sync-group.ts).
 
-/** Calls the members together, unless they are being called already. */
+/** Moves the group to PreparingRebalance, unless it is already in that state. */
 export function beginRebalance(draft: Draft): void {
-  const { round } = draft.roster;
+  const { round } = draft.membership;
   if (round?.kind === "join") return;
-  if (round !== null) refuseParts(draft, round.waiting);
-  const timeoutMs = rebalanceTimeoutMs(draft.roster);
+  if (round !== null) failPendingSyncs(draft, round.waiting);
+  const timeoutMs = rebalanceTimeoutMs(draft.membership);
   const { initialRebalanceDelayMs: delayMs } = draft.context.settings;
   const isFirst = (draft.group?.members.size ?? 0) === 0 && delayMs > 0;
   const deadline = draft.now + (isFirst ? delayMs : timeoutMs);
   const until = draft.now + Math.max(delayMs, timeoutMs);
-  const gathering = isFirst ? { hasNewcomer: false, until } : null;
-  const next: JoinRound = { kind: "join", waiting: PersistentMap.empty(), deadline, gathering };
-  draft.enroll(withRound(draft.roster, next));
+  const initialDelay = isFirst ? { hasNewMember: false, until } : null;
+  const next: JoinRound = { kind: "join", waiting: PersistentMap.empty(), deadline, initialDelay };
+  draft.setLive(withRound(draft.membership, next));
 }
 
-/** The parts that they ask for are those of a generation that is over. */
-function refuseParts(draft: Draft, waiting: SyncRound["waiting"]): void {
-  for (const call of waiting.values()) draft.wake(call, rebalancing(draft.groupId));
-  draft.enroll(withRound(draft.roster, null));
+/** Fails the waiting SyncGroup requests, because their generation is ending. */
+function failPendingSyncs(draft: Draft, waiting: SyncRound["waiting"]): void {
+  for (const call of waiting.values()) draft.respond(call, rebalancing(draft.groupId));
+  draft.setLive(withRound(draft.membership, null));
   for (const memberId of waiting.keys()) renewSession(draft, memberId);
 }
 
-/** The member waits for the next generation, to which `beginRebalance` calls; null: told later. */
+/** Defers the member's JoinGroup response until the rebalance completes. Always returns null. */
 export function awaitGeneration(draft: Draft, memberId: string, call: CallId): null {
-  const { round } = draft.roster;
-  assert(round?.kind === "join", "nobody is called together");
-  // Its client has asked twice, and gave up the first question.
-  draft.wake(round.waiting.get(memberId), rebalancing(draft.groupId));
-  const gathering = round.gathering && { ...round.gathering, hasNewcomer: round.waiting.size > 0 };
+  const { round } = draft.membership;
+  assert(round?.kind === "join", "the group must be preparing a rebalance");
+  // If the client has retried, it has abandoned its earlier request.
+  draft.respond(round.waiting.get(memberId), rebalancing(draft.groupId));
+  const initialDelay = round.initialDelay && {
+    ...round.initialDelay,
+    hasNewMember: round.waiting.size > 0,
+  };
   const waiting = round.waiting.set(memberId, call);
-  draft.enroll(withRound(draft.roster, { ...round, waiting, gathering }));
+  draft.setLive(withRound(draft.membership, { ...round, waiting, initialDelay }));
   completeIfAllJoined(draft);
   return null;
 }
 
-/** Nobody has to wait any longer than it takes. A group that begins gathers until its deadline. */
+/** Completes the join phase once all members have rejoined, except during the initial delay. */
 export function completeIfAllJoined(draft: Draft): void {
-  const { round, members, promised } = draft.roster;
-  if (round?.kind !== "join" || round.gathering !== null) return;
-  if (members.size === 0 || (round.waiting.size === members.size && promised.size === 0)) {
+  const { round, members, pendingIds } = draft.membership;
+  if (round?.kind !== "join" || round.initialDelay !== null) return;
+  if (members.size === 0 || (round.waiting.size === members.size && pendingIds.size === 0)) {
     completeJoin(draft, round);
   }
 }
 
-/** The deadline has come. */
+/** Handles the deadline of the join phase: extends the initial delay or completes the phase. */
 export function endJoinRound(draft: Draft, round: JoinRound): void {
-  const { gathering } = round;
-  if (gathering?.hasNewcomer === true && draft.now < gathering.until) {
+  const { initialDelay } = round;
+  if (initialDelay?.hasNewMember === true && draft.now < initialDelay.until) {
     const { initialRebalanceDelayMs } = draft.context.settings;
-    const deadline = Math.min(draft.now + initialRebalanceDelayMs, gathering.until);
-    const next = { ...round, deadline, gathering: { ...gathering, hasNewcomer: false } };
-    draft.enroll(withRound(draft.roster, next));
+    const deadline = Math.min(draft.now + initialRebalanceDelayMs, initialDelay.until);
+    const next = { ...round, deadline, initialDelay: { ...initialDelay, hasNewMember: false } };
+    draft.setLive(withRound(draft.membership, next));
     return;
   }
   completeJoin(draft, round);
 }
 
 /**
- * Whoever has joined is the next generation, with those static members that are away: they may come
- * back as they were until their session ends (KIP-345).
+ * Forms the next generation from the members that have rejoined and all static members. An absent
+ * static member may return until its session expires (KIP-345).
  */
 function completeJoin(draft: Draft, { waiting: joined }: JoinRound): void {
-  for (const { memberId, instanceId } of draft.roster.members.values()) {
+  for (const { memberId, instanceId } of draft.membership.members.values()) {
     if (instanceId === null && !joined.has(memberId)) {
-      draft.enroll(withoutMember(draft.roster, memberId));
+      draft.setLive(withoutMember(draft.membership, memberId));
     }
   }
-  const { roster } = draft;
-  if (roster.members.size === 0) {
+  const { membership } = draft;
+  if (membership.members.size === 0) {
     writeEmptyGeneration(draft);
     return;
   }
   if (joined.size === 0) {
-    const deadline = draft.now + rebalanceTimeoutMs(roster);
-    draft.enroll(withRound(roster, { kind: "join", waiting: joined, deadline, gathering: null }));
+    const deadline = draft.now + rebalanceTimeoutMs(membership);
+    draft.setLive(
+      withRound(membership, { kind: "join", waiting: joined, deadline, initialDelay: null }),
+    );
     return;
   }
   beginGeneration(draft, joined);
@@ -102,7 +108,7 @@ function completeJoin(draft: Draft, { waiting: joined }: JoinRound): void {
 
 function writeEmptyGeneration(draft: Draft): void {
   const { group } = draft;
-  draft.enroll(withRound(draft.roster, null));
+  draft.setLive(withRound(draft.membership, null));
   scheduleExpiryCheck(draft);
   if (group === undefined || group.members.size === 0) return;
   writeGeneration(draft, {
@@ -116,45 +122,45 @@ function writeEmptyGeneration(draft: Draft): void {
 }
 
 /**
- * The generation is written down before anybody hears of it, so that after a failover none gets the
- * same number (I40). Kafka writes it down once the leader has assigned.
+ * Writes the generation before any member learns of it, so that its number cannot be reused after a
+ * failover (I40). Kafka writes it only after the leader has sent the assignment.
  */
 function beginGeneration(draft: Draft, joined: JoinRound["waiting"]): void {
-  const { group, roster } = draft;
+  const { group, membership } = draft;
   const generation = draft.lastGeneration + 1;
-  forgetConsumerGroup(draft);
-  const protocol = electedProtocol(roster);
+  deleteConsumerGroup(draft);
+  const protocol = selectProtocol(membership);
   const inOrder = [...joined].sort(([, a], [, b]) => a - b);
   const [first] = inOrder as [[string, CallId]];
-  const isLedAgain = group !== undefined && group.leader !== null && joined.has(group.leader);
+  const keepsLeader = group !== undefined && group.leader !== null && joined.has(group.leader);
   writeGeneration(draft, {
-    protocolType: roster.protocolType,
+    protocolType: membership.protocolType,
     generation,
     protocol,
-    leader: isLedAgain ? group.leader : first[0],
+    leader: keepsLeader ? group.leader : first[0],
     isSettled: false,
-    members: roster.members.values().map((member) => memberOf(member, protocol)),
+    members: membership.members.values().map((member) => memberOf(member, protocol)),
   });
   const missing = PersistentMap.empty<string, true>().setAll(inOrder.map(([id]) => [id, true]));
-  draft.enroll(withRound(draft.roster, syncRound(draft, missing)));
+  draft.setLive(withRound(draft.membership, syncRound(draft, missing)));
   for (const [memberId, call] of inOrder) {
     renewSession(draft, memberId);
-    draft.wake(call, generationFor(draft.group as NonNullable<typeof group>, memberId));
+    draft.respond(call, generationFor(draft.group as NonNullable<typeof group>, memberId));
   }
 }
 
-/** Everybody in `missing` has as long as for a rebalance to ask for its part. */
+/** Starts the sync phase. The members in `missing` have one rebalance timeout to send SyncGroup. */
 export function syncRound(
-  { now, roster }: Pick<Draft, "now" | "roster">,
+  { now, membership }: Pick<Draft, "now" | "membership">,
   missing: SyncRound["missing"],
 ): SyncRound {
-  const deadline = now + rebalanceTimeoutMs(roster);
+  const deadline = now + rebalanceTimeoutMs(membership);
   return { kind: "sync", missing, waiting: PersistentMap.empty(), deadline };
 }
 
-/** The member is out. Whoever waits in its name is told to join anew. */
-export function dismiss(draft: Draft, memberId: string): void {
-  const { roster } = draft;
-  draft.wake(roster.round?.waiting.get(memberId), unknownMember(draft.groupId, memberId));
-  draft.enroll(withoutMember(roster, memberId));
+/** Removes the member, and fails its waiting request with UNKNOWN_MEMBER_ID. */
+export function removeMember(draft: Draft, memberId: string): void {
+  const { membership } = draft;
+  draft.respond(membership.round?.waiting.get(memberId), unknownMember(draft.groupId, memberId));
+  draft.setLive(withoutMember(membership, memberId));
 }

@@ -1,55 +1,61 @@
 import type { JoinGroup, JoinGroupReply } from "../commands.ts";
 import { subscribedTopics } from "../consumer-protocol.ts";
 import type { Draft } from "../draft.ts";
-import { fencedInstance } from "../refusals.ts";
-import { type RosterMember, withMember, withoutMember } from "../roster.ts";
-import { electedProtocol, generationFor, memberOf, writeGeneration } from "./generation.ts";
+import { fencedInstance } from "../errors.ts";
+import { type LiveMember, withMember, withoutMember } from "../live-group.ts";
+import { selectProtocol, generationFor, memberOf, writeGeneration } from "./generation.ts";
 import { awaitGeneration, beginRebalance } from "./rebalance.ts";
 
 export interface Replacement {
   readonly command: JoinGroup;
-  /** The member that has the instance id so far. */
+  /** The member that currently holds the instance id. */
   readonly replacedId: string;
-  /** Who takes its place. */
-  readonly member: RosterMember;
+  /** The member that replaces it. */
+  readonly member: LiveMember;
 }
 
 /**
- * A static member is back, with a new member id: whoever still speaks under the old one is fenced
- * in every state (I42, B57). Where nothing else has changed it gets its part again at once, and
- * nobody is disturbed (KIP-345). Null: it is told later.
+ * Replaces a static member that has returned with a new member id. The old member id is fenced in
+ * every group state (I42, B57). If nothing else has changed, the member gets its assignment back
+ * without a rebalance (KIP-345). Returns null if the response is deferred.
  */
 export function replaceStaticMember(
   draft: Draft,
   { command, replacedId, member }: Replacement,
 ): JoinGroupReply | null {
   const { memberId } = member;
-  const { round } = draft.roster;
+  const { round } = draft.membership;
   const fenced = fencedInstance(draft.groupId, member.instanceId as string);
-  draft.wake(round?.waiting.get(replacedId), fenced);
-  const others = withoutMember(draft.roster, replacedId);
-  draft.enroll(withMember(others, member));
-  if (round?.kind !== "join" && changesNothing(draft, replacedId, member)) {
-    return takePlace(draft, { command, replacedId, member });
+  draft.respond(round?.waiting.get(replacedId), fenced);
+  const others = withoutMember(draft.membership, replacedId);
+  draft.setLive(withMember(others, member));
+  if (round?.kind !== "join" && canSkipRebalance(draft, replacedId, member)) {
+    return replaceWithoutRebalance(draft, { command, replacedId, member });
   }
-  draft.enroll(withMember(draft.roster, { ...member, deadline: Number.POSITIVE_INFINITY }));
+  draft.setLive(withMember(draft.membership, { ...member, deadline: Number.POSITIVE_INFINITY }));
   beginRebalance(draft);
   return awaitGeneration(draft, memberId, command.call);
 }
 
-/** A leader that is still assigning would name the old id. */
-function changesNothing(draft: Draft, replacedId: string, member: RosterMember): boolean {
-  const { group, roster } = draft;
+/**
+ * Returns whether the member can be replaced without a rebalance. That is impossible while the
+ * leader is computing an assignment, which would name the old member id.
+ */
+function canSkipRebalance(draft: Draft, replacedId: string, member: LiveMember): boolean {
+  const { group, membership } = draft;
   const replaced = group?.members.get(replacedId);
   if (group === undefined || replaced === undefined || group.settledAt === -1) return false;
-  if (electedProtocol(roster) !== group.protocol) return false;
+  if (selectProtocol(membership) !== group.protocol) return false;
   if (group.protocolType !== "consumer") return true;
-  const said = memberOf(member, group.protocol).subscription;
-  const [before, now] = [replaced.subscription, said].map(subscribedTopics);
+  const subscription = memberOf(member, group.protocol).subscription;
+  const [before, now] = [replaced.subscription, subscription].map(subscribedTopics);
   return before?.join() === now?.join();
 }
 
-function takePlace(draft: Draft, { command, replacedId, member }: Replacement): JoinGroupReply {
+function replaceWithoutRebalance(
+  draft: Draft,
+  { command, replacedId, member }: Replacement,
+): JoinGroupReply {
   const { memberId } = member;
   const before = draft.group as NonNullable<typeof draft.group>;
   const protocol = before.protocol as string;
@@ -61,7 +67,7 @@ function takePlace(draft: Draft, { command, replacedId, member }: Replacement): 
   writeGeneration(draft, { ...before, leader, isSettled: true, members });
   const reply = generationFor(draft.group as typeof before, memberId);
   if (!wasLeader || command.canSkipAssignment) return { ...reply, skipAssignment: wasLeader };
-  // A client that knew itself for the leader would assign, and this generation has its parts: the
-  // old id, which is nobody's, lets it ask for its own (KIP-814).
+  // A client without KIP-814 would compute a new assignment if it saw itself as the leader. Naming
+  // the old member id as the leader makes it fetch its existing assignment instead.
   return { ...reply, leader: replacedId, members: [] };
 }

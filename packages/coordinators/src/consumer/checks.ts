@@ -3,40 +3,31 @@ import { assignors } from "../assignors/assignors.ts";
 import type { ConsumerHeartbeat } from "../commands.ts";
 import type { Draft } from "../draft.ts";
 import { nameLengthMax } from "../limits.ts";
-import { awayEpoch } from "./group.ts";
+import { checkNames } from "../errors.ts";
+import { staticLeaveEpoch } from "./group.ts";
 
-/** What is wrong with the request, whatever the group is like. */
+/** Validates the parts of a heartbeat that do not depend on the state of the group. */
 export function checkHeartbeat({ context }: Draft, command: ConsumerHeartbeat): Failure | null {
   const { groupId, memberId, memberEpoch, instanceId, serverAssignor } = command;
   const { rackId, clientId, clientHost } = command;
   const names = [memberId, instanceId ?? "", rackId ?? "", clientId, clientHost];
-  const misnamed = checkNames(groupId, [...names, ...(command.subscribedTopicNames ?? [])]);
-  if (misnamed !== null) return misnamed;
-  if (memberId === "") return wrong("only a member that joins has no id yet");
-  if (memberEpoch < awayEpoch) return wrong(`${memberEpoch} is no member epoch`);
-  if (memberEpoch === awayEpoch && instanceId === null) {
-    return wrong("only a member with a group.instance.id can leave for a moment");
+  const invalidName = checkNames(groupId, [...names, ...(command.subscribedTopicNames ?? [])]);
+  if (invalidName !== null) return invalidName;
+  if (memberId === "") return invalidRequest("The member id may be empty only when joining");
+  if (memberEpoch < staticLeaveEpoch)
+    return invalidRequest(`Member epoch ${memberEpoch} is invalid`);
+  if (memberEpoch === staticLeaveEpoch && instanceId === null) {
+    return invalidRequest("Only a member with a group.instance.id can leave temporarily");
   }
   if (serverAssignor !== null && !assignors.has(serverAssignor)) {
-    const known = [...assignors.keys()].join(" and ");
-    const message = `there is no assignor ${quoted(serverAssignor)}, but ${known}`;
+    const known = [...assignors.keys()].join(", ");
+    const message = `Assignor ${quoted(serverAssignor)} is not supported. Use one of: ${known}.`;
     return failure("UNSUPPORTED_ASSIGNOR", message);
   }
   return checkPattern(context, command) ?? (memberEpoch === 0 ? checkJoin(command) : null);
 }
 
-/** What is wrong with a group's id, or with other names that would end up in its records. */
-export function checkNames(groupId: string, names: readonly string[]): Failure | null {
-  if (groupId === "" || groupId.length > nameLengthMax) {
-    const why = groupId === "" ? "is empty" : `is longer than ${nameLengthMax} characters`;
-    return failure("INVALID_GROUP_ID", `the group id ${why}: set group.id`);
-  }
-  const tooLong = names.find((name) => name.length > nameLengthMax);
-  if (tooLong === undefined) return null;
-  return wrong(`${quoted(tooLong)} is longer than ${nameLengthMax} characters`);
-}
-
-function wrong(message: string): Failure {
+function invalidRequest(message: string): Failure {
   return failure("INVALID_REQUEST", message);
 }
 
@@ -47,7 +38,7 @@ function checkPattern(
   if (pattern === null || pattern === "") return null;
   // The pattern is stored in the member's record, which limits it even if the matcher does not.
   if (pattern.length > nameLengthMax) {
-    const message = `the pattern has ${pattern.length} characters; the limit is ${nameLengthMax}`;
+    const message = `The pattern has ${pattern.length} characters; the limit is ${nameLengthMax}`;
     return failure("INVALID_REGULAR_EXPRESSION", message);
   }
   return patterns.check(pattern);
@@ -55,12 +46,13 @@ function checkPattern(
 
 function checkJoin(command: ConsumerHeartbeat): Failure | null {
   const { rebalanceTimeoutMs, subscribedTopicNames, subscribedTopicRegex, owned } = command;
-  if (rebalanceTimeoutMs === null) return wrong("a member that joins has a rebalance timeout");
+  if (rebalanceTimeoutMs === null)
+    return invalidRequest("A joining member must send a rebalance timeout");
   if (owned === null || owned.length > 0) {
-    return wrong("a member that joins has no partitions: it lets go of all before, and says so");
+    return invalidRequest("A joining member must send an empty list of owned partitions");
   }
   if (subscribedTopicNames === null && subscribedTopicRegex === null) {
-    return wrong("a member that joins names the topics that it wants to read");
+    return invalidRequest("A joining member must send topic names or a pattern to subscribe to");
   }
   return null;
 }

@@ -9,8 +9,9 @@ import { type ConsumerGroup, type ConsumerMember, emptyConsumerGroup } from "./g
 import { writeTarget } from "./write.ts";
 
 /**
- * Members, subscriptions or topics have changed: a new epoch begins, with new targets. Kafka begins
- * it first and shares out at the next heartbeat; here the targets are always those of the epoch.
+ * Starts a new group epoch and computes its target assignment, after members, subscriptions or
+ * topics have changed. Kafka computes the target at a later heartbeat. Here it always belongs to
+ * the current epoch.
  */
 export function beginEpoch(draft: Draft): void {
   const { groupId } = draft;
@@ -21,7 +22,7 @@ export function beginEpoch(draft: Draft): void {
   const topics = topicsOf(draft.context.cluster, subscriptions);
   draft.add({ kind: "consumerGroupMetadata", key, value: { epoch } });
   if (!isSameTopics(group.topics, topics)) writeTopics(draft, topics);
-  const targets = shareOut(draft, group, subscriptions);
+  const targets = computeTargets(draft, group, subscriptions);
   for (const memberId of subscriptions.keys()) {
     const target = targets.get(memberId) ?? noPartitions;
     if (!isSame(target, group.targets.get(memberId) ?? noPartitions)) {
@@ -32,13 +33,15 @@ export function beginEpoch(draft: Draft): void {
   draft.add({ kind: "consumerGroupTargetAssignmentMetadata", key, value });
 }
 
-/** Topics were created, deleted or have grown: what members subscribe to is not what it was. */
-export function hasOtherTopics(draft: Draft, group: ConsumerGroup): boolean {
+/** Returns whether a subscribed topic was created, deleted or expanded since the epoch began. */
+export function hasTopicChanges(draft: Draft, group: ConsumerGroup): boolean {
   const topics = topicsOf(draft.context.cluster, subscriptionsOf(draft, group));
   return !isSameTopics(group.topics, topics);
 }
 
-/** By member, in order of id: the names of topics that exist, also by its pattern. */
+/**
+ * The existing topics that each member subscribes to by name or by pattern, sorted by member id.
+ */
 type Subscriptions = ReadonlyMap<string, readonly string[]>;
 
 function subscriptionsOf({ context, groupId }: Draft, group: ConsumerGroup): Subscriptions {
@@ -46,7 +49,7 @@ function subscriptionsOf({ context, groupId }: Draft, group: ConsumerGroup): Sub
   const matchedTopics = (memberId: string, pattern: string): readonly string[] => {
     const resolved = patterns.topicsOf(groupId, pattern);
     if (resolved !== null) return resolved;
-    // The member keeps its topics meanwhile, so that a coordinator failover revokes nothing.
+    // Until the pattern is resolved the member keeps its topics, so a failover revokes nothing.
     const topicIds = [...(group.targets.get(memberId)?.keys() ?? [])];
     return topicIds.flatMap((topicId) => cluster.topics.get(topicId)?.name ?? []);
   };
@@ -83,19 +86,23 @@ function writeTopics(draft: Draft, topics: ConsumerGroup["topics"]): void {
   draft.add({ kind: "consumerGroupPartitionMetadata", key: { groupId: draft.groupId }, value });
 }
 
-function shareOut(draft: Draft, { members, targets }: ConsumerGroup, subscriptions: Subscriptions) {
+function computeTargets(
+  draft: Draft,
+  { members, targets }: ConsumerGroup,
+  subscriptions: Subscriptions,
+) {
   const { cluster } = draft.context;
   const topics = [...(draft.consumerGroup ?? emptyConsumerGroup).topics];
   const idsByName = new Map(topics.map(([name, { topicId }]) => [name, topicId]));
-  const inLine = [...subscriptions].map(([memberId, names]): AssignorMember => {
+  const assignorMembers = [...subscriptions].map(([memberId, names]): AssignorMember => {
     const { instanceId, rackId } = members.get(memberId) as ConsumerMember;
     const target: Assignment = targets.get(memberId) ?? noPartitions;
     const wanted = new Set(names.flatMap((name) => idsByName.get(name) ?? []));
     return { memberId, instanceId, rack: rackId, topics: wanted, target };
   });
-  const assign = assignors.get(electedAssignor(members.values())) ?? uniform;
+  const assign = assignors.get(selectAssignor(members.values())) ?? uniform;
   return assign({
-    members: inLine,
+    members: assignorMembers,
     topics: new Map(topics.map(([, { topicId }]) => [topicId, assignorTopic(cluster, topicId)])),
   });
 }
@@ -111,8 +118,11 @@ function assignorTopic(cluster: ClusterImage, topicId: TopicId): AssignorTopic {
   };
 }
 
-/** The one that most members name; of two the first by name. A later version may know others. */
-export function electedAssignor(members: Iterable<ConsumerMember>): string {
+/**
+ * Returns the assignor that most members request, breaking ties by name. Unknown names, which a
+ * newer version may have stored, are ignored.
+ */
+export function selectAssignor(members: Iterable<ConsumerMember>): string {
   const votes = new Map<string, number>();
   for (const { serverAssignor: name } of members) {
     if (name !== null) votes.set(name, (votes.get(name) ?? 0) + 1);

@@ -4,27 +4,28 @@ import { type Assignment, noPartitions } from "../assignment.ts";
 import type { Protocol } from "../commands.ts";
 
 /**
- * A group whose coordinator assigns (KIP-848), as its log describes it. Members are not stopped for
- * each other: each is led from its present part to the one that it is to have, and only what moves
- * is let go of. Several records tell of one member, in any order once the log is compacted.
+ * A KIP-848 group, whose partitions the coordinator assigns. Each member moves towards its target
+ * assignment on its own and revokes only the partitions that change owner. Several records describe
+ * one member, and compaction can leave them in any order.
  */
 export interface ConsumerGroup {
-  /** Grows by one whenever members, subscriptions or topics change. */
+  readonly type: "consumer";
+  /** The group epoch. It increases whenever members, subscriptions or topics change. */
   readonly epoch: number;
-  /** For which epoch the targets are. */
+  /** The group epoch for which the target assignment was computed. */
   readonly assignmentEpoch: number;
-  /** When the targets were computed, by the wall clock. 0: the record does not say. */
+  /** The wall-clock time at which the target assignment was computed, or 0 if unknown. */
   readonly assignedAt: Millis;
-  /** The topics that members subscribe to, as they were when the epoch began; by name. */
+  /** The subscribed topics by name, as they were when the epoch began. */
   readonly topics: ReadonlyMap<string, SubscribedTopic>;
   readonly members: PersistentMap<string, ConsumerMember>;
-  /** By member: what it is to have. */
+  /** The target assignment of each member. */
   readonly targets: PersistentMap<string, Assignment>;
-  /** By member: what it has. */
-  readonly parts: PersistentMap<string, MemberPart>;
-  /** Index: which member has a partition, or has yet to let go of it. One at most (I39). */
+  /** The current assignment of each member. */
+  readonly assignments: PersistentMap<string, MemberAssignment>;
+  /** Index: the one member that owns each partition or has yet to revoke it (I39). */
   readonly owners: PersistentMap<PartitionKey, string>;
-  /** Index: static members, by instance id. */
+  /** Index: the member id of each static member, by instance id. */
   readonly instances: PersistentMap<string, string>;
   /** Index: the sum of the members' footprints. */
   readonly memberBytes: number;
@@ -45,51 +46,52 @@ export interface ConsumerMember {
   readonly subscribedTopicNames: readonly string[];
   readonly subscribedTopicRegex: string | null;
   readonly serverAssignor: string | null;
-  /** Null: it speaks the consumer protocol itself. */
+  /** Null unless the member uses the classic protocol. */
   readonly classicMemberMetadata: ClassicMemberMetadata | null;
 }
 
-/** What a member says that joined by the classic protocol, and does not know that this is none. */
+/** The JoinGroup fields of a member that uses the classic protocol in a consumer group. */
 export interface ClassicMemberMetadata {
   readonly sessionTimeoutMs: Millis;
   readonly supportedProtocols: readonly Protocol[];
 }
 
-export interface MemberPart {
-  /** How far the member has followed the group. -2: a static member that is away for a moment. */
+export interface MemberAssignment {
+  /** The member epoch, or -2 for a static member that has left temporarily. */
   readonly epoch: number;
-  /** It still speaks in this one when the answer with the new one was lost. */
+  /** The epoch that the member still sends if it lost the response with the new one. */
   readonly previousEpoch: number;
-  readonly state: PartState;
+  readonly state: MemberState;
   readonly assigned: Assignment;
-  /** What it was told to let go of, and has not said to have. */
+  /** The partitions that the member was told to revoke and has not yet confirmed as revoked. */
   readonly revoking: Assignment;
   /** For each partition in `assigned` and `revoking`: the epoch in which the member got it. */
   readonly assignmentEpochs: ReadonlyMap<PartitionKey, number>;
 }
 
-export type PartState =
-  /** It has all that it is to have in its epoch. */
+export type MemberState =
+  /** The member has its full target assignment for its epoch. */
   | "stable"
-  /** It has to let go of something before it goes on. */
+  /** The member must revoke partitions before it can advance to the next epoch. */
   | "unrevoked"
-  /** It waits for what others have to let go of. */
+  /** The member is waiting for partitions that other members must revoke first. */
   | "unreleased";
 
 export const emptyConsumerGroup: ConsumerGroup = {
+  type: "consumer",
   epoch: 0,
   assignmentEpoch: 0,
   assignedAt: 0,
   topics: new Map(),
   members: PersistentMap.empty(),
   targets: PersistentMap.empty(),
-  parts: PersistentMap.empty(),
+  assignments: PersistentMap.empty(),
   owners: PersistentMap.empty(),
   instances: PersistentMap.empty(),
   memberBytes: 0,
 };
 
-export const newPart: MemberPart = {
+export const initialAssignment: MemberAssignment = {
   epoch: 0,
   previousEpoch: 0,
   state: "stable",
@@ -98,4 +100,5 @@ export const newPart: MemberPart = {
   assignmentEpochs: new Map(),
 };
 
-export const awayEpoch = -2;
+/** The member epoch with which a static member leaves temporarily (KIP-848). */
+export const staticLeaveEpoch = -2;

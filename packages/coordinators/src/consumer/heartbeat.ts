@@ -2,7 +2,7 @@ import { type Failure, randomUuid } from "@sordini/base";
 import { assignmentOf, isSame, noPartitions, topicPartitionsOf } from "../assignment.ts";
 import type { ConsumerHeartbeat, ConsumerHeartbeatReply } from "../commands.ts";
 import type { Draft } from "../draft.ts";
-import { forgetClassicGroup } from "../forget-group.ts";
+import { deleteClassicGroup } from "../tombstones.ts";
 import { checkHeartbeat } from "./checks.ts";
 import { beginEpoch } from "./epoch.ts";
 import { leaveConsumerGroup } from "./leave.ts";
@@ -11,15 +11,15 @@ import { reconcile } from "./reconcile.ts";
 import { renewSession } from "./sessions.ts";
 import { heartbeatIntervalMsOf } from "./timeouts.ts";
 
-/** Clients of the first version leave it to the coordinator to make them an id. */
+/** Generates the id of a joining member that has none, as ConsumerGroupHeartbeat v0 requires. */
 export function withMemberId(draft: Draft, command: ConsumerHeartbeat): ConsumerHeartbeat {
-  const isNameless = command.memberId === "" && command.memberEpoch === 0;
-  return isNameless ? { ...command, memberId: randomUuid(draft.context.rng) } : command;
+  const needsId = command.memberId === "" && command.memberEpoch === 0;
+  return needsId ? { ...command, memberId: randomUuid(draft.context.rng) } : command;
 }
 
 /**
- * A member says that it is alive, what it wants to read, and what it has; it is told what it is to
- * have. Where nothing changes nothing is written, and it costs the same however large the group is.
+ * Handles ConsumerGroupHeartbeat: updates the member's subscription, reconciles its assignment and
+ * renews its session. A heartbeat that changes nothing writes no records and takes constant time.
  */
 export function planConsumerHeartbeat(
   draft: Draft,
@@ -32,33 +32,34 @@ export function planConsumerHeartbeat(
   if (memberEpoch < 0) return leaveConsumerGroup(draft, command);
   const owned = command.owned === null ? null : assignmentOf(command.owned);
   const isJoining = memberEpoch === 0;
-  const unfit = isJoining ? admit(draft, command) : checkMemberEpoch(draft, command, owned);
-  if (unfit !== null) return unfit;
+  const rejected = isJoining ? admit(draft, command) : checkMemberEpoch(draft, command, owned);
+  if (rejected !== null) return rejected;
   const before = assignedTo(draft, memberId);
-  // A static member that takes its own place says nothing new, but nobody has shared out yet.
+  // An empty classic group with the same id is replaced.
+  deleteClassicGroup(draft);
+  // An upgrade needs a target assignment even if a returning static member changes nothing.
   if (subscribe(draft, command) || isUpgrade) beginEpoch(draft);
-  // One without members has made way.
-  forgetClassicGroup(draft);
   reconcile(draft, memberId, owned);
   renewSession(draft, memberId);
   const assigned = assignedTo(draft, memberId);
-  // A client that is unsure says all that there is to say, and wants to hear all.
+  // A client that may have lost a response sends all fields, and expects its full assignment.
   const { rebalanceTimeoutMs, subscribedTopicNames } = command;
-  const isUnsure = rebalanceTimeoutMs !== null && subscribedTopicNames !== null && owned !== null;
-  // librdkafka does not ask again for an answer that timed out. If that one revoked partitions, the
-  // group would wait for them until the rebalance timeout, five minutes by default.
-  const isRevoking = draft.consumerGroup?.parts.get(memberId)?.state === "unrevoked";
+  const isFullRequest =
+    rebalanceTimeoutMs !== null && subscribedTopicNames !== null && owned !== null;
+  // librdkafka does not send a full request after a timeout. If the lost response revoked
+  // partitions, the group would wait for them until the rebalance timeout, five minutes by default.
+  const isRevoking = draft.consumerGroup?.assignments.get(memberId)?.state === "unrevoked";
   const mayHaveMissed = isRevoking && owned === null;
-  const isTold = isJoining || isUnsure || mayHaveMissed || !isSame(assigned, before);
+  const sendsAssignment = isJoining || isFullRequest || mayHaveMissed || !isSame(assigned, before);
   return {
     kind: "consumerHeartbeat",
     memberId,
-    memberEpoch: draft.consumerGroup?.parts.get(memberId)?.epoch ?? 0,
+    memberEpoch: draft.consumerGroup?.assignments.get(memberId)?.epoch ?? 0,
     heartbeatIntervalMs: heartbeatIntervalMsOf(draft),
-    assignment: isTold ? topicPartitionsOf(assigned) : null,
+    assignment: sendsAssignment ? topicPartitionsOf(assigned) : null,
   };
 }
 
 function assignedTo({ consumerGroup }: Draft, memberId: string) {
-  return consumerGroup?.parts.get(memberId)?.assigned ?? noPartitions;
+  return consumerGroup?.assignments.get(memberId)?.assigned ?? noPartitions;
 }

@@ -5,12 +5,12 @@ import type { ConsumerGroup } from "./group.ts";
 
 type Members = ConsumerGroup["members"] | undefined;
 
-/** Of a record, beside the ids in its key. */
+/** The size of a tombstone, excluding the ids in its key. */
 const recordBytes = 16;
 
 /**
- * Refuses newcomers while there is still room to take all members back in one batch: a group whose
- * wake does not fit one would keep them for ever.
+ * Rejects new members once the tombstones of all members would no longer fit in one batch.
+ * Otherwise the members could never be removed when their sessions expire together.
  */
 export function checkKeyBytes({ groupId, consumerGroup }: Draft, before: Members): Failure | null {
   const members = consumerGroup?.members;
@@ -19,8 +19,8 @@ export function checkKeyBytes({ groupId, consumerGroup }: Draft, before: Members
   if (bytes <= memberKeysBytesMax || bytes <= keyBytesOf(groupId, before)) return null;
   return failure(
     "GROUP_MAX_SIZE_REACHED",
-    `the ids of the members of group ${quoted(groupId)}, each with the group's, would take ` +
-      `${bytes} bytes, and ${memberKeysBytesMax} may be: use shorter ones, or fewer members`,
+    `The member and group ids of group ${quoted(groupId)} would take ${bytes} bytes; the limit ` +
+      `is ${memberKeysBytesMax}. Use shorter ids or fewer members.`,
   );
 }
 

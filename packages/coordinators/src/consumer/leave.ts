@@ -3,14 +3,17 @@ import { noPartitions } from "../assignment.ts";
 import type { ConsumerHeartbeat, ConsumerHeartbeatReply } from "../commands.ts";
 import type { Draft } from "../draft.ts";
 import { scheduleExpiryCheck } from "../expiry-check.ts";
-import { fencedInstance, unknownMember } from "../refusals.ts";
+import { fencedInstance, unknownMember } from "../errors.ts";
 import { beginEpoch } from "./epoch.ts";
-import { awayEpoch, newPart } from "./group.ts";
+import { staticLeaveEpoch, initialAssignment } from "./group.ts";
 import { endSession } from "./sessions.ts";
-import { erase, writePart } from "./write.ts";
+import { deleteMember, writeAssignment } from "./write.ts";
 import { heartbeatIntervalMsOf } from "./timeouts.ts";
 
-/** The member goes, or is away for a moment: then nobody gets its part until its session ends. */
+/**
+ * Removes a member. A static member that leaves temporarily keeps its assignment until its session
+ * expires.
+ */
 export function leaveConsumerGroup(
   draft: Draft,
   { memberId, memberEpoch, instanceId }: ConsumerHeartbeat,
@@ -21,9 +24,13 @@ export function leaveConsumerGroup(
     return unknownMember(groupId, memberId);
   }
   if (holder !== memberId) return fencedInstance(groupId, instanceId as string);
-  if (memberEpoch === awayEpoch) {
-    const part = group.parts.get(memberId) ?? newPart;
-    writePart(draft, memberId, { ...part, epoch: awayEpoch, revoking: noPartitions });
+  if (memberEpoch === staticLeaveEpoch) {
+    const current = group.assignments.get(memberId) ?? initialAssignment;
+    writeAssignment(draft, memberId, {
+      ...current,
+      epoch: staticLeaveEpoch,
+      revoking: noPartitions,
+    });
   } else removeMembers(draft, [memberId]);
   const heartbeatIntervalMs = heartbeatIntervalMsOf(draft);
   return {
@@ -35,11 +42,11 @@ export function leaveConsumerGroup(
   };
 }
 
-/** They are out, and what they had is free. */
+/** Removes the members and reassigns their partitions. */
 export function removeMembers(draft: Draft, memberIds: readonly string[]): void {
   if (memberIds.length === 0) return;
   for (const memberId of memberIds) {
-    erase(draft, memberId);
+    deleteMember(draft, memberId);
     endSession(draft, memberId);
   }
   beginEpoch(draft);

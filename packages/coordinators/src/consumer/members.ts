@@ -3,20 +3,21 @@ import { compareText } from "@sordini/metadata";
 import { type Assignment, isWithin } from "../assignment.ts";
 import type { ConsumerHeartbeat } from "../commands.ts";
 import type { Draft } from "../draft.ts";
-import { fencedInstance, groupIsFull, unknownMember } from "../refusals.ts";
+import { fencedInstance, groupIsFull, unknownMember } from "../errors.ts";
 import {
-  awayEpoch,
+  staticLeaveEpoch,
   type ClassicMemberMetadata,
   type ConsumerGroup,
   type ConsumerMember,
   emptyConsumerGroup,
-  newPart,
+  initialAssignment,
 } from "./group.ts";
-import { erase, writeMember, writePart, writeTarget } from "./write.ts";
+import { endSession } from "./sessions.ts";
+import { deleteMember, writeMember, writeAssignment, writeTarget } from "./write.ts";
 
 /**
- * Somebody joins, or joins again since it has lost touch. It has said that it has no partitions:
- * what its part was is free, unless it is a static member, which takes it up again.
+ * Admits a member that joins or rejoins. The member has declared that it owns no partitions, so its
+ * previous assignment is released. A returning static member takes over its old assignment instead.
  */
 export function admit(draft: Draft, command: ConsumerHeartbeat): Failure | null {
   const group = draft.consumerGroup ?? emptyConsumerGroup;
@@ -24,10 +25,10 @@ export function admit(draft: Draft, command: ConsumerHeartbeat): Failure | null 
   const { consumerGroupSizeMax } = draft.context.settings;
   const replacedId = instanceId === null ? undefined : group.instances.get(instanceId);
   if (replacedId !== undefined && replacedId !== memberId) {
-    return takePlace(draft, group, { replacedId, memberId, isClassic: false });
+    return replaceStaticMember(draft, group, { replacedId, memberId, isClassic: false });
   }
   if (group.members.has(memberId)) {
-    writePart(draft, memberId, newPart);
+    writeAssignment(draft, memberId, initialAssignment);
     return null;
   }
   return group.members.size < consumerGroupSizeMax
@@ -38,37 +39,38 @@ export function admit(draft: Draft, command: ConsumerHeartbeat): Failure | null 
 interface Replacement {
   readonly replacedId: string;
   readonly memberId: string;
-  /** Whoever is new speaks the classic protocol. */
+  /** Whether the new member uses the classic protocol. */
   readonly isClassic: boolean;
 }
 
-/** A static member is back under a new id, with the part that it had. */
-export function takePlace(
+/** Moves a static member's state and assignment to its new member id. */
+export function replaceStaticMember(
   draft: Draft,
-  { members, parts, targets }: ConsumerGroup,
+  { members, assignments, targets }: ConsumerGroup,
   { replacedId, memberId, isClassic }: Replacement,
 ): Failure | null {
   const member = members.get(replacedId) as ConsumerMember;
-  const part = parts.get(replacedId) ?? newPart;
-  // A classic member cannot say that it will be back: whoever is new has its place (I42).
-  if (part.epoch !== awayEpoch && member.classicMemberMetadata === null && !isClassic) {
+  const current = assignments.get(replacedId) ?? initialAssignment;
+  // The classic protocol has no temporary leave, so there the new member always wins (I42).
+  if (current.epoch !== staticLeaveEpoch && member.classicMemberMetadata === null && !isClassic) {
     return failure(
       "UNRELEASED_INSTANCE_ID",
-      `instance ${quoted(member.instanceId ?? "")} of group ${quoted(draft.groupId)} is running: ` +
-        "stop it first, or wait until its session has ended",
+      `Instance ${quoted(member.instanceId ?? "")} of group ${quoted(draft.groupId)} is still ` +
+        "active. Stop it first, or wait until its session expires.",
     );
   }
   const target = targets.get(replacedId);
-  erase(draft, replacedId);
+  deleteMember(draft, replacedId);
+  endSession(draft, replacedId);
   writeMember(draft, memberId, { ...member, memberId });
   if (target !== undefined) writeTarget(draft, memberId, target);
-  writePart(draft, memberId, { ...newPart, assigned: part.assigned });
+  writeAssignment(draft, memberId, { ...initialAssignment, assigned: current.assigned });
   return null;
 }
 
 /**
- * Whether the member is who it says it is, and has followed the group. FENCED_MEMBER_EPOCH: it must
- * let go of all its partitions and join again.
+ * Validates a member's identity and epoch. After FENCED_MEMBER_EPOCH the member must give up all
+ * its partitions and rejoin.
  */
 export function checkMemberEpoch(
   draft: Draft,
@@ -79,21 +81,22 @@ export function checkMemberEpoch(
   const holder = instanceId === null ? memberId : group?.instances.get(instanceId);
   if (group === undefined || holder === undefined) return unknownMember(groupId, memberId);
   if (holder !== memberId) return fencedInstance(groupId, instanceId as string);
-  const part = group.parts.get(memberId);
-  if (part === undefined) return unknownMember(groupId, memberId);
-  if (memberEpoch === part.epoch) return null;
-  // The answer that told it of its new epoch was lost: it has nothing yet that is new.
-  const isBehind = memberEpoch === part.previousEpoch && owned !== null;
-  // One that is away has no epoch to go on from.
-  if (isBehind && part.epoch !== awayEpoch && isWithin(owned, part.assigned)) return null;
+  const current = group.assignments.get(memberId);
+  if (current === undefined) return unknownMember(groupId, memberId);
+  if (memberEpoch === current.epoch) return null;
+  // The previous epoch is accepted if the response with the new epoch may have been lost.
+  const isBehind = memberEpoch === current.previousEpoch && owned !== null;
+  // A static member that has left temporarily must rejoin instead.
+  if (isBehind && current.epoch !== staticLeaveEpoch && isWithin(owned, current.assigned))
+    return null;
   return failure(
     "FENCED_MEMBER_EPOCH",
-    `member ${quoted(memberId)} of group ${quoted(groupId)} is in epoch ${part.epoch}, not in ` +
-      `${memberEpoch}: let go of all partitions, and join again`,
+    `Member ${quoted(memberId)} of group ${quoted(groupId)} is in epoch ${current.epoch}, not ` +
+      `${memberEpoch}. Give up all partitions and rejoin the group.`,
   );
 }
 
-/** What a member says of itself, whichever protocol it speaks; null: as before. */
+/** The metadata that a member of either protocol sends. A null field is unchanged. */
 export type Subscription = Pick<
   ConsumerHeartbeat,
   | "memberId"
@@ -107,14 +110,16 @@ export type Subscription = Pick<
   | "serverAssignor"
 >;
 
-/** Writes down what is new about the member. True: the group has to share out anew. */
+/**
+ * Writes the member's metadata if it changed. Returns whether a new target assignment is needed.
+ */
 export function subscribe(
   draft: Draft,
   command: Subscription,
   classicMemberMetadata: ClassicMemberMetadata | null = null,
 ): boolean {
   const { memberId, clientId, clientHost } = command;
-  const before = draft.consumerGroup?.members.get(memberId) ?? unknown;
+  const before = draft.consumerGroup?.members.get(memberId) ?? blankMember;
   const pattern = command.subscribedTopicRegex ?? before.subscribedTopicRegex;
   const member: ConsumerMember = {
     memberId,
@@ -130,10 +135,10 @@ export function subscribe(
   };
   const changed = fieldsOf(member).filter((field) => member[field] !== before[field]);
   if (changed.length > 0) writeMember(draft, memberId, member);
-  return changed.some((field) => !isOnlyTold.has(field));
+  return changed.some((field) => !informationalFields.has(field));
 }
 
-const unknown: ConsumerMember = {
+const blankMember: ConsumerMember = {
   memberId: "",
   instanceId: null,
   rackId: null,
@@ -146,8 +151,8 @@ const unknown: ConsumerMember = {
   classicMemberMetadata: null,
 };
 
-/** What no part depends on. */
-const isOnlyTold: ReadonlySet<string> = new Set([
+/** The fields that do not influence the target assignment. */
+const informationalFields: ReadonlySet<string> = new Set([
   "clientId",
   "clientHost",
   "rebalanceTimeoutMs",
@@ -158,10 +163,10 @@ function fieldsOf(member: ConsumerMember): readonly (keyof ConsumerMember)[] {
   return Object.keys(member) as (keyof ConsumerMember)[];
 }
 
-/** The same list where the names are the same: clients repeat them when they are unsure. */
-function latest(before: readonly string[], said: readonly string[] | null): readonly string[] {
-  if (said === null) return before;
-  const names = [...new Set(said)].sort(compareText);
+/** Returns `before` itself if the names are unchanged, because full requests repeat them. */
+function latest(before: readonly string[], requested: readonly string[] | null): readonly string[] {
+  if (requested === null) return before;
+  const names = [...new Set(requested)].sort(compareText);
   const isSame = names.length === before.length && names.every((name, i) => name === before[i]);
   return isSame ? before : names;
 }

@@ -10,42 +10,44 @@ import {
   without,
 } from "../assignment.ts";
 import type { Draft } from "../draft.ts";
-import { type ConsumerGroup, type MemberPart, newPart } from "./group.ts";
-import { writePart } from "./write.ts";
+import { type ConsumerGroup, type MemberAssignment, initialAssignment } from "./group.ts";
+import { writeAssignment } from "./write.ts";
 
 /**
- * Leads a member from what it has to what it is to have, step by step. First it lets go of what is
- * no longer its own, and says so; then it gets what others have let go of (I39, B57). `owned` is
- * what it says to have; null: it does not say.
+ * Moves a member one step towards its target assignment. The member first revokes the partitions
+ * that it has lost and confirms that. It then receives the partitions that other members have
+ * revoked (I39, B57). `owned` is the set that the member reports, or null if it reports none.
  */
 export function reconcile(draft: Draft, memberId: string, owned: Assignment | null): void {
   const group = draft.consumerGroup as ConsumerGroup;
-  const part = group.parts.get(memberId) ?? newPart;
-  if (part.state === "stable" && part.epoch === group.epoch) return;
-  if (part.state === "unrevoked" && isHolding(part.revoking, owned)) return;
-  // By its new epoch the member sees that the coordinator has heard it.
-  const epoch = part.state === "unrevoked" ? part.epoch + 1 : part.epoch;
-  const next = nextPart(group, { memberId, part: { ...part, epoch }, owned });
-  if (group.parts.has(memberId) && isSamePart(next, part)) return;
-  writePart(draft, memberId, { ...next, previousEpoch: part.epoch });
-  // It has done what it was asked: for the next step its rebalance timeout begins anew.
-  const { roster } = draft;
-  const tasks = roster.sessions.tasks.delete(memberId);
-  draft.enroll({ ...roster, sessions: { ...roster.sessions, tasks } });
+  const current = group.assignments.get(memberId) ?? initialAssignment;
+  if (current.state === "stable" && current.epoch === group.epoch) return;
+  if (current.state === "unrevoked" && isHolding(current.revoking, owned)) return;
+  // The new epoch tells the member that the coordinator has seen its revocation.
+  const epoch = current.state === "unrevoked" ? current.epoch + 1 : current.epoch;
+  const next = nextAssignment(group, { memberId, current: { ...current, epoch }, owned });
+  if (group.assignments.has(memberId) && isSameAssignment(next, current)) return;
+  writeAssignment(draft, memberId, { ...next, previousEpoch: current.epoch });
+  // The member has completed this step, so the next step gets a full rebalance timeout.
+  const { sessions } = draft;
+  draft.setLive({ ...sessions, rebalanceDeadlines: sessions.rebalanceDeadlines.delete(memberId) });
 }
 
 interface Step {
   readonly memberId: string;
-  readonly part: MemberPart;
+  readonly current: MemberAssignment;
   readonly owned: Assignment | null;
 }
 
-function nextPart(group: ConsumerGroup, { memberId, part, owned }: Step): MemberPart {
+function nextAssignment(
+  group: ConsumerGroup,
+  { memberId, current, owned }: Step,
+): MemberAssignment {
   const target = group.targets.get(memberId) ?? noPartitions;
-  const kept = common(part.assigned, target);
-  const revoking = without(part.assigned, target);
+  const kept = common(current.assigned, target);
+  const revoking = without(current.assigned, target);
   if (revoking.size > 0 && isHolding(revoking, owned)) {
-    return { ...part, state: "unrevoked", assigned: kept, revoking };
+    return { ...current, state: "unrevoked", assigned: kept, revoking };
   }
   const missing = without(target, kept);
   const free = freeFor(group, memberId, missing);
@@ -53,11 +55,11 @@ function nextPart(group: ConsumerGroup, { memberId, part, owned }: Step): Member
   const keptKeys = new Set(keysOf(kept));
   return {
     epoch: group.epoch,
-    previousEpoch: part.previousEpoch,
+    previousEpoch: current.previousEpoch,
     state: isSame(free, missing) ? "stable" : "unreleased",
     assigned: joined(kept, free),
     revoking: noPartitions,
-    assignmentEpochs: new Map([...part.assignmentEpochs].filter(([key]) => keptKeys.has(key))),
+    assignmentEpochs: new Map([...current.assignmentEpochs].filter(([key]) => keptKeys.has(key))),
   };
 }
 
@@ -69,32 +71,32 @@ function freeFor({ owners }: ConsumerGroup, memberId: string, missing: Assignmen
 }
 
 /**
- * Whether the others wait for the member to let go of something. One that speaks the classic
- * protocol must join again for each step, also where there is something new for it.
+ * Returns whether the member must act within its rebalance timeout. Any member must confirm a
+ * revocation. A classic member must also rejoin to receive a new epoch or new partitions.
  */
-export function hasTask(group: ConsumerGroup, memberId: string): boolean {
-  const part = group.parts.get(memberId) ?? newPart;
+export function mustReconcile(group: ConsumerGroup, memberId: string): boolean {
+  const current = group.assignments.get(memberId) ?? initialAssignment;
   const isClassic = (group.members.get(memberId)?.classicMemberMetadata ?? null) !== null;
-  return part.state === "unrevoked" || (isClassic && hasNews(group, memberId));
+  return current.state === "unrevoked" || (isClassic && hasUpdate(group, memberId));
 }
 
-/** Whether its next heartbeat would tell the member something new, be it that it is none. */
-export function hasNews(group: ConsumerGroup | undefined, memberId: string): boolean {
-  const part = group?.parts.get(memberId);
-  if (group === undefined || part === undefined) return true;
-  if (part.state === "unrevoked") return false;
-  if (part.epoch < group.epoch) return true;
-  if (part.state === "stable") return false;
+/** Returns whether a heartbeat would bring the member a new epoch, new partitions or an error. */
+export function hasUpdate(group: ConsumerGroup | undefined, memberId: string): boolean {
+  const current = group?.assignments.get(memberId);
+  if (group === undefined || current === undefined) return true;
+  if (current.state === "unrevoked") return false;
+  if (current.epoch < group.epoch) return true;
+  if (current.state === "stable") return false;
   const target = group.targets.get(memberId) ?? noPartitions;
-  return freeFor(group, memberId, without(target, part.assigned)).size > 0;
+  return freeFor(group, memberId, without(target, current.assigned)).size > 0;
 }
 
-/** Whoever does not say what he has may still read from it. */
+/** A member that does not report its partitions may still be consuming them. */
 function isHolding(revoking: Assignment, owned: Assignment | null): boolean {
   return owned === null || common(owned, revoking).size > 0;
 }
 
-function isSamePart(a: MemberPart, b: MemberPart): boolean {
+function isSameAssignment(a: MemberAssignment, b: MemberAssignment): boolean {
   return (
     a.epoch === b.epoch &&
     a.state === b.state &&

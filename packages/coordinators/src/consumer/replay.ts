@@ -5,8 +5,8 @@ import type { RecordOf } from "../log/records.ts";
 import {
   type ConsumerGroup,
   emptyConsumerGroup,
-  type MemberPart,
-  type PartState,
+  type MemberAssignment,
+  type MemberState,
 } from "./group.ts";
 
 export type ConsumerGroupRecord =
@@ -17,12 +17,12 @@ export type ConsumerGroupRecord =
   | RecordOf<"consumerGroupTargetAssignmentMember">
   | RecordOf<"consumerGroupCurrentMemberAssignment">;
 
-/** The group after a record about it; undefined: there is none. */
+/** Applies a record to a consumer group. Undefined stands for a group that does not exist. */
 export function replayConsumerGroup(
   before: ConsumerGroup | undefined,
   record: ConsumerGroupRecord,
 ): ConsumerGroup | undefined {
-  // What is taken back of a group that is gone was compacted away before.
+  // Compaction may already have removed the records that this tombstone deletes.
   if (before === undefined && record.value === null) return undefined;
   const group = before ?? emptyConsumerGroup;
   switch (record.kind) {
@@ -44,7 +44,7 @@ export function replayConsumerGroup(
       return { ...group, targets: targets.set(key.memberId, target) };
     }
     case "consumerGroupCurrentMemberAssignment":
-      return withPart(group, record);
+      return withAssignment(group, record);
     default:
       return unreachable(record);
   }
@@ -65,7 +65,7 @@ function withMember(
 ): ConsumerGroup {
   const before = group.members.get(memberId)?.instanceId ?? null;
   let { instances } = group;
-  // Its place may have been taken already, by whoever replaced it.
+  // The instance id may already belong to the member that replaced this one.
   if (before !== null && instances.get(before) === memberId) instances = instances.delete(before);
   const othersBytes = group.memberBytes - footprintOf(group.members.get(memberId));
   if (value === null) {
@@ -79,25 +79,25 @@ function withMember(
   return { ...group, instances, members: group.members.set(memberId, member), memberBytes };
 }
 
-const stateNumbers: Readonly<Record<PartState, number>> = {
+const stateNumbers: Readonly<Record<MemberState, number>> = {
   stable: 0,
   unrevoked: 1,
   unreleased: 2,
 };
-const states = Object.keys(stateNumbers) as PartState[];
+const states = Object.keys(stateNumbers) as MemberState[];
 
-function withPart(
+function withAssignment(
   group: ConsumerGroup,
   { key: { memberId }, value }: RecordOf<"consumerGroupCurrentMemberAssignment">,
 ): ConsumerGroup {
-  const before = group.parts.get(memberId);
+  const before = group.assignments.get(memberId);
   let { owners } = group;
   const held = before === undefined ? [] : heldIn(before);
   for (const key of held) if (owners.get(key) === memberId) owners = owners.delete(key);
-  if (value === null) return { ...group, owners, parts: group.parts.delete(memberId) };
+  if (value === null) return { ...group, owners, assignments: group.assignments.delete(memberId) };
   const state = states[value.state];
-  assert(state !== undefined, `a member in state ${value.state}`);
-  const part: MemberPart = {
+  assert(state !== undefined, `unknown member state ${value.state}`);
+  const current: MemberAssignment = {
     epoch: value.memberEpoch,
     previousEpoch: value.previousMemberEpoch,
     state,
@@ -105,19 +105,23 @@ function withPart(
     revoking: assignmentOf(value.partitionsPendingRevocation),
     assignmentEpochs: assignmentEpochsOf(value),
   };
-  const taken = heldIn(part).map((key) => [key, memberId] as const);
-  return { ...group, owners: owners.setAll(taken), parts: group.parts.set(memberId, part) };
+  const taken = heldIn(current).map((key) => [key, memberId] as const);
+  return {
+    ...group,
+    owners: owners.setAll(taken),
+    assignments: group.assignments.set(memberId, current),
+  };
 }
 
-/** All that nobody else may have. */
-function heldIn({ assigned, revoking }: MemberPart): readonly PartitionKey[] {
+/** Returns the partitions that no other member may own. */
+function heldIn({ assigned, revoking }: MemberAssignment): readonly PartitionKey[] {
   return [...keysOf(assigned), ...keysOf(revoking)];
 }
 
-type PartValue = NonNullable<RecordOf<"consumerGroupCurrentMemberAssignment">["value"]>;
+type AssignmentValue = NonNullable<RecordOf<"consumerGroupCurrentMemberAssignment">["value"]>;
 
 /** A record from before KIP-1251 has no epochs, so only the member's own epoch is safe to use. */
-function assignmentEpochsOf(value: PartValue): MemberPart["assignmentEpochs"] {
+function assignmentEpochsOf(value: AssignmentValue): MemberAssignment["assignmentEpochs"] {
   const fallback = Math.max(0, value.memberEpoch);
   const topics = [...value.assignedPartitions, ...value.partitionsPendingRevocation];
   const epochs = new Map<PartitionKey, number>();
@@ -130,20 +134,20 @@ function assignmentEpochsOf(value: PartValue): MemberPart["assignmentEpochs"] {
 }
 
 /** The record value for `part`. A partition without an assignment epoch gets the member's epoch. */
-export function partValue(part: MemberPart): PartValue {
+export function assignmentValue(current: MemberAssignment): AssignmentValue {
   const withEpochs = (assignment: Assignment) =>
     topicPartitionsOf(assignment).map(({ topicId, partitions }) => {
       const assignmentEpochs = partitions.map((partition) => {
-        const known = part.assignmentEpochs.get(partitionKey(topicId, partition));
-        return known ?? Math.max(0, part.epoch);
+        const known = current.assignmentEpochs.get(partitionKey(topicId, partition));
+        return known ?? Math.max(0, current.epoch);
       });
       return { topicId, partitions, assignmentEpochs };
     });
   return {
-    memberEpoch: part.epoch,
-    previousMemberEpoch: part.previousEpoch,
-    state: stateNumbers[part.state],
-    assignedPartitions: withEpochs(part.assigned),
-    partitionsPendingRevocation: withEpochs(part.revoking),
+    memberEpoch: current.epoch,
+    previousMemberEpoch: current.previousEpoch,
+    state: stateNumbers[current.state],
+    assignedPartitions: withEpochs(current.assigned),
+    partitionsPendingRevocation: withEpochs(current.revoking),
   };
 }

@@ -1,9 +1,9 @@
 import { type Assignment, topicPartitionsOf } from "../assignment.ts";
 import type { Draft } from "../draft.ts";
-import type { ConsumerMember, MemberPart } from "./group.ts";
-import { partValue } from "./replay.ts";
+import type { ConsumerMember, MemberAssignment } from "./group.ts";
+import { assignmentValue } from "./replay.ts";
 
-// Null takes back what was said of the member.
+// Each function writes one of the three records of a member. A null value writes a tombstone.
 
 export function writeMember(draft: Draft, memberId: string, member: ConsumerMember | null): void {
   const key = { groupId: draft.groupId, memberId };
@@ -21,15 +21,19 @@ export function writeTarget(draft: Draft, memberId: string, target: Assignment |
   draft.add({ kind: "consumerGroupTargetAssignmentMember", key, value });
 }
 
-export function writePart(draft: Draft, memberId: string, part: MemberPart | null): void {
+export function writeAssignment(
+  draft: Draft,
+  memberId: string,
+  current: MemberAssignment | null,
+): void {
   const key = { groupId: draft.groupId, memberId };
-  const value = part === null ? null : partValue(part);
+  const value = current === null ? null : assignmentValue(current);
   draft.add({ kind: "consumerGroupCurrentMemberAssignment", key, value });
 }
 
-/** Takes back all that was said of the member. */
-export function erase(draft: Draft, memberId: string): void {
-  writePart(draft, memberId, null);
+/** Writes tombstones for all records of the member. */
+export function deleteMember(draft: Draft, memberId: string): void {
+  writeAssignment(draft, memberId, null);
   writeTarget(draft, memberId, null);
   writeMember(draft, memberId, null);
 }

@@ -1,7 +1,7 @@
 import { array, bytes, data, int8, int32, int64, string, struct, uuid } from "@sordini/wire/data";
 
-// The records of groups whose coordinator assigns (KIP-848), as in Kafka's public definitions. Keys
-// name a group, and most a member of it.
+// The records of KIP-848 consumer groups, as in Kafka's public definitions. Every key names a
+// group, and some also name a member.
 
 function keyOfGroup(name: string, kind: number) {
   const fields = { groupId: string() };

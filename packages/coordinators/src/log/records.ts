@@ -8,8 +8,8 @@ import {
   offsetCommitValue,
 } from "./schemas.ts";
 
-// What a coordinator's log says: facts by key, of which only the last one counts, so that the topic
-// can be compacted.
+// The records of `__consumer_offsets`. Only the latest value of each key matters, so the topic can
+// be compacted.
 
 interface Format<Key extends Data = Data, Value extends Data = Data> {
   readonly key: Key;
@@ -47,7 +47,7 @@ const formats = {
 
 type Kind = keyof typeof formats;
 
-/** A null value takes back what was said under the key. */
+/** A decoded record. A null value is a tombstone. */
 export type RecordOf<K extends Kind> = {
   readonly kind: K;
   readonly key: DataOf<(typeof formats)[K]["key"]>;
@@ -56,7 +56,7 @@ export type RecordOf<K extends Kind> = {
 
 export type CoordinatorRecord = { [K in Kind]: RecordOf<K> }[Kind];
 
-/** As a record of a batch has it. */
+/** An encoded record. */
 export interface KeyAndValue {
   readonly key: Uint8Array;
   readonly value: Uint8Array | null;
@@ -69,6 +69,7 @@ const kindsByType = new Map<number, Kind>(
   }),
 );
 
+/** Encodes a record in Kafka's format. */
 export function encodeRecord(record: CoordinatorRecord): KeyAndValue {
   const { kind, key, value } = record;
   const format: Format = formats[kind];
@@ -78,7 +79,7 @@ export function encodeRecord(record: CoordinatorRecord): KeyAndValue {
   };
 }
 
-/** In which version a value is written: the oldest that says all of it. */
+/** Returns the oldest version that can represent the value. */
 function versionOf({ kind, value }: CoordinatorRecord): number {
   if (kind === "groupMetadata") return 3;
   if (kind !== "offsetCommit" || value === null) return 0;
@@ -87,19 +88,22 @@ function versionOf({ kind, value }: CoordinatorRecord): number {
 }
 
 /**
- * Reads what `encodeRecord`, or Kafka, has written. Throws MalformedError for damage, and for kinds
- * and versions that are newer than this program: without them the state would be another one than
- * was committed. The record keeps no bytes of `value`, which may be a view of a large batch.
+ * Decodes a record that `encodeRecord` or Kafka wrote. The result does not reference `value`, which
+ * may be a view of a large batch.
+ *
+ * Throws MalformedError for corrupt data and for unknown record types and versions, because
+ * skipping a record would produce a state that differs from the committed one.
  */
 export function decodeRecord({ key, value }: KeyAndValue): CoordinatorRecord {
   const type = versionOfData(key);
   const kind = kindsByType.get(type);
   if (kind === undefined) {
     const known = [...kindsByType.keys()].join();
-    throw new MalformedError(`a coordinator's record of kind ${type}: this program reads ${known}`);
+    throw new MalformedError(`Unknown group record type ${type}; this version supports ${known}`);
   }
   const format: Format = formats[kind];
-  // Offsets are most of what is loaded, and have no bytes: a copy would be a third of the cost.
+  // Offset records have no byte fields and dominate loading. Copying them would add 50% to its
+  // cost.
   const kept = kind === "offsetCommit" || value === null ? value : new Uint8Array(value);
   return {
     kind,

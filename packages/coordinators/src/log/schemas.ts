@@ -1,9 +1,9 @@
 import { array, bytes, data, int32, int64, string, uuid } from "@sordini/wire/data";
 
 // The records of `__consumer_offsets`, field by field as in Kafka's public definitions, so that
-// tools that read the topic read ours. The version of a key says what kind of record it is.
+// Kafka's tools can read the topic. The version of a key identifies the record type.
 
-/** Kinds 0 and 1 are the same. */
+/** Key versions 0 and 1 are identical. */
 export const offsetCommitKey = data({
   name: "OffsetCommitKey",
   versions: [0, 1],
@@ -22,7 +22,7 @@ export const offsetCommitValue = data({
     commitTimestamp: int64(),
     expireTimestamp: int64({ since: 1, until: 1, default: -1 }),
     topicId: uuid({ since: 4, tag: 0 }),
-    // Ours: no version of Kafka's has both an expiry and a topic id. Its tools skip unknown tags.
+    // Sordini's own tag: no Kafka version has both an expiry and a topic id. Kafka's tools skip it.
     taggedExpireTimestamp: int64({ since: 4, tag: 10_000, default: -1 }),
   },
 });

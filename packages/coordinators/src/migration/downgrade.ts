@@ -1,55 +1,69 @@
 import { utf8Encode } from "@sordini/base";
-import { type ClassicMemberMetadata, type ConsumerGroup, newPart } from "../consumer/group.ts";
-import { erase } from "../consumer/write.ts";
-import { electedProtocol, memberOf, writeGeneration } from "../classic/generation.ts";
+import {
+  type ClassicMemberMetadata,
+  type ConsumerGroup,
+  initialAssignment,
+} from "../consumer/group.ts";
+import { deleteMember } from "../consumer/write.ts";
+import { selectProtocol, memberOf, writeGeneration } from "../classic/generation.ts";
 import { beginRebalance } from "../classic/rebalance.ts";
 import type { Draft } from "../draft.ts";
-import { forgetConsumerGroup } from "../forget-group.ts";
+import { deleteConsumerGroup } from "../tombstones.ts";
 import type { ClassicMember } from "../image.ts";
 import { downgradeBytesMax } from "../limits.ts";
-import { emptyRoster, type Roster, withMember } from "../roster.ts";
+import { emptyMembership, type ClassicMembership, withMember } from "../live-group.ts";
 import { encodeAssignment } from "./names.ts";
 
-/** Nobody is left to whom the coordinator would have to assign. */
-export function isClassicAgain({ members }: ConsumerGroup): boolean {
+/** Returns whether the group has members and all of them use the classic protocol. */
+export function hasOnlyClassicMembers({ members }: ConsumerGroup): boolean {
   const present = members.values();
   return present.length > 0 && present.every((member) => member.classicMemberMetadata !== null);
 }
 
 /**
- * The members assign among themselves again: they go on with what they have, and are called
- * together, since nobody has shared out what the last of the others has left. Where a batch has no
- * room for their generation the coordinator goes on assigning: that last one could never leave.
+ * Converts a consumer group back to a classic group. The members keep their assignments and then
+ * rebalance, which reassigns the partitions of the member that left last. If the classic record
+ * would not fit in a batch, the group stays a consumer group, because otherwise that member could
+ * never leave.
  */
 export function downgrade(draft: Draft, group: ConsumerGroup): void {
   const { now, context } = draft;
-  let roster: Roster = { ...emptyRoster, protocolType: "consumer", wakeAt: draft.roster.wakeAt };
+  let membership: ClassicMembership = {
+    ...emptyMembership,
+    protocolType: "consumer",
+    wakeAt: draft.membership.wakeAt,
+  };
   for (const member of group.members.values()) {
     const { memberId, instanceId, clientId, clientHost, rebalanceTimeoutMs } = member;
     const metadata = member.classicMemberMetadata as ClassicMemberMetadata;
     const { sessionTimeoutMs, supportedProtocols: protocols } = metadata;
     const timeouts = { sessionTimeoutMs, rebalanceTimeoutMs, deadline: now + sessionTimeoutMs };
     const identity = { memberId, instanceId, clientId, clientHost };
-    roster = withMember(roster, { ...identity, ...timeouts, protocols });
+    membership = withMember(membership, { ...identity, ...timeouts, protocols });
   }
-  const protocol = electedProtocol(roster);
-  const members = roster.members.values().map((member) => {
-    const { assigned } = group.parts.get(member.memberId) ?? newPart;
+  const protocol = selectProtocol(membership);
+  const members = membership.members.values().map((member) => {
+    const { assigned } = group.assignments.get(member.memberId) ?? initialAssignment;
     return memberOf(member, protocol, encodeAssignment(context.cluster, assigned));
   });
   if (members.reduce((sum, member) => sum + bytesOf(member), 0) > downgradeBytesMax) return;
-  for (const { memberId } of group.members.values()) erase(draft, memberId);
-  forgetConsumerGroup(draft);
-  draft.enroll(roster);
+  for (const { memberId } of group.members.values()) deleteMember(draft, memberId);
+  deleteConsumerGroup(draft);
+  draft.setLive(membership);
   const leader = members[0]?.memberId ?? null;
-  // Not that of a member that has not come so far: whoever left was in this one (I40).
-  const generation = group.epoch;
-  const facts = { protocolType: "consumer", generation, protocol, leader, isSettled: true };
-  writeGeneration(draft, { ...facts, members });
+  // The generation is the group epoch, which no member's epoch exceeds (I40).
+  writeGeneration(draft, {
+    protocolType: "consumer",
+    generation: group.epoch,
+    protocol,
+    leader,
+    isSettled: true,
+    members,
+  });
   beginRebalance(draft);
 }
 
-/** In a generation's record, but for a few lengths and numbers. */
+/** Returns the member's size in a group metadata record, ignoring fixed-size fields. */
 function bytesOf(member: ClassicMember): number {
   const { memberId, instanceId, clientId, clientHost, subscription, assignment } = member;
   const names = [memberId, instanceId, clientId, clientHost].join("");

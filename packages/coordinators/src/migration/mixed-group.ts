@@ -14,22 +14,24 @@ import {
   type SyncGroupReply,
 } from "../commands.ts";
 import { beginEpoch } from "../consumer/epoch.ts";
-import { type ConsumerGroup, type MemberPart, newPart } from "../consumer/group.ts";
+import { type ConsumerGroup, type MemberAssignment, initialAssignment } from "../consumer/group.ts";
 import { removeMembers } from "../consumer/leave.ts";
-import { subscribe, takePlace } from "../consumer/members.ts";
-import { hasTask, reconcile } from "../consumer/reconcile.ts";
+import { subscribe, replaceStaticMember } from "../consumer/members.ts";
+import { mustReconcile, reconcile } from "../consumer/reconcile.ts";
 import { renewSession } from "../consumer/sessions.ts";
 import { readSubscription } from "../consumer-protocol.ts";
 import type { Draft } from "../draft.ts";
-import { fencedInstance, groupIsFull, rebalancing, unknownMember } from "../refusals.ts";
-import { copied } from "../roster.ts";
+import { fencedInstance, groupIsFull, rebalancing, unknownMember } from "../errors.ts";
+import { copyProtocols } from "../live-group.ts";
 import { encodeAssignment, withIds } from "./names.ts";
 
-// A member that speaks the classic protocol in a group whose coordinator assigns. It is told that
-// somebody else leads; each step for which others would get an answer to their heartbeat it takes
-// by joining again. Its generation is its epoch.
+// These functions serve a classic member of a consumer group. The member is never the leader, and
+// its generation is its member epoch. It takes each reconciliation step by rejoining, where a
+// KIP-848 member would take it in a heartbeat.
 
-/** It is answered at once: nobody waits for the others. */
+/**
+ * Handles JoinGroup. The response is immediate, because the member does not wait for the others.
+ */
 export function planJoinMixedGroup(
   draft: Draft,
   command: JoinGroup,
@@ -39,14 +41,15 @@ export function planJoinMixedGroup(
   const { instanceId, protocols, protocolType, rebalanceTimeoutMs, sessionTimeoutMs } = command;
   const memberId = command.memberId || newMemberId(draft, command);
   if (command.memberId === "" && instanceId === null && command.takesMemberId) {
-    return { ...failure("MEMBER_ID_REQUIRED", `join again as member ${memberId}`), memberId };
+    const message = `Rejoin the group with member id ${memberId}`;
+    return { ...failure("MEMBER_ID_REQUIRED", message), memberId };
   }
-  // Only a new process takes an instance's place: one that has a member id may be replaced (I42).
+  // Only a new process may take over an instance id. A known member id may have been fenced (I42).
   const isKnown = instanceId !== null && command.memberId !== "";
-  const unfit = isKnown ? checkMember(draft, command) : admit(draft, { ...command, memberId });
-  if (unfit !== null) return unfit;
+  const rejected = isKnown ? checkMember(draft, command) : admit(draft, { ...command, memberId });
+  if (rejected !== null) return rejected;
   const { topics, rackId, ownedPartitions } = subscriptionOf(command);
-  const said = {
+  const subscription = {
     ...command,
     memberId,
     rackId,
@@ -55,14 +58,22 @@ export function planJoinMixedGroup(
     subscribedTopicRegex: "",
     serverAssignor: null,
   };
-  const metadata = { sessionTimeoutMs, supportedProtocols: copied(protocols) };
-  if (subscribe(draft, said, metadata)) beginEpoch(draft);
+  const metadata = { sessionTimeoutMs, supportedProtocols: copyProtocols(protocols) };
+  if (subscribe(draft, subscription, metadata)) beginEpoch(draft);
   reconcile(draft, memberId, withIds(draft.context.cluster, ownedPartitions));
   renewSession(draft, memberId);
-  const generation = partOf(draft, memberId).epoch;
+  const generation = currentAssignmentOf(draft, memberId).epoch;
   const protocol = protocols[0]?.name ?? "";
-  const nobody = { leader: "", members: [], skipAssignment: false };
-  return { kind: "joinGroup", memberId, generation, protocolType, protocol, ...nobody };
+  return {
+    kind: "joinGroup",
+    memberId,
+    generation,
+    protocolType,
+    protocol,
+    leader: "",
+    members: [],
+    skipAssignment: false,
+  };
 }
 
 function subscriptionOf({ protocols }: JoinGroup) {
@@ -78,19 +89,19 @@ function checkProtocols(
   if (protocolType !== "consumer" || protocols.length === 0 || !isReadable) {
     return failure(
       "INCONSISTENT_GROUP_PROTOCOL",
-      `the coordinator assigns to the members of group ${quoted(groupId)}, and cannot read what ` +
-        "this one wants: give each application a group.id of its own",
+      `Group ${quoted(groupId)} is a consumer group, and this member does not send a consumer ` +
+        "subscription. Give each application its own group.id.",
     );
   }
-  // The day may come on which they assign among themselves again.
+  // The classic members need a common protocol in case the group is downgraded.
   const known = (consumerGroup?.members.values() ?? [])
     .filter((member) => member.memberId !== memberId && member.classicMemberMetadata !== null)
     .map((member) => member.classicMemberMetadata?.supportedProtocols.map(({ name }) => name));
   if (protocols.some(({ name }) => known.every((names) => names?.includes(name)))) return null;
   return failure(
     "INCONSISTENT_GROUP_PROTOCOL",
-    `members of group ${quoted(groupId)} know ${known[0]?.join(", ")}, and this one does not: ` +
-      "add it to partition.assignment.strategy",
+    `The member supports none of the protocols of group ${quoted(groupId)} ` +
+      `(${known[0]?.join(", ")}). Add one to partition.assignment.strategy.`,
   );
 }
 
@@ -98,23 +109,23 @@ function admit(draft: Draft, { memberId, instanceId }: Identity): Failure | null
   const group = draft.consumerGroup as ConsumerGroup;
   const holder = instanceId === null ? undefined : group.instances.get(instanceId);
   if (holder !== undefined && holder !== memberId) {
-    return takePlace(draft, group, { replacedId: holder, memberId, isClassic: true });
+    return replaceStaticMember(draft, group, { replacedId: holder, memberId, isClassic: true });
   }
   const { consumerGroupSizeMax } = draft.context.settings;
   if (group.members.has(memberId) || group.members.size < consumerGroupSizeMax) return null;
   return groupIsFull(draft.groupId, group.members.size);
 }
 
-function partOf({ consumerGroup }: Draft, memberId: string): MemberPart {
-  return consumerGroup?.parts.get(memberId) ?? newPart;
+function currentAssignmentOf({ consumerGroup }: Draft, memberId: string): MemberAssignment {
+  return consumerGroup?.assignments.get(memberId) ?? initialAssignment;
 }
 
-/** What it has in its epoch. */
+/** Handles SyncGroup by returning the member's current assignment. */
 export function planSyncMixedGroup(draft: Draft, command: SyncGroup): SyncGroupReply | Failure {
   const { memberId, generation } = command;
   const refused = checkMember(draft, command) ?? checkEpoch(draft, memberId, generation);
   if (refused !== null) return refused;
-  const { epoch, state, assigned } = partOf(draft, memberId);
+  const { epoch, state, assigned } = currentAssignmentOf(draft, memberId);
   if (epoch < (draft.consumerGroup?.epoch ?? 0) && state !== "unrevoked") {
     return rebalancing(draft.groupId);
   }
@@ -128,31 +139,32 @@ export function planSyncMixedGroup(draft: Draft, command: SyncGroup): SyncGroupR
   };
 }
 
+/** Handles Heartbeat. REBALANCE_IN_PROGRESS makes the member rejoin for its next step. */
 export function planHeartbeatInMixedGroup(draft: Draft, command: Heartbeat): Done | Failure {
   const { memberId, generation } = command;
   const refused = checkMember(draft, command) ?? checkEpoch(draft, memberId, generation);
   if (refused !== null) return refused;
   renewSession(draft, memberId);
-  const mustJoin = hasTask(draft.consumerGroup as ConsumerGroup, memberId);
+  const mustJoin = mustReconcile(draft.consumerGroup as ConsumerGroup, memberId);
   return mustJoin ? rebalancing(draft.groupId) : done;
 }
 
-/** Also how an administrator removes members, whichever protocol they speak. */
+/** Handles LeaveGroup, which administrators also use to remove members of either protocol. */
 export function planLeaveMixedGroup(draft: Draft, { members }: LeaveGroup): LeaveGroupReply {
-  const gone = new Set<string>();
+  const removed = new Set<string>();
   const left = members.map((identity) => {
     const { instanceId } = identity;
     const holder = instanceId === null ? undefined : draft.consumerGroup?.instances.get(instanceId);
     const memberId = identity.memberId || (holder ?? "");
     const refused = checkAnyMember(draft, { memberId, instanceId });
-    if (refused === null) gone.add(memberId);
+    if (refused === null) removed.add(memberId);
     return { ...identity, failure: refused };
   });
-  removeMembers(draft, [...gone]);
+  removeMembers(draft, [...removed]);
   return { kind: "leaveGroup", members: left };
 }
 
-/** Whether it is a member that speaks the classic protocol. */
+/** Checks that `identity` is a member that uses the classic protocol. */
 function checkMember(draft: Draft, identity: Identity): Failure | null {
   const refused = checkAnyMember(draft, identity);
   if (refused !== null) return refused;
@@ -170,8 +182,10 @@ function checkAnyMember({ groupId, consumerGroup }: Draft, identity: Identity): 
 }
 
 function checkEpoch(draft: Draft, memberId: string, generation: number): Failure | null {
-  const { epoch } = partOf(draft, memberId);
+  const { epoch } = currentAssignmentOf(draft, memberId);
   if (epoch === generation) return null;
-  const message = `member ${quoted(memberId)} is in generation ${epoch}, not in ${generation}`;
-  return failure("ILLEGAL_GENERATION", `${message}: join again`);
+  return failure(
+    "ILLEGAL_GENERATION",
+    `Member ${quoted(memberId)} is in generation ${epoch}, not ${generation}. Rejoin the group.`,
+  );
 }

@@ -2,9 +2,11 @@ import { type Image as ClusterImage, topicByName } from "@sordini/metadata";
 import { type Assignment, assignmentOf } from "../assignment.ts";
 import { consumerAssignment, type TopicNamePartitions } from "../consumer-protocol.ts";
 
-// Classic members know topics by name, the coordinator by id.
+// Classic members identify topics by name, whereas a consumer group identifies them by id.
 
-/** What is no more is left out, and so is what never was: clients may name any number. */
+/**
+ * Converts topic names to ids. It drops partitions that do not exist, since clients can name any.
+ */
 export function withIds(cluster: ClusterImage, named: readonly TopicNamePartitions[]): Assignment {
   return assignmentOf(
     named.flatMap(({ topic, partitions }) => {
@@ -16,12 +18,12 @@ export function withIds(cluster: ClusterImage, named: readonly TopicNamePartitio
   );
 }
 
-/** As a leader would have told it to the member. */
+/** Encodes an assignment as the leader of a classic group would. */
 export function encodeAssignment(cluster: ClusterImage, assignment: Assignment): Uint8Array {
   const assignedPartitions = [...assignment].flatMap(([topicId, partitions]) => {
     const topic = cluster.topics.get(topicId)?.name;
     return topic === undefined ? [] : [{ topic, partitions }];
   });
-  // All versions have the same fields, and every client reads the first.
+  // All versions have the same fields, and every client can read version 0.
   return consumerAssignment.encode({ assignedPartitions, userData: null }, 0);
 }

@@ -2,21 +2,20 @@ import { type Failure, failure, quoted } from "@sordini/base";
 import { type Assignment, filtered, keysOf, noPartitions } from "../assignment.ts";
 import type { ConsumerHeartbeat, ConsumerHeartbeatReply } from "../commands.ts";
 import { checkHeartbeat } from "../consumer/checks.ts";
-import { type ConsumerMember, newPart } from "../consumer/group.ts";
+import { type ConsumerMember, initialAssignment } from "../consumer/group.ts";
 import { planConsumerHeartbeat } from "../consumer/heartbeat.ts";
 import { renewSession } from "../consumer/sessions.ts";
-import { writeMember, writePart, writeTarget } from "../consumer/write.ts";
+import { writeMember, writeAssignment, writeTarget } from "../consumer/write.ts";
 import { readAssignment, readSubscription } from "../consumer-protocol.ts";
 import type { Draft } from "../draft.ts";
-import { forgetClassicGroup } from "../forget-group.ts";
-import { groupIsFull, rebalancing } from "../refusals.ts";
-import { emptyRoster, type RosterMember } from "../roster.ts";
+import { deleteClassicGroup } from "../tombstones.ts";
+import { groupIsFull, rebalancing } from "../errors.ts";
+import { emptyMembership, type LiveMember } from "../live-group.ts";
 import { withIds } from "./names.ts";
 
 /**
- * The first member that lets the coordinator assign comes to a classic group: the whole group
- * becomes one of those, and its members go on with what they have. They speak as before, and are
- * led as all others (mixed-group.ts).
+ * Converts a classic group to a consumer group when its first KIP-848 member joins. The existing
+ * members keep their assignments and continue to use the classic protocol (mixed-group.ts).
  */
 export function planUpgrade(
   draft: Draft,
@@ -24,12 +23,12 @@ export function planUpgrade(
 ): ConsumerHeartbeatReply | Failure {
   const refused = checkHeartbeat(draft, command);
   if (refused !== null) return refused;
-  const members = draft.roster.members.values().map((member) => converted(draft, member));
+  const members = draft.membership.members.values().map((member) => converted(draft, member));
   if (members.includes(null)) {
     return failure(
       "GROUP_ID_NOT_FOUND",
-      `group ${quoted(draft.groupId)} is a classic one of members that share out in a way of ` +
-        "their own: stop them first, or set group.protocol=classic",
+      `Classic group ${quoted(draft.groupId)} cannot be upgraded because its members use a ` +
+        "custom protocol. Stop them first, or set group.protocol=classic.",
     );
   }
   const { consumerGroupSizeMax } = draft.context.settings;
@@ -41,21 +40,24 @@ export function planUpgrade(
 interface Converted {
   readonly member: ConsumerMember;
   readonly owned: Assignment;
-  /** What it had when it last joined: a cooperative member joins again once it has let go. */
+  /**
+   * The partitions that it owned when it last joined. A cooperative member rejoins after revoking.
+   */
   readonly claimed: Assignment;
 }
 
-/** Null: nobody knows what it wants, or has. */
-function converted({ group, roster, context }: Draft, member: RosterMember): Converted | null {
+/** Converts a classic member. Returns null if its subscription or assignment cannot be parsed. */
+function converted({ group, membership, context }: Draft, member: LiveMember): Converted | null {
   const { protocols, sessionTimeoutMs, deadline: _, ...identity } = member;
   const inGeneration = group?.members.get(member.memberId);
   const subscription = readSubscription(protocols[0]?.metadata ?? new Uint8Array(0));
-  // Between two generations it has what it says to have kept.
+  // Until the leader has sent an assignment, the member owns what its subscription reports.
   const isAssigned = inGeneration !== undefined && group?.settledAt !== -1;
   const owned = isAssigned
     ? readAssignment(inGeneration.assignment)
     : (subscription?.ownedPartitions ?? null);
-  if (roster.protocolType !== "consumer" || subscription === null || owned === null) return null;
+  if (membership.protocolType !== "consumer" || subscription === null || owned === null)
+    return null;
   const classicMemberMetadata = { sessionTimeoutMs, supportedProtocols: protocols };
   return {
     member: {
@@ -71,34 +73,35 @@ function converted({ group, roster, context }: Draft, member: RosterMember): Con
   };
 }
 
-/** The members assign among themselves no more; whoever waits for that is to join again. */
-export function disbandRoster(draft: Draft): void {
-  const { groupId, roster } = draft;
-  for (const call of roster.round?.waiting.values() ?? []) draft.wake(call, rebalancing(groupId));
-  draft.enroll({ ...emptyRoster, wakeAt: roster.wakeAt });
+/** Drops the classic membership and tells the members with waiting requests to rejoin. */
+function dropClassicMembership(draft: Draft): void {
+  const { groupId, membership } = draft;
+  for (const call of membership.round?.waiting.values() ?? [])
+    draft.respond(call, rebalancing(groupId));
+  draft.setLive({ ...emptyMembership, wakeAt: membership.wakeAt });
 }
 
 function convert(draft: Draft, members: readonly Converted[]): void {
   const { groupId, lastGeneration: epoch } = draft;
-  forgetClassicGroup(draft);
-  disbandRoster(draft);
+  deleteClassicGroup(draft);
+  dropClassicMembership(draft);
   draft.add({ kind: "consumerGroupMetadata", key: { groupId }, value: { epoch } });
   const taken = new Set<string>();
-  // Whoever assigned may have given one partition to two: the first of them has it from now on.
+  // A faulty leader may have assigned one partition to two members. The first one keeps it.
   const take = (wanted: Assignment): Assignment => {
     const free = filtered(wanted, (topicId, partition) => !taken.has(`${topicId}:${partition}`));
     for (const key of keysOf(free)) taken.add(key);
     return free;
   };
-  const parts = members.map((each) => ({ ...each, assigned: take(each.owned) }));
-  for (const { member, assigned, claimed } of parts) {
+  const owners = members.map((each) => ({ ...each, assigned: take(each.owned) }));
+  for (const { member, assigned, claimed } of owners) {
     const { memberId } = member;
     const revoking = take(claimed);
     const state = revoking.size > 0 ? "unrevoked" : "stable";
     writeMember(draft, memberId, member);
     if (assigned !== noPartitions) writeTarget(draft, memberId, assigned);
-    writePart(draft, memberId, {
-      ...newPart,
+    writeAssignment(draft, memberId, {
+      ...initialAssignment,
       epoch,
       previousEpoch: epoch,
       state,

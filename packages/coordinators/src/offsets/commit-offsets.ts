@@ -2,15 +2,15 @@ import { type Failure, failure, quoted } from "@sordini/base";
 import { topicByName } from "@sordini/metadata";
 import { checkGeneration, checkMember, renewSession } from "../classic/membership.ts";
 import type { CommitOffsets, CommitOffsetsReply, NewOffset } from "../commands.ts";
-import { checkConsumerCommit } from "../consumer/check-reader.ts";
+import { checkConsumerCommit } from "../consumer/check-epoch.ts";
 import type { Draft } from "../draft.ts";
 import { nameLengthMax } from "../limits.ts";
-import { rebalancing } from "../refusals.ts";
+import { noSuchGroup, rebalancing } from "../errors.ts";
 import { offsetsPerRequestMax } from "./offsets.ts";
 
 /**
- * Commits offsets. In a group with members only a current member may commit, so that a consumer
- * that has lost its partitions cannot move their new owner (I40, I41).
+ * Commits offsets. If the group has members, only a current member may commit, so that a consumer
+ * that has lost a partition cannot overwrite the position of its new owner (I40, I41).
  */
 export function planCommitOffsets(
   draft: Draft,
@@ -35,47 +35,44 @@ export function planCommitOffsets(
 
 function checkGroupId(groupId: string): Failure | null {
   if (groupId.length <= nameLengthMax) return null;
-  const message = `the group id is longer than ${nameLengthMax} characters`;
+  const message = `The group id is longer than ${nameLengthMax} characters`;
   return failure("INVALID_GROUP_ID", message);
 }
 
-/** Before its records are made: those of a request of some megabytes could take gigabytes. */
+/** Checks the size before any record is built: a request of megabytes could expand to gigabytes. */
 function checkSize({ groupId, offsets }: CommitOffsets): Failure | null {
   const countMax = offsetsPerRequestMax(groupId);
   if (offsets.length <= countMax) return null;
   return failure(
     "INVALID_COMMIT_OFFSET_SIZE",
-    `a commit of ${offsets.length} offsets; with a group id of ${groupId.length} characters ` +
-      `there may be ${countMax}`,
+    `Cannot commit ${offsets.length} offsets at once. With a group id of ${groupId.length} ` +
+      `characters the limit is ${countMax}.`,
   );
 }
 
 function checkCommitter(draft: Draft, command: CommitOffsets): Failure | null {
-  const { groupId, group, consumerGroup, roster } = draft;
+  const { groupId, group, consumerGroup, membership } = draft;
   const { memberId, instanceId, generation } = command;
   if (generation < 0 && !draft.hasMembers) return null;
   if (consumerGroup !== undefined) return checkConsumerCommit(draft, command);
-  if (group === undefined && !draft.hasMembers) {
-    const message = `there is no group ${quoted(groupId)} of which to be a member`;
-    return failure("GROUP_ID_NOT_FOUND", message);
-  }
+  if (group === undefined && !draft.hasMembers) return noSuchGroup(groupId);
   if (generation < 0 && memberId === "" && instanceId === null) {
     return failure(
       "UNKNOWN_MEMBER_ID",
-      `group ${quoted(groupId)} has members, and only they may say how far they have come: ` +
-        "stop them first, or use another group.id",
+      `Cannot commit offsets: group ${quoted(groupId)} has active members. ` +
+        "Stop them first, or use another group.id.",
     );
   }
   const refused = checkMember(draft, command) ?? checkGeneration(draft, generation);
   if (refused !== null) return refused;
-  // Its part belongs to nobody until the leader has assigned.
-  const isShared = roster.round?.kind === "join" || group?.settledAt !== -1;
-  return isShared ? null : rebalancing(groupId);
+  // In CompletingRebalance no member owns any partition yet.
+  const ownsPartitions = membership.round?.kind === "join" || group?.settledAt !== -1;
+  return ownsPartitions ? null : rebalancing(groupId);
 }
 
-/** As ListOffsets has it; -1 is the end. */
+/** The ListOffsets sentinel for the earliest offset. The sentinel for the latest offset is -1. */
 const earliest = -2;
-/** A client may name any time. */
+/** The cap on expiry times, because a client may request any retention. */
 const neverMs = Number.MAX_SAFE_INTEGER;
 
 function commitOffset(draft: Draft, offset: NewOffset, retentionMs: number): Failure | null {
@@ -83,21 +80,21 @@ function commitOffset(draft: Draft, offset: NewOffset, retentionMs: number): Fai
   const { topic, partition } = offset;
   const known = topicByName(cluster, topic);
   if (offset.topicId !== undefined && offset.topicId !== known?.topicId) {
-    return failure("UNKNOWN_TOPIC_ID", `there is no topic with id ${offset.topicId}`);
+    return failure("UNKNOWN_TOPIC_ID", `Topic with id ${offset.topicId} not found`);
   }
   if (known?.partitions.has(partition) !== true) {
-    const message = `there is no partition ${partition} of topic ${quoted(topic)}`;
+    const message = `Partition ${partition} of topic ${quoted(topic)} not found`;
     return failure("UNKNOWN_TOPIC_OR_PARTITION", message);
   }
-  // Some clients write down the words for the end and the beginning, and resolve them later.
+  // Some clients commit the sentinels for the earliest and latest offset, and resolve them later.
   if (offset.offset < earliest) {
-    return failure("OFFSET_OUT_OF_RANGE", `${offset.offset} is no offset: they count from 0`);
+    return failure("OFFSET_OUT_OF_RANGE", `Cannot commit the negative offset ${offset.offset}`);
   }
   const metadataLengthMax = Math.min(settings.offsetMetadataLengthMax, nameLengthMax);
   if (offset.metadata.length > metadataLengthMax) {
     return failure(
       "OFFSET_METADATA_TOO_LARGE",
-      `${offset.metadata.length} characters of metadata, of which there may be ` +
+      `The offset metadata has ${offset.metadata.length} characters; the limit is ` +
         `${metadataLengthMax} (offset.metadata.max.bytes)`,
     );
   }

@@ -1,8 +1,8 @@
 import type { Millis } from "@sordini/base";
 import type { Draft } from "../draft.ts";
-import { forgetGroup } from "../forget-group.ts";
+import { deleteGroupRecords } from "../tombstones.ts";
 import type { CommittedOffset } from "../image.ts";
-import { forget } from "./forget-offsets.ts";
+import { deleteOffsets } from "./delete-offsets.ts";
 import { offsetsOf } from "./offsets.ts";
 import { subscribedTopicsOf } from "./subscribed-topics.ts";
 
@@ -17,24 +17,24 @@ const never = Number.POSITIVE_INFINITY;
  * Returns when to check again, by the monotonic clock.
  */
 export function expireOffsets(draft: Draft): Millis {
-  const { roster, image, groupId, now } = draft;
+  const { live, image, groupId, now } = draft;
   const { settings, wallMs } = draft.context;
-  if (roster.round !== null) return never;
-  if (now < roster.expiryCheckAt) return roster.expiryCheckAt;
+  if (draft.membership.round !== null) return never;
+  if (now < live.expiryCheckAt) return live.expiryCheckAt;
   const subscribed = subscribedTopicsOf(draft);
   if (subscribed === "unknown") return never;
   const unsubscribed = offsetsOf(image, groupId, (topic) => !subscribed.has(topic));
   const expiryOf = (offset: CommittedOffset) =>
     offset.expiresAt ?? retentionStartOf(draft, offset) + settings.offsetsRetentionMs;
   const expired = unsubscribed.filter(({ committed }) => expiryOf(committed) <= wallMs);
-  if (forget(draft, expired) > 0) return now;
+  if (deleteOffsets(draft, expired) > 0) return now;
   if (!draft.hasMembers && !draft.image.offsets.has(groupId)) {
-    forgetGroup(draft);
-    draft.enroll({ ...roster, expiryCheckAt: 0 });
+    deleteGroupRecords(draft);
+    draft.setLive({ ...live, expiryCheckAt: 0 });
     return never;
   }
   const expiryCheckAt = now + settings.offsetsRetentionCheckIntervalMs;
-  draft.enroll({ ...roster, expiryCheckAt });
+  draft.setLive({ ...live, expiryCheckAt });
   if (draft.hasMembers) return expiryCheckAt;
   // An idle group sleeps until its next offset expires.
   const expiries = unsubscribed.map(({ committed }) => expiryOf(committed));

@@ -12,21 +12,21 @@ export interface PartitionName {
 export type KnownOffset = PartitionName & { readonly committed: CommittedOffset };
 
 export interface FetchedOffset extends PartitionName {
-  /** Of the topic that had the name when this was looked up; null: none had. */
+  /** The id of the topic that had this name at the time of the lookup, or null if none had. */
   readonly topicId: TopicId | null;
   readonly committed: CommittedOffset | null;
 }
 
-/** What the coordinator's log says, and what there is in the cluster. */
+/** The coordinator's image together with the cluster metadata. */
 export interface Images {
   readonly image: Image;
   readonly cluster: ClusterImage;
 }
 
 /**
- * How far a group has come in `partitions`; null: in all of which it has ever said so. An offset of
- * null is no error: the group has not said so, and need not even exist. The image is the committed
- * one: nobody may begin where an offset was never acknowledged (I41).
+ * Returns the group's committed offsets for `partitions`, or all of them if that is null. A missing
+ * offset or group yields a null offset rather than an error. The image must be the committed one,
+ * so that no consumer starts from an offset that was never acknowledged (I41).
  */
 export function fetchOffsets(
   { image, cluster }: Images,
@@ -37,9 +37,9 @@ export function fetchOffsets(
   return (partitions ?? offsetsOf(image, groupId)).map(({ topic, partition }) => {
     const committed = ofGroup?.get(topic)?.get(partition) ?? null;
     const topicId = cluster.topicIds.get(topic) ?? null;
-    // Of an earlier topic of that name, whose offsets mean nothing in this one.
-    const isOther = topicId !== null && (committed?.topicId ?? topicId) !== topicId;
-    return { topic, topicId, partition, committed: isOther ? null : committed };
+    // An offset of an earlier topic with the same name is meaningless for the current topic.
+    const isStale = topicId !== null && (committed?.topicId ?? topicId) !== topicId;
+    return { topic, topicId, partition, committed: isStale ? null : committed };
   });
 }
 
@@ -62,26 +62,28 @@ export function offsetsOf(
   });
 }
 
-/** A topic that a group has read, and that there is no more. */
-export interface GoneTopic {
+/** A deleted topic for which a group still has offsets. */
+export interface DeletedTopic {
   readonly groupId: string;
   readonly topic: string;
-  /** `zeroUuid` where the group did not know it. */
+  /** The topic id, or `zeroUuid` if the offsets were stored without one. */
   readonly topicId: TopicId;
 }
 
-/** What groups have to forget (`ForgetTopic`), in order. Another topic may have the name by now. */
-export function offsetsOfGoneTopics({ image, cluster }: Images): readonly GoneTopic[] {
-  const isGone = (topic: string, topicId: TopicId) =>
+/**
+ * Finds the offsets of deleted topics, even if the name has been reused, sorted by group and topic.
+ */
+export function offsetsOfDeletedTopics({ image, cluster }: Images): readonly DeletedTopic[] {
+  const isDeleted = (topic: string, topicId: TopicId) =>
     topicId === zeroUuid ? !cluster.topicIds.has(topic) : !cluster.topics.has(topicId);
-  const gone = [...image.offsets].flatMap(([groupId, topics]) =>
+  const deleted = [...image.offsets].flatMap(([groupId, topics]) =>
     [...topics].flatMap(([topic, partitions]) => {
       const ids = new Set(partitions.values().map(({ topicId }) => topicId ?? zeroUuid));
       return [...ids]
-        .filter((topicId) => isGone(topic, topicId))
+        .filter((topicId) => isDeleted(topic, topicId))
         .sort(compareText)
         .map((topicId) => ({ groupId, topic, topicId }));
     }),
   );
-  return gone.sort((a, b) => compareText(a.groupId, b.groupId) || compareText(a.topic, b.topic));
+  return deleted.sort((a, b) => compareText(a.groupId, b.groupId) || compareText(a.topic, b.topic));
 }

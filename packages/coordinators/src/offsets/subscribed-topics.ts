@@ -7,13 +7,13 @@ import type { Draft } from "../draft.ts";
  * "unknown" if the members are not consumers, or a subscription is unparsable or unresolved.
  */
 export function subscribedTopicsOf(draft: Draft): ReadonlySet<string> | "unknown" {
-  const { roster, group, consumerGroup } = draft;
-  if (roster.members.size > 0 && roster.protocolType !== "consumer") return "unknown";
+  const { membership, group, consumerGroup } = draft;
+  if (membership.members.size > 0 && membership.protocolType !== "consumer") return "unknown";
   const isUnresolved = ({ subscribedTopicRegex: pattern }: ConsumerMember) =>
     pattern !== null && draft.context.patterns.topicsOf(draft.groupId, pattern) === null;
   if (consumerGroup?.members.values().some(isUnresolved) === true) return "unknown";
   const topics = new Set(consumerGroup?.topics.keys());
-  for (const { protocols } of roster.members.values()) {
+  for (const { protocols } of membership.members.values()) {
     // Before a protocol has been selected, any of a member's protocols may become the one in use.
     const selected = protocols.filter(({ name }) => name === group?.protocol);
     for (const { metadata } of selected.length > 0 ? selected : protocols) {

@@ -1,12 +1,12 @@
 import { int32, string } from "../schema.ts";
 
-/** Who leads now (KIP-951): spares the client a metadata request after an error. */
+/** The current leader (KIP-951), which saves the client a Metadata request after an error. */
 export const leaderIdAndEpoch = {
   leaderId: int32({ default: -1 }),
   leaderEpoch: int32({ default: -1 }),
 };
 
-/** Where such a leader is reached. */
+/** The endpoint of such a leader. */
 export const nodeEndpoint = {
   nodeId: int32(),
   host: string(),
@@ -14,5 +14,5 @@ export const nodeEndpoint = {
   rack: string({ nullable: true, default: null }),
 };
 
-/** Instead of a bit field of operations, where the client did not ask for it. */
+/** The value of an authorized-operations field when the client did not request it. */
 export const operationsNotAsked = -0x8000_0000;

@@ -6,10 +6,10 @@ export default {
   breaks: ["I12"],
   edits: [
     {
-      file: "packages/pipeline/src/pipeline.ts",
-      fragment: "const end = await this.#append(entry, changes);",
+      file: "packages/pipeline/src/command-pipeline.ts",
+      fragment: "const end = await this.#append(command, entry, changes);",
       replacement:
-        "void this.#append(entry, changes);\n    " +
+        "void this.#append(command, entry, changes);\n    " +
         'const end = { outcome: "committed" } as AppendEnd;',
     },
   ],

@@ -6,7 +6,7 @@ export default {
   breaks: ["B36"],
   edits: [
     {
-      file: "packages/broker/src/groups/group-log.ts",
+      file: "packages/broker/src/coordinator/coordinator-log.ts",
       fragment: "checkAppendable(-1)",
       replacement: "checkAppendable(1)",
     },

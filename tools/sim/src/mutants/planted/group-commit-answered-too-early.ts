@@ -6,7 +6,7 @@ export default {
   breaks: ["I41"],
   edits: [
     {
-      file: "packages/broker/src/groups/group-log.ts",
+      file: "packages/broker/src/coordinator/coordinator-log.ts",
       fragment: "this.#uncommitted.push({ end, done });",
       replacement: 'done({ outcome: "committed" });',
     },

@@ -6,9 +6,9 @@ export default {
   breaks: ["I41"],
   edits: [
     {
-      file: "packages/coordinators/src/offsets/forget-offsets.ts",
-      fragment: "forget(draft, [{ topic, partition, committed }]);",
-      replacement: "forget(draft, []);",
+      file: "packages/coordinators/src/offsets/delete-offsets.ts",
+      fragment: "deleteOffsets(draft, [{ topic, partition, committed }]);",
+      replacement: "deleteOffsets(draft, []);",
     },
   ],
 } satisfies Mutant;

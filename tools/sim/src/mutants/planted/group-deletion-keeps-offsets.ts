@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/coordinators/src/admin/delete-group.ts",
-      fragment: "forget(draft, offsetsOf(image, groupId))",
-      replacement: "forget(draft, [])",
+      fragment: "deleteOffsets(draft, offsetsOf(image, groupId))",
+      replacement: "deleteOffsets(draft, [])",
     },
   ],
 } satisfies Mutant;

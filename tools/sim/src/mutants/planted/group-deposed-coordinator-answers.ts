@@ -6,7 +6,7 @@ export default {
   breaks: ["I41", "B59"],
   edits: [
     {
-      file: "packages/broker/src/groups/leadership-check.ts",
+      file: "packages/broker/src/coordinator/leadership-check.ts",
       fragment: "followers.probes.confirmedId(state)",
       replacement: "this.#latestProbeId",
     },

@@ -6,8 +6,8 @@ export default {
   breaks: ["I41"],
   edits: [
     {
-      file: "packages/broker/src/groups/group-log.ts",
-      fragment: "if (!this.#isLoaded && this.#position >= this.#inheritedEnd) {",
+      file: "packages/broker/src/coordinator/coordinator-log.ts",
+      fragment: "if (!this.#isLoaded && this.#replayedEnd >= this.#inheritedEnd) {",
       replacement: "if (!this.#isLoaded) {",
     },
   ],

@@ -7,7 +7,7 @@ export default {
   edits: [
     {
       file: "packages/coordinators/src/classic/rebalance.ts",
-      fragment: "(round.waiting.size === members.size && promised.size === 0)",
+      fragment: "(round.waiting.size === members.size && pendingIds.size === 0)",
       replacement: "round.waiting.size > 0",
     },
   ],

@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/coordinators/src/classic/membership.ts",
-      fragment: "if (generation === present) return null;",
-      replacement: "if (generation <= present) return null;",
+      fragment: "if (generation === current) return null;",
+      replacement: "if (generation <= current) return null;",
     },
   ],
 } satisfies Mutant;

@@ -20,9 +20,9 @@ export default {
   breaks: ["I39"],
   edits: [
     {
-      file: "packages/coordinators/src/take-over.ts",
-      fragment: "deadline: now + member.sessionTimeoutMs",
-      replacement: "deadline: now",
+      file: "packages/coordinators/src/restore.ts",
+      fragment: "const deadline = now + member.sessionTimeoutMs;",
+      replacement: "const deadline = now;",
     },
   ],
 } satisfies Mutant;

@@ -6,9 +6,9 @@ export default {
   breaks: ["L5"],
   edits: [
     {
-      file: "packages/broker/src/groups/alarms.ts",
-      fragment: "this.#options.wake(groupId);",
-      replacement: "void groupId;",
+      file: "packages/broker/src/coordinator/key-timers.ts",
+      fragment: "onDue(key);",
+      replacement: "void onDue;",
     },
   ],
 } satisfies Mutant;

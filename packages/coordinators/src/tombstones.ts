@@ -1,19 +1,20 @@
 import type { Draft } from "./draft.ts";
 
-// Takes back all that was said of a group without members, but for its offsets.
-
-export function forgetGroup(draft: Draft): void {
-  forgetClassicGroup(draft);
-  forgetConsumerGroup(draft);
+/** Writes tombstones for a group that has no members. Its offsets are not affected. */
+export function deleteGroupRecords(draft: Draft): void {
+  deleteClassicGroup(draft);
+  deleteConsumerGroup(draft);
 }
 
-export function forgetClassicGroup(draft: Draft): void {
+/** Writes the tombstone of the group if it is a classic group. */
+export function deleteClassicGroup(draft: Draft): void {
   const { groupId, group } = draft;
   if (group === undefined) return;
   draft.add({ kind: "groupMetadata", key: { group: groupId }, value: null });
 }
 
-export function forgetConsumerGroup(draft: Draft): void {
+/** Writes the tombstones of the group if it is a consumer group. Its members must be gone. */
+export function deleteConsumerGroup(draft: Draft): void {
   const { groupId, consumerGroup } = draft;
   if (consumerGroup === undefined) return;
   const key = { groupId };

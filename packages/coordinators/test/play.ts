@@ -1,14 +1,14 @@
 import { renderScript } from "./script.ts";
 import { World } from "./world.ts";
 
-/** A world in which groups begin at once. */
+/** Creates a world without an initial rebalance delay. */
 export function newWorld(): World {
   const world = new World();
   play(world, "settings initialRebalanceDelayMs=0");
   return world;
 }
 
-/** Runs commands as a golden script has them, and returns what the last one printed. */
+/** Runs golden-script commands and returns the output of the last one. */
 export function play(world: World, ...commands: readonly string[]): string {
   let printed = "";
   renderScript(commands.join("\n\n"), (command) => (printed = world.run(command)));

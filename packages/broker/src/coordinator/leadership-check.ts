@@ -2,7 +2,7 @@ import { Fifo, type Timer, type Timers } from "@sordini/base";
 import { partitionOf } from "@sordini/metadata";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
-import { leadershipCheckMsMax, leadershipProbeWaitMs } from "../limits.ts";
+import { coordinatorControllerWaitMsMax, leadershipProbeWaitMs } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
 export interface LeadershipCheckOptions {
@@ -27,7 +27,7 @@ export class LeadershipCheck {
   readonly #options: LeadershipCheckOptions;
   readonly #pending = new Fifo<PendingCheck>();
   #latestProbeId = 0;
-  /** Set while the controllers are being asked, or are about to be. */
+  /** Set while a round trip to the controllers is scheduled or in flight. */
   #fallback: Timer | null = null;
 
   constructor(leader: LeaderReplica, options: LeadershipCheckOptions) {
@@ -67,11 +67,11 @@ export class LeadershipCheck {
     this.#fallback = timers.after(leadershipProbeWaitMs, () => void this.#fallBack(oldest));
   }
 
-  /** Asks the controllers, unless the followers have confirmed `oldest` meanwhile. */
+  /** Checks with the controllers, unless the followers have confirmed `oldest` meanwhile. */
   async #fallBack(oldest: PendingCheck): Promise<void> {
     if (this.#pending.first === oldest) {
       const probeId = this.#latestProbeId;
-      const isCurrent = await this.#options.sync.barrier(leadershipCheckMsMax);
+      const isCurrent = await this.#options.sync.barrier(coordinatorControllerWaitMsMax);
       this.#settle(probeId, isCurrent && this.#isLeaderInImage);
     }
     this.#fallback = null;

@@ -1,8 +1,13 @@
 import { type Failure, failure, quoted } from "@sordini/base";
-import type { DeleteOffsets, DeleteOffsetsReply, ForgetTopic, Remaining } from "../commands.ts";
+import type {
+  DeleteOffsets,
+  DeleteOffsetsReply,
+  DeleteTopicOffsets,
+  Remaining,
+} from "../commands.ts";
 import type { Draft } from "../draft.ts";
 import { groupIdLengthPerPlanMax, offsetsPerPlanMax } from "../limits.ts";
-import { noSuchGroup, notEmpty } from "../refusals.ts";
+import { noSuchGroup, notEmpty } from "../errors.ts";
 import { stateOf } from "../state.ts";
 import { scheduleExpiryCheck } from "../expiry-check.ts";
 import {
@@ -13,8 +18,8 @@ import {
 } from "./offsets.ts";
 import { subscribedTopicsOf } from "./subscribed-topics.ts";
 
-/** Takes back as many as one plan has room for, and says how many are left. */
-export function forget(draft: Draft, offsets: readonly KnownOffset[]): number {
+/** Writes tombstones for as many offsets as fit in one plan. Returns how many are left. */
+export function deleteOffsets(draft: Draft, offsets: readonly KnownOffset[]): number {
   const fitting = Math.ceil(groupIdLengthPerPlanMax / draft.groupId.length);
   const countMax = Math.min(offsetsPerPlanMax, fitting);
   for (const { topic, partition } of offsets.slice(0, countMax)) {
@@ -29,9 +34,10 @@ export function planDeleteOffsets(
   draft: Draft,
   command: DeleteOffsets,
 ): DeleteOffsetsReply | Failure {
-  const { groupId, roster } = draft;
+  const { groupId, membership } = draft;
   if (stateOf(draft, groupId) === "Dead") return noSuchGroup(groupId);
-  if (roster.members.size > 0 && roster.protocolType !== "consumer") return notEmpty(groupId);
+  if (membership.members.size > 0 && membership.protocolType !== "consumer")
+    return notEmpty(groupId);
   const countMax = offsetsPerRequestMax(groupId);
   const committedAt = ({ topic, partition }: PartitionName) =>
     draft.image.offsets.get(groupId)?.get(topic)?.get(partition);
@@ -40,10 +46,10 @@ export function planDeleteOffsets(
   const subscribed = subscribedTopicsOf(draft);
   const isSubscribed = (topic: string) => subscribed === "unknown" || subscribed.has(topic);
   const offsets = command.offsets.map(({ topic, partition }) => {
-    if (isSubscribed(topic)) return { topic, partition, failure: isRead(groupId, topic) };
-    // As it is by now: a partition that is named again gets no second tombstone.
+    if (isSubscribed(topic)) return { topic, partition, failure: stillSubscribed(groupId, topic) };
+    // This reads the draft's image, so a partition that is named twice gets only one tombstone.
     const committed = committedAt({ topic, partition });
-    if (committed !== undefined) forget(draft, [{ topic, partition, committed }]);
+    if (committed !== undefined) deleteOffsets(draft, [{ topic, partition, committed }]);
     return { topic, partition, failure: null };
   });
   if (present.size > 0) keepEmptyGroup(draft);
@@ -51,22 +57,30 @@ export function planDeleteOffsets(
 }
 
 function tooMany(groupId: string, countMax: number): Failure {
-  const limit = `with a group id of ${groupId.length} characters there may be ${countMax}`;
-  return failure("INVALID_REQUEST", `too many offsets to delete at once; ${limit}`);
+  return failure(
+    "INVALID_REQUEST",
+    `Too many offsets to delete at once. With a group id of ${groupId.length} characters the ` +
+      `limit is ${countMax}.`,
+  );
 }
 
-function isRead(groupId: string, topic: string): Failure {
-  const message = `group ${quoted(groupId)} reads topic ${quoted(topic)}: stop its members first`;
-  return failure("GROUP_SUBSCRIBED_TO_TOPIC", message);
+function stillSubscribed(groupId: string, topic: string): Failure {
+  return failure(
+    "GROUP_SUBSCRIBED_TO_TOPIC",
+    `Group ${quoted(groupId)} is subscribed to topic ${quoted(topic)}. Stop its members first.`,
+  );
 }
 
-/** A topic was deleted. One that was created under its name since keeps its offsets. */
-export function planForgetTopic(draft: Draft, { topic, topicId }: ForgetTopic): Remaining {
-  const gone = offsetsOf(draft.image, draft.groupId).filter(
+/** Deletes the offsets of a deleted topic, but not those of a newer topic with the same name. */
+export function planDeleteTopicOffsets(
+  draft: Draft,
+  { topic, topicId }: DeleteTopicOffsets,
+): Remaining {
+  const stale = offsetsOf(draft.image, draft.groupId).filter(
     ({ topic: name, committed }) => name === topic && (committed.topicId ?? topicId) === topicId,
   );
-  const remaining = forget(draft, gone);
-  if (gone.length > 0) keepEmptyGroup(draft);
+  const remaining = deleteOffsets(draft, stale);
+  if (stale.length > 0) keepEmptyGroup(draft);
   return { kind: "remaining", remaining };
 }
 

@@ -1,0 +1,186 @@
+import { type Failure, failure, Fifo, type Offset, type Timers } from "@sordini/base";
+import type { AppendEnd, Refused, ReplicatedLog } from "@sordini/pipeline";
+import { iterateBatches } from "@sordini/records";
+import type { ReadResult } from "@sordini/storage";
+import { coordinatorReplayBytesPerTick } from "../limits.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
+import type { ReplicaObserver } from "../replicas/readable-replica.ts";
+import { LeadershipCheck, type LeadershipCheckOptions } from "./leadership-check.ts";
+
+export interface CoordinatorLogOptions<Image> extends LeadershipCheckOptions {
+  readonly leader: LeaderReplica;
+  readonly timers: Timers;
+  readonly emptyImage: Image;
+  /** Returns the image after the encoded batches. */
+  readonly replay: (image: Image, batches: Uint8Array) => Image;
+  /** False if this broker has lost its controller session and may have been replaced unawares. */
+  readonly isInTouch: () => boolean;
+  /** Called at most once, when everything that earlier leaders may have committed is replayed. */
+  readonly onLoaded: () => void;
+  /** Called when a read fails. After that, only `onEnded` can be called. */
+  readonly onUnreadable: (reason: Failure) => void;
+  /** Called when this broker stops leading the partition. */
+  readonly onEnded: () => void;
+}
+
+interface Uncommitted {
+  readonly end: Offset;
+  readonly done: (end: AppendEnd) => void;
+}
+
+/**
+ * A partition of an internal topic that this broker leads, as the log of a `CommandPipeline`. The
+ * committed image is always built by reading the partition, whether this leader or an earlier one
+ * wrote the records. Loading therefore needs no code of its own, and the next coordinator is sure
+ * to compute the same image.
+ */
+export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObserver {
+  readonly #options: CoordinatorLogOptions<Image>;
+  readonly #leader: LeaderReplica;
+  readonly #leadership: LeadershipCheck;
+  #image: Image;
+  /** All records below this offset are in the image. */
+  #replayedEnd: Offset;
+  /** The log end when this leadership began. Some records below it may not have committed yet. */
+  readonly #inheritedEnd: Offset;
+  readonly #uncommitted = new Fifo<Uncommitted>();
+  #isLoaded = false;
+  /** Whether a read is in flight or scheduled. */
+  #isReading = false;
+  #isStopped = false;
+
+  constructor(options: CoordinatorLogOptions<Image>) {
+    this.#options = options;
+    this.#leader = options.leader;
+    this.#leadership = new LeadershipCheck(options.leader, options);
+    this.#image = options.emptyImage;
+    this.#replayedEnd = this.#leader.logStart;
+    this.#inheritedEnd = this.#leader.logEnd;
+  }
+
+  /** Starts loading. `onLoaded` may be called before this returns. */
+  start(): void {
+    this.#leader.observe(this);
+    this.#replayCommitted();
+  }
+
+  /** Stops replaying, and reports all uncommitted appends as in doubt. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#leader.unobserve(this);
+    this.#leadership.stop();
+    this.#failUncommitted();
+  }
+
+  committed(): Image {
+    return this.#image;
+  }
+
+  append(entry: Uint8Array, done: (end: AppendEnd) => void): void {
+    if (this.#isStopped) return done(notLeading);
+    if (this.#leader.checkAppendable(-1) !== null) return done(busy);
+    const end = this.#leader.append(entry, [...iterateBatches(entry)]);
+    this.#uncommitted.push({ end, done });
+  }
+
+  /**
+   * A command that changes nothing needs no round trip while the controller session is up, since a
+   * heartbeat that a deposed coordinator accepts does no harm.
+   */
+  async confirm(): Promise<Refused | null> {
+    if (this.#isStopped) return notLeading;
+    return this.#options.isInTouch() ? null : this.confirmLeadership();
+  }
+
+  /** Resolves to null once the image holds every commit that was acknowledged before this call. */
+  async confirmLeadership(): Promise<Refused | null> {
+    const isLeader = !this.#isStopped && (await this.#leadership.confirm());
+    return isLeader && !this.#isStopped ? null : notLeading;
+  }
+
+  onEpochStarted(): void {
+    this.#replayCommitted();
+  }
+
+  onCommitted(): void {
+    this.#replayCommitted();
+  }
+
+  onAppendsStopped(): void {
+    this.#failUncommitted();
+  }
+
+  onEnded(): void {
+    this.stop();
+    this.#options.onEnded();
+  }
+
+  #failUncommitted(): void {
+    for (const { done } of this.#uncommitted.drain()) done({ outcome: "inDoubt", leaderId: null });
+  }
+
+  /** Replays up to the high watermark, a limited number of bytes in each event-loop tick. */
+  #replayCommitted(): void {
+    if (this.#isReading || this.#isStopped) return;
+    const end = this.#leader.highWatermark;
+    if (this.#replayedEnd >= end) return this.#reportProgress();
+    try {
+      const request = { offset: this.#replayedEnd, bytesMax: coordinatorReplayBytesPerTick, end };
+      const read = this.#leader.read(request);
+      if (!(read instanceof Promise)) return this.#apply(read, end);
+      this.#isReading = true;
+      void read.then(
+        (result) => {
+          this.#isReading = false;
+          if (!this.#isStopped) this.#apply(result, end);
+        },
+        (error: unknown) => this.#onReadError(error),
+      );
+    } catch (error) {
+      this.#onReadError(error);
+    }
+  }
+
+  #apply({ runs, nextOffset }: ReadResult, end: Offset): void {
+    try {
+      for (const batches of runs) this.#image = this.#options.replay(this.#image, batches);
+    } catch (error) {
+      return this.#onReadError(error);
+    }
+    // If `end` lies in a gap left by compaction, the read is empty until the next commit.
+    const seenEnd = nextOffset > this.#replayedEnd ? nextOffset : end;
+    this.#replayedEnd = nextOffset;
+    this.#reportProgress();
+    if (seenEnd >= this.#leader.highWatermark) return;
+    this.#isReading = true;
+    this.#options.timers.soon(() => {
+      this.#isReading = false;
+      this.#replayCommitted();
+    });
+  }
+
+  #reportProgress(): void {
+    if (!this.#isLoaded && this.#replayedEnd >= this.#inheritedEnd) {
+      this.#isLoaded = true;
+      this.#options.onLoaded();
+    }
+    for (;;) {
+      const head = this.#uncommitted.first;
+      if (head === undefined || head.end > this.#replayedEnd) return;
+      this.#uncommitted.shift();
+      head.done({ outcome: "committed" });
+    }
+  }
+
+  #onReadError(error: unknown): void {
+    // This must come first, because it rethrows a failed assertion even after the log has stopped.
+    const { message } = this.#leader.toReadError(error);
+    if (this.#isStopped) return;
+    this.#isStopped = true;
+    this.#failUncommitted();
+    this.#options.onUnreadable(failure("COORDINATOR_NOT_AVAILABLE", message));
+  }
+}
+
+const notLeading: Refused = { outcome: "refused", reason: "notLeading", leaderId: null };
+const busy: Refused = { outcome: "refused", reason: "busy", leaderId: null };

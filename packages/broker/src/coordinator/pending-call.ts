@@ -1,0 +1,49 @@
+import { type Failure, failure, type Millis } from "@sordini/base";
+import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
+import { coordinatorCallMsMax } from "../limits.ts";
+
+/** A client request that is waiting for a coordinator's reply. Only the first reply counts. */
+export class PendingCall<R> extends Deadline {
+  /** Identifies the request in deferred replies. Later requests have larger ids. */
+  readonly id: number;
+  readonly reply: Promise<R | Failure>;
+  readonly #wheel: DeadlineWheel;
+  readonly #resolve: (reply: R | Failure) => void;
+  #isFinished = false;
+
+  constructor(wheel: DeadlineWheel, { id, timeoutMs }: { id: number; timeoutMs: Millis }) {
+    super();
+    const { promise, resolve } = Promise.withResolvers<R | Failure>();
+    this.id = id;
+    this.reply = promise;
+    this.#wheel = wheel;
+    this.#resolve = resolve;
+    wheel.add(this, Math.min(Math.max(0, timeoutMs), coordinatorCallMsMax));
+  }
+
+  /** Whether the request has received its reply, timed out or been cancelled. */
+  get isFinished(): boolean {
+    return this.#isFinished;
+  }
+
+  /** Cancels the timeout. The state machine's own deadlines bound a deferred request. */
+  cancelTimeout(): void {
+    this.#wheel.remove(this);
+  }
+
+  respond(reply: R | Failure): void {
+    if (!this.#isFinished) this.#resolve(reply);
+    this.cancel();
+  }
+
+  /** Abandons the request, so that `reply` never resolves. */
+  cancel(): void {
+    this.#wheel.remove(this);
+    this.#isFinished = true;
+  }
+
+  override onDue(): void {
+    const message = "The coordinator could not reach enough brokers in time; retry";
+    this.respond(failure("COORDINATOR_NOT_AVAILABLE", message));
+  }
+}

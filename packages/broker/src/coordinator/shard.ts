@@ -1,0 +1,311 @@
+import {
+  type Clock,
+  type Failure,
+  failure,
+  type LogSink,
+  type Timers,
+  unreachable,
+} from "@sordini/base";
+import { CommandPipeline, type Decision, type Outcome } from "@sordini/pipeline";
+import type { DeadlineWheel } from "../admission/deadlines.ts";
+import {
+  coordinatorBytesInFlightMax,
+  coordinatorCommandsInFlightMax,
+  coordinatorRetryMs,
+} from "../limits.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
+import { type BatchCodec, type LogBatch, toLogBatch } from "./batch-codec.ts";
+import { CoordinatorLog, type CoordinatorLogOptions } from "./coordinator-log.ts";
+import { type DeferredCall, DeferredCalls } from "./deferred-calls.ts";
+import { KeyTimers } from "./key-timers.ts";
+import type { PendingCall } from "./pending-call.ts";
+import type {
+  CoordinatorPlan,
+  CoordinatorTypes,
+  ImageOf,
+  ReplyOf,
+  ShardHandler,
+  StateMachine,
+} from "./state-machine.ts";
+
+export interface ShardOptions<T extends CoordinatorTypes, H extends ShardHandler<T>>
+  extends Pick<CoordinatorLogOptions<unknown>, "view" | "sync" | "isInTouch"> {
+  readonly machine: StateMachine<T>;
+  readonly createHandler: (shard: Shard<T>) => H;
+  readonly codec: BatchCodec<T["record"]>;
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly wheel: DeadlineWheel;
+  readonly log: LogSink;
+  /** Returns the error code for a command whose batch exceeds the topic's `max.message.bytes`. */
+  readonly tooLargeError: (command: T["command"]) => Failure["error"];
+  readonly onLoaded: () => void;
+  /** Called when the log cannot be read. The shard is useless, but a new one may succeed. */
+  readonly onUnreadable: () => void;
+  /** Called when this broker stops leading the partition. */
+  readonly onEnded: () => void;
+}
+
+/** What a `ShardHandler` may use of its shard. */
+export interface Shard<T extends CoordinatorTypes> {
+  readonly leader: LeaderReplica;
+  /** The state after the latest plan. It includes changes that have not committed yet. */
+  readonly state: T["state"];
+  /** Runs a command of the coordinator itself. Resolves after the commit, to null if deferred. */
+  execute(command: T["command"]): Promise<ReplyOf<T> | null>;
+  /** Runs the key's wake command now. */
+  wake(key: string): void;
+}
+
+/** A command on its way through the pipeline. */
+interface Operation<T extends CoordinatorTypes> {
+  readonly command: T["command"];
+  readonly call: PendingCall<T["reply"]> | null;
+  /** Null until the command has been planned. */
+  plan: CoordinatorPlan<T> | null;
+  /** The waiting requests to which the plan replies. */
+  readonly released: (DeferredCall<T> & { readonly reply: ReplyOf<T> })[];
+}
+
+type Batch<T extends CoordinatorTypes> = LogBatch<T["record"]>;
+
+/**
+ * Runs a state machine on one partition of an internal topic for as long as this broker leads it.
+ * The shard loads the log, plans commands, appends their batches, replies after the commit and
+ * fires timers. Every write to the partition must go through it, including transaction markers,
+ * because a plan assumes that it knows the offset of its batch (docs/adr/0036).
+ */
+export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler<T>>
+  implements Shard<T>
+{
+  readonly leader: LeaderReplica;
+  readonly handler: H;
+  readonly #options: ShardOptions<T, H>;
+  readonly #log: CoordinatorLog<ImageOf<T>>;
+  readonly #pipeline: CommandPipeline<ImageOf<T>, Operation<T>, Batch<T>, null>;
+  readonly #timers: KeyTimers;
+  readonly #deferred = new DeferredCalls<T>();
+  #state: T["state"];
+  /** Set from a failed append until the rollback: the keys whose state must be rebuilt. */
+  #failedKeys: Set<string> | null = null;
+  #isLoaded = false;
+  #stopReason: Failure | null = null;
+
+  constructor(leader: LeaderReplica, options: ShardOptions<T, H>) {
+    const { machine, codec, clock, timers, wheel } = options;
+    this.leader = leader;
+    this.#options = options;
+    this.#state = machine.emptyState;
+    this.#timers = new KeyTimers({ clock, wheel, onDue: (key) => this.wake(key) });
+    this.#log = new CoordinatorLog<ImageOf<T>>({
+      ...options,
+      leader,
+      emptyImage: machine.emptyState.image,
+      replay: (image, bytes) => machine.replay(image, codec.decode(bytes)),
+      onLoaded: () => this.#takeOver(),
+      onUnreadable: (reason) => {
+        const fields = { partition: leader.name, reason: reason.message };
+        options.log.error("The coordinator cannot read its log and will retry", fields);
+        this.#stop(reason);
+        options.onUnreadable();
+      },
+      onEnded: () => {
+        this.#stop(failure("NOT_COORDINATOR", `This broker no longer leads ${leader.name}`));
+        options.onEnded();
+      },
+    });
+    this.#pipeline = new CommandPipeline<ImageOf<T>, Operation<T>, Batch<T>, null>({
+      core: {
+        plan: (image, operation) => this.#plan(image, operation),
+        replay: (image, batch) => machine.replay(image, [batch]),
+        encode: ([batch]) => codec.encode(batch as Batch<T>),
+      },
+      log: this.#log,
+      limits: {
+        entryBytesMax: leader.config.maxMessageBytes,
+        commandsInFlightMax: coordinatorCommandsInFlightMax,
+        bytesInFlightMax: coordinatorBytesInFlightMax,
+      },
+      timers,
+      onDiscarded: ({ command, plan }) => {
+        this.#failedKeys ??= new Set();
+        if (plan?.survivesFailedAppend !== true) this.#failedKeys.add(machine.keyOf(command));
+      },
+    });
+    this.handler = options.createHandler(this);
+  }
+
+  /** Starts loading the log. */
+  start(): void {
+    this.#log.start();
+  }
+
+  /** Detaches a shard whose log was unreadable from the partition, so that it can be replaced. */
+  detach(): void {
+    this.#log.stop();
+  }
+
+  get isLoading(): boolean {
+    return this.#stopReason === null && !this.#isLoaded;
+  }
+
+  get state(): T["state"] {
+    this.#rollBack();
+    return this.#state;
+  }
+
+  /** Returns why the shard cannot serve requests, or null if it can. */
+  checkActive(): Failure | null {
+    if (this.#stopReason !== null || this.#isLoaded) return this.#stopReason;
+    const message = `The coordinator is still loading ${this.leader.name}; retry`;
+    return failure("COORDINATOR_LOAD_IN_PROGRESS", message);
+  }
+
+  /** Runs a client's command, and replies to `call` after the commit or from a later plan. */
+  async submit(command: T["command"], call: PendingCall<T["reply"]>): Promise<void> {
+    const refused = this.checkActive() ?? (this.#pipeline.isFull ? overloaded(this.leader) : null);
+    const reply = refused ?? (await this.#run(command, call));
+    if (reply === null) call.cancelTimeout();
+    else call.respond(reply);
+  }
+
+  execute(command: T["command"]): Promise<ReplyOf<T> | null> {
+    const refused = this.checkActive();
+    return refused === null ? this.#run(command, null) : Promise.resolve(refused);
+  }
+
+  wake(key: string): void {
+    void this.execute(this.#options.machine.wakeCommand(key));
+  }
+
+  /**
+   * Returns the state with the committed image, for a request that only reads. A linearizable read
+   * first confirms the leadership, so it sees every commit that any coordinator has acknowledged.
+   */
+  async read({ isLinearizable }: { isLinearizable: boolean }): Promise<T["state"] | Failure> {
+    const inactive = this.checkActive();
+    if (inactive !== null) return inactive;
+    const refused = await (isLinearizable ? this.#log.confirmLeadership() : this.#log.confirm());
+    if (refused !== null) return this.#stopReason ?? unconfirmed(this.leader);
+    return this.#stopReason ?? { ...this.state, image: this.#log.committed() };
+  }
+
+  #takeOver(): void {
+    const { machine } = this.#options;
+    const image = this.#log.committed();
+    const keys = machine.keysOf(image);
+    this.#state = machine.restore({ ...machine.emptyState, image }, keys, this.#context());
+    this.#isLoaded = true;
+    for (const key of keys) this.#timers.set(key, machine.wakeAt(this.#state, key));
+    this.handler.onLoaded();
+    this.#options.onLoaded();
+  }
+
+  /**
+   * Undoes failed appends, if there were any. The image returns to the committed one plus the
+   * appends still in flight, and the affected keys are rebuilt from it exactly as on takeover. This
+   * runs on the next use of the state, because the log reports a series of failures one by one.
+   */
+  #rollBack(): void {
+    if (this.#failedKeys === null || this.#stopReason !== null) return;
+    const { machine } = this.#options;
+    const keys = [...this.#failedKeys];
+    this.#failedKeys = null;
+    const before = this.#state;
+    const image = this.#pipeline.plannedState();
+    this.#state = machine.restore({ ...before, image }, keys, this.#context());
+    for (const key of keys) {
+      this.#deferred.fail(key, notWritten(this.leader));
+      const atMs = machine.wakeAt(this.#state, key);
+      this.#timers.setWithBackoff(key, { atMs, delayMs: coordinatorRetryMs });
+      this.handler.onChanged?.({ key, before, reply: null });
+    }
+  }
+
+  #stop(reason: Failure): void {
+    this.#stopReason = reason;
+    this.#pipeline.stop();
+    this.#timers.clear();
+    this.#deferred.failAll(reason);
+    this.handler.onStopped(reason);
+  }
+
+  async #run(command: T["command"], call: Operation<T>["call"]): Promise<ReplyOf<T> | null> {
+    for (;;) {
+      const operation: Operation<T> = { command, call, plan: null, released: [] };
+      this.#rollBack();
+      const error = this.#errorOf(await this.#pipeline.submit(operation), command);
+      this.#rollBack();
+      for (const released of operation.released) {
+        released.call.respond(error ?? this.#revalidate(released.command, released.reply));
+      }
+      const { plan } = operation;
+      if (error !== null || plan === null) return error;
+      if (this.#stopReason === null) this.handler.onCommitted?.(command, plan);
+      if (plan.isPartial !== true) return plan.reply && this.#revalidate(command, plan.reply);
+    }
+  }
+
+  #plan(image: ImageOf<T>, operation: Operation<T>): Decision<ImageOf<T>, Batch<T>, null> {
+    const { machine } = this.#options;
+    const { command, call } = operation;
+    const key = machine.keyOf(command);
+    const before = { ...this.#state, image };
+    const plan = machine.plan(before, command, this.#context());
+    operation.plan = plan;
+    this.#state = plan.state;
+    if (plan.reply === null && call !== null) this.#deferred.add(key, { call, command });
+    for (const { call: callId, reply } of plan.deferredReplies ?? []) {
+      const deferred = this.#deferred.take(key, callId);
+      if (deferred !== undefined) operation.released.push({ ...deferred, reply });
+    }
+    this.#timers.set(key, machine.wakeAt(plan.state, key));
+    this.handler.onChanged?.({ key, before, reply: plan.reply });
+    const changes = plan.batch === null ? [] : [toLogBatch(plan.batch, this.leader.logEnd)];
+    return { changes, reply: null, state: plan.state.image };
+  }
+
+  #context(): T["context"] {
+    return this.handler.context(this.leader.logEnd);
+  }
+
+  #revalidate(command: T["command"], reply: ReplyOf<T>): ReplyOf<T> {
+    return this.#options.machine.revalidateReply?.(this.#state, command, reply) ?? reply;
+  }
+
+  #errorOf(result: Outcome<null>, command: T["command"]): Failure | null {
+    switch (result.outcome) {
+      case "done":
+        return null;
+      case "failed":
+        return result.failure;
+      case "tooLarge":
+        return failure(
+          this.#options.tooLargeError(command),
+          `The request needs a batch of ${result.sizeBytes} bytes, but ${this.leader.name} ` +
+            `allows only ${this.leader.config.maxMessageBytes} (max.message.bytes)`,
+        );
+      case "refused":
+        return this.#stopReason ?? notWritten(this.leader);
+      case "inDoubt":
+        return notWritten(this.leader);
+      default:
+        return unreachable(result);
+    }
+  }
+}
+
+function overloaded({ name }: LeaderReplica): Failure {
+  const message = `The coordinator of ${name} has too many writes in flight; retry`;
+  return failure("COORDINATOR_NOT_AVAILABLE", message);
+}
+
+function unconfirmed({ name }: LeaderReplica): Failure {
+  const message = `This broker could not confirm that it still leads ${name}; retry`;
+  return failure("COORDINATOR_NOT_AVAILABLE", message);
+}
+
+function notWritten(leader: LeaderReplica): Failure {
+  const reason = leader.checkAppendable(-1)?.message ?? `${leader.name} may have a new leader`;
+  return failure("COORDINATOR_NOT_AVAILABLE", `The coordinator's write may have failed: ${reason}`);
+}

@@ -1,0 +1,114 @@
+import { type Clock, type Failure, isFailure, type Rng, type Timers } from "@sordini/base";
+import {
+  consumerGroupOf,
+  groupsSubscribedTo,
+  memberBytesOf,
+  offsetsOfDeletedTopics,
+  type PlanContext,
+} from "@sordini/coordinators";
+import type { Shard } from "../coordinator/shard.ts";
+import type { ShardHandler, StateChange } from "../coordinator/state-machine.ts";
+import type { GroupTypes } from "./group-state-machine.ts";
+import type { MemberMemory } from "./member-memory.ts";
+import { MemberSessions } from "./member-sessions.ts";
+import { ResolvedPatterns, type ResolvedPatternsOptions } from "./resolved-patterns.ts";
+import type { SettingsInForce } from "./settings.ts";
+
+export interface GroupShardOptions extends Omit<ResolvedPatternsOptions, "onResolved"> {
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly rng: Rng;
+  readonly settings: SettingsInForce;
+  readonly memory: MemberMemory;
+}
+
+/**
+ * The impure side of the group coordinator for one partition of `__consumer_offsets`: member
+ * streams, pattern matching, memory accounting and the reaction to topic changes.
+ */
+export class GroupShard implements ShardHandler<GroupTypes> {
+  readonly sessions: MemberSessions;
+  readonly #shard: Shard<GroupTypes>;
+  readonly #options: GroupShardOptions;
+  readonly #patterns: ResolvedPatterns;
+  /** The bytes that each group has added to the broker's `MemberMemory`. */
+  readonly #memberBytes = new Map<string, number>();
+
+  constructor(shard: Shard<GroupTypes>, options: GroupShardOptions) {
+    this.#shard = shard;
+    this.#options = options;
+    this.sessions = new MemberSessions({
+      timers: options.timers,
+      image: () => shard.state.image,
+      execute: (command) => shard.execute(command),
+    });
+    this.#patterns = new ResolvedPatterns({
+      ...options,
+      onResolved: (groupId) => shard.wake(groupId),
+    });
+  }
+
+  context(): PlanContext {
+    const { clock, rng, settings, view, memory } = this.#options;
+    return {
+      now: clock.monotonicMs(),
+      wallMs: clock.wallMs(),
+      rng,
+      settings: settings.current,
+      cluster: view.image,
+      patterns: this.#patterns,
+      memberBytes: memory.bytes,
+    };
+  }
+
+  onLoaded(): void {
+    const { state } = this.#shard;
+    for (const groupId of state.liveGroups.keys()) {
+      this.#setMemberBytes(groupId, memberBytesOf(state, groupId));
+    }
+    this.sessions.takeOver();
+    // Topics may have been deleted while the partition had no coordinator.
+    void this.deleteOffsetsOfDeletedTopics();
+  }
+
+  onChanged({ key: groupId, before, reply }: StateChange<GroupTypes>): void {
+    const { state } = this.#shard;
+    const previous = consumerGroupOf(before.image, groupId);
+    const group = consumerGroupOf(state.image, groupId);
+    // A rejected heartbeat may have started to resolve a pattern too.
+    if (group?.members !== previous?.members || (reply !== null && isFailure(reply))) {
+      this.#patterns.retain(groupId, group);
+    }
+    if (group !== previous) this.sessions.onChanged(groupId);
+    this.#setMemberBytes(groupId, memberBytesOf(state, groupId));
+  }
+
+  onStopped(reason: Failure): void {
+    this.#patterns.clear();
+    for (const groupId of this.#memberBytes.keys()) this.#setMemberBytes(groupId, 0);
+    this.sessions.stop(reason);
+  }
+
+  /** Wakes the groups that may subscribe to these created, deleted or expanded topics. */
+  onTopics(names: ReadonlySet<string>): void {
+    this.#patterns.onTopics(names);
+    const groupIds = groupsSubscribedTo(this.#shard.state.image, names);
+    for (const groupId of groupIds) this.#shard.wake(groupId);
+  }
+
+  /** Deletes the committed offsets of topics that no longer exist. */
+  async deleteOffsetsOfDeletedTopics(): Promise<void> {
+    const images = { image: this.#shard.state.image, cluster: this.#options.view.image };
+    for (const topic of offsetsOfDeletedTopics(images)) {
+      const reply = await this.#shard.execute({ kind: "deleteTopicOffsets", ...topic });
+      // The next topic deletion or the next coordinator will find the remaining offsets.
+      if (reply === null || isFailure(reply)) return;
+    }
+  }
+
+  #setMemberBytes(groupId: string, bytes: number): void {
+    this.#options.memory.add(bytes - (this.#memberBytes.get(groupId) ?? 0));
+    if (bytes === 0) this.#memberBytes.delete(groupId);
+    else this.#memberBytes.set(groupId, bytes);
+  }
+}
