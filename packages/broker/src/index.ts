@@ -9,7 +9,7 @@ export * from "./limits.ts";
 export type * from "./groups/api.ts";
 export { excludeInternalTopics } from "./groups/internal-topic-patterns.ts";
 export { offsetsTopic } from "./groups/offsets-topic.ts";
-export { partitionOfGroup } from "./coordinator/internal-topic.ts";
+export { coordinatorPartitionOf } from "./coordinator/internal-topic.ts";
 export type { ReplicaView } from "./replicas/partition.ts";
 export * from "./replication-stream.ts";
 export { logConfigOf } from "./maintenance/replica-logs.ts";

@@ -6,7 +6,7 @@ import {
   utf8Decode,
   utf8Encode,
 } from "@sordini/base";
-import type { AskedCommand, GroupsApi, ReplyOf } from "../src/index.ts";
+import type { GroupRequest, GroupsApi, ReplyOf } from "../src/index.ts";
 import { callFrom } from "./client.ts";
 import type { TestCluster } from "./cluster.ts";
 
@@ -34,7 +34,7 @@ export class GroupClient {
   }
 
   /** Sends one request to one broker. */
-  at<C extends AskedCommand>(broker: NodeId, command: C): Promise<ReplyOf<C> | Failure> {
+  at<C extends GroupRequest>(broker: NodeId, command: C): Promise<ReplyOf<C> | Failure> {
     const groups = this.#groupsOf(broker);
     if (groups === undefined) return Promise.resolve(unreachable);
     return groups.submit(command, callFrom(`${this.#name}:1`, timeoutMs)).reply;
@@ -56,7 +56,7 @@ export class GroupClient {
   }
 
   /** Retries until the reply is not a retriable coordinator error. */
-  async send<C extends AskedCommand>(command: C): Promise<ReplyOf<C> | Failure> {
+  async send<C extends GroupRequest>(command: C): Promise<ReplyOf<C> | Failure> {
     for (;;) {
       if (this.#coordinator < 0) await this.find();
       const reply = await this.at(this.#coordinator, command);

@@ -3,7 +3,7 @@ import { topicByName, type TopicImage } from "@sordini/metadata";
 import { FileError } from "@sordini/storage";
 import { expect, test } from "vitest";
 import { callFrom } from "./client.ts";
-import { type MemberSession, memberTakeOverGraceMs, partitionOfGroup } from "../src/index.ts";
+import { type MemberSession, memberTakeOverGraceMs, coordinatorPartitionOf } from "../src/index.ts";
 import { TestCluster } from "./cluster.ts";
 import { corruptSegment } from "./corrupt-segment.ts";
 import { commitOf, GroupClient, GroupMember } from "./group-member.ts";
@@ -129,7 +129,7 @@ test("an isolated coordinator serves no committed offsets", async () => {
 
 /** The log ends of all replicas of the group's partition. */
 function logEnds(cluster: TestCluster, { groupId }: GroupClient): readonly unknown[] {
-  const name = `${offsetsTopic}-${partitionOfGroup(groupId, 50)}`;
+  const name = `${offsetsTopic}-${coordinatorPartitionOf(groupId, 50)}`;
   const replicas = [1, 2, 3].flatMap((id) => [...cluster.broker(id).replicas]);
   return replicas.filter((replica) => replica.name === name).map(({ log }) => log?.logEnd);
 }
@@ -139,17 +139,20 @@ test.each([
   { unreachable: "one follower", nodes: (followers: NodeId[]) => followers.slice(1) },
   { unreachable: "both followers", nodes: (followers: NodeId[]) => followers },
   { unreachable: "the controllers", nodes: () => [101, 102] },
-])("OffsetFetch responds promptly and writes nothing (unreachable: $unreachable)", async ({ nodes }) => {
-  const { cluster, client } = await startWithGroup();
-  expect(await outcome(cluster, client.commit("flights", 7))).toBeNull();
-  const { coordinator } = client;
-  const followers = [1, 2, 3].filter((id) => id !== coordinator);
-  for (const node of nodes(followers)) cluster.network.cut(coordinator, node);
-  for (let i = 0; i < 3; i++) {
-    expect(await outcome(cluster, client.committedAt(coordinator, "flights"), 100)).toBe(7);
-  }
-  expect(logEnds(cluster, client)).toEqual([1, 1, 1]);
-});
+])(
+  "OffsetFetch responds promptly and writes nothing (unreachable: $unreachable)",
+  async ({ nodes }) => {
+    const { cluster, client } = await startWithGroup();
+    expect(await outcome(cluster, client.commit("flights", 7))).toBeNull();
+    const { coordinator } = client;
+    const followers = [1, 2, 3].filter((id) => id !== coordinator);
+    for (const node of nodes(followers)) cluster.network.cut(coordinator, node);
+    for (let i = 0; i < 3; i++) {
+      expect(await outcome(cluster, client.committedAt(coordinator, "flights"), 100)).toBe(7);
+    }
+    expect(logEnds(cluster, client)).toEqual([1, 1, 1]);
+  },
+);
 
 test("a deposed coordinator serves no offset although one follower still follows it", async () => {
   const { cluster, client } = await startWithGroup();
@@ -186,7 +189,7 @@ test("a new coordinator serves nothing until it has loaded all commits", async (
 /** Restarts a follower of the group's partition, so that it must load from disk once it leads. */
 async function nextCoordinator(cluster: TestCluster, client: GroupClient) {
   const { topicId, partitions } = topicByName(cluster.controller.image, offsetsTopic) as TopicImage;
-  const partition = partitionOfGroup(client.groupId, partitions.size);
+  const partition = coordinatorPartitionOf(client.groupId, partitions.size);
   const ref = { topicId, partition };
   const next = cluster.state(ref).replicas.find((id) => id !== client.coordinator) as NodeId;
   await cluster.shutdown(next);
@@ -304,7 +307,7 @@ test("offsets expire only in a group that has no members", async () => {
   expect(await outcome(cluster, member.committed("flights"))).toBe(7);
 });
 
-test("a consumer group is assigned new partitions and new topics that match its pattern", async () => {
+test("a consumer group gets new partitions and topics that match its pattern", async () => {
   const { cluster, client } = await startWithGroup();
   let memberEpoch = 0;
   const beat = async (isJoining = false) => {
@@ -339,7 +342,7 @@ test("a consumer group is assigned new partitions and new topics that match its 
   expect((await beat())?.toSorted()).toEqual([1, 3]);
 });
 
-test("a stream member that dies with its coordinator is removed after a short grace period", async () => {
+test("a stream member that dies with its coordinator is removed promptly", async () => {
   const { cluster, client } = await startWithGroup();
   const { groupId } = client;
   const groups = async () => cluster.broker(await outcome(cluster, client.find())).groups;
@@ -391,7 +394,7 @@ function joining(groupId: string, topics: readonly string[]) {
   } as const;
 }
 
-test("a member whose session expires while its assignment commits does not receive it", async () => {
+test("a member that expires while its assignment commits does not receive it", async () => {
   const { cluster, client } = await startWithGroup();
   await configure(cluster, "group.consumer.session.timeout.ms", 100);
   expect(await outcome(cluster, client.commit("flights", 7))).toBeNull();

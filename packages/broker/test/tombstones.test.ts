@@ -3,7 +3,7 @@ import { topicByName, type TopicImage } from "@sordini/metadata";
 import { BatchBuilder, iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
 import { expect, test } from "vitest";
-import { partitionOfGroup } from "../src/index.ts";
+import { coordinatorPartitionOf } from "../src/index.ts";
 import { TestCluster } from "./cluster.ts";
 import { GroupClient } from "./group-member.ts";
 
@@ -187,7 +187,7 @@ test("a deleted offset stays deleted when an absent replica becomes coordinator"
     cluster.controller.image,
     "__consumer_offsets",
   ) as TopicImage;
-  const ref = { topicId, partition: partitionOfGroup("readers", partitions.size) };
+  const ref = { topicId, partition: coordinatorPartitionOf("readers", partitions.size) };
   const [first, second, absent] = cluster.state(ref).replicas as [NodeId, NodeId, NodeId];
   const tombstonesOn = (id: NodeId) =>
     [...cluster.broker(id).replicas].find(

@@ -12,7 +12,7 @@ interface Member {
   epoch: number;
   instanceId: string | null;
   owned: readonly TopicPartitions[];
-  /** The latest assignment that the member received. It becomes `owned` with the next `tell`. */
+  /** The latest assignment that the member received. It becomes `owned` with the next `report`. */
   assigned: readonly TopicPartitions[];
 }
 
@@ -85,9 +85,9 @@ export const consumerVerbs: Readonly<Record<string, Verb>> = {
       owned: [],
     });
   },
-  // tell GROUP NAME [topics=a,b] [holds]: sends a heartbeat with the owned partitions. With "holds"
+  // report GROUP NAME [topics=a,b] [holds]: a heartbeat with the owned partitions. With "holds"
   // the member has not revoked anything yet.
-  tell(world, command) {
+  report(world, command) {
     const topics = command.options.get("topics")?.split(",") ?? null;
     const member = memberOf(world, command.words[1] ?? "");
     if (!command.words.includes("holds")) member.owned = member.assigned;

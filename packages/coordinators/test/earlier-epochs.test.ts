@@ -6,7 +6,7 @@ import { newWorld, play } from "./play.ts";
 
 function afterHandOver() {
   const world = newWorld();
-  play(world, "enter g anna", "enter g bob", "tell g anna", "tell g anna", "tell g bob");
+  play(world, "enter g anna", "enter g bob", "report g anna", "report g anna", "report g bob");
   return world;
 }
 
@@ -25,15 +25,15 @@ test.each([
   expect(play(world, commit("flights-0=3", -1))).toContain("STALE_MEMBER_EPOCH");
   expect(play(world, "offsets g")).toBe("flights-0 at 1");
 
-  play(world, "exit g bob", "tell g anna", ...steps);
+  play(world, "exit g bob", "report g anna", ...steps);
   expect(play(world, commit("flights-3=4", 2))).toContain("STALE_MEMBER_EPOCH");
   expect(play(world, commit("flights-0=4", 1))).toContain("flights-0 ok");
 });
 
 test("an earlier epoch commits a partition that is being revoked", () => {
   const world = newWorld();
-  play(world, "enter g anna", "enter g carl topics=trains", "tell g anna", "enter g bob");
-  expect(play(world, "tell g anna holds")).toContain("epoch 2, has flights-0,1");
+  play(world, "enter g anna", "enter g carl topics=trains", "report g anna", "enter g bob");
+  expect(play(world, "report g anna holds")).toContain("epoch 2, has flights-0,1");
   expect(play(world, commit("flights-3=1", 1))).toContain("flights-3 ok");
 });
 

@@ -54,8 +54,15 @@ test("a recreated group loads even if the tombstone of the old group is missing"
 test("each revocation gets a full rebalance timeout, even right after another one", () => {
   const world = newWorld();
   play(world, "topic many 12", "enter g anna topics=many", "enter g bob topics=many");
-  play(world, "tell g anna", "wait 20", "enter g clara topics=many", "tell g bob", "tell g anna");
-  expect(play(world, "wait 20", "tell g anna holds")).toContain("anna: epoch 2");
+  play(
+    world,
+    "report g anna",
+    "wait 20",
+    "enter g clara topics=many",
+    "report g bob",
+    "report g anna",
+  );
+  expect(play(world, "wait 20", "report g anna holds")).toContain("anna: epoch 2");
   expect(play(world, "wait 11")).toContain("anna is gone");
 });
 
@@ -108,10 +115,17 @@ test("a subscription with the maximum number of topics survives a failover", () 
 
 test("a static member that was marked as temporarily gone is fenced, not given epoch -2", () => {
   const world = newWorld();
-  play(world, "enter g anna", "enter g bob instance=b", "tell g anna", "tell g anna", "tell g bob");
+  play(
+    world,
+    "enter g anna",
+    "enter g bob instance=b",
+    "report g anna",
+    "report g anna",
+    "report g bob",
+  );
   // The coordinator sends this heartbeat on behalf of a member whose stream broke.
-  play(world, "tell g bob", "pause g bob", "enter g clara", "enter g dora");
-  expect(play(world, "tell g bob epoch=2")).toContain("bob: FENCED_MEMBER_EPOCH");
+  play(world, "report g bob", "pause g bob", "enter g clara", "enter g dora");
+  expect(play(world, "report g bob epoch=2")).toContain("bob: FENCED_MEMBER_EPOCH");
 });
 
 test("an upgrade by a returning static member computes a target assignment", () => {
@@ -125,7 +139,7 @@ test("an upgrade does not reassign partitions that a cooperative member still ow
   play(world, "join g anna old owned=flights-0,1,2,3", "sync g anna anna=flights-0,1");
   expect(play(world, "enter g bob")).toContain("bob: epoch 2, has nothing");
   play(world, "join g anna owned=flights-0,1");
-  expect(play(world, "tell g bob")).toContain("bob: epoch 2, has flights-2,3");
+  expect(play(world, "report g bob")).toContain("bob: epoch 2, has flights-2,3");
 });
 
 test("a large offset deletion parses the subscriptions only once", () => {

@@ -1,5 +1,5 @@
 import { MalformedError, utf8Encode } from "@sordini/base";
-import { defaultsOf, type Format, layoutOf, type PlacedField } from "./layout.ts";
+import { defaultsOf, type Format, layoutOf, type ResolvedField } from "./layout.ts";
 import { stringBytesMax } from "./limits.ts";
 import type { MessageReader } from "./message-reader.ts";
 import type { Fields, FieldType } from "./schema.ts";
@@ -28,7 +28,7 @@ export function structDecoder(fields: Fields, format: Format): Decode {
   };
 }
 
-function taggedDecoder(tagged: ReadonlyMap<number, PlacedField>, format: Format) {
+function taggedDecoder(tagged: ReadonlyMap<number, ResolvedField>, format: Format) {
   const known = new Map(
     [...tagged].map(([tag, field]) => [tag, { ...field, decode: fieldDecoder(field, format) }]),
   );
@@ -52,7 +52,7 @@ function taggedDecoder(tagged: ReadonlyMap<number, PlacedField>, format: Format)
   };
 }
 
-type Slot = Pick<PlacedField, "name" | "type" | "isNullable">;
+type Slot = Pick<ResolvedField, "name" | "type" | "isNullable">;
 
 function fieldDecoder({ name, type, isNullable }: Slot, format: Format): Decode {
   const decode = valueDecoder({ name, type }, format);

@@ -1,5 +1,5 @@
 import { AssertionError, utf8Encode } from "@sordini/base";
-import { defaultsOf, type Format, layoutOf, type PlacedField } from "./layout.ts";
+import { defaultsOf, type Format, layoutOf, type ResolvedField } from "./layout.ts";
 import { stringBytesMax } from "./limits.ts";
 import { MessageWriter } from "./message-writer.ts";
 import type { Fields, FieldType } from "./schema.ts";
@@ -32,7 +32,7 @@ export function structEncoder(fields: Fields, format: Format): Encode {
   };
 }
 
-function taggedEncoder(tagged: ReadonlyMap<number, PlacedField>, format: Format) {
+function taggedEncoder(tagged: ReadonlyMap<number, ResolvedField>, format: Format) {
   const encoders = [...tagged].map(([tag, field]) => ({
     ...field,
     tag,
@@ -53,7 +53,7 @@ function taggedEncoder(tagged: ReadonlyMap<number, PlacedField>, format: Format)
 }
 
 /** A tagged field that has its default value is omitted. */
-function isDefault(value: unknown, field: Pick<PlacedField, "type" | "default">): boolean {
+function isDefault(value: unknown, field: Pick<ResolvedField, "type" | "default">): boolean {
   if (value === undefined || value === field.default) return true;
   if (value === null || field.default === null) return false;
   if (field.type.kind === "array") return (value as readonly unknown[]).length === 0;
@@ -64,7 +64,7 @@ function isDefault(value: unknown, field: Pick<PlacedField, "type" | "default">)
   );
 }
 
-function fieldEncoder({ name, type, isNullable }: PlacedField, format: Format): Encode {
+function fieldEncoder({ name, type, isNullable }: ResolvedField, format: Format): Encode {
   const encode = valueEncoder(type, format);
   const encodeNull = isNullable ? nullEncoder(type, format) : () => rejectNull(name, format);
   const isMarked = isNullable && type.kind === "struct";

@@ -1,8 +1,8 @@
 export { type Api, type RequestOf, type ResponseOf, speaks } from "./api.ts";
 export * from "./apis.ts";
 export * from "./frames.ts";
-export { layoutOf, type PlacedField } from "./layout.ts";
+export { layoutOf, type ResolvedField } from "./layout.ts";
 export * from "./limits.ts";
-export { operationsNotAsked } from "./messages/shared.ts";
+export { operationsOmitted } from "./messages/shared.ts";
 export type { Draft, FieldType, Message } from "./schema.ts";
 export * from "./stored-data.ts";

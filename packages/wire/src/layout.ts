@@ -9,7 +9,7 @@ export interface Format {
   readonly isFlexible: boolean;
 }
 
-export interface PlacedField {
+export interface ResolvedField {
   readonly name: string;
   readonly type: FieldType;
   readonly isNullable: boolean;
@@ -19,15 +19,15 @@ export interface PlacedField {
 /** The fields of a struct in one version. */
 export interface Layout {
   /** The untagged fields, in wire order. */
-  readonly plain: readonly PlacedField[];
+  readonly plain: readonly ResolvedField[];
   /** The tagged fields, by tag. */
-  readonly tagged: ReadonlyMap<number, PlacedField>;
+  readonly tagged: ReadonlyMap<number, ResolvedField>;
 }
 
 /** Returns the fields that a struct has in one version. */
 export function layoutOf(fields: Fields, { version }: Format): Layout {
-  const plain: PlacedField[] = [];
-  const tagged: [number, PlacedField][] = [];
+  const plain: ResolvedField[] = [];
+  const tagged: [number, ResolvedField][] = [];
   for (const [name, { type, options }] of Object.entries(fields)) {
     const { since = 0, until = Number.POSITIVE_INFINITY, nullable, tag } = options;
     if (version < since || version > until) continue;

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { type Api, apis, encodeRequest } from "../src/index.ts";
 import { fromJson, toJson } from "./as-json.ts";
-import { askKafka, type Written } from "./ask-kafka.ts";
+import { encodeWithKafka, type Written } from "./encode-with-kafka.ts";
 import { readRequest, responseBytes, type Value } from "./other-clients.ts";
 
 // For every API and version, our encoding must equal Apache Kafka's byte for byte, and must decode
@@ -11,7 +11,7 @@ import { readRequest, responseBytes, type Value } from "./other-clients.ts";
 const file = new URL("../testdata/kafka.jsonl", import.meta.url);
 const { KAFKA_CLASSPATH: classpath } = process.env;
 if (classpath !== undefined) {
-  const lines = askKafka(classpath).map((message) => `${JSON.stringify(message)}\n`);
+  const lines = encodeWithKafka(classpath).map((message) => `${JSON.stringify(message)}\n`);
   writeFileSync(file, lines.join(""));
 }
 const lines = readFileSync(file, "utf8").trimEnd().split("\n");

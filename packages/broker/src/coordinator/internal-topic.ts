@@ -45,7 +45,7 @@ export class InternalTopic {
   /** Returns the key's partition, or undefined if the topic does not exist yet. */
   partitionOf(key: string): PartitionState | undefined {
     const topic = topicByName(this.#options.view.image, this.#options.topic.name);
-    return topic?.partitions.get(partitionOfGroup(key, topic.partitions.size));
+    return topic?.partitions.get(coordinatorPartitionOf(key, topic.partitions.size));
   }
 
   /** Returns the leader of the key's partition, or COORDINATOR_NOT_AVAILABLE. */
@@ -108,7 +108,7 @@ function createCommandOf(spec: InternalTopicSpec): CreateTopics {
 }
 
 /** Returns the partition number of a key. As in Kafka, it derives from Java's `String.hashCode`. */
-export function partitionOfGroup(key: string, partitions: number): number {
+export function coordinatorPartitionOf(key: string, partitions: number): number {
   let hash = 0;
   for (let i = 0; i < key.length; i++) hash = (Math.imul(hash, 31) + key.charCodeAt(i)) | 0;
   return hash === minInt32 ? 0 : Math.abs(hash) % partitions;

@@ -42,7 +42,7 @@ export interface GroupsApi {
    * Runs a command of a member or an administrator, and replies once it has committed or the call
    * has timed out. JoinGroup and SyncGroup may wait for other members beyond that timeout.
    */
-  submit<C extends AskedCommand>(command: C, call: Call): GroupCall<C>;
+  submit<C extends GroupRequest>(command: C, call: Call): GroupCall<C>;
   /**
    * Attaches a stream to a member of a consumer group (KIP-848) and ends the member's previous
    * stream. The member still joins and commits through `submit`. If `memberId` is empty, the
@@ -54,7 +54,7 @@ export interface GroupsApi {
    * error and yields a null offset.
    */
   fetchOffsets(
-    requests: readonly OffsetsAsked[],
+    requests: readonly GroupOffsetsRequest[],
     call: Call,
   ): Promise<readonly (readonly FetchedOffset[] | Failure)[]>;
   /**
@@ -97,7 +97,7 @@ export interface MemberSession {
 }
 
 /** A command in flight. */
-export interface GroupCall<C extends AskedCommand> {
+export interface GroupCall<C extends GroupRequest> {
   readonly reply: Promise<ReplyOf<C> | Failure>;
   /**
    * Abandons the reply because the connection closed. The member stays until its session expires,
@@ -124,10 +124,10 @@ interface Commands {
   readonly deleteGroup: { request: DeleteGroup; reply: Done };
 }
 
-export type AskedCommand = Commands[keyof Commands]["request"];
-export type ReplyOf<C extends AskedCommand> = Commands[C["kind"]]["reply"];
+export type GroupRequest = Commands[keyof Commands]["request"];
+export type ReplyOf<C extends GroupRequest> = Commands[C["kind"]]["reply"];
 
-export interface OffsetsAsked {
+export interface GroupOffsetsRequest {
   readonly groupId: string;
   /** The partitions to fetch, or null for all that have a committed offset. */
   readonly partitions: readonly PartitionName[] | null;

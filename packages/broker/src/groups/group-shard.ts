@@ -12,13 +12,13 @@ import type { GroupTypes } from "./group-state-machine.ts";
 import type { MemberMemory } from "./member-memory.ts";
 import { MemberSessions } from "./member-sessions.ts";
 import { ResolvedPatterns, type ResolvedPatternsOptions } from "./resolved-patterns.ts";
-import type { SettingsInForce } from "./settings.ts";
+import type { GroupSettingsCache } from "./settings.ts";
 
 export interface GroupShardOptions extends Omit<ResolvedPatternsOptions, "onResolved"> {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly rng: Rng;
-  readonly settings: SettingsInForce;
+  readonly settings: GroupSettingsCache;
   readonly memory: MemberMemory;
 }
 

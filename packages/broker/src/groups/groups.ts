@@ -34,13 +34,13 @@ import { type CoordinatorPorts, CoordinatorRuntime } from "../coordinator/runtim
 import { groupMentionsMax, patternMatchesPerTickMax, patternMsPerTickMax } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type {
-  AskedCommand,
+  GroupRequest,
   GroupCall,
   GroupsApi,
   MemberEvents,
   MemberName,
   MemberSession,
-  OffsetsAsked,
+  GroupOffsetsRequest,
   ReplyOf,
 } from "./api.ts";
 import { GroupShard } from "./group-shard.ts";
@@ -50,7 +50,7 @@ import { MemberMemory } from "./member-memory.ts";
 import { sessionMemberPrefix } from "./member-sessions.ts";
 import { offsetsTopicSpec } from "./offsets-topic.ts";
 import type { MatchTopics } from "./resolved-patterns.ts";
-import { SettingsInForce } from "./settings.ts";
+import { GroupSettingsCache } from "./settings.ts";
 
 export interface GroupsOptions extends CoordinatorPorts {
   readonly view: ClusterView;
@@ -65,7 +65,7 @@ export class Groups implements GroupsApi {
   readonly #runtime: CoordinatorRuntime<GroupTypes, GroupShard>;
 
   constructor(options: GroupsOptions) {
-    const settings = new SettingsInForce(options.view);
+    const settings = new GroupSettingsCache(options.view);
     const memory = new MemberMemory(options.log, () => settings.current.memberBytesMax);
     const scheduler = new FairScheduler<object>({
       timers: options.timers,
@@ -110,7 +110,7 @@ export class Groups implements GroupsApi {
     return this.#runtime.coordinatorOf(groupId, timeoutMs);
   }
 
-  submit<C extends AskedCommand>(request: C, { caller, timeoutMs }: Call): GroupCall<C> {
+  submit<C extends GroupRequest>(request: C, { caller, timeoutMs }: Call): GroupCall<C> {
     const call = this.#runtime.newCall(timeoutMs);
     const clientHost = `/${caller.address.replace(/:\d+$/, "")}`;
     const client = { call: call.id, clientId: caller.clientId, clientHost };
@@ -154,7 +154,7 @@ export class Groups implements GroupsApi {
   }
 
   fetchOffsets(
-    requests: readonly OffsetsAsked[],
+    requests: readonly GroupOffsetsRequest[],
     { timeoutMs }: Call,
   ): Promise<readonly (readonly FetchedOffset[] | Failure)[]> {
     const groupIds = requests.map(({ groupId }) => groupId);

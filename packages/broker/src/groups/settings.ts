@@ -2,7 +2,7 @@ import type { GroupSettings } from "@sordini/coordinators";
 import type { ClusterView } from "../controller/cluster-view.ts";
 
 /** The effective group settings, cached until a dynamic config changes. */
-export class SettingsInForce {
+export class GroupSettingsCache {
   readonly #view: ClusterView;
   #configs: ClusterView["image"]["configs"] | null = null;
   #settings: GroupSettings | null = null;

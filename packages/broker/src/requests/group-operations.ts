@@ -7,11 +7,11 @@ import type {
   OffsetResult,
 } from "@sordini/coordinators";
 import type {
-  AskedCommand,
+  GroupRequest,
   MemberEvents,
   MemberName,
   MemberSession,
-  OffsetsAsked,
+  GroupOffsetsRequest,
   ReplyOf,
 } from "../groups/api.ts";
 import { cluster, group, type Permissions, topic, transactionalId } from "./authorizer.ts";
@@ -89,7 +89,7 @@ export type VisibleOffset = FetchedOffset & { readonly denial?: Failure };
 
 /** Reads the committed offsets of each group. */
 export const fetchOffsets = operation<
-  readonly OffsetsAsked[],
+  readonly GroupOffsetsRequest[],
   readonly (readonly VisibleOffset[] | Failure)[]
 >({
   authorize(requests, permissions) {
@@ -166,10 +166,10 @@ export const describeConsumerGroups = operation<
   handle: (groupIds, { core, context }) => core.groups.describeConsumerGroups(groupIds, context),
 });
 
-type CommandOf<Kind> = Extract<AskedCommand, { readonly kind: Kind }>;
+type CommandOf<Kind> = Extract<GroupRequest, { readonly kind: Kind }>;
 
 /** Returns the row of a command that the group's coordinator runs. */
-function groupCommand<Kind extends AskedCommand["kind"]>(
+function groupCommand<Kind extends GroupRequest["kind"]>(
   authorize: Rule<CommandOf<Kind>, ReplyOf<CommandOf<Kind>>>,
 ): Operation<CommandOf<Kind>, ReplyOf<CommandOf<Kind>>> {
   return {

@@ -8,7 +8,7 @@ import {
   topicCreationsMax,
 } from "@sordini/broker";
 import { isInternalTopic } from "@sordini/metadata";
-import { apis, operationsNotAsked, type RequestOf, zeroUuid } from "@sordini/wire";
+import { apis, operationsOmitted, type RequestOf, zeroUuid } from "@sordini/wire";
 import { ClosingError } from "../connections/closing-error.ts";
 import { metadataCatchUpMsMax, quickRetryMs } from "../limits.ts";
 import { authorizedOperationsOn } from "../translate/authorized-operations.ts";
@@ -44,7 +44,7 @@ export const metadata = handler({
       controllerId: adminBroker(brokers, broker.metadata.controllerId),
       clusterAuthorizedOperations: request.includeClusterAuthorizedOperations
         ? authorizedOperationsOn(clusterResource, context)
-        : operationsNotAsked,
+        : operationsOmitted,
       topics,
     };
   },
@@ -78,7 +78,7 @@ async function describeTopics(request: Request, context: MetadataContext) {
     partitions: broker.metadata.partitionsOf(topic).map((each) => toPartition(each, live)),
     topicAuthorizedOperations: request.includeTopicAuthorizedOperations
       ? authorizedOperationsOn({ type: "topic", name: topic.name }, context)
-      : operationsNotAsked,
+      : operationsOmitted,
   });
   const topics = selectorsOf(request, version);
   const described = await broker.describeTopics({ topics }, context, (found, pause) => {

@@ -1,5 +1,5 @@
 import { errorCode, type Failure, isFailure } from "@sordini/base";
-import type { OffsetsAsked, VisibleOffset } from "@sordini/broker";
+import type { GroupOffsetsRequest, VisibleOffset } from "@sordini/broker";
 import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
 import { byTopic, nameOf, type OffsetTopic, topicIdsSince } from "../translate/offset-topics.ts";
 import { resultAt } from "../translate/outcome.ts";
@@ -47,7 +47,7 @@ function onlyGroupOf({ groupId, topics }: Request): Group {
   return { groupId, memberId: null, memberEpoch: -1, topics: named };
 }
 
-function toQuery(group: Group, requireStable: boolean, { broker }: Context): OffsetsAsked {
+function toQuery(group: Group, requireStable: boolean, { broker }: Context): GroupOffsetsRequest {
   const { groupId, memberId, memberEpoch: generation } = group;
   const partitions = partitionsOf(group)?.map(({ partition, ...topic }) => {
     return { topic: nameOf(broker, topic), partition };

@@ -1,6 +1,6 @@
 import { type Failure, failure, isFailure, quoted } from "@sordini/base";
 import type { GroupDescription } from "@sordini/coordinators";
-import { apis, operationsNotAsked } from "@sordini/wire";
+import { apis, operationsOmitted } from "@sordini/wire";
 import { authorizedOperationsOn } from "../translate/authorized-operations.ts";
 import { outcomeOf, resultAt } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
@@ -19,7 +19,7 @@ export const describeGroups = handler({
       groupId,
       authorizedOperations: includeAuthorizedOperations
         ? authorizedOperationsOn({ type: "group", name: groupId }, context)
-        : operationsNotAsked,
+        : operationsOmitted,
       ...toGroup(resultAt(results, index), context.version),
     }));
     return { groups };

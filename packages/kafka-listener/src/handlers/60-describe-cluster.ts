@@ -1,6 +1,6 @@
 import { failure } from "@sordini/base";
 import { clusterResource } from "@sordini/broker";
-import { apis, operationsNotAsked } from "@sordini/wire";
+import { apis, operationsOmitted } from "@sordini/wire";
 import { authorizedOperationsOn } from "../translate/authorized-operations.ts";
 import { orClose, outcomeOf } from "../translate/outcome.ts";
 import { adminBroker, brokersOn } from "../translate/brokers.ts";
@@ -30,7 +30,7 @@ export const describeCluster = handler({
       brokers: nodes.map(({ nodeId: brokerId, ...node }) => ({ brokerId, ...node })),
       clusterAuthorizedOperations: request.includeClusterAuthorizedOperations
         ? authorizedOperationsOn(clusterResource, context)
-        : operationsNotAsked,
+        : operationsOmitted,
     };
   },
 });

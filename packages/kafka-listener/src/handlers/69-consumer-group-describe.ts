@@ -4,7 +4,7 @@ import type {
   ConsumerMemberDescription,
   TopicPartitions,
 } from "@sordini/coordinators";
-import { apis, operationsNotAsked } from "@sordini/wire";
+import { apis, operationsOmitted } from "@sordini/wire";
 import { emptyGroupId } from "../translate/group-id.ts";
 import { authorizedOperationsOn } from "../translate/authorized-operations.ts";
 import { outcomeOf, resultAt } from "../translate/outcome.ts";
@@ -37,7 +37,7 @@ export const consumerGroupDescribe = handler({
         members: group.members.map((member) => toMember(member, broker)),
         authorizedOperations: includeAuthorizedOperations
           ? authorizedOperationsOn({ type: "group", name: groupId }, context)
-          : operationsNotAsked,
+          : operationsOmitted,
       };
     });
     return { groups };

@@ -1,6 +1,6 @@
 import { api } from "../api.ts";
 import { array, bool, int16, int32, string, uuid } from "../schema.ts";
-import { operationsNotAsked } from "./shared.ts";
+import { operationsOmitted } from "./shared.ts";
 
 export const metadata = api({
   key: 3,
@@ -40,9 +40,9 @@ export const metadata = api({
         isrNodes: array(int32),
         offlineReplicas: array(int32, { since: 5 }),
       }),
-      topicAuthorizedOperations: int32({ since: 8, default: operationsNotAsked }),
+      topicAuthorizedOperations: int32({ since: 8, default: operationsOmitted }),
     }),
-    clusterAuthorizedOperations: int32({ since: 8, until: 10, default: operationsNotAsked }),
+    clusterAuthorizedOperations: int32({ since: 8, until: 10, default: operationsOmitted }),
     errorCode: int16({ since: 13 }),
   },
 });

@@ -1,6 +1,6 @@
 import { api } from "../api.ts";
 import { array, bool, bytes, int16, int32, string } from "../schema.ts";
-import { operationsNotAsked } from "./shared.ts";
+import { operationsOmitted } from "./shared.ts";
 
 export const describeGroups = api({
   key: 15,
@@ -25,7 +25,7 @@ export const describeGroups = api({
         memberMetadata: bytes(),
         memberAssignment: bytes(),
       }),
-      authorizedOperations: int32({ since: 3, default: operationsNotAsked }),
+      authorizedOperations: int32({ since: 3, default: operationsOmitted }),
     }),
   },
 });

@@ -1,6 +1,6 @@
 import { api } from "../api.ts";
 import { array, bool, int16, int32, int8, string } from "../schema.ts";
-import { operationsNotAsked } from "./shared.ts";
+import { operationsOmitted } from "./shared.ts";
 
 export const describeCluster = api({
   key: 60,
@@ -26,6 +26,6 @@ export const describeCluster = api({
       rack: string({ nullable: true, default: null }),
       isFenced: bool({ since: 2 }),
     }),
-    clusterAuthorizedOperations: int32({ default: operationsNotAsked }),
+    clusterAuthorizedOperations: int32({ default: operationsOmitted }),
   },
 });

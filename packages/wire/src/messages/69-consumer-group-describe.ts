@@ -1,6 +1,6 @@
 import { api } from "../api.ts";
 import { array, bool, int16, int32, int8, string, struct, uuid } from "../schema.ts";
-import { operationsNotAsked } from "./shared.ts";
+import { operationsOmitted } from "./shared.ts";
 
 const assignment = {
   topicPartitions: array({ topicId: uuid(), topicName: string(), partitions: array(int32) }),
@@ -35,7 +35,7 @@ export const consumerGroupDescribe = api({
         targetAssignment: struct(assignment),
         memberType: int8({ since: 1, default: -1 }),
       }),
-      authorizedOperations: int32({ default: operationsNotAsked }),
+      authorizedOperations: int32({ default: operationsOmitted }),
     }),
   },
 });

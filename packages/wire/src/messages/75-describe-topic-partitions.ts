@@ -1,6 +1,6 @@
 import { api } from "../api.ts";
 import { array, bool, int16, int32, string, struct, uuid } from "../schema.ts";
-import { operationsNotAsked } from "./shared.ts";
+import { operationsOmitted } from "./shared.ts";
 
 export const describeTopicPartitions = api({
   key: 75,
@@ -33,7 +33,7 @@ export const describeTopicPartitions = api({
         lastKnownElr: array(int32, { nullable: true, default: null }),
         offlineReplicas: array(int32),
       }),
-      topicAuthorizedOperations: int32({ default: operationsNotAsked }),
+      topicAuthorizedOperations: int32({ default: operationsOmitted }),
     }),
     nextCursor: struct(
       { topicName: string(), partitionIndex: int32() },

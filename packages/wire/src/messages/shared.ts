@@ -15,4 +15,4 @@ export const nodeEndpoint = {
 };
 
 /** The value of an authorized-operations field when the client did not request it. */
-export const operationsNotAsked = -0x8000_0000;
+export const operationsOmitted = -0x8000_0000;

@@ -1,4 +1,4 @@
-import { offsetsTopic, partitionOfGroup } from "@sordini/broker";
+import { offsetsTopic, coordinatorPartitionOf } from "@sordini/broker";
 import { type ConsumedRecord, type Consumer, type ConsumerOptions, string } from "@sordini/client";
 import { topicByName } from "@sordini/metadata";
 import { createSdk } from "../../src/workload/sdk-client.ts";
@@ -83,7 +83,7 @@ export class GroupFixture {
   get coordinator() {
     const { cluster } = this.small;
     const partitions = topicByName(cluster.image, offsetsTopic)?.partitions;
-    return cluster.node(partitions?.get(partitionOfGroup(group, partitions.size))?.leader ?? -1);
+    return cluster.node(partitions?.get(coordinatorPartitionOf(group, partitions.size))?.leader ?? -1);
   }
 
   /** Returns the committed offset of each partition. */

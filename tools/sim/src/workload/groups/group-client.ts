@@ -1,10 +1,10 @@
 import { type Failure, isFailure, type Millis, type NodeId } from "@sordini/base";
 import {
-  type AskedCommand,
+  type GroupRequest,
   type GroupsApi,
-  type OffsetsAsked,
+  type GroupOffsetsRequest,
   offsetsTopic,
-  partitionOfGroup,
+  coordinatorPartitionOf,
   type ReplyOf,
 } from "@sordini/broker";
 import type { CommitOffsetsReply, DeleteOffsetsReply } from "@sordini/coordinators";
@@ -62,7 +62,7 @@ export class GroupClient {
   /** The partition that stores the group, according to the committed metadata. */
   get partition(): PartitionState | undefined {
     const topic = topicByName(this.client.cluster.image, offsetsTopic);
-    return topic?.partitions.get(partitionOfGroup(this.groupId, topic.partitions.size));
+    return topic?.partitions.get(coordinatorPartitionOf(this.groupId, topic.partitions.size));
   }
 
   /** False if the client's coordinator is unknown or has been replaced. */
@@ -75,7 +75,7 @@ export class GroupClient {
     this.#coordinator = broker;
   }
 
-  async submit<C extends AskedCommand>(command: C): Promise<Outcome<ReplyOf<C>>> {
+  async submit<C extends GroupRequest>(command: C): Promise<Outcome<ReplyOf<C>>> {
     const timeoutMs = isJoining(command) ? joinMs : requestMs;
     const call = { caller: this.#caller, timeoutMs };
     const submit = (groups: GroupsApi) => groups.submit(command, call).reply;
@@ -163,7 +163,7 @@ export class GroupClient {
 
   /** Returns the committed offset, null if there is none, or undefined if the request failed. */
   async committed(partition: PartitionName): Promise<number | null | undefined> {
-    const request: OffsetsAsked = {
+    const request: GroupOffsetsRequest = {
       groupId: this.groupId,
       partitions: [partition],
       reader: null,
@@ -219,7 +219,7 @@ function firstResultOf(reply: Outcome<CommitOffsetsReply | DeleteOffsetsReply>):
   return reply.offsets[0]?.failure ?? "done";
 }
 
-function isJoining(command: AskedCommand): boolean {
+function isJoining(command: GroupRequest): boolean {
   const { kind } = command;
   if (kind === "consumerHeartbeat") return command.memberEpoch === 0;
   return kind === "joinGroup" || kind === "syncGroup";

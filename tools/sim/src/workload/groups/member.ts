@@ -1,5 +1,5 @@
 import { type Failure, isFailure, type Millis } from "@sordini/base";
-import type { AskedCommand, ReplyOf } from "@sordini/broker";
+import type { GroupRequest, ReplyOf } from "@sordini/broker";
 import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import type { Commits } from "../../checkers/groups/commits.ts";
 import type { Owner, Ownership } from "../../checkers/groups/ownership.ts";
@@ -85,7 +85,7 @@ export abstract class GroupMember extends LoadLoop {
   protected abstract leave(): Promise<void>;
 
   /** Sends a command as this member. A successful response renews its ownership. */
-  protected async send<C extends AskedCommand>(command: C): Promise<Outcome<ReplyOf<C>>> {
+  protected async send<C extends GroupRequest>(command: C): Promise<Outcome<ReplyOf<C>>> {
     const sentMs = this.client.nowMs;
     const reply = await this.client.submit(command);
     const isAccepted = reply !== null && !isFailure<object>(reply);

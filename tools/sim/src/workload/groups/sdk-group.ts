@@ -1,4 +1,4 @@
-import { offsetsTopic, partitionOfGroup } from "@sordini/broker";
+import { offsetsTopic, coordinatorPartitionOf } from "@sordini/broker";
 import {
   type PartitionRef,
   partitionsOf,
@@ -52,7 +52,7 @@ export class SdkGroup {
   /** The partition that stores the group, or undefined until the offsets topic exists. */
   get partition(): PartitionState | undefined {
     const partitions = topicByName(this.#cluster.image, offsetsTopic)?.partitions;
-    return partitions?.get(partitionOfGroup(groupId, partitions.size));
+    return partitions?.get(coordinatorPartitionOf(groupId, partitions.size));
   }
 
   /** Null once all members are in one epoch and own all partitions (L5), or else the reason. */

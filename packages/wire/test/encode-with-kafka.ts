@@ -20,7 +20,7 @@ export type Written = Message & { readonly bytes: string };
  * Encodes random messages of every API and version with Apache Kafka's own code. `classpath` must
  * contain the jars of kafka-clients and jackson-databind.
  */
-export function askKafka(classpath: string): readonly Written[] {
+export function encodeWithKafka(classpath: string): readonly Written[] {
   const messages = Object.values(apis).flatMap((api: Api) =>
     versionsOf(api).flatMap((version) => [
       randomMessage(`${api.name}Request`, version, api.request),
