@@ -104,6 +104,7 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
   broker: [
     ["requests", "maintenance"],
     ["produce", "fetch", "replicate", "groups"],
+    ["coordinator"],
     ["replicas"],
     ["controller"],
     ["admission"],

@@ -83,7 +83,9 @@ export class GroupFixture {
   get coordinator() {
     const { cluster } = this.small;
     const partitions = topicByName(cluster.image, offsetsTopic)?.partitions;
-    return cluster.node(partitions?.get(coordinatorPartitionOf(group, partitions.size))?.leader ?? -1);
+    return cluster.node(
+      partitions?.get(coordinatorPartitionOf(group, partitions.size))?.leader ?? -1,
+    );
   }
 
   /** Returns the committed offset of each partition. */
