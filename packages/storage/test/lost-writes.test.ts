@@ -17,7 +17,7 @@ import {
   tinyLimits,
 } from "./world.ts";
 
-/** Kills a start at each of its file operations in tick, and yields each resulting disk. */
+/** Kills a start at each of its file operations in turn, and yields each resulting disk. */
 async function* killedStarts(files: MemoryFiles): AsyncGenerator<MemoryFiles> {
   for (let operations = 0, hasOpened = false; !hasOpened; operations++) {
     const dying = new MemoryFiles(files.image());

@@ -70,7 +70,7 @@ export class Reserve {
    * Returns undefined after `close`.
    */
   checkFreeSpace(): Promise<FreeSpace | undefined> {
-    return this.#enqueue(() => this.#space());
+    return this.#enqueue(() => this.#checkFreeSpace());
   }
 
   /** Refuses further operations, and resolves when the running ones have ended. */
@@ -95,7 +95,7 @@ export class Reserve {
     }
   }
 
-  async #space(): Promise<FreeSpace> {
+  async #checkFreeSpace(): Promise<FreeSpace> {
     let freeBytes: number | null = null;
     try {
       freeBytes = await this.#files.freeBytes(this.#directory);

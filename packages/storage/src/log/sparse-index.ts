@@ -13,7 +13,7 @@ export interface IndexPoint {
  * scan forward from a point and verify the offsets, and a missing or corrupt file is rebuilt.
  *
  * A full index drops every second point and doubles its interval, so it never takes more than
- * segment 200 KiB of memory, however large the segment is.
+ * about 200 KiB of memory, however large the segment is.
  */
 export class SparseIndex {
   readonly #segmentBase: Offset;

@@ -36,13 +36,13 @@ export function previewLogRepair(
 export interface RepairSteps {
   /** Closes the log, so that its old files are no longer in use. */
   readonly closeLog: () => Promise<void>;
-  /** Durably records the state of the repaired log, once its new files are in context. */
+  /** Durably records the state of the repaired log, once its new files are in place. */
   readonly adopt: (state: LogState) => Promise<void>;
 }
 
 /**
  * Rebuilds a log from its readable batches. It syncs the new files, quarantines the old ones, moves
- * the new ones into context, and only then records the new state. After a crash in between, the old
+ * the new ones into place, and only then records the new state. After a crash in between, the old
  * state does not match the files, so the log is found corrupt and can be repaired again.
  */
 export function repairLog(
