@@ -10,7 +10,7 @@ import {
   type ResponseOf,
 } from "@sordini/wire";
 import { ClosingError } from "./connections/closing-error.ts";
-import type { Answer, Pipelining } from "./connections/connection.ts";
+import type { EncodedResponse, Pipelining } from "./connections/connection.ts";
 import { unsupportedVersion } from "./handlers/18-api-versions.ts";
 import type { Context, Handler } from "./handlers/handler.ts";
 import { handlers } from "./handlers/handlers.ts";
@@ -39,7 +39,7 @@ export function dispatch(
   frame: Uint8Array,
   { callerOf, ...shared }: ConnectionContext,
   pipelining: Pipelining,
-): Promise<Answer | null> | Answer | null {
+): Promise<EncodedResponse | null> | EncodedResponse | null {
   const incoming = openRequest(frame);
   const { apiKey, apiVersion, clientId } = incoming.header;
   const handler = handlers.get(apiKey);
@@ -110,7 +110,7 @@ export function isProduce(frame: Uint8Array): boolean {
 }
 
 /** Only ApiVersions has a response for a version that is not supported (KIP-511). */
-function refuseVersion({ header }: IncomingRequest, handler: Handler): Answer {
+function refuseVersion({ header }: IncomingRequest, handler: Handler): EncodedResponse {
   const { apiKey, apiVersion, correlationId } = header;
   if (apiKey !== apiVersionsKey) {
     throw new MalformedError(`${handler.api.name} v${apiVersion} is not supported`);

@@ -56,7 +56,7 @@ export class KafkaServer {
   readonly #options: KafkaServerOptions;
   readonly #warnings: RateLimitedLogger;
   readonly #fetchSessionCache = new FetchSessionCache();
-  readonly #connections = new Set<Served>();
+  readonly #connections = new Set<OpenConnection>();
   #sweep: Timer;
   #broker: BrokerApi | null = null;
 
@@ -89,12 +89,12 @@ export class KafkaServer {
     const fetchSessions = new FetchSessions(broker, caller, this.#fetchSessionCache);
     const pending = new Set<{ cancel(): void }>();
     const isClosed = (): boolean => !this.#connections.has(served);
-    const surroundings = { broker, fetchSessions, pending, callerOf, timers, isClosed };
+    const shared = { broker, fetchSessions, pending, callerOf, timers, isClosed };
     const connection = new Connection({
       transport,
       budgets,
       requestBytesMax,
-      serve: (frame, pipelining) => dispatch(frame, surroundings, pipelining),
+      serve: (frame, pipelining) => dispatch(frame, shared, pipelining),
       isProduce,
       canAccept: () => broker.canAccept(caller),
       onceAccepting: (callback) => broker.onceAccepting(caller, callback),
@@ -112,7 +112,7 @@ export class KafkaServer {
         this.#connections.delete(served);
       },
     });
-    const served: Served = { connection, transport, idleSinceMs: clock.monotonicMs() };
+    const served: OpenConnection = { connection, transport, idleSinceMs: clock.monotonicMs() };
     this.#connections.add(served);
     return connection;
   }
@@ -139,7 +139,7 @@ export class KafkaServer {
   }
 }
 
-interface Served {
+interface OpenConnection {
   readonly connection: Connection;
   readonly transport: Transport;
   /** Infinity while a request is in flight. */

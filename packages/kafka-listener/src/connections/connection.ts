@@ -20,8 +20,8 @@ export interface Transport {
   destroy(): unknown;
 }
 
-/** An encoded response. */
-export interface Answer {
+/** A response with its length prefix, in the parts that are written to the socket. */
+export interface EncodedResponse {
   readonly parts: readonly Uint8Array[];
   /** Called when the whole response has been handed to the kernel. */
   readonly onSent?: () => void;
@@ -43,7 +43,7 @@ export interface Pipelining {
 export type Serve = (
   frame: Uint8Array,
   pipelining: Pipelining,
-) => Answer | null | Promise<Answer | null>;
+) => EncodedResponse | null | Promise<EncodedResponse | null>;
 
 /** The budgets that all listeners of a process share. Their clients are connections. */
 export interface Budgets {
@@ -78,7 +78,7 @@ interface Request {
   /** The bytes that are charged to `Budgets.inFlight` for this request. */
   weight: number;
   /** Undefined while the request runs. */
-  response: Answer | null | undefined;
+  response: EncodedResponse | null | undefined;
 }
 
 const noBytes = new Uint8Array(0);
@@ -277,13 +277,13 @@ export class Connection {
   /** A request without a response takes no response slot; the broker bounds such requests. */
   #releaseNext(request: Request, expectsResponse: boolean): void {
     if (!this.#isOpen) return;
-    assert(this.#exclusive === request, "a request releases the next one once, while it runs");
+    assert(this.#exclusive === request, "releaseNext must be called once, by the running request");
     this.#exclusive = null;
     if (!expectsResponse) this.#started.pop();
     this.#advance();
   }
 
-  async #awaitResponse(request: Request, pending: Promise<Answer | null>): Promise<void> {
+  async #awaitResponse(request: Request, pending: Promise<EncodedResponse | null>): Promise<void> {
     try {
       this.#onFinished(request, await pending);
     } catch (error) {
@@ -293,7 +293,7 @@ export class Connection {
     }
   }
 
-  #onFinished(request: Request, response: Answer | null): void {
+  #onFinished(request: Request, response: EncodedResponse | null): void {
     if (!this.#isOpen) return;
     request.response = response;
     this.#runningCount -= 1;
@@ -324,7 +324,7 @@ export class Connection {
     inFlight.resize(this.#inFlight, this.#inFlight.bytes + change);
   }
 
-  #send({ parts, onSent }: Answer): void {
+  #send({ parts, onSent }: EncodedResponse): void {
     const { transport, budgets } = this.#options;
     const bytes = bytesOf(parts);
     budgets.unread.resize(this.#unread, this.#unread.bytes + bytes);
@@ -365,7 +365,7 @@ export class Connection {
 }
 
 /** A response with `onSent` counts as 0, because its handler charges it to another budget. */
-function queuedBytesOf(response: Answer | null): number {
+function queuedBytesOf(response: EncodedResponse | null): number {
   return response === null || response.onSent !== undefined ? 0 : bytesOf(response.parts);
 }
 

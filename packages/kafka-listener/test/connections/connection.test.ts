@@ -1,6 +1,10 @@
 import { Budget, FairScheduler, MalformedError } from "@sordini/base";
 import { expect, test } from "vitest";
-import { type Answer, Connection, type Pipelining } from "../../src/connections/connection.ts";
+import {
+  type EncodedResponse,
+  Connection,
+  type Pipelining,
+} from "../../src/connections/connection.ts";
 import { requestsPerConnectionMax } from "../../src/limits.ts";
 
 /** A connection whose requests are single letters, and whose handlers finish on demand. */
@@ -9,7 +13,7 @@ class TestConnection {
   readonly started: string[] = [];
   readonly rejections: string[] = [];
   readonly idle: boolean[] = [];
-  readonly #responders = new Map<string, (response: Answer | null) => void>();
+  readonly #responders = new Map<string, (response: EncodedResponse | null) => void>();
   readonly #sent: (() => void)[] = [];
   readonly unread = newBudget();
   readonly received = newBudget();
@@ -69,12 +73,15 @@ class TestConnection {
     for (const sent of this.#sent.splice(0)) sent();
   }
 
-  #serve(letter: string, pipelining: Pipelining): Answer | null | Promise<Answer | null> {
+  #serve(
+    letter: string,
+    pipelining: Pipelining,
+  ): EncodedResponse | null | Promise<EncodedResponse | null> {
     this.started.push(letter);
     if (letter === "!") throw new MalformedError("Malformed request");
     if (letter === "0") return null;
     if (letter === "1") return responseOf(letter);
-    const { promise, resolve } = Promise.withResolvers<Answer | null>();
+    const { promise, resolve } = Promise.withResolvers<EncodedResponse | null>();
     this.#responders.set(letter, letter === withoutAcks ? () => resolve(null) : resolve);
     const expectsResponse = letter !== withoutAcks;
     const release = () => pipelining.releaseNext({ expectsResponse });
@@ -94,7 +101,7 @@ function newBudget(): Budget<object> {
   return new Budget({ total: 1_000, perClient: 3 });
 }
 
-function responseOf(letter: string): Answer {
+function responseOf(letter: string): EncodedResponse {
   return { parts: [Buffer.from(letter.toUpperCase())] };
 }
 
