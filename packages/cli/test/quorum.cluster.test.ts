@@ -41,7 +41,7 @@ test("replacing a controller that lost its disk restores fault tolerance (I14)",
   expect(observed.observers[0]?.directoryId).not.toBe(old?.directoryId);
 
   const tooEarly = await run("quorum", "add", `${lost}`);
-  expect(tooEarly.stderr).toContain(`controller ${lost} with directory ${old?.directoryId} is a`);
+  expect(tooEarly.stderr).toContain(`Controller ${lost} with directory ${old?.directoryId} is a`);
   expect(tooEarly.exitCode).toBe(1);
 
   const removed = await run("quorum", "remove", `${lost}`);

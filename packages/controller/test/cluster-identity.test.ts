@@ -2,15 +2,15 @@ import { expect, test } from "vitest";
 import { nextIdentityStep } from "../src/quorum/cluster-identity.ts";
 
 /** `responses` has the form "2=- 3=X", where a dash means that the voter has no cluster id. */
-function step(nodeId: number, voters: readonly number[], answers = "") {
-  const pairs = answers.split(" ").filter((pair) => pair !== "");
-  const heard = new Map(
+function step(nodeId: number, voters: readonly number[], responses = "") {
+  const pairs = responses.split(" ").filter((pair) => pair !== "");
+  const parsed = new Map(
     pairs.map((pair) => {
       const [id, clusterId = ""] = pair.split("=");
       return [Number(id), clusterId === "-" ? null : clusterId] as const;
     }),
   );
-  return nextIdentityStep({ nodeId, voters, responses: heard });
+  return nextIdentityStep({ nodeId, voters, responses: parsed });
 }
 
 const generate = { kind: "generate" };

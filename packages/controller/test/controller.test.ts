@@ -168,7 +168,7 @@ describe("a quorum of controllers", () => {
     const [corrupted, other] = await followers(world);
     await world.commitsAgree();
     (corrupted as Node).crash();
-    (corrupted as Node).place.loseKeys({ from: entryKey(5), end: entryKey(20) });
+    (corrupted as Node).location.loseKeys({ from: entryKey(5), end: entryKey(20) });
     await (corrupted as Node).start();
     expect((corrupted as Node).logLines.join("\n")).toMatch(/corrupt.*entry 5 of/);
     await world.time.runUntil(() =>

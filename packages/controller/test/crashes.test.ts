@@ -71,7 +71,7 @@ async function injectFault(world: World, rng: Prng, events: string[]): Promise<v
       world.heal();
       return;
     case 6:
-      events.push("power cut");
+      events.push("power loss");
       for (const each of world.nodes) if (each.running) each.crash();
       for (const each of world.nodes) await each.start();
       return;
@@ -90,10 +90,10 @@ async function corruptDisk(world: World, node: Node, rng: Prng): Promise<void> {
   if (node.running) node.crash();
   const from = 1 + randomBelow(rng, 100);
   const kinds = [
-    () => node.place.loseKeys({ from: entryKey(from), end: entryKey(from + 20) }),
-    () => node.place.loseContent(),
-    () => node.place.loseStore(),
-    () => node.place.failOpening("Corruption: 1 missing files"),
+    () => node.location.loseKeys({ from: entryKey(from), end: entryKey(from + 20) }),
+    () => node.location.loseContent(),
+    () => node.location.loseStore(),
+    () => node.location.failOpening("Corruption: 1 missing files"),
   ];
   kinds[randomBelow(rng, kinds.length)]?.();
   await node.start();

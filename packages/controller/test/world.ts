@@ -155,7 +155,7 @@ export class Node {
   readonly #options: NodeOptions;
   readonly logLines: string[] = [];
   readonly warnings: string[] = [];
-  place: MemoryKeyValueStoreLocation;
+  location: MemoryKeyValueStoreLocation;
   files: MemoryRaftFiles;
   incarnation = 0;
   /** The address on which the node listens. */
@@ -175,7 +175,7 @@ export class Node {
     this.address = { nodeId: this.id, host: `host-${this.id}`, port: 9093 };
     this.configuredVoters = options.voters;
     this.supportedLevel = options.supportedLevel;
-    [this.place, this.files] = this.#newDisk();
+    [this.location, this.files] = this.#newDisk();
   }
 
   get running(): boolean {
@@ -195,7 +195,7 @@ export class Node {
     const timers = time.process();
     this.#timers = timers;
     const options = {
-      place: this.place,
+      location: this.location,
       files: this.files,
       crc32c,
       rng,
@@ -238,13 +238,13 @@ export class Node {
     this.#timers?.kill();
     this.#timers = null;
     this.#controller = null;
-    this.place.crash();
+    this.location.crash();
     this.files.crash();
   }
 
   /** Replaces the disk with an empty one. */
   replaceDisk(): void {
-    [this.place, this.files] = this.#newDisk();
+    [this.location, this.files] = this.#newDisk();
   }
 
   /** The committed image, for comparison between nodes. */

@@ -163,7 +163,7 @@ async function openStore(options: ControllerNodeOptions): Promise<OpenedRaftStor
   const { directory, rng, clusterId } = options;
   refuseHalfRecovered(directory);
   const opened = await openedOrRefused({
-    place: new LevelStorePlace(`${directory}/log`),
+    location: new LevelStorePlace(`${directory}/log`),
     files: new DirectoryRaftFiles(new NodeFiles(), directory),
     crc32c: systemCrc32c,
     rng,

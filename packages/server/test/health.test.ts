@@ -96,7 +96,7 @@ test("a lone controller, whose id was drawn, is known by its metadata log", asyn
   const [own, other] = ["X".repeat(22), "Y".repeat(22)];
   const metadata = join(folder, "data", "__cluster_metadata-0");
   const opened = await openRaftStore({
-    place: new LevelStorePlace(join(metadata, "log")),
+    location: new LevelStorePlace(join(metadata, "log")),
     files: new DirectoryRaftFiles(new NodeFiles(), metadata),
     crc32c: systemCrc32c,
     rng: new Prng(1),

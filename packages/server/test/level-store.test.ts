@@ -207,7 +207,7 @@ describe("a damaged Raft store on LevelDB", () => {
 
   async function openStore(directory: string): Promise<OpenedRaftStore> {
     const opened = await openRaftStore({
-      place: new LevelStorePlace(join(directory, "level")),
+      location: new LevelStorePlace(join(directory, "level")),
       files: new NodeRaftFiles(directory),
       crc32c,
       rng: new Prng(1),

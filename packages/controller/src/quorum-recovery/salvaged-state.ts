@@ -34,7 +34,7 @@ export interface SalvageOptions {
   /**
    * The location of a copy of the store, because opening it writes to it. Null if it is missing.
    */
-  readonly place: KeyValueStoreLocation | null;
+  readonly location: KeyValueStoreLocation | null;
   /** The slot and snapshot files. They are only read. */
   readonly files: RaftFiles;
   readonly crc32c: Crc32c;
@@ -42,13 +42,13 @@ export interface SalvageOptions {
 
 /** Reads all data that passes verification. Corruption is reported; other I/O errors are thrown. */
 export async function salvageState({
-  place,
+  location,
   files,
   crc32c,
 }: SalvageOptions): Promise<SalvagedState> {
   const slots = await readSlots(files, crc32c);
   const problems = [...slots.problems];
-  const keyValues = place === null ? null : await openStore(place, problems);
+  const keyValues = location === null ? null : await openStore(location, problems);
   try {
     const stored = keyValues === null ? null : await readState(keyValues, crc32c, problems);
     const known = [stored, slots.newest].filter((state) => state !== null);
@@ -106,11 +106,11 @@ function emptyLog(state: StoreState): VerifiedLog {
 }
 
 async function openStore(
-  place: KeyValueStoreLocation,
+  location: KeyValueStoreLocation,
   problems: string[],
 ): Promise<KeyValueStore | null> {
   try {
-    const keyValues = await place.open({ createIfMissing: false });
+    const keyValues = await location.open({ createIfMissing: false });
     if (keyValues === null) problems.push("the store is missing");
     return keyValues;
   } catch (error) {

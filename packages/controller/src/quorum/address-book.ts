@@ -28,7 +28,7 @@ interface Advertisement {
   /** When a connection to the endpoint last failed. */
   failedAtMs: Millis;
   /** When a message last came with the endpoint. */
-  heardAtMs: Millis;
+  receivedAtMs: Millis;
   /** Whether a second process with the same identity has been logged. */
   hasLoggedDuplicate: boolean;
 }
@@ -61,10 +61,10 @@ export class AddressBook {
     const known = this.#advertisements.get(peerKey(peer));
     if (known !== undefined) {
       if (isSameEndpoint(this.advertisedBy(peer), endpoint)) {
-        known.heardAtMs = nowMs;
+        known.receivedAtMs = nowMs;
         return true;
       }
-      if (known.failedAtMs < known.heardAtMs && nowMs - known.heardAtMs < silenceMs) {
+      if (known.failedAtMs < known.receivedAtMs && nowMs - known.receivedAtMs < silenceMs) {
         this.#logDuplicate(known, endpoint);
         return false;
       }
@@ -73,7 +73,7 @@ export class AddressBook {
       peer,
       endpoint,
       failedAtMs: -Infinity,
-      heardAtMs: nowMs,
+      receivedAtMs: nowMs,
       hasLoggedDuplicate: false,
     });
     if (this.#advertisements.size > advertisedEndpointsMax) {

@@ -44,7 +44,7 @@ interface LastContact {
 export class QuorumMonitor {
   readonly #options: QuorumMonitorOptions;
   readonly #problems: PersistentProblemLogger;
-  readonly #heard = new Map<NodeId, LastContact>();
+  readonly #lastContacts = new Map<NodeId, LastContact>();
   #timer: Timer | null = null;
 
   constructor(options: QuorumMonitorOptions) {
@@ -70,9 +70,9 @@ export class QuorumMonitor {
   /** Records a message from a controller. Messages from non-voters are ignored. */
   recordMessage({ nodeId, directoryId }: Peer): void {
     const { clock, quorum } = this.#options;
-    const isKnown = this.#heard.has(nodeId);
+    const isKnown = this.#lastContacts.has(nodeId);
     if (!isKnown && !quorum().voters.some((voter) => voter.nodeId === nodeId)) return;
-    this.#heard.set(nodeId, { directoryId, atMs: clock.monotonicMs() });
+    this.#lastContacts.set(nodeId, { directoryId, atMs: clock.monotonicMs() });
   }
 
   #find(): Problem | null {
@@ -106,13 +106,13 @@ export class QuorumMonitor {
   #isSilent({ nodeId }: Voter): boolean {
     const { clock, quorum } = this.#options;
     if (nodeId === quorum().self.nodeId) return false;
-    const atMs = this.#heard.get(nodeId)?.atMs ?? Number.NEGATIVE_INFINITY;
+    const atMs = this.#lastContacts.get(nodeId)?.atMs ?? Number.NEGATIVE_INFINITY;
     return atMs < clock.monotonicMs() - voterSilentMs;
   }
 
   #hasOtherDirectory({ nodeId, directoryId }: Voter): boolean {
     const { self } = this.#options.quorum();
-    const known = nodeId === self.nodeId ? self : this.#heard.get(nodeId);
+    const known = nodeId === self.nodeId ? self : this.#lastContacts.get(nodeId);
     return directoryId !== null && known !== undefined && known.directoryId !== directoryId;
   }
 }

@@ -53,7 +53,7 @@ import { decodeMessage, encodeMessage } from "./raft-codec.ts";
 import type { OpenedRaftStore } from "../raft-store/open.ts";
 import type { RaftStore } from "../raft-store/raft-store.ts";
 import { SnapshotSchedule } from "./snapshot-schedule.ts";
-import { inTurns } from "./turns.ts";
+import { runAcrossTicks } from "./run-steps.ts";
 
 /** The replicated state machine. The node calls it in log order. */
 export interface StateMachine {
@@ -389,7 +389,7 @@ export class RaftNode {
     const voters = this.#core.log.voters.at(index);
     const snapshot = { index, term: this.#appliedTerm, voters };
     this.#snapshots.begin();
-    const payload = await inTurns(machine.snapshot(), timers);
+    const payload = await runAcrossTicks(machine.snapshot(), timers);
     if (this.#stopped) return;
     await this.#store.writeSnapshot(snapshot, payload);
     if (this.#stopped) return;

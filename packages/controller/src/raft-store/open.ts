@@ -22,7 +22,7 @@ import { readSlots, type SlotsFound, writeSlot } from "./slots.ts";
 import { decodeState, type StoreState } from "./store-state.ts";
 
 export interface RaftStoreOptions {
-  readonly place: KeyValueStoreLocation;
+  readonly location: KeyValueStoreLocation;
   readonly files: RaftFiles;
   readonly crc32c: Crc32c;
   /** Generates the id of a new directory. */
@@ -54,7 +54,7 @@ export interface OpenedRaftStore {
  * thrown, and the store is then unchanged unless corruption had already been found.
  */
 export async function openRaftStore(options: RaftStoreOptions): Promise<OpenedRaftStore | Failure> {
-  const opening = new OpeningStore(options.place, options.files);
+  const opening = new OpeningStore(options.location, options.files);
   try {
     const slots = await readSlots(options.files, options.crc32c);
     const found =

@@ -26,18 +26,18 @@ export function asCorruption(error: unknown): KeyValueStoreError {
  */
 export class OpeningStore {
   readonly quarantined: string[] = [];
-  readonly #place: KeyValueStoreLocation;
+  readonly #location: KeyValueStoreLocation;
   readonly #files: RaftFiles;
   #open: KeyValueStore | null = null;
 
-  constructor(place: KeyValueStoreLocation, files: RaftFiles) {
-    this.#place = place;
+  constructor(location: KeyValueStoreLocation, files: RaftFiles) {
+    this.#location = location;
     this.#files = files;
   }
 
   async tryOpen(options: { readonly createIfMissing: boolean }): Promise<Attempt> {
     try {
-      const keyValues = await this.#place.open(options);
+      const keyValues = await this.#location.open(options);
       if (keyValues === null) {
         return { keyValues, problem: "the store is missing", isCorrupt: false };
       }
@@ -51,9 +51,9 @@ export class OpeningStore {
   /** Quarantines the existing store, if there is one, and creates an empty store. */
   async replace(): Promise<KeyValueStore> {
     await this.close();
-    const path = await this.#place.quarantine();
+    const path = await this.#location.quarantine();
     if (path !== null) this.quarantined.push(path);
-    this.#open = await this.#place.open({ createIfMissing: true });
+    this.#open = await this.#location.open({ createIfMissing: true });
     assert(this.#open !== null, "the store was not created");
     return this.#open;
   }

@@ -50,7 +50,7 @@ export interface SessionHost {
   submit<C extends BrokerCommand>(command: C): Promise<WholeReply<C> | Redirect>;
   /** Fences the previous process of this broker, if it is still unfenced. */
   supersede(registration: Registration): Promise<void>;
-  onHeard(session: BrokerSession, brokerEpoch: BrokerEpoch): void;
+  onContact(session: BrokerSession, brokerEpoch: BrokerEpoch): void;
   onEnded(session: BrokerSession): void;
 }
 
@@ -104,7 +104,7 @@ export class BrokerSession implements SessionHandle {
     this.#state = "open";
     this.#brokerEpoch = reply.brokerEpoch;
     this.#registeredAt = this.#host.committed().applied;
-    this.#host.onHeard(this, reply.brokerEpoch);
+    this.#host.onContact(this, reply.brokerEpoch);
     const { sessionTimeoutMs, heartbeatIntervalMs } = this.#host;
     this.#sink.accepted({ brokerEpoch: reply.brokerEpoch, sessionTimeoutMs, heartbeatIntervalMs });
     this.pump();
@@ -122,7 +122,7 @@ export class BrokerSession implements SessionHandle {
   /** Heartbeats that arrive while another is being processed share one response. */
   heartbeat(heartbeat: SessionHeartbeat): void {
     if (this.#state !== "open") return;
-    this.#host.onHeard(this, this.#brokerEpoch);
+    this.#host.onContact(this, this.#brokerEpoch);
     this.#pendingHeartbeat = heartbeat;
     if (this.#isResponding) return;
     this.#isResponding = true;

@@ -150,7 +150,7 @@ export class BrokerSessions implements SessionHost {
     await this.submit({ kind: "fenceBroker", brokerId, brokerEpoch: known.brokerEpoch });
   }
 
-  onHeard({ registration }: BrokerSession, brokerEpoch: BrokerEpoch): void {
+  onContact({ registration }: BrokerSession, brokerEpoch: BrokerEpoch): void {
     this.#leases.renew(registration.brokerId, brokerEpoch);
   }
 

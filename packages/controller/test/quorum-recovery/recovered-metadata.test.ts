@@ -90,7 +90,7 @@ test.each([
 
 test("stops reading at corruption and reports how far the log once reached", async () => {
   const disk = await write(topic, partition, topic);
-  disk.place.loseKey(entryKey(2));
+  disk.location.loseKey(entryKey(2));
   disk.files.durable.clear();
   const salvaged = await salvageState({ ...disk, crc32c });
   expect(salvaged).toMatchObject({ last: { index: 1, term: 2 }, heldUpTo: 3 });
@@ -109,7 +109,7 @@ test("a recovered directory can vote, and all epochs skip a gap", async () => {
   const records = recoveredRecords(image, { brokerEpoch: 40, topics: [lost] });
   const rng = new Prng(3);
   const options = {
-    place: new MemoryKeyValueStoreLocation({ rng }),
+    location: new MemoryKeyValueStoreLocation({ rng }),
     files: new MemoryRaftFiles(rng),
     crc32c,
     rng,

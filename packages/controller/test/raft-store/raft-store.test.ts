@@ -59,9 +59,9 @@ describe("an intact store", () => {
   test("closes only after a snapshot write in progress has finished", async () => {
     const { promise: sync, resolve } = Promise.withResolvers<void>();
     let isSlow = false;
-    const { place } = newDisk();
+    const { location } = newDisk();
     const files = new MemoryRaftFiles(new Prng(1), async () => (isSlow ? sync : undefined));
-    const { store } = await openDisk({ place, files });
+    const { store } = await openDisk({ location, files });
     isSlow = true;
     const ended: string[] = [];
     const snapshot = { index: 1, term: 1, voters };
@@ -117,7 +117,7 @@ describe("an intact store", () => {
     };
     for (let start = 0; start < 5; start++) {
       await expect(openDisk(disk)).rejects.toThrow("no space left");
-      disk.place.crash();
+      disk.location.crash();
     }
     disk.files.write = write;
     const opened = await openDisk(disk);
@@ -130,11 +130,11 @@ describe("an intact store", () => {
   test("a snapshot whose writer was killed becomes durable before it is relied on", async () => {
     for (let seed = 1; seed <= 20; seed++) {
       const rng = new Prng(seed);
-      const place = new MemoryKeyValueStoreLocation({ rng });
+      const location = new MemoryKeyValueStoreLocation({ rng });
       let disk = new MemoryFiles();
       const open = async () => {
         const files = new DirectoryRaftFiles(disk, "/raft");
-        const opened = await openRaftStore({ place, files, crc32c, rng, clusterId });
+        const opened = await openRaftStore({ location, files, crc32c, rng, clusterId });
         if (isFailure<OpenedRaftStore>(opened)) throw new Error(opened.message);
         return opened;
       };
@@ -146,10 +146,10 @@ describe("an intact store", () => {
       void store.writeSnapshot({ index: 6, term: 2, voters }, utf8Encode("six"));
       await new Promise((resolve) => setImmediate(resolve));
       disk = disk.kill();
-      place.crash();
+      location.crash();
       await open();
       disk = disk.losePower(rng);
-      place.crash();
+      location.crash();
       const opened = await open();
       expect(opened).toMatchObject({ canVote: true, reason: null });
       expect(opened.recovered).toMatchObject({ lastIndex: 10, snapshot: { index: 6 } });
@@ -203,28 +203,33 @@ describe("corruption of synced entries is reported and disables voting (I13)", (
   const corruptions: readonly [string, (disk: Disk) => void, string, RegExp][] = [
     [
       "a gap",
-      ({ place }) => place.loseKeys({ from: entryKey(4), end: entryKey(7) }),
+      ({ location }) => location.loseKeys({ from: entryKey(4), end: entryKey(7) }),
       textOf(1, 3, 2),
       /entry 4 of 10: it is missing/,
     ],
     [
       "a missing key",
-      ({ place }) => place.loseKey(entryKey(10)),
+      ({ location }) => location.loseKey(entryKey(10)),
       textOf(1, 9, 2),
       /entry 10 of 10/,
     ],
-    ["an empty store", ({ place }) => place.loseContent(), "", /state record is missing/],
-    ["no store (CURRENT is gone)", ({ place }) => place.loseStore(), "", /store is missing/],
+    ["an empty store", ({ location }) => location.loseContent(), "", /state record is missing/],
+    ["no store (CURRENT is gone)", ({ location }) => location.loseStore(), "", /store is missing/],
     [
       "a store that does not open",
-      ({ place }) => place.failOpening("Corruption: 1 missing files"),
+      ({ location }) => location.failOpening("Corruption: 1 missing files"),
       "",
       /Corruption: 1 missing files/,
     ],
-    ["a lost state", ({ place }) => place.loseKey(stateKey), textOf(1, 10, 2), /record is missing/],
+    [
+      "a lost state",
+      ({ location }) => location.loseKey(stateKey),
+      textOf(1, 10, 2),
+      /record is missing/,
+    ],
     [
       "a value that was swapped",
-      ({ place }) => place.replaceValue(entryKey(2), Uint8Array.of(1, 2, 3, 4)),
+      ({ location }) => location.replaceValue(entryKey(2), Uint8Array.of(1, 2, 3, 4)),
       textOf(1, 1, 2),
       /entry 2 of 10: wrong checksum/,
     ],
@@ -261,7 +266,7 @@ describe("corruption of synced entries is reported and disables voting (I13)", (
     const { store } = await openDisk(disk);
     await store.persist([unit({ entries: entries({ from: 11, to: 12, term: 2 }) })]);
     await store.close();
-    const opened = await openDisk({ place: old.place, files: disk.files });
+    const opened = await openDisk({ location: old.location, files: disk.files });
     expect(opened).toMatchObject({ canVote: false });
     expect(opened.reason).toMatch(/has lost writes/);
   });
@@ -319,7 +324,7 @@ describe("the slots", () => {
     const disk = newDisk();
     await tenEntries(disk);
     disk.files.durable.delete("raft-state-1");
-    disk.place.loseContent();
+    disk.location.loseContent();
     expect((await openDisk(disk)).reason).toMatch(/never vote again/);
   });
 
@@ -328,7 +333,7 @@ describe("the slots", () => {
     const { store } = await openDisk(disk);
     await store.close();
     disk.files.durable.clear();
-    disk.place.loseStore();
+    disk.location.loseStore();
     const rng = new Prng(77);
     const opened = await openRaftStore({ ...disk, crc32c, rng, clusterId });
     if (isFailure(opened)) throw new Error(opened.message);
@@ -356,13 +361,13 @@ describe("properties", () => {
     );
   });
 
-  async function flipBit({ place }: Disk, key: Uint8Array, position: number): Promise<void> {
-    const keyValues = await place.open({ createIfMissing: false });
+  async function flipBit({ location }: Disk, key: Uint8Array, position: number): Promise<void> {
+    const keyValues = await location.open({ createIfMissing: false });
     const value = (await keyValues?.get(key)) as Uint8Array;
     await keyValues?.close();
     const at = position % value.length;
     value[at] = (value[at] as number) ^ (1 << (position % 8));
-    place.replaceValue(key, value);
+    location.replaceValue(key, value);
   }
 
   test("a crash at any write keeps all persisted entries and the vote (B21, B42)", async () => {
@@ -371,7 +376,7 @@ describe("properties", () => {
       const steps = { left: seed };
       const disk = crashingDisk(rng, steps);
       const persisted = await runUntilCrash(disk);
-      disk.place.crash();
+      disk.location.crash();
       disk.files.crash();
       steps.left = Number.POSITIVE_INFINITY;
       const opened = await openDisk(disk);

@@ -15,7 +15,7 @@ function newDisk() {
   const disk = {
     refusal: null as KeyValueStoreErrorCode | null,
     files: new MemoryRaftFiles(rng),
-    place: new MemoryKeyValueStoreLocation({
+    location: new MemoryKeyValueStoreLocation({
       rng,
       onOpen: () => {
         if (disk.refusal !== null) throw new KeyValueStoreError(disk.refusal, "refused");
@@ -38,10 +38,10 @@ describe("a store is replaced only if it is proven to be corrupt", () => {
   test.each(refusals)("%s fails the start, and the next start finds all data", async (code) => {
     const disk = newDisk();
     await tenEntries(disk);
-    const before = { pairs: disk.place.durable, slots: new Map(disk.files.durable) };
+    const before = { pairs: disk.location.durable, slots: new Map(disk.files.durable) };
     disk.refusal = code;
     await expect(openDisk(disk)).rejects.toMatchObject({ code });
-    expect({ pairs: disk.place.durable, slots: new Map(disk.files.durable) }).toEqual(before);
+    expect({ pairs: disk.location.durable, slots: new Map(disk.files.durable) }).toEqual(before);
     disk.refusal = null;
     const opened = await openDisk(disk);
     expect(opened).toMatchObject({ canVote: true, reason: null, quarantined: [] });
@@ -76,7 +76,7 @@ describe("a store is replaced only if it is proven to be corrupt", () => {
   test("a corrupt store is quarantined and its new path is reported", async () => {
     const disk = newDisk();
     await tenEntries(disk);
-    disk.place.failOpening("Corruption: 1 missing files");
+    disk.location.failOpening("Corruption: 1 missing files");
     const opened = await openDisk(disk);
     expect(opened).toMatchObject({ canVote: false, quarantined: ["the store.damaged-1"] });
   });
@@ -93,7 +93,7 @@ describe("a directory that lost both slots and its store", () => {
     const disk = newDisk();
     await tenEntries(disk);
     disk.files.durable.clear();
-    disk.place.failOpening("Corruption: 1 missing files");
+    disk.location.failOpening("Corruption: 1 missing files");
     const opened = await open(disk);
     expect(opened).toMatchObject({ formatted: true, canVote: false });
     expect(opened.quarantined).toEqual(["the store.damaged-1"]);
@@ -118,7 +118,7 @@ describe("a directory that lost both slots and its store", () => {
     await store.writeSnapshot({ index: 6, term: 2, voters }, Uint8Array.of(1));
     await store.close();
     for (const name of ["raft-state-0", "raft-state-1"]) disk.files.durable.delete(name);
-    disk.place.loseStore();
+    disk.location.loseStore();
     expect(await open(disk)).toMatchObject({ formatted: true, canVote: false });
     expect([...disk.files.durable.keys()].join()).toMatch(/snapshot-0+6-0+2\.damaged-1/);
   });

@@ -9,17 +9,17 @@ export const clusterId = "AAAAAAAAAAAAAAAAAAAAAA";
 
 /** An in-memory metadata directory: the key-value store and the files next to it. */
 export interface Disk {
-  readonly place: MemoryKeyValueStoreLocation;
+  readonly location: MemoryKeyValueStoreLocation;
   readonly files: MemoryRaftFiles;
 }
 
 export function newDisk(seed = 1): Disk {
   const rng = new Prng(seed);
-  return { place: new MemoryKeyValueStoreLocation({ rng }), files: new MemoryRaftFiles(rng) };
+  return { location: new MemoryKeyValueStoreLocation({ rng }), files: new MemoryRaftFiles(rng) };
 }
 
 export async function openDisk(disk: {
-  place: KeyValueStoreLocation;
+  location: KeyValueStoreLocation;
   files: MemoryRaftFiles;
 }): Promise<OpenedRaftStore> {
   const opened = await openRaftStore({ ...disk, crc32c, rng: new Prng(9), clusterId });
@@ -67,7 +67,7 @@ export function crashingDisk(rng: Rng, steps: { left: number }): Disk {
     steps.left -= 1;
   };
   return {
-    place: new MemoryKeyValueStoreLocation({ rng, sync }),
+    location: new MemoryKeyValueStoreLocation({ rng, sync }),
     files: new MemoryRaftFiles(rng, sync),
   };
 }

@@ -150,13 +150,13 @@ function merged(
 async function readCopy(metadata: string, store: string | null): Promise<SalvagedState> {
   const raftFiles = new DirectoryRaftFiles(files, metadata);
   const rest = { files: raftFiles, crc32c: systemCrc32c };
-  if (store === null) return salvageState({ ...rest, place: null });
+  if (store === null) return salvageState({ ...rest, location: null });
   const prefix = join(tmpdir(), "sordini-recover-");
   const temporary = await translated(prefix, () => mkdtemp(prefix));
   try {
     const copy = join(temporary, "log");
     await translated(copy, () => cp(join(metadata, store), copy, { recursive: true }));
-    return await salvageState({ ...rest, place: new LevelStorePlace(copy) });
+    return await salvageState({ ...rest, location: new LevelStorePlace(copy) });
   } finally {
     await files.remove(temporary);
   }

@@ -148,7 +148,7 @@ async function writeAndMove(plan: RecoveryPlan): Promise<string[]> {
   const place = new LevelStorePlace(join(made, "log"));
   const raftFiles = new DirectoryRaftFiles(files, made);
   await writeRecovered(
-    { place, files: raftFiles, crc32c: systemCrc32c, rng: systemRng(), clusterId },
+    { location: place, files: raftFiles, crc32c: systemCrc32c, rng: systemRng(), clusterId },
     {
       nodeId,
       // Brokers know entries by their index: they must take what comes now for news.

@@ -91,7 +91,7 @@ test("what an earlier recovery has put aside is looked into", async () => {
   fs.mkdirSync(kept, { recursive: true });
   await writeRecovered(
     {
-      place: new LevelStorePlace(join(kept, "log")),
+      location: new LevelStorePlace(join(kept, "log")),
       files: new DirectoryRaftFiles(new NodeFiles(), kept),
       crc32c: systemCrc32c,
       rng: systemRng(),

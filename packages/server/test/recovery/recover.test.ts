@@ -30,7 +30,7 @@ async function metadataFolder(name: string, index: number, term = 3): Promise<st
   fs.mkdirSync(folder);
   await writeRecovered(
     {
-      place: new LevelStorePlace(join(folder, "log")),
+      location: new LevelStorePlace(join(folder, "log")),
       files: new DirectoryRaftFiles(new NodeFiles(), folder),
       crc32c: systemCrc32c,
       rng: systemRng(),

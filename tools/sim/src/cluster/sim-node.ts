@@ -195,7 +195,7 @@ export class SimNode implements NodeView {
   async #open(process: SimProcess): Promise<void> {
     if (this.roles.controller) {
       const opened = await openRaftStore({
-        place: this.disk.store,
+        location: this.disk.store,
         files: new DirectoryRaftFiles(this.disk.files, metadataDirectory),
         crc32c,
         rng: this.#rng("raft store"),
