@@ -163,7 +163,6 @@ export const maintenanceDelayMsMax = 3_600_000;
 
 /** How often one request may repeat a group or partition. Kafka allows repetitions. */
 export const groupMentionsMax = 4;
-
 /** The bytes that a coordinator replays in one event-loop tick: about a thousand records. */
 export const coordinatorReplayBytesPerTick = 128 * 1024;
 /** The largest batch of a coordinator: enough for a group of 10,000 members of 1 kB each. */
@@ -173,22 +172,11 @@ export const coordinatorCommandsInFlightMax = 10_000;
 export const coordinatorBytesInFlightMax = 16 * 1024 * 1024;
 /** How long a coordinator waits for its followers to confirm it before it tries the controllers. */
 export const leadershipProbeWaitMs = 20;
-/** How long a coordinator waits for the controllers. This allows for a Raft election. */
-export const coordinatorControllerWaitMsMax = 5_000;
-/** Subscription patterns are matched for this long per tick, or against this many topic names. */
-export const patternMsPerTickMax = 5;
-export const patternMatchesPerTickMax = 2_000;
 /** The shortest time after a failed append before a coordinator fires the same key's timer. */
 export const coordinatorRetryMs = 100;
-/** How long a coordinator waits before it reloads a log that it could not read. */
-export const coordinatorReloadDelayMs = 2_000;
-/** The longest timeout of a request to a coordinator. */
-export const coordinatorCallMsMax = 300_000;
 /** How long a request waits for a loading coordinator before it fails. */
 export const coordinatorLoadWaitMsMax = 500;
 /** How long a member whose stream broke has to open a new one before it is removed. */
 export const memberGraceMs = 200;
 /** The same grace period after a failover, when the member must first find the new coordinator. */
 export const memberTakeOverGraceMs = 2_000;
-/** How long FindCoordinator waits for the partition to get a leader. */
-export const coordinatorWaitMsMax = 1_000;

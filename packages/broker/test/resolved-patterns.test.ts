@@ -2,7 +2,7 @@ import { FairScheduler } from "@sordini/base";
 import { emptyImage, type Image, replay } from "@sordini/metadata";
 import { expect, test } from "vitest";
 import { ResolvedPatterns } from "../src/groups/resolved-patterns.ts";
-import { patternMsPerTickMax } from "../src/limits.ts";
+import { timeSliceMs } from "../src/limits.ts";
 
 function withTopic(image: Image, name: string): Image {
   return replay(image, { kind: "topic", v: 1, topicId: name, name, internal: name[0] === "_" });
@@ -17,7 +17,7 @@ function newPatterns() {
   const patterns = new ResolvedPatterns({
     view,
     scheduler: new FairScheduler({
-      timeSlice: { clock: { monotonicMs: () => seen.nowMs }, ms: patternMsPerTickMax },
+      timeSlice: { clock: { monotonicMs: () => seen.nowMs }, ms: timeSliceMs },
       timers: { soon: (tick) => void ticks.push(tick) },
     }),
     matchTopics: (pattern, candidates) => {
@@ -38,8 +38,8 @@ test("an expensive pattern takes a bounded time per tick and lets others go firs
   const { patterns, seen, tick } = newPatterns();
   expect(patterns.topicsOf("greedy", "slow")).toBeNull();
   expect(patterns.topicsOf("modest", "t99")).toBeNull();
-  for (let i = 1; i < 30; i++) {
-    expect(seen.nowMs).toBeLessThanOrEqual(i * patternMsPerTickMax);
+  for (let i = 1; i < 10 + 101 / timeSliceMs; i++) {
+    expect(seen.nowMs).toBeLessThanOrEqual(i * timeSliceMs);
     tick();
   }
   expect(seen.woken).toEqual(["modest", "greedy"]);
@@ -64,5 +64,5 @@ test("a pattern that no member uses any more is not matched further", () => {
   patterns.topicsOf("g", "slow");
   patterns.retain("g", undefined);
   tick();
-  expect([seen.matches, seen.woken]).toEqual([patternMsPerTickMax, []]);
+  expect([seen.matches, seen.woken]).toEqual([timeSliceMs, []]);
 });

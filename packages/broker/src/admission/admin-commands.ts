@@ -8,7 +8,7 @@ import {
 import type { CallerId } from "./caller.ts";
 import { type LargeRequestLimits, runInTimeSlices } from "./large-requests.ts";
 
-/** What the admin commands of one listener share. See `admitCommand`. */
+/** What the admin commands of one node share. See `admitCommand`. */
 export interface CommandLimits {
   /** The cost of the commands that are waiting for the active controller. */
   readonly budget: Budget;

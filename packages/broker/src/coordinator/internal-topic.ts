@@ -3,11 +3,7 @@ import { type CreateTopics, type PartitionState, topicByName } from "@sordini/me
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { ControllerClient } from "../controller/controller-client.ts";
-import {
-  coordinatorBatchBytesMax,
-  coordinatorControllerWaitMsMax,
-  coordinatorWaitMsMax,
-} from "../limits.ts";
+import { coordinatorBatchBytesMax, controllerTimeoutMs, metadataCatchUpMsMax } from "../limits.ts";
 import { Conditions } from "./conditions.ts";
 
 /** Describes the compacted topic in which one kind of coordinator stores its state. */
@@ -56,7 +52,7 @@ export class InternalTopic {
       if (failed !== null) return failed;
     }
     const hasLeader = () => (this.partitionOf(key)?.leader ?? -1) >= 0;
-    await this.#metadataChanges.until(hasLeader, Math.min(timeoutMs, coordinatorWaitMsMax));
+    await this.#metadataChanges.until(hasLeader, Math.min(timeoutMs, metadataCatchUpMsMax));
     const { leader = -1, partition = -1 } = this.partitionOf(key) ?? {};
     if (leader >= 0) return leader;
     const { name } = this.#options.topic;
@@ -73,7 +69,7 @@ export class InternalTopic {
 
   async #create(): Promise<Failure | null> {
     const { topic, client } = this.#options;
-    const reply = await client.submit(createCommandOf(topic), coordinatorControllerWaitMsMax);
+    const reply = await client.submit(createCommandOf(topic), controllerTimeoutMs);
     const [created] = isFailure(reply) ? [reply] : reply.topics;
     if (created === undefined || !isFailure(created)) return null;
     if (created.error === "TOPIC_ALREADY_EXISTS") return null;

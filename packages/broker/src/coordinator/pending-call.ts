@@ -1,6 +1,6 @@
 import { type Failure, failure, type Millis } from "@sordini/base";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
-import { coordinatorCallMsMax } from "../limits.ts";
+import { requestTimeoutMsMax } from "../limits.ts";
 
 /** A client request that is waiting for a coordinator's reply. Only the first reply counts. */
 export class PendingCall<R> extends Deadline {
@@ -18,7 +18,7 @@ export class PendingCall<R> extends Deadline {
     this.reply = promise;
     this.#wheel = wheel;
     this.#resolve = resolve;
-    wheel.add(this, Math.min(Math.max(0, timeoutMs), coordinatorCallMsMax));
+    wheel.add(this, Math.min(Math.max(0, timeoutMs), requestTimeoutMsMax));
   }
 
   /** Whether the request has received its reply, timed out or been cancelled. */

@@ -7,7 +7,7 @@ import {
   type NodeId,
   quoted,
 } from "@sordini/base";
-import { coordinatorLoadWaitMsMax, coordinatorReloadDelayMs } from "../limits.ts";
+import { coordinatorLoadWaitMsMax, slowRetryMs } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import { BatchCodec } from "./batch-codec.ts";
 import { Conditions } from "./conditions.ts";
@@ -140,7 +140,7 @@ export class CoordinatorRuntime<T extends CoordinatorTypes, H extends ShardHandl
       codec: this.#codec,
       onLoaded: () => this.#loading.recheck(),
       onUnreadable: () => {
-        this.#ports.timers.after(coordinatorReloadDelayMs, () => {
+        this.#ports.timers.after(slowRetryMs, () => {
           if (this.#shards.get(partition) !== shard) return;
           shard.detach();
           this.#startShard(leader);

@@ -31,7 +31,7 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { PendingCall } from "../coordinator/pending-call.ts";
 import { type CoordinatorPorts, CoordinatorRuntime } from "../coordinator/runtime.ts";
-import { groupMentionsMax, patternMatchesPerTickMax, patternMsPerTickMax } from "../limits.ts";
+import { groupMentionsMax, costPerTickMax, timeSliceMs } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type {
   GroupRequest,
@@ -69,8 +69,8 @@ export class Groups implements GroupsApi {
     const memory = new MemberMemory(options.log, () => settings.current.memberBytesMax);
     const scheduler = new FairScheduler<object>({
       timers: options.timers,
-      costPerTick: patternMatchesPerTickMax,
-      timeSlice: { clock: options.clock, ms: patternMsPerTickMax },
+      costPerTick: costPerTickMax,
+      timeSlice: { clock: options.clock, ms: timeSliceMs },
     });
     this.#options = options;
     this.#scheduler = scheduler;
