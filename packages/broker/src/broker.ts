@@ -52,7 +52,7 @@ export class Broker {
     this.#freeSpace = new FreeSpaceMonitor({
       exhausted: () => this.#logs?.exhausted ?? [],
       timers,
-      onRoom: () => options.onRoom?.("there is room again in a log directory that was full"),
+      onSpaceFreed: () => options.onSpaceFreed?.("A log directory that was full has free space again"),
     });
     this.#retention = new RetentionManager({
       partitions,
@@ -160,9 +160,9 @@ export class Broker {
     const replicas = replicasOn(this.#components.view.image, config.nodeId).length;
     if (replicas === 0) return;
     const advice =
-      "if a disk is not mounted there, stop this server, mount it and start again; else what " +
-      "other brokers have is fetched anew";
-    log.warn("the log directory is new, and this broker had another one", { replicas, advice });
+      "If a disk is not mounted there, stop this server, mount the disk and start again. " +
+      "Otherwise the broker copies its replicas from the other brokers.";
+    log.warn("The log directory is new, but this broker had replicas before", { replicas, advice });
   }
 
   /**
@@ -189,7 +189,7 @@ export class Broker {
     this.#manager?.stop();
     this.#components.receivers.stop();
     this.#components.isr.stop();
-    const reason = failure("NOT_LEADER_OR_FOLLOWER", "this broker stops");
+    const reason = failure("NOT_LEADER_OR_FOLLOWER", "This broker is shutting down");
     this.#components.senders.closeAll(reason);
     for (const partition of this.#components.partitions) partition.goOffline(reason);
   }
@@ -230,8 +230,8 @@ export class Broker {
 
   #onOffline(reason: string): void {
     const isExhausted = this.#logs !== undefined && this.#logs.exhausted.length > 0;
-    const fact = isExhausted ? "log directory has no room" : "log directory offline";
-    this.#options.log.error(fact, { reason });
+    const message = isExhausted ? "A log directory is full" : "A log directory is offline";
+    this.#options.log.error(message, { reason });
     if (isExhausted) this.#freeSpace.start();
     this.#manager?.directoryOffline();
     this.#session?.heartbeatNow();
@@ -264,7 +264,7 @@ export class Broker {
         onCorrupt: (partition) => this.#onCorrupt(partition),
         failed: (partition, reason) => {
           const fields = { partition: partition.name, reason: String(reason) };
-          log.error("work on a log failed", fields);
+          log.error("A background job on a log failed", fields);
         },
       },
       leader: {

@@ -2,7 +2,7 @@ import { Client, credentials } from "@grpc/grpc-js";
 import { type Endpoint, formatEndpoint } from "@sordini/base";
 import { callUnary, type Method, type ReceivedResponseOf, type RequestOf } from "@sordini/rpc";
 
-/** One unary call over a connection of its own. Rejects with grpc-js's ServiceError. */
+/** Makes one unary call on a connection of its own. Rejects with grpc-js's ServiceError. */
 export async function callOnce<M extends Method>(
   endpoint: Endpoint,
   {

@@ -9,9 +9,9 @@ export type { NodeRole } from "./identify.ts";
 const { SERVING } = grpc.health.v1.HealthCheckResponse.ServingStatus;
 
 /**
- * Asks the server at `endpoint` who it is, and its standard health service whether it serves.
- * Resolves to null when it is the expected node and serves, else to a sentence that says why not;
- * never rejects. An expected `clusterId` of null is any.
+ * Checks that the server at `endpoint` is the expected node and that it is serving. Resolves to
+ * null if so, and otherwise to the reason. Never rejects. A `clusterId` of null matches any
+ * cluster.
  */
 export async function checkHealth(
   endpoint: Endpoint,
@@ -21,23 +21,27 @@ export async function checkHealth(
   const address = formatEndpoint(endpoint);
   try {
     const found = await identify(endpoint, timeoutMs);
-    const stranger = differenceOf(expected, found);
-    if (stranger !== null) return `${address} is ${stranger}: another server has the port`;
+    const mismatch = differenceOf(expected, found);
+    if (mismatch !== null) return `${address} is ${mismatch}: another server is using the port`;
     if (found.offlineLogDirs.length > 0) {
       const paths = found.offlineLogDirs.join(", ");
       return `${address} cannot write to ${paths}: the disk is full or has failed; see its log`;
     }
     const { check: method } = healthService;
     const { status } = await callOnce(endpoint, { method, request: { service: "" }, timeoutMs });
-    return status === SERVING ? null : `${address} does not serve yet`;
+    return status === SERVING ? null : `${address} is not serving yet`;
   } catch (error) {
     const { code } = error as ServiceError;
-    if (code === statusCode.UNIMPLEMENTED) return `${address} does not serve yet, or is no Sordini`;
-    return `${address} does not answer: ${toCallError(error as ServiceError).message}`;
+    if (code === statusCode.UNIMPLEMENTED) {
+      return `${address} is not serving yet, or is not a Sordini server`;
+    }
+    return `${address} does not respond: ${toCallError(error as ServiceError).message}`;
   }
 }
 
-/** Null when they are one node. */
+/**
+ * Describes how the found node differs from the expected one. Returns null if they are the same.
+ */
 function differenceOf(expected: NodeIdentity, found: NodeIdentity): string | null {
   const { nodeId, clusterId, role } = expected;
   if (found.nodeId !== nodeId) return `node ${found.nodeId}, not node ${nodeId}`;

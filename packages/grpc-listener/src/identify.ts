@@ -3,24 +3,24 @@ import type { Endpoint } from "@sordini/broker";
 import { nodeService } from "@sordini/rpc";
 import { callOnce } from "./call-once.ts";
 
-/** What a listener is for: clients and replicas, or the controllers' business. */
+/** The role that a listener belongs to. */
 export type NodeRole = "broker" | "controller";
 
 export interface NodeIdentity {
   readonly nodeId: NodeId;
   readonly role: NodeRole;
-  /** Null: the node is new, and nobody has told it yet. */
+  /** Null if the node is new and has not learned its cluster id yet. */
   readonly clusterId: Uuid | null;
 }
 
-/** Asks who answers at `endpoint`. Rejects with grpc-js's ServiceError when nobody does. */
+/** Returns the identity of the node at `endpoint`. Rejects with grpc-js's ServiceError. */
 export async function identify(
   endpoint: Endpoint,
   timeoutMs: number,
 ): Promise<NodeIdentity & { readonly offlineLogDirs: readonly string[] }> {
   const { identify: method } = nodeService;
-  const answer = await callOnce(endpoint, { method, request: {}, timeoutMs });
-  const { nodeId, clusterId, role, offlineLogDirs } = answer;
+  const response = await callOnce(endpoint, { method, request: {}, timeoutMs });
+  const { nodeId, clusterId, role, offlineLogDirs } = response;
   return {
     nodeId,
     clusterId: clusterId === "" ? null : clusterId,

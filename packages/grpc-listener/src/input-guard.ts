@@ -10,31 +10,31 @@ import {
 } from "@sordini/rpc";
 import { clientErrorLogIntervalMs } from "./limits.ts";
 
-/** Milliseconds that never go back. */
+/** A monotonic clock, in milliseconds. */
 type Now = () => number;
 
-/** Where a message came from, for the log. */
+/** The origin of a message, for the log. */
 export interface Source {
-  /** Of the method that is served or called. */
+  /** The path of the gRPC method. */
   readonly path: string;
   readonly peer: string;
 }
 
 /**
- * The one place where a peer's nonsense ends: bytes that follow no format and values that cannot
- * be, a MalformedError from whoever reads them. They close the stream on which they came, with a
- * line in the log, and nothing else; on both ends, since what a server answers is as little ours as
- * what a client asks. Everything else that is thrown is an error of our own and goes on: a process
- * whose invariants are broken must not (docs/adr/0021).
+ * Contains the damage of malformed input (docs/adr/0021). If a handler throws a MalformedError, the
+ * guard logs it and closes only that stream or call. It guards both ends of a stream, because a
+ * response from another node is as untrusted as a request.
+ *
+ * Any other error means that an invariant is broken. It is rethrown and ends the process.
  */
-export class DataPath {
-  readonly #lines: RateLimitedLogger;
+export class InputGuard {
+  readonly #logger: RateLimitedLogger;
 
   constructor(log: LogSink, now: Now = () => performance.now()) {
-    this.#lines = new RateLimitedLogger({ log, now, pauseMs: clientErrorLogIntervalMs });
+    this.#logger = new RateLimitedLogger({ log, now, pauseMs: clientErrorLogIntervalMs });
   }
 
-  /** The same handlers, which hear no more of a stream or a call that made no sense. */
+  /** Wraps the handlers of a service, so that malformed input ends only its own call. */
   guard<Service extends Record<string, Method>>(
     service: Service,
     handlers: Handlers<Service>,
@@ -46,14 +46,16 @@ export class DataPath {
     return Object.fromEntries(guarded) as Handlers<Service>;
   }
 
-  /** Runs what one message leads to; null, or why the message made no sense. */
-  take(from: Source, handle: () => void): string | null {
+  /**
+   * Runs the handler of one message. Returns the reason if it was malformed, and otherwise null.
+   */
+  handleMessage(from: Source, handle: () => void): string | null {
     try {
       handle();
       return null;
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error;
-      this.#say(from, error.message);
+      this.#report(from, error.message);
       return error.message;
     }
   }
@@ -74,13 +76,13 @@ export class DataPath {
         return await handler(request, origin);
       } catch (error) {
         if (!(error instanceof MalformedError)) throw error;
-        this.#say({ path: method.path, peer: origin.getPeer() }, error.message);
-        throw toServiceError(nonsense(error.message));
+        this.#report({ path: method.path, peer: origin.getPeer() }, error.message);
+        throw toServiceError(malformed(error.message));
       }
     };
   }
 
-  /** Once a stream has ended with an error, what was still on its way is not handled. */
+  /** After a stream has failed, the messages that were still in flight are dropped. */
   #guardedStream(method: Method, stream: ServerStream<Method>): ServerStream<Method> {
     let open = true;
     const from = { path: method.path, peer: stream.getPeer() };
@@ -92,10 +94,10 @@ export class DataPath {
         endWithFailure(stream, invalidRequest(refusal));
         return;
       }
-      const why = this.take(from, () => listener(message));
-      if (why === null) return;
+      const reason = this.handleMessage(from, () => listener(message));
+      if (reason === null) return;
       open = false;
-      endWithFailure(stream, nonsense(why));
+      endWithFailure(stream, malformed(reason));
     };
     const guarded = {
       on: (event: string, listener: (argument: never) => void): unknown =>
@@ -112,23 +114,23 @@ export class DataPath {
     return guarded;
   }
 
-  #say({ path, peer }: Source, reason: string): void {
-    const logMessage = "closed a stream on which something came that makes no sense";
-    this.#lines.report(path, { logMessage, fields: { path, peer, reason } });
+  #report({ path, peer }: Source, reason: string): void {
+    const logMessage = "Closed a stream because it carried a malformed message";
+    this.#logger.report(path, { logMessage, fields: { path, peer, reason } });
   }
 }
 
-function nonsense(reason: string) {
-  return invalidRequest(`what arrived makes no sense: ${reason}`);
+function malformed(reason: string) {
+  return invalidRequest(`Malformed message: ${reason}`);
 }
 
 function invalidRequest(message: string) {
   return { errorCode: errorCode("INVALID_REQUEST"), message, controllerId: -1 };
 }
 
-/** For who has no log to write to. */
+/** A log that discards everything. */
 export const silentLog: LogSink = { debug: ignore, info: ignore, warn: ignore, error: ignore };
 
 function ignore(): void {
-  // Nobody reads it.
+  // The message is discarded.
 }

@@ -1,17 +1,17 @@
 import { nodeResourcesMax } from "@sordini/rpc";
 import { type Failure, failure, isUuid, type NodeId, quoted, type Uuid } from "@sordini/base";
 
-// Who the other side of a stream between nodes is. Every hello passes here before anything else of
-// its stream is looked at: that of a controller, of a follower, and a broker's registration. So
-// this is where a certificate will be held against what a peer says of itself (docs/adr/0021);
-// whether the metadata or the Raft log knows such a peer is for their cores to say.
+// Identifies the other end of a stream between nodes. The hello of every controller and follower,
+// and every broker registration, passes through here first, so this is where a peer's certificate
+// will be checked (docs/adr/0021). The broker and the controller then decide whether the metadata
+// or the Raft log knows that peer.
 
-/** What a peer says of itself, and whom it believes to talk to. */
+/** The identity that a peer claims, and the node that it expects to reach. */
 export interface PeerHello {
   readonly clusterId: string;
   readonly nodeId: number;
   readonly directoryIds: readonly string[];
-  /** Null where whoever answers is meant. */
+  /** Null if any node may respond. */
   readonly toNodeId: number | null;
 }
 
@@ -20,32 +20,33 @@ export interface PeerIdentity {
   readonly directoryIds: readonly Uuid[];
 }
 
-/** This node; an id that is null is for the core to compare. */
+/** This node's identity. A null id is not checked here; the broker or the controller checks it. */
 export interface Addressee {
   readonly clusterId: string | null;
   readonly nodeId: number | null;
 }
 
-/** The peer that the hello names, or why it cannot be one of ours. */
+/** Returns the peer that the hello names, or the reason why it is invalid. */
 export function identifyPeer(hello: PeerHello, self: Addressee): PeerIdentity | Failure {
   const { clusterId, nodeId, directoryIds, toNodeId } = hello;
   if (self.clusterId !== null && clusterId !== self.clusterId) {
-    const what = `this is cluster ${self.clusterId}, the sender is of ${quoted(clusterId)}`;
-    return failure("INCONSISTENT_CLUSTER_ID", what);
+    const message = `This is cluster ${self.clusterId}, but the sender is in ${quoted(clusterId)}`;
+    return failure("INCONSISTENT_CLUSTER_ID", message);
   }
   if (toNodeId !== null && self.nodeId !== null && toNodeId !== self.nodeId) {
-    const what = `this is node ${self.nodeId}; the sender looks for node ${toNodeId}`;
-    return failure("INVALID_REQUEST", what);
+    const message = `This is node ${self.nodeId}, but the sender expects node ${toNodeId}`;
+    return failure("INVALID_REQUEST", message);
   }
   if (!Number.isSafeInteger(nodeId) || nodeId < 0) {
-    return failure("INVALID_REQUEST", `a node id is 0 or more, found ${nodeId}`);
+    return failure("INVALID_REQUEST", `A node id must be 0 or more, found ${nodeId}`);
   }
   if (directoryIds.length === 0 || directoryIds.length > nodeResourcesMax) {
-    const what = `a node has 1 to ${nodeResourcesMax} directories, found ${directoryIds.length}`;
-    return failure("INVALID_REQUEST", what);
+    const { length } = directoryIds;
+    const message = `A node must have 1 to ${nodeResourcesMax} directories, found ${length}`;
+    return failure("INVALID_REQUEST", message);
   }
-  const wrong = directoryIds.find((directoryId) => !isUuid(directoryId));
-  if (wrong === undefined) return { nodeId, directoryIds };
-  const what = `a directory id is a uuid of 22 base64url characters, found ${quoted(wrong)}`;
-  return failure("INVALID_REQUEST", what);
+  const invalid = directoryIds.find((directoryId) => !isUuid(directoryId));
+  if (invalid === undefined) return { nodeId, directoryIds };
+  const message = `A directory id must be 22 base64url characters, found ${quoted(invalid)}`;
+  return failure("INVALID_REQUEST", message);
 }

@@ -9,7 +9,7 @@ import {
   toCallError,
 } from "@sordini/rpc";
 import { afterEach, describe, expect, test } from "vitest";
-import { DataPath, silentLog } from "../src/input-guard.ts";
+import { InputGuard, silentLog } from "../src/input-guard.ts";
 import { Channels } from "../src/peers/channels.ts";
 import { openSessionStream } from "../src/peers/session-stream.ts";
 import { clientErrorLogIntervalMs } from "../src/limits.ts";
@@ -21,38 +21,38 @@ const log = {
   ...silentLog,
   warn: (_: string, fields?: Readonly<Record<string, unknown>>) => void lines.push(fields),
 };
-const source = { path: "/a/b", peer: "somebody" };
+const source = { path: "/a/b", peer: "peer:1" };
 const closing: (() => void)[] = [];
 afterEach(() => {
   lines.length = 0;
   for (const close of closing.splice(0)) close();
 });
 
-describe("one message", () => {
-  test("that makes no sense is a line in the log and a reason", () => {
-    const path = new DataPath(log);
-    const why = path.take(source, () => {
+describe("handling one message", () => {
+  test("logs a malformed message and returns the reason", () => {
+    const path = new InputGuard(log);
+    const reason = path.handleMessage(source, () => {
       throw new MalformedError("7 bytes too many");
     });
-    expect(why).toBe("7 bytes too many");
+    expect(reason).toBe("7 bytes too many");
     expect(lines).toEqual([{ ...source, reason: "7 bytes too many" }]);
-    expect(path.take(source, () => undefined)).toBeNull();
+    expect(path.handleMessage(source, () => undefined)).toBeNull();
   });
 
-  test("a broken invariant of our own goes on", () => {
-    const path = new DataPath(log);
+  test("rethrows the error of a broken invariant", () => {
+    const path = new InputGuard(log);
     const broken = () => {
       throw new AssertionError("I4: lost");
     };
-    expect(() => path.take(source, broken)).toThrow(AssertionError);
+    expect(() => path.handleMessage(source, broken)).toThrow(AssertionError);
     expect(lines).toEqual([]);
   });
 
-  test("much nonsense is few lines", () => {
+  test("limits the rate of its log lines", () => {
     let now = 0;
-    const path = new DataPath(log, () => now);
+    const path = new InputGuard(log, () => now);
     for (; now < 2 * clientErrorLogIntervalMs; now += clientErrorLogIntervalMs / 10) {
-      path.take(source, () => {
+      path.handleMessage(source, () => {
         throw new MalformedError("again");
       });
     }
@@ -68,9 +68,9 @@ type Deliver = ServerStream<typeof raftService.deliver>;
 async function clientOf(deliver: (stream: Deliver) => void): Promise<Client> {
   const server = new GrpcServer({ log });
   server.add(raftService, { deliver });
-  const place = await serving(server);
-  const { port } = place;
-  closing.push(() => place[Symbol.dispose]());
+  const listener = await serving(server);
+  const { port } = listener;
+  closing.push(() => listener[Symbol.dispose]());
   const client = new Client(`127.0.0.1:${port}`, credentials.createInsecure());
   closing.push(
     () => client.close(),
@@ -79,12 +79,12 @@ async function clientOf(deliver: (stream: Deliver) => void): Promise<Client> {
   return client;
 }
 
-describe("a served stream", () => {
-  test("ends with an error that says so, and hears no more", async () => {
-    const heard: Uint8Array[] = [];
+describe("a stream on the server", () => {
+  test("ends with INVALID_REQUEST at a malformed message, and drops later ones", async () => {
+    const received: Uint8Array[] = [];
     const client = await clientOf((stream) => {
       stream.on("data", ({ message }) => {
-        heard.push(message);
+        received.push(message);
         throw new MalformedError("no such kind");
       });
     });
@@ -93,13 +93,13 @@ describe("a served stream", () => {
     const [error] = (await once(stream, "error")) as [Error];
     expect(toCallError(error).failure).toMatchObject({
       errorCode: errorCode("INVALID_REQUEST"),
-      message: "what arrived makes no sense: no such kind",
+      message: "Malformed message: no such kind",
     });
-    expect(heard).toHaveLength(1);
+    expect(received).toHaveLength(1);
     expect(lines).toMatchObject([{ path: raftService.deliver.path, reason: "no such kind" }]);
   });
 
-  test("of bytes that are no message ends as well, and the next one is served", async () => {
+  test("ends at bytes that cannot be decoded, and the next stream is served", async () => {
     const client = await clientOf((stream) => {
       stream.on("data", () => stream.write({ errorCode: 0 }));
     });
@@ -110,15 +110,15 @@ describe("a served stream", () => {
     );
     garbled.write(Buffer.from([0x0a, 0xff, 0xff, 0xff, 0x7f]));
     await once(garbled, "error");
-    const sound = openStream(client, raftService.deliver);
-    sound.write({ message: Uint8Array.of(1) });
-    await once(sound, "data");
-    sound.on("error", () => undefined);
-    sound.cancel();
+    const valid = openStream(client, raftService.deliver);
+    valid.write({ message: Uint8Array.of(1) });
+    await once(valid, "data");
+    valid.on("error", () => undefined);
+    valid.cancel();
   });
 });
 
-test("what a server answers is judged as well", async () => {
+test("a malformed response closes the client's stream", async () => {
   const server = new GrpcServer();
   server.add(
     { session: controllerService.session },
@@ -131,20 +131,20 @@ test("what a server answers is judged as well", async () => {
       },
     },
   );
-  const place = await serving(server);
-  const { port } = place;
-  closing.push(() => place[Symbol.dispose]());
+  const listener = await serving(server);
+  const { port } = listener;
+  closing.push(() => listener[Symbol.dispose]());
   const channels = new Channels();
   closing.push(
     () => channels.close(),
     () => server.close(),
   );
   const never = (): never => {
-    throw new AssertionError("it was believed");
+    throw new AssertionError("The malformed response was delivered");
   };
   const reason = await new Promise((resolve) => {
     openSessionStream(
-      { channels, dataPath: new DataPath(log) },
+      { channels, inputGuard: new InputGuard(log) },
       { host: "127.0.0.1", port },
       {
         registration: {
@@ -170,6 +170,6 @@ test("what a server answers is judged as well", async () => {
       },
     );
   });
-  expect(reason).toContain("the interval of heartbeats in ms is from 1 to");
+  expect(reason).toContain("heartbeat_interval_ms must be from 1 to");
   expect(lines).toHaveLength(1);
 });

@@ -6,7 +6,7 @@ export interface Serving extends Disposable {
   readonly port: number;
 }
 
-/** A port of the kernel's choice whose connections `server` serves. */
+/** Lets `server` serve the connections of a free port. */
 export async function serving(server: GrpcServer): Promise<Serving> {
   const listener = createServer((socket) => server.serve(socket));
   listener.listen(0, "127.0.0.1");

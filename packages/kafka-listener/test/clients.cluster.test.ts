@@ -5,8 +5,7 @@ import { type Cluster, startCluster } from "@sordini/testing";
 import { Kafka, logLevel } from "kafkajs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-// Kafka's own clients, unmodified, against a real cluster. They know the bootstrap string and
-// nothing else of us.
+// Runs unmodified Kafka clients against a real cluster. They know only the bootstrap servers.
 
 const lines: string[] = [];
 let cluster: Cluster;
@@ -20,7 +19,7 @@ afterAll(() => cluster.close());
 
 const values = Array.from({ length: 50 }, (_, index) => `value ${index}`);
 
-/** By partition and offset, with a fetch session of its own, and without a group. */
+/** Reads partition 0 from offset 0, without a group. */
 async function readAll(topic: string, count: number): Promise<string[]> {
   const consumer = new Consumer({ groupId: "none", clientId: "reader", bootstrapBrokers: brokers });
   const metadata = await consumer.metadata({ topics: [topic] });
@@ -28,10 +27,10 @@ async function readAll(topic: string, count: number): Promise<string[]> {
   const found: string[] = [];
   let fetchOffset = 0n;
   while (found.length < count) {
-    const place = { partition: 0, currentLeaderEpoch: -1, lastFetchedEpoch: -1, fetchOffset };
+    const position = { partition: 0, currentLeaderEpoch: -1, lastFetchedEpoch: -1, fetchOffset };
     const fetched = await consumer.fetch({
       node: partitions[0]?.leader ?? -1,
-      topics: [{ topicId, partitions: [{ ...place, partitionMaxBytes: 1 << 20 }] }],
+      topics: [{ topicId, partitions: [{ ...position, partitionMaxBytes: 1 << 20 }] }],
     });
     for (const batch of fetched.responses[0]?.partitions[0]?.records ?? []) {
       found.push(...batch.records.map(({ value }) => String(value)));
@@ -42,7 +41,7 @@ async function readAll(topic: string, count: number): Promise<string[]> {
   return found;
 }
 
-test("what kafkajs produces to a new topic is read by @platformatic/kafka", async () => {
+test("@platformatic/kafka reads what kafkajs produces to a new topic", async () => {
   const kafka = new Kafka({ clientId: "writer", brokers, logLevel: logLevel.NOTHING });
   const producer = kafka.producer({ allowAutoTopicCreation: true });
   await producer.connect();
@@ -54,7 +53,7 @@ test("what kafkajs produces to a new topic is read by @platformatic/kafka", asyn
   expect(await readAll("by-kafkajs", values.length)).toEqual(values);
 });
 
-test("what @platformatic/kafka produces is read by our own client, by the same port", async () => {
+test("the SDK reads what @platformatic/kafka produces, on the same port", async () => {
   const producer = new Producer({
     clientId: "writer",
     bootstrapBrokers: brokers,
@@ -79,11 +78,11 @@ test("what @platformatic/kafka produces is read by our own client, by the same p
   expect(found).toEqual(values);
 });
 
-let strangers = 0;
+let connectionCount = 0;
 
-/** To one broker after the other, since each tells the same only now and then. */
-function strangerSays(bytes: Uint8Array): Promise<void> {
-  const port = Number(brokers[strangers++ % brokers.length]?.split(":")[1]);
+/** Uses the brokers in turn, because each one limits the rate of such log lines. */
+function sendRaw(bytes: Uint8Array): Promise<void> {
+  const port = Number(brokers[connectionCount++ % brokers.length]?.split(":")[1]);
   return new Promise((resolve) => {
     const socket = connect({ host: "127.0.0.1", port });
     socket.on("error", () => undefined);
@@ -93,8 +92,8 @@ function strangerSays(bytes: Uint8Array): Promise<void> {
   });
 }
 
-/** ApiVersions v0, of a client without a name. */
-const question = Buffer.from("0000000a00120000000000010000", "hex");
+/** An ApiVersions v0 request with an empty client id. */
+const apiVersionsRequest = Buffer.from("0000000a00120000000000010000", "hex");
 
 test.each([
   ["TLS", Buffer.from("160301020001000000", "hex"), "TLS"],
@@ -103,14 +102,14 @@ test.each([
   ["10 MB of noise", Buffer.alloc(10_000_000, 0xa7), "socket.request.max.bytes"],
   [
     "noise behind a good request",
-    Buffer.concat([question, Buffer.alloc(10_000_000, 0xa7)]),
+    Buffer.concat([apiVersionsRequest, Buffer.alloc(10_000_000, 0xa7)]),
     "Closed the connection of a Kafka client",
   ],
-  ["an API that nobody has", Buffer.from("0000000a7fff0000000000010000", "hex"), "no API 32767"],
-])("%s is closed and told once, and nobody else notices", async (_, bytes, told) => {
-  const before = lines.filter((line) => line.includes(told)).length;
-  await strangerSays(bytes);
-  await expect.poll(() => lines.filter((line) => line.includes(told)).length).toBe(before + 1);
+  ["an unknown API key", Buffer.from("0000000a7fff0000000000010000", "hex"), "API key 32767"],
+])("%s closes only its own connection, and is logged once", async (_, bytes, logged) => {
+  const before = lines.filter((line) => line.includes(logged)).length;
+  await sendRaw(bytes);
+  await expect.poll(() => lines.filter((line) => line.includes(logged)).length).toBe(before + 1);
   const kafka = new Kafka({ clientId: "friend", brokers, logLevel: logLevel.NOTHING });
   const producer = kafka.producer();
   await producer.connect();

@@ -4,7 +4,7 @@ import { startCluster } from "@sordini/testing";
 import { Kafka, logLevel } from "kafkajs";
 import { expect, test } from "vitest";
 
-// A compacted topic as its users see it, by both protocols: what a cleaner took is no error.
+// Consumers of both protocols must skip the offset gaps that compaction leaves.
 
 const topic = "prices";
 const keys = ["gold", "tin", "zinc"];
@@ -12,7 +12,7 @@ const values = Array.from({ length: 60 }, (_, i) => ({
   key: keys[i % 3] ?? null,
   value: `${i}`,
 }));
-/** Every batch gets a segment of its own, but for those of one millisecond. */
+/** Each batch gets its own segment, unless it shares a millisecond with the previous one. */
 const config = {
   "cleanup.policy": "compact",
   "segment.ms": "1",
@@ -21,7 +21,7 @@ const config = {
 
 type Found = readonly [key: string, value: string];
 
-test("Kafka's clients and our own read over what a cleaner has taken", async () => {
+test("Kafka clients and the SDK read a compacted topic", async () => {
   let cleanings = 0;
   await using cluster = await startCluster({
     brokers: 1,
@@ -38,11 +38,11 @@ test("Kafka's clients and our own read over what a cleaner has taken", async () 
   for (const message of values) await producer.send({ topic, messages: [message] });
   await producer.disconnect();
   await expect.poll(() => cleanings).toBeGreaterThan(0);
-  // What was appended lately is in memory as it came.
+  // The restart empties the cache, which still holds the recent batches uncompacted.
   await cluster.node(1).stop();
   await cluster.node(1).start();
 
-  for (const found of [await readWithKafkas(brokers), await readWithOurs(client)]) {
+  for (const found of [await readWithKafkaClient(brokers), await readWithSdk(client)]) {
     expect(found.length).toBeLessThan(values.length);
     expect(found.map(([, value]) => Number(value))).toEqual(
       found.map(([, value]) => Number(value)).toSorted((a, b) => a - b),
@@ -57,16 +57,16 @@ test("Kafka's clients and our own read over what a cleaner has taken", async () 
   }
 });
 
-async function readWithKafkas(bootstrapBrokers: string[]): Promise<Found[]> {
+async function readWithKafkaClient(bootstrapBrokers: string[]): Promise<Found[]> {
   const consumer = new Consumer({ groupId: "none", clientId: "reader", bootstrapBrokers });
   const { topics } = await consumer.metadata({ topics: [topic] });
   const { id: topicId = "", partitions = [] } = topics.get(topic) ?? {};
   const found: Found[] = [];
   for (let fetchOffset = 0n; fetchOffset < BigInt(values.length); ) {
-    const place = { partition: 0, currentLeaderEpoch: -1, lastFetchedEpoch: -1, fetchOffset };
+    const position = { partition: 0, currentLeaderEpoch: -1, lastFetchedEpoch: -1, fetchOffset };
     const fetched = await consumer.fetch({
       node: partitions[0]?.leader ?? -1,
-      topics: [{ topicId, partitions: [{ ...place, partitionMaxBytes: 1 << 20 }] }],
+      topics: [{ topicId, partitions: [{ ...position, partitionMaxBytes: 1 << 20 }] }],
     });
     for (const batch of fetched.responses[0]?.partitions[0]?.records ?? []) {
       found.push(...batch.records.map(({ key, value }): Found => [String(key), String(value)]));
@@ -77,7 +77,7 @@ async function readWithKafkas(bootstrapBrokers: string[]): Promise<Found[]> {
   return found;
 }
 
-async function readWithOurs(client: Client): Promise<Found[]> {
+async function readWithSdk(client: Client): Promise<Found[]> {
   const found: Found[] = [];
   await using consumer = client.consumer({ from: "earliest" });
   for await (const { key, value, offset } of consumer.subscribe([topic])) {

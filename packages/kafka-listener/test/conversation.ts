@@ -2,15 +2,15 @@ import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 import { type Api, decodeResponse, encodeRequest } from "@sordini/wire";
 
-type Question<A extends Api> = Parameters<typeof encodeRequest<A>>[2];
-type Reply<A extends Api> = ReturnType<typeof decodeResponse<A>>["response"];
+type Request<A extends Api> = Parameters<typeof encodeRequest<A>>[2];
+type Response<A extends Api> = ReturnType<typeof decodeResponse<A>>["response"];
 
-/** A connection to a broker on which each message is asked for by hand, in a version of choice. */
+/** A raw connection to a broker, on which a test sends single requests in any version. */
 export class Conversation {
   readonly #socket: Socket;
   readonly #chunks: AsyncIterator<Buffer>;
   #received = Buffer.alloc(0);
-  #asked = 0;
+  #lastCorrelationId = 0;
   #lastFrame: Promise<Uint8Array> = Promise.resolve(new Uint8Array(0));
 
   private constructor(socket: Socket) {
@@ -18,22 +18,22 @@ export class Conversation {
     this.#chunks = socket[Symbol.asyncIterator]() as AsyncIterator<Buffer>;
   }
 
-  /** `place` is `host:port`. */
-  static async open(place: string): Promise<Conversation> {
-    const [host = "", port] = place.split(":");
+  /** `address` is `host:port`. */
+  static async open(address: string): Promise<Conversation> {
+    const [host = "", port] = address.split(":");
     const socket = connect({ host, port: Number(port), noDelay: true });
     await once(socket, "connect");
     return new Conversation(socket);
   }
 
-  /** Questions may overlap. Rejects when the broker closes the connection instead. */
-  async ask<A extends Api>(api: A, apiVersion: number, request: Question<A>): Promise<Reply<A>> {
-    const correlationId = ++this.#asked;
+  /** Requests may overlap. Rejects if the broker closes the connection instead of responding. */
+  async send<A extends Api>(api: A, apiVersion: number, request: Request<A>): Promise<Response<A>> {
+    const correlationId = ++this.#lastCorrelationId;
     const header = { apiVersion, correlationId, clientId: "conversation" };
     this.#socket.write(Buffer.concat(encodeRequest(api, header, request)));
     this.#lastFrame = this.#lastFrame.then(() => this.#frame());
     const reply = decodeResponse(api, apiVersion, await this.#lastFrame);
-    if (reply.correlationId !== correlationId) throw new Error("an answer to another question");
+    if (reply.correlationId !== correlationId) throw new Error("the response has the wrong correlation id");
     return reply.response;
   }
 

@@ -4,8 +4,8 @@ import { type Cluster, startCluster } from "@sordini/testing";
 import { Kafka, logLevel } from "kafkajs";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-// A group moves from the classic protocol to that of KIP-848 while it reads: its members need not
-// even be of one library.
+// A group migrates between the classic protocol and KIP-848 while it consumes, even if its members
+// use different libraries.
 
 const topic = "flights";
 let cluster: Cluster;
@@ -40,10 +40,10 @@ async function openClassic(groupId: string, onValue: (value: string) => void) {
   return { partitions: () => partitions, close: () => consumer.disconnect() };
 }
 
-async function openRenewed(groupId: string, onValue: (value: string) => void) {
+async function openKip848Member(groupId: string, onValue: (value: string) => void) {
   const consumer = new Consumer({
     groupId,
-    clientId: "renewed",
+    clientId: "modern",
     bootstrapBrokers: cluster.bootstrap.split(","),
     groupProtocol: "consumer",
     maxWaitTime: 500,
@@ -58,15 +58,15 @@ async function openRenewed(groupId: string, onValue: (value: string) => void) {
   return { partitions: () => consumer.assignments?.[0]?.partitions ?? [], close };
 }
 
-test("kafkajs shares its group with a member whose broker assigns, and leaves it", async () => {
+test("kafkajs shares its group with a KIP-848 member, and then leaves it", async () => {
   const found = new Set<string>();
   const onValue = (value: string): void => void found.add(value);
   const classic = await openClassic("delays", onValue);
   await expect.poll(() => classic.partitions().length).toBe(4);
-  const renewed = await openRenewed("delays", onValue);
-  const parts = () => [classic.partitions().length, renewed.partitions().length];
-  await expect.poll(parts).toEqual([2, 2]);
-  expect(new Set([...classic.partitions(), ...renewed.partitions()]).size).toBe(4);
+  const modern = await openKip848Member("delays", onValue);
+  const partitionCounts = () => [classic.partitions().length, modern.partitions().length];
+  await expect.poll(partitionCounts).toEqual([2, 2]);
+  expect(new Set([...classic.partitions(), ...modern.partitions()]).size).toBe(4);
 
   await using client = new Client({ bootstrap: cluster.bootstrap });
   await using producer = client.producer();
@@ -76,11 +76,11 @@ test("kafkajs shares its group with a member whose broker assigns, and leaves it
   await expect.poll(() => found.size).toBe(values.length);
 
   await classic.close();
-  await expect.poll(() => renewed.partitions().length).toBe(4);
-  await renewed.close();
+  await expect.poll(() => modern.partitions().length).toBe(4);
+  await modern.close();
 });
 
-test("kafkajs shares its group with the SDK, and gets everything back", async () => {
+test("kafkajs shares its group with the SDK, and regains all partitions when the SDK leaves", async () => {
   await using client = new Client({ bootstrap: cluster.bootstrap });
   const consumer = client.consumer({ group: "arrivals" });
   const lookingAhead = consumer.run(/(?=f)/, () => {});

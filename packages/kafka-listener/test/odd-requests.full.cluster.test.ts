@@ -8,29 +8,29 @@ import { OddRequests } from "./odd-requests.ts";
 
 const requestsPerVersion = 10;
 
-/** They take the one node out of its cluster, as they are meant to. */
-const leftOut: ReadonlySet<number> = new Set([apis.unregisterBroker.key, apis.removeRaftVoter.key]);
+/** These APIs would remove the only node from its cluster. */
+const excluded: ReadonlySet<number> = new Set([apis.unregisterBroker.key, apis.removeRaftVoter.key]);
 
-test("every request that follows its schema is answered, in every version", async () => {
+test("every request that matches its schema gets a response, in every version", async () => {
   await using cluster = await startCluster({ brokers: 1 });
   const broker = await Conversation.open(cluster.bootstrap);
   const names = ["a", "b"];
-  const { topics } = await broker.ask(apis.metadata, 12, {
+  const { topics } = await broker.send(apis.metadata, 12, {
     topics: names.map((name) => ({ name })),
   });
-  await broker.ask(apis.findCoordinator, 1, { key: "a" });
+  await broker.send(apis.findCoordinator, 1, { key: "a" });
   const odd = new OddRequests(new Prng(1), { names, ids: topics.map(({ topicId }) => topicId) });
-  // The topics are of use to the others until they are deleted.
+  // DeleteTopics comes last, because the other APIs need the topics.
   const inOrder = [...handlers.values()].sort(
     (a, b) => Number(a.api === apis.deleteTopics) - Number(b.api === apis.deleteTopics),
   );
-  for (const { api, versions } of inOrder.filter((each) => !leftOut.has(each.api.key))) {
+  for (const { api, versions } of inOrder.filter((each) => !excluded.has(each.api.key))) {
     for (let version = versions[0]; version <= versions[1]; version++) {
       for (let i = 0; i < requestsPerVersion; i++) {
         const request = odd.of(api.request, version);
-        if (request["acks"] === 0) continue; // which asks for no answer
-        const answer = broker.ask(api, version, request);
-        await expect(answer, `${api.name} v${version}, request ${i}`).resolves.toBeDefined();
+        if (request["acks"] === 0) continue; // Such a request has no response.
+        const response = broker.send(api, version, request);
+        await expect(response, `${api.name} v${version}, request ${i}`).resolves.toBeDefined();
       }
     }
   }

@@ -2,14 +2,14 @@ import { crc32c, randomBelow, type Rng } from "@sordini/base";
 import { BatchBuilder } from "@sordini/records";
 import { type Api, zeroUuid } from "@sordini/wire";
 
-// Requests that follow their schemas, with values that no sound client sends: at the ends of their
-// ranges, empty, as long as may be, null wherever that is allowed. The fuzzer of `wire` damages
-// frames, of which few get as far as a handler; these all do.
+// Generates requests that match their schemas but have values that no normal client sends: extreme,
+// empty, as long as possible, or null. The fuzzer of `wire` corrupts frames, and few of those reach
+// a handler; all of these do.
 
 type Fields = Api["request"];
 type Field = Fields[string];
 
-/** What there is in the cluster: names and ids that lead somewhere. */
+/** Names and ids that exist in the cluster. */
 export interface Known {
   readonly names: readonly string[];
   readonly ids: readonly string[];
@@ -35,7 +35,7 @@ export class OddRequests {
     this.#known = known;
   }
 
-  /** A message of these fields. What its version lacks is left out when it is written. */
+  /** Generates a message. The encoder omits the fields that the version lacks. */
   of(fields: Fields, version: number): Record<string, unknown> {
     const entries = Object.entries(fields).map(([name, { type, options }]) => {
       const { nullable = Number.POSITIVE_INFINITY } = options;
@@ -55,7 +55,7 @@ export class OddRequests {
       case "int16":
       case "int32":
       case "int64": {
-        const isWait = /wait|timeout/i.test(name); // which would be carried out
+        const isWait = /wait|timeout/i.test(name); // The broker would really wait that long.
         return this.#pick(!isWait && this.#oneIn(5) ? extremes[type.kind] : usual);
       }
       case "uuid":

@@ -4,13 +4,13 @@ import { startCluster } from "@sordini/testing";
 import { Kafka, logLevel } from "kafkajs";
 import { expect, test } from "vitest";
 
-test("clients go on to the next broker where their first is not let into the cluster", async () => {
+test("clients try the next broker if the controller has rejected their first one", async () => {
   await using cluster = await startCluster({ brokers: 3 });
   {
     await using before = new Client({ bootstrap: cluster.bootstrap });
     await before.admin().createTopics([
       { name: "lone", assignments: [{ partition: 0, replicas: [1] }] },
-      { name: "sound", assignments: [{ partition: 0, replicas: [2, 3] }] },
+      { name: "healthy", assignments: [{ partition: 0, replicas: [2, 3] }] },
     ]);
     await before.producer().send("lone", { value: "only on the disk of broker 1" });
   }
@@ -25,13 +25,13 @@ test("clients go on to the next broker where their first is not let into the clu
   const brokers = cluster.bootstrap.split(",");
   const producer = new Kafka({ brokers, logLevel: logLevel.NOTHING }).producer();
   await producer.connect();
-  await producer.send({ topic: "sound", messages: [{ value: "by kafkajs" }] });
+  await producer.send({ topic: "healthy", messages: [{ value: "by kafkajs" }] });
   await producer.disconnect();
 
   await using describing = new Client({ bootstrap: cluster.bootstrap });
   expect((await describing.admin().describeCluster()).brokers).toHaveLength(3);
   await using configuring = new Client({ bootstrap: cluster.bootstrap });
-  const resources = [{ type: "topic", name: "sound" }] as const;
+  const resources = [{ type: "topic", name: "healthy" }] as const;
   expect(await configuring.admin().describeConfigs(resources)).toHaveLength(1);
 
   await first.kill();

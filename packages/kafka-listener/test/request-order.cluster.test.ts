@@ -30,20 +30,20 @@ function produceRequest(name: string, { acks = 1, index = 0, value = "x" } = {})
 }
 
 async function produce(broker: Conversation, name: string, index = 0) {
-  const { responses } = await broker.ask(apis.produce, 9, produceRequest(name, { index }));
+  const { responses } = await broker.send(apis.produce, 9, produceRequest(name, { index }));
   return responses[0]?.partitionResponses[0];
 }
 
 async function latestOffset(broker: Conversation, name: string): Promise<number | undefined> {
   const topics = [{ name, partitions: [{ partitionIndex: 0, timestamp: -1 }] }];
-  const listed = await broker.ask(apis.listOffsets, 7, { replicaId: -1, topics });
+  const listed = await broker.send(apis.listOffsets, 7, { replicaId: -1, topics });
   return listed.topics[0]?.partitions[0]?.offset;
 }
 
 // This test comes first, so that its client is the one for which broker 2 loads its Kafka listener.
 test("acks=0 records are stored when their client closes right after sending", async () => {
   const admin = await Conversation.open(addresses[0]);
-  await admin.ask(apis.createTopics, 7, createRequest("closing", 2));
+  await admin.send(apis.createTopics, 7, createRequest("closing", 2));
   admin.close();
   for (const count of [1, 300]) {
     const [host = "", port] = addresses[1].split(":");
@@ -64,8 +64,8 @@ test("pipelined DeleteTopics, CreateTopics, Produce and ListOffsets keep their o
   const broker = await Conversation.open(addresses[0]);
   for (let round = 0; round < 5; round++) {
     const [, created, first, second, latest] = await Promise.all([
-      broker.ask(apis.deleteTopics, 5, { topicNames: ["again"], timeoutMs: 30_000 }),
-      broker.ask(apis.createTopics, 7, createRequest("again", 1)),
+      broker.send(apis.deleteTopics, 5, { topicNames: ["again"], timeoutMs: 30_000 }),
+      broker.send(apis.createTopics, 7, createRequest("again", 1)),
       produce(broker, "again"),
       produce(broker, "again"),
       latestOffset(broker, "again"),
@@ -76,13 +76,13 @@ test("pipelined DeleteTopics, CreateTopics, Produce and ListOffsets keep their o
   broker.close();
 });
 
-test("a leader takes the first record of a partition that another broker created", async () => {
+test("a leader accepts the first record of a partition created through another broker", async () => {
   const admin = await Conversation.open(addresses[0]);
   const leader = await Conversation.open(addresses[1]);
-  await admin.ask(apis.createTopics, 7, createRequest("growing", 2));
+  await admin.send(apis.createTopics, 7, createRequest("growing", 2));
   expect(await produce(leader, "growing")).toMatchObject({ errorCode: 0 });
   const topics = [{ name: "growing", count: 2, assignments: [{ brokerIds: [2] }] }];
-  await admin.ask(apis.createPartitions, 3, { topics, timeoutMs: 30_000, validateOnly: false });
+  await admin.send(apis.createPartitions, 3, { topics, timeoutMs: 30_000, validateOnly: false });
   expect(await produce(leader, "growing", 1)).toMatchObject({ errorCode: 0 });
   admin.close();
   leader.close();

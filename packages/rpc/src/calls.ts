@@ -12,7 +12,7 @@ import { sendable } from "./failures.ts";
 import type { Handlers, ServerCall, ServerStream, UnaryHandler } from "./handlers.ts";
 import type { Method, ReceivedResponseOf, RequestOf } from "./services.ts";
 
-// The methods of services.ts over grpc-js: typed ways to call one, and to serve handlers with it.
+// Typed helpers that call and serve the methods of services.ts with grpc-js.
 
 /** The client's end of a bidirectional stream. */
 export type ClientStream<M extends Method> = ClientDuplexStream<
@@ -21,8 +21,8 @@ export type ClientStream<M extends Method> = ClientDuplexStream<
 >;
 
 /**
- * Calls a unary method. Rejects with grpc-js's ServiceError (`isStatusError`), or with what the
- * serializer throws at a request that is none; `options.deadline` bounds the wait.
+ * Calls a unary method. Rejects with grpc-js's ServiceError (`isStatusError`), or with the
+ * serializer's error if the request is invalid. `options.deadline` bounds the wait.
  */
 export function callUnary<M extends Method>(
   client: Client,
@@ -30,7 +30,7 @@ export function callUnary<M extends Method>(
 ): Promise<ReceivedResponseOf<M>> {
   const { method, request, options = {} } = call;
   return new Promise((resolve, reject) => {
-    // Here and not by grpc-js, which would take a mistake of ours for a broken connection.
+    // If grpc-js serialized the request, it would report a bug here as a broken connection.
     const serialized = (method.requestSerialize as (message: RequestOf<M>) => Buffer)(request);
     client.makeUnaryRequest<Buffer, ReceivedResponseOf<M>>(
       method.path,
@@ -46,9 +46,7 @@ export function callUnary<M extends Method>(
   });
 }
 
-/**
- * Opens a bidirectional stream. It ends with exactly one "status" event; errors come as "error".
- */
+/** Opens a bidirectional stream. It emits "error" if it fails, and "status" once at its end. */
 export function openStream<M extends Method>(
   client: Client,
   method: M,
@@ -62,24 +60,24 @@ export function openStream<M extends Method>(
   );
 }
 
-/** Runs `work` once it is this peer's turn; peers are named as by `getPeer`. */
-export type InTurn = (peer: string, work: () => void) => void;
+/** Schedules the work of one connection. `peer` is the connection's name from `getPeer`. */
+export type Schedule = (peer: string, work: () => void) => void;
 
-/** The form in which grpc-js's `server.addService` takes handlers. */
+/** Converts typed handlers into the form that grpc-js's `server.addService` takes. */
 export function implementation<Service extends Record<string, Method>>(
   service: Service,
   handlers: Handlers<Service>,
-  inTurn: InTurn = (_peer, work) => work(),
+  schedule: Schedule = (_peer, work) => work(),
 ): UntypedServiceImplementation {
   const entries = Object.entries(service).map(([name, method]) => [
     name,
-    adapted(method, handlers[name], inTurn),
+    adapted(method, handlers[name], schedule),
   ]);
   return Object.fromEntries(entries) as UntypedServiceImplementation;
 }
 
-/** Streams are handed over as they are: that they offer what handlers need is checked here. */
-function adapted(method: Method, handler: unknown, inTurn: InTurn) {
+/** Streams are passed on unchanged. The types check here that they offer what handlers need. */
+function adapted(method: Method, handler: unknown, schedule: Schedule) {
   if (method.requestStream) {
     const serve = handler as (stream: ServerStream<Method>) => void;
     return (stream: ServerDuplexStream<unknown, unknown>): void => serve(stream);
@@ -88,12 +86,12 @@ function adapted(method: Method, handler: unknown, inTurn: InTurn) {
     const serve = handler as (call: ServerCall<Method>) => void;
     return (call: ServerWritableStream<unknown, unknown>): void => serve(call);
   }
-  return unaryAdapter(handler as UnaryHandler<Method>, inTurn);
+  return unaryAdapter(handler as UnaryHandler<Method>, schedule);
 }
 
-function unaryAdapter(handler: UnaryHandler<Method>, inTurn: InTurn) {
+function unaryAdapter(handler: UnaryHandler<Method>, schedule: Schedule) {
   return (call: ServerUnaryCall<unknown, unknown>, callback: sendUnaryData<unknown>): void =>
-    inTurn(call.getPeer(), () => {
+    schedule(call.getPeer(), () => {
       if (call.cancelled) return;
       Promise.resolve()
         .then(() => handler(call.request, call))

@@ -1,23 +1,23 @@
 import type { ChannelOptions } from "@grpc/grpc-js";
 import { messageBytesMax } from "./limits.ts";
 
-/** HTTP/2 receive window of a connection: 2.8 times the rate of gRPC's 64 KiB. */
+/** The HTTP/2 receive window. It gives 2.8 times the throughput of gRPC's default of 64 KiB. */
 const receiveWindowBytes = 16 << 20;
-/** A refused connection is tried again this soon at first ... */
+/** The first delay before a reconnect. */
 const reconnectMsMin = 20;
-/** ... and this late at most: a restarted node is found at once, a dead one costs little. */
+/** The longest delay. A restarted node is found quickly, and a dead one costs little. */
 const reconnectMsMax = 200;
 /**
- * The name of a node that cannot be reached is looked up again after this long: a container that
- * is restarted may have another address. Less would cost a name server more than it gains.
+ * How often the name of an unreachable node is resolved again, because a restarted container may
+ * have another address. A shorter interval would only load the name server.
  */
 const lookupMsMin = 1_000;
-/** A silent connection is probed after this long ... */
+/** How long a connection may be silent before it is pinged. */
 const keepaliveTimeMs = 10_000;
-/** ... and given up when the probe is not answered. */
+/** How long the ping may take before the connection is closed. */
 const keepaliveTimeoutMs = 5_000;
 
-/** Options of a connection to a node, whether a client's or another node's. */
+/** The options of every connection to a node, from a client or from another node. */
 export const channelOptions: ChannelOptions = {
   "grpc-node.flow_control_window": receiveWindowBytes,
   "grpc.max_receive_message_length": messageBytesMax,
@@ -25,7 +25,7 @@ export const channelOptions: ChannelOptions = {
   "grpc.initial_reconnect_backoff_ms": reconnectMsMin,
   "grpc.max_reconnect_backoff_ms": reconnectMsMax,
   "grpc.dns_min_time_between_resolutions_ms": lookupMsMin,
-  // It would ask for a TXT record with each lookup.
+  // Otherwise grpc-js would query a TXT record with each lookup.
   "grpc.service_config_disable_resolution": 1,
   "grpc.keepalive_time_ms": keepaliveTimeMs,
   "grpc.keepalive_timeout_ms": keepaliveTimeoutMs,

@@ -1,7 +1,7 @@
 /**
- * A decoded message as it is at run time: protobufjs declares every field optional, though its
- * classes give absent scalars, lists and maps their default and absent messages null. The defaults
- * are inherited, not own properties: read fields by name, never spread such a message.
+ * The run-time type of a decoded message. protobufjs declares every field optional, but its classes
+ * give absent scalars, lists and maps their default value, and absent messages null. The defaults
+ * are inherited and not own properties, so read fields by name and never spread a message.
  */
 export type Complete<T> = T extends Uint8Array
   ? T
@@ -20,13 +20,13 @@ type CompleteField<T> =
       ? NonNullable<T>
       : Complete<NonNullable<T>> | null;
 
-/** What `decodeAs` and the services need of a generated message class. */
+/** The methods of a generated message class that the codecs use. */
 export interface MessageClass<Properties> {
   encode(message: Properties): { finish(): Uint8Array };
   decode(bytes: Uint8Array): Properties;
 }
 
-/** Decodes one message. Throws an Error that says where the bytes leave the format. */
+/** Decodes one message. Throws an Error with the position if the bytes are malformed. */
 export function decodeAs<Properties>(
   message: MessageClass<Properties>,
   bytes: Uint8Array,

@@ -1,8 +1,7 @@
 /**
- * A message that is encoded already, in parts that follow each other. Protobuf allows it: of two
- * encodings of one message put together, lists are joined. So a large answer can be made in steps,
- * and what many ask for need be encoded only once. grpc-js needs no more of it than of a
- * GatheredMessage (gathered.ts).
+ * A message that is already encoded, in consecutive parts. Protobuf merges concatenated encodings
+ * of a message and appends their lists. A large response can therefore be encoded in steps, and its
+ * parts can be cached. grpc-js uses it like a GatheredMessage (gathered.ts).
  */
 export class EncodedMessage {
   readonly length: number;
@@ -15,7 +14,7 @@ export class EncodedMessage {
     this.byteLength = this.length;
   }
 
-  /** Writes the whole message into `out` from `position` on; returns its length in bytes. */
+  /** Writes the whole message into `out` at `position`, and returns its length in bytes. */
   copy(out: Uint8Array, position = 0): number {
     let at = position;
     for (const part of this.#parts) {
@@ -26,7 +25,7 @@ export class EncodedMessage {
   }
 }
 
-/** A field whose value is a message in parts, such as one entry of a list. */
+/** Encodes a field whose value is a message in parts, such as one entry of a list. */
 export function encodedField(number: number, parts: readonly Uint8Array[]): Uint8Array {
   const size = parts.reduce((sum, part) => sum + part.length, 0);
   const head = [...varint(number * 8 + lengthDelimited), ...varint(size)];

@@ -1,26 +1,26 @@
 import protobuf from "protobufjs/minimal.js";
 
-// Bounds on the lists in a message, checked while it is bytes. Decoding is where a request of a
-// megabyte becomes half a million objects, so the count comes first: it looks at the tags alone and
-// stops at the first entry too many.
+// Limits the lengths of the lists in a message before it is decoded. Decoding can turn one megabyte
+// state half a million objects, so a first pass reads only the tags and stops at the first entry
+// over the limit.
 
-/** By field number. What lies in messages of which there is no bound is not looked at. */
+/** The limits by field number. Nested messages in fields without a limit are not scanned. */
 export type EntryBounds = Readonly<Record<number, EntryBound>>;
 
 export interface EntryBound {
-  /** In the words of the refusal: "at most 10000 topics". */
+  /** The name of the entries in the error message, such as "topics". */
   readonly what: string;
   readonly max: number;
-  /** The entries are integers, which may come in one piece, or one by one. */
+  /** The entries are integers, which protobuf may encode packed or one by one. */
   readonly areIntegers?: boolean;
-  /** Lists in each entry; their bounds are for all entries together. */
+  /** The limits of lists inside each entry. They apply to all entries together. */
   readonly within?: EntryBounds;
 }
 
 type Decoder<T> = (bytes: Buffer) => T;
 
-/** Stands in for a request that has more entries than it may; see `refusalOf`. */
-class TooWide {
+/** Takes the place of a request that has too many entries. See `refusalOf`. */
+class OversizedRequest {
   readonly refusal: string;
 
   constructor(refusal: string) {
@@ -28,25 +28,24 @@ class TooWide {
   }
 }
 
-/** Wraps a decoder: a request beyond the bounds is never decoded. */
+/** Wraps a decoder, so that a request over the limits is never decoded. */
 export function bounded<T>(deserialize: Decoder<T>, bounds: EntryBounds): Decoder<T> {
   return (bytes) => {
     const exceeded = findExceeded(bytes, bounds);
     if (exceeded === null) return deserialize(bytes);
-    const refusal = `a request has at most ${exceeded.max} ${exceeded.what}; ask in several`;
-    return new TooWide(refusal) as T;
+    const refusal = `A request may have at most ${exceeded.max} ${exceeded.what}; send several`;
+    return new OversizedRequest(refusal) as T;
   };
 }
 
-/** Why a received request must be refused before anything of it is read; null when it is sound. */
+/** Returns why a received request must be refused unread, or null if it is within the limits. */
 export function refusalOf(request: unknown): string | null {
-  return request instanceof TooWide ? request.refusal : null;
+  return request instanceof OversizedRequest ? request.refusal : null;
 }
 
 /**
- * Goes through the bytes by the decoder's own reader, and passes over what the decoder passes over:
- * where the two would part, entries could hide. Throws where the bytes are no protobuf, as the
- * decoder would, which then is not asked.
+ * Scans the bytes with the decoder's own reader, and skips exactly what the decoder skips; any
+ * difference would let entries hide from the count. Like the decoder, it throws on malformed bytes.
  */
 function findExceeded(bytes: Uint8Array, bounds: EntryBounds): EntryBound | null {
   return scan({ reader: protobuf.Reader.create(bytes), counts: new Map() }, bounds);
@@ -57,45 +56,47 @@ interface Scan {
   readonly counts: Map<EntryBound, number>;
 }
 
-/** The message from where the reader stands to its end. */
-function scan(into: Scan, bounds: EntryBounds): EntryBound | null {
-  const { reader, counts } = into;
+/** Scans from the reader's position to the end of the current message. */
+function scan(state: Scan, bounds: EntryBounds): EntryBound | null {
+  const { reader, counts } = state;
   while (reader.pos < reader.len) {
     const tag = reader.tag();
     const [fieldNumber, wireType] = [tag >>> 3, tag & 7];
     const bound = bounds[fieldNumber];
-    const isPiece = wireType === lengthDelimited;
-    if (bound === undefined || (!isPiece && bound.areIntegers !== true)) {
+    const isDelimited = wireType === lengthDelimited;
+    if (bound === undefined || (!isDelimited && bound.areIntegers !== true)) {
       reader.skipType(wireType, 0, fieldNumber);
       continue;
     }
-    const size = isPiece ? reader.size() : 0;
-    const isPacked = isPiece && bound.areIntegers === true;
+    const size = isDelimited ? reader.size() : 0;
+    const isPacked = isDelimited && bound.areIntegers === true;
     const count = (counts.get(bound) ?? 0) + (isPacked ? integersIn(reader, size) : 1);
     counts.set(bound, count);
     if (count > bound.max) return bound;
-    if (!isPiece) reader.skipType(wireType, 0, fieldNumber);
-    const exceeded = scanEntry(into, size, bound.within);
+    if (!isDelimited) reader.skipType(wireType, 0, fieldNumber);
+    const exceeded = scanEntry(state, size, bound.within);
     if (exceeded !== null) return exceeded;
   }
   return null;
 }
 
-function scanEntry(into: Scan, size: number, within: EntryBounds | undefined): EntryBound | null {
-  const { reader } = into;
+function scanEntry(state: Scan, size: number, within: EntryBounds | undefined): EntryBound | null {
+  const { reader } = state;
   if (within === undefined) {
     reader.skip(size);
     return null;
   }
   const end = reader.len;
   reader.len = reader.pos + size;
-  if (reader.len > end) throw new RangeError("an entry is longer than its message");
-  const exceeded = scan(into, within);
+  if (reader.len > end) throw new RangeError("An entry is longer than its message");
+  const exceeded = scan(state, within);
   reader.len = end;
   return exceeded;
 }
 
-/** Of that many bytes ahead: each integer ends with the one byte that has no mark. */
+/**
+ * Counts the varints in the next `size` bytes. Only a varint's last byte has the high bit clear.
+ */
 function integersIn({ buf, pos }: protobuf.Reader, size: number): number {
   let count = 0;
   for (let at = pos; at < pos + size; at++) if ((buf[at] ?? 0) < 0x80) count += 1;

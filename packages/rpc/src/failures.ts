@@ -2,22 +2,22 @@ import { Metadata, type ServiceError, status } from "@grpc/grpc-js";
 import type { ServerStream } from "./handlers.ts";
 import type { Method } from "./services.ts";
 
-// A call that fails as a whole carries Kafka's error number and, for NOT_CONTROLLER, the node to
-// ask instead, as trailers beside gRPC's own status.
+// A call that fails as a whole carries two trailers besides gRPC's status: Kafka's error code and,
+// for NOT_CONTROLLER, the id of the active controller.
 
 const errorCodeKey = "sordini-error-code";
 const controllerIdKey = "sordini-controller-id";
 
 export interface CallFailure {
-  /** Kafka's number. */
+  /** Kafka's error code. */
   readonly errorCode: number;
-  /** A sentence that a person can act on. */
+  /** A message for the user. */
   readonly message: string;
-  /** The active controller where the answering node knows it, else -1. */
+  /** The active controller, or -1 if the responding node does not know it. */
   readonly controllerId: number;
 }
 
-/** The error with which a handler ends a call. */
+/** Returns the error that a handler throws to end a call with one of Kafka's error codes. */
 export function toServiceError(failure: CallFailure): ServiceError {
   const metadata = new Metadata();
   metadata.set(errorCodeKey, String(failure.errorCode));
@@ -26,16 +26,16 @@ export function toServiceError(failure: CallFailure): ServiceError {
   return Object.assign(new Error(details), { code: status.FAILED_PRECONDITION, details, metadata });
 }
 
-/** The error with which a handler ends a call in gRPC's own terms. */
+/** Returns the error that a handler throws to end a call with a plain gRPC status. */
 export function toStatusError(code: "UNAVAILABLE" | "NOT_FOUND", message: string): Error {
   const details = message.toWellFormed();
   return Object.assign(new Error(details), { code: status[code], details });
 }
 
 /**
- * What a handler threw on purpose, as grpc-js can send it: it percent-encodes the text and throws
- * at half a character (a text that was cut), where nobody catches it. Anything else is thrown on: a
- * process whose invariants are broken ends, and answers nobody.
+ * Prepares a handler's status error for grpc-js, which percent-encodes the message and would throw
+ * an uncaught error on a lone surrogate. Any other error means that an invariant is broken; it is
+ * rethrown and ends the process.
  */
 export function sendable(error: unknown): Error {
   if (!isStatusError(error)) throw error;
@@ -43,13 +43,13 @@ export function sendable(error: unknown): Error {
   return error;
 }
 
-/** True for what ends a call in gRPC's terms; anything else that is thrown is a mistake of ours. */
+/** Returns whether the error carries a gRPC status. Any other thrown error is a bug. */
 export function isStatusError(error: unknown): error is Error & Pick<ServiceError, "code"> {
   return error instanceof Error && "code" in error && typeof error.code === "number";
 }
 
 /**
- * What a handler said with `toServiceError`; null when the error is gRPC's own (a lost connection).
+ * The inverse of `toServiceError`. Returns null for gRPC's own errors, such as a lost connection.
  */
 export function fromServiceError(error: Error | ServiceError): CallFailure | null {
   const errorCode = trailer(error, errorCodeKey);

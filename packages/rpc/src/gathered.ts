@@ -1,7 +1,6 @@
-// A message that is put together only inside grpc-js's own frame buffer, so that record batches are
-// copied once on their way out instead of twice (docs/non-obvious.md). grpc-js asks a serialized
-// message for its length and then calls `copy`; nothing else of Buffer is used, which
-// test/gathered.test.ts guards against new versions of grpc-js.
+// A message that is assembled directly in grpc-js's frame buffer, so that outgoing record batches
+// are copied once instead of twice (docs/non-obvious.md). grpc-js reads only the length of a
+// serialized message and calls its `copy`; test/gathered.test.ts fails if a new version needs more.
 
 /** One length-delimited field whose value is `head` followed by a bytes field made of `runs`. */
 export interface GatheredField {
@@ -31,7 +30,7 @@ export class GatheredMessage {
     this.byteLength = this.length;
   }
 
-  /** Writes the whole message into `out` from `position` on; returns its length in bytes. */
+  /** Writes the whole message into `out` at `position`, and returns its length in bytes. */
   copy(out: Uint8Array, position = 0): number {
     let at = position;
     for (const part of this.#parts) {
@@ -42,7 +41,7 @@ export class GatheredMessage {
   }
 
   #addField(shape: GatheredShape, { head, runs }: GatheredField): void {
-    const payloadBytes = runs.reduce((sum, run) => sum + run.length, 0);
+    const payloadBytes = runs.reduce((sum, chunk) => sum + chunk.length, 0);
     const payloadHead =
       payloadBytes === 0 ? empty : fieldHead(shape.bytesFieldNumber, payloadBytes);
     const fieldBytes = head.length + payloadHead.length + payloadBytes;
@@ -52,7 +51,7 @@ export class GatheredMessage {
 
 const empty = new Uint8Array(0);
 
-/** Tag and length of a length-delimited field; field numbers above 15 take a second tag byte. */
+/** Encodes the tag and length of a length-delimited field. */
 function fieldHead(fieldNumber: number, bytes: number): Uint8Array {
   const head: number[] = [];
   pushVarint(head, fieldNumber * 8 + lengthDelimited);

@@ -1,47 +1,48 @@
 import type { Method, ReceivedRequestOf, ResponseOf } from "./services.ts";
 
-// What implements a service, in terms of no transport: functions of a request, or of a stream that
-// offers no more than this. grpc-js's calls satisfy these interfaces as they are (calls.ts); so do
-// the streams of a simulated network.
+// The types of a service's handlers, independent of the transport. Both the calls of grpc-js
+// (calls.ts) and the streams of the simulated network satisfy these interfaces.
 
-/** Where a call comes from. */
+/** The client's side of a call. */
 export interface Origin {
-  /** Names the connection: the same for all that comes over it. */
+  /** Returns the client's address, which identifies the connection. */
   getPeer(): string;
-  /** What the client sent before its message; keys are lower case. */
+  /** The call's headers. The keys are lower case. */
   readonly metadata: { get(key: string): readonly (string | Uint8Array)[] };
 }
 
-/** The server's end of a bidirectional stream. Errors of either side come as "error". */
+/** The server's end of a bidirectional stream. An error of either side is emitted as "error". */
 export interface ServerStream<M extends Method> extends Origin {
   on(event: "data", listener: (message: ReceivedRequestOf<M>) => void): unknown;
-  /** "drain": it takes more again after `write` has returned false. "end": nothing more comes. */
+  /** "drain" follows a `write` that returned false. "end" means that no more messages arrive. */
   on(event: "drain" | "end", listener: () => void): unknown;
-  /** The client gave the stream up, or its connection broke. */
+  /** The client has cancelled the stream, or its connection broke. */
   on(event: "cancelled", listener: () => void): unknown;
   on(event: "error", listener: (error: Error) => void): unknown;
-  /** False: take a break until "drain". `sent` is called when the transport holds it no more. */
+  /**
+   * Returns false if the caller should wait for "drain". Calls `sent` when the message has left.
+   */
   write(message: ResponseOf<M>, sent?: () => void): boolean;
-  /** Ends the stream well. */
+  /** Ends the stream successfully. */
   end(): unknown;
-  /** Ends the stream with that error; its listeners hear of it as well. */
+  /** Ends the stream with the error, and also emits it to the stream's own listeners. */
   emit(event: "error", error: Error): boolean;
 }
 
-/** The server's end of a call that is answered by a stream. */
+/** The server's end of a server-streaming call. */
 export interface ServerCall<M extends Method> {
   readonly request: ReceivedRequestOf<M>;
   on(event: "cancelled", listener: () => void): unknown;
   write(message: ResponseOf<M>): boolean;
 }
 
-/** Implements a unary method by an async function; what it throws becomes the status. */
+/** Implements a unary method. A status error that it throws becomes the call's status. */
 export type UnaryHandler<M extends Method> = (
   request: ReceivedRequestOf<M>,
   origin: Origin,
 ) => Promise<ResponseOf<M>> | ResponseOf<M>;
 
-/** One handler a method: a function of the request, or of the stream. */
+/** One handler for each method of a service. */
 export type Handlers<Service extends Record<string, Method>> = {
   readonly [Name in keyof Service]: Service[Name]["requestStream"] extends true
     ? (stream: ServerStream<Service[Name]>) => void

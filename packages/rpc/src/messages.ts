@@ -1,4 +1,4 @@
-// Evaluated in this order: first how numbers are read, then the code that reads them.
+// numbers.ts configures protobufjs, so it must be evaluated before the generated code.
 import "./numbers.ts";
 
 export { grpc, sordini } from "./generated/rpc.js";

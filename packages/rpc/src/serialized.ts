@@ -1,6 +1,6 @@
 /**
- * The bytes that a method's serializer stands for, in memory of their own. What it returns may be a
- * message that is put together only now (gathered.ts).
+ * Copies a serializer's result into a new Buffer. The result may be a GatheredMessage or an
+ * EncodedMessage, which is assembled only now.
  */
 export function bytesOf(serialized: Buffer): Buffer {
   const bytes = Buffer.alloc(serialized.length);

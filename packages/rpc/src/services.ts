@@ -21,7 +21,7 @@ import {
 } from "./limits.ts";
 import { grpc, sordini } from "./messages.ts";
 
-// Every method of proto/ as grpc-js wants it: path, shape, codec. Typed, no reflection.
+// The path, the streaming mode and the typed codecs of every method in proto/, in grpc-js's form.
 
 const client = sordini.client.v1;
 const group = sordini.group.v1;
@@ -33,14 +33,14 @@ const health = grpc.health.v1;
 
 const topics = { what: "topics", max: entriesPerRequestMax };
 const partitions = { what: "partitions", max: entriesPerRequestMax };
-const removed = { what: "partitions to give up", max: entriesPerRequestMax };
+const removed = { what: "partitions to remove", max: entriesPerRequestMax };
 const replicas = {
-  what: "replicas named by hand",
+  what: "manually assigned replicas",
   max: numbersPerRequestMax,
   areIntegers: true,
 };
 const assignments = {
-  what: "partitions assigned by hand",
+  what: "manually assigned partitions",
   max: entriesPerRequestMax,
   within: { 2: replicas },
 };
@@ -49,9 +49,9 @@ const ownedTopics = {
   max: entriesPerRequestMax,
   within: { 3: { what: "partitions of a member", max: numbersPerRequestMax, areIntegers: true } },
 };
-const configs = { what: "settings", max: entriesPerRequestMax };
+const configs = { what: "configs", max: entriesPerRequestMax };
 const endpoints = { what: "endpoints", max: nodeResourcesMax };
-const isrMembers = { what: "members of in-sync sets", max: numbersPerRequestMax };
+const isrMembers = { what: "ISR members", max: numbersPerRequestMax };
 const directories = { what: "log directories", max: nodeResourcesMax };
 
 const unary = { requestStream: false, responseStream: false } as const;
@@ -287,7 +287,7 @@ export const healthService = {
   },
 } as const;
 
-/** What a method table holds for each method. */
+/** The definition of one method of a service. */
 export interface Method {
   readonly path: string;
   readonly requestStream: boolean;
@@ -298,14 +298,12 @@ export interface Method {
   readonly responseDeserialize: (bytes: Buffer) => unknown;
 }
 
-/**
- * The message that a method's definition sends, as a caller writes it (defaults may be left out).
- */
+/** A method's request as its sender writes it. Fields with default values may be omitted. */
 export type RequestOf<M> = M extends { requestSerialize: (message: infer T) => Buffer } ? T : never;
 export type ResponseOf<M> = M extends { responseSerialize: (message: infer T) => Buffer }
   ? T
   : never;
-/** The same as its receiver reads it (every field is there). */
+/** A method's request as its receiver reads it. Every field is present. */
 export type ReceivedRequestOf<M> = M extends { requestDeserialize: (bytes: Buffer) => infer T }
   ? T
   : never;
@@ -362,7 +360,7 @@ function codec<Properties>(
   };
 }
 
-/** For answers that may be made in steps, or once for many who ask. */
+/** Also accepts an EncodedMessage, for responses that are cached or encoded in time slices. */
 function encodableCodec<Properties>(
   message: MessageClass<Properties>,
 ): Codec<Properties | EncodedMessage, Complete<Properties>> {

@@ -5,7 +5,7 @@ import { toCallError } from "../src/call-error.ts";
 test.each([
   ["Bandwidth exhausted or memory limit exceeded", "broken"],
   ["A message of 2000000 bytes exceeds this method's limit of 1048576", "failed"],
-])('RESOURCE_EXHAUSTED with "%s" is a call that has %s', (details, kind) => {
+])('RESOURCE_EXHAUSTED with "%s" has the kind %s', (details, kind) => {
   const error = Object.assign(new Error(details), { code: status.RESOURCE_EXHAUSTED, details });
   expect(toCallError(error).kind).toBe(kind);
 });

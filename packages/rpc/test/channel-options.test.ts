@@ -4,13 +4,13 @@ import { expect, test, vi } from "vitest";
 import { channelOptions } from "../src/index.ts";
 
 // A container that is restarted often has another address under the same name.
-test("the name of a node that cannot be reached is looked up again soon", async () => {
-  const nobodyListens = [{ address: "127.0.0.1", family: 4 }];
-  const lookup = vi.spyOn(dns, "lookup").mockImplementation(async () => nobodyListens as never);
+test("the name of an unreachable node is resolved again soon", async () => {
+  const unreachable = [{ address: "127.0.0.1", family: 4 }];
+  const lookup = vi.spyOn(dns, "lookup").mockImplementation(async () => unreachable as never);
   const client = new Client("moving.test:1", credentials.createInsecure(), channelOptions);
   try {
-    const asMuchAsItLikes = Date.now() + 5_000;
-    client.waitForReady(asMuchAsItLikes, () => undefined);
+    const deadline = Date.now() + 5_000;
+    client.waitForReady(deadline, () => undefined);
     await vi.waitFor(() => expect(lookup.mock.calls.length).toBeGreaterThan(1), 4_000);
   } finally {
     client.close();

@@ -12,12 +12,12 @@ import {
   replicationService,
 } from "../src/services.ts";
 
-/** So many empty entries of a list, as few bytes as there can be. */
+/** Encodes a list of `count` empty entries in as few bytes as possible. */
 function empties(fieldNumber: number, count: number): Buffer {
   return Buffer.alloc(2 * count, Buffer.of(fieldNumber * 8 + 2, 0));
 }
 
-/** The list in one entry of an outer list. */
+/** Wraps a list in one entry of an outer list. */
 function within(outerField: number, list: Buffer): Buffer {
   return Buffer.from(encodedField(outerField, [list]));
 }
@@ -35,7 +35,7 @@ const inner = (outer: number, field: number) => (count: number) =>
   within(outer, empties(field, count));
 const { createTopics, deleteTopics, createPartitions } = adminService;
 
-/** So many numbers in one partition that is assigned by hand, in one piece or one by one. */
+/** Encodes `count` replicas of one manually assigned partition, packed or one by one. */
 const replicas = (outer: number, field: number, isPacked: boolean) => (count: number) => {
   const numbers = isPacked
     ? encodedField(2, [Buffer.alloc(count, 1)])
@@ -43,37 +43,37 @@ const replicas = (outer: number, field: number, isPacked: boolean) => (count: nu
   return within(outer, within(field, Buffer.from(numbers)));
 };
 
-/** Every list of every request that a stranger or a peer can send. */
+/** Every list of every request that a client or a peer can send. */
 const bounds: readonly Bound[] = [
   { method: clientService.produce, what: "partitions", max: partitions, of: list(4) },
   { method: clientService.consume, what: "partitions", max: partitions, of: list(1) },
-  { method: clientService.consume, what: "partitions to give up", max: partitions, of: list(2) },
+  { method: clientService.consume, what: "partitions to remove", max: partitions, of: list(2) },
   { method: clientService.getMetadata, what: "topics", max: topics, of: list(1) },
   { method: clientService.listOffsets, what: "partitions", max: partitions, of: list(1) },
   { method: createTopics, what: "topics", max: topics, of: list(1) },
-  { method: createTopics, what: "by hand", max: partitions, of: inner(1, 4) },
+  { method: createTopics, what: "manually assigned", max: partitions, of: inner(1, 4) },
   ...[true, false].flatMap((isPacked) => [
     {
       method: createTopics,
-      what: "replicas named by hand",
+      what: "manually assigned replicas",
       max: limits.numbersPerRequestMax,
       of: replicas(1, 4, isPacked),
     },
     {
       method: createPartitions,
-      what: "replicas named by hand",
+      what: "manually assigned replicas",
       max: limits.numbersPerRequestMax,
       of: replicas(1, 3, isPacked),
     },
   ]),
-  { method: createTopics, what: "settings", max: limits.entriesPerRequestMax, of: inner(1, 5) },
+  { method: createTopics, what: "configs", max: limits.entriesPerRequestMax, of: inner(1, 5) },
   { method: deleteTopics, what: "topics", max: topics, of: list(1) },
   { method: deleteTopics, what: "topic ids", max: topics, of: list(2) },
   { method: createPartitions, what: "topics", max: topics, of: list(1) },
-  { method: createPartitions, what: "by hand", max: partitions, of: inner(1, 3) },
+  { method: createPartitions, what: "manually assigned", max: partitions, of: inner(1, 3) },
   {
     method: adminService.alterConfigs,
-    what: "settings",
+    what: "configs",
     max: limits.entriesPerRequestMax,
     of: list(1),
   },
@@ -97,7 +97,7 @@ const bounds: readonly Bound[] = [
     max: limits.nodeResourcesMax,
     of: inner(1, 5),
   },
-  { method: replicationService.replicate, what: "give up", max: partitions, of: list(3) },
+  { method: replicationService.replicate, what: "to remove", max: partitions, of: list(3) },
   {
     method: controllerService.session,
     what: "log directories",
@@ -113,13 +113,13 @@ const bounds: readonly Bound[] = [
   { method: controllerService.alterPartition, what: "partitions", max: partitions, of: list(3) },
   {
     method: controllerService.alterPartition,
-    what: "in-sync sets",
+    what: "ISR members",
     max: limits.numbersPerRequestMax,
     of: inner(3, 5),
   },
 ];
 
-describe("the lists of a request are bounded", () => {
+describe("the limits on the lists of a request", () => {
   for (const { method, what, max, of } of bounds) {
     test(`${method.path}: at most ${max} ${what}`, () => {
       expect(refusalOf(method.requestDeserialize(of(max)))).toBeNull();
@@ -129,15 +129,15 @@ describe("the lists of a request are bounded", () => {
     });
   }
 
-  test("all entries of one name count together, wherever they lie", () => {
+  test("entries of the same kind count together across nested lists", () => {
     const half = within(1, empties(4, partitions / 2 + 1));
     const request = createTopics.requestDeserialize(Buffer.concat([half, half]));
-    expect(refusalOf(request)).toContain("by hand");
+    expect(refusalOf(request)).toContain("manually assigned");
   });
 
-  test("nothing that the decoder passes over hides what follows", () => {
+  test("a field that the decoder skips cannot hide the entries after it", () => {
     const many = empties(1, topics + 1);
-    const passedOver = [
+    const skipped = [
       { what: "a group", bytes: [0x7b, 0x7c] },
       { what: "groups in a group", bytes: [0x7b, 0x0b, 0x0a, 0x00, 0x0c, 0x7c] },
       { what: "a long number", bytes: [0x78, ...Array<number>(9).fill(0xff), 0x01] },
@@ -145,24 +145,24 @@ describe("the lists of a request are bounded", () => {
       { what: "a known field of another type", bytes: [0x08, 0x01] },
       { what: "a length in more bytes than it needs", bytes: [0x7a, 0x81, 0x80, 0x00, 0xff] },
     ];
-    const refused = passedOver.flatMap(({ what, bytes }) => {
+    const refused = skipped.flatMap(({ what, bytes }) => {
       const before = Buffer.from(bytes);
-      const asked = clientService.getMetadata.requestDeserialize(Buffer.concat([before, many]));
+      const requested = clientService.getMetadata.requestDeserialize(Buffer.concat([before, many]));
       const nested = within(1, Buffer.concat([before, empties(5, topics + 1)]));
       const created = createTopics.requestDeserialize(nested);
-      return refusalOf(asked) === null || refusalOf(created) === null ? [] : [what];
+      return refusalOf(requested) === null || refusalOf(created) === null ? [] : [what];
     });
-    expect(refused).toEqual(passedOver.map(({ what }) => what));
+    expect(refused).toEqual(skipped.map(({ what }) => what));
   });
 
-  test("bytes that are no protobuf are refused before they are decoded", () => {
+  test("malformed bytes are refused before they are decoded", () => {
     for (const bytes of [[0xff], [0x0a, 0xff], [0x0a, 5, 1], [0x0b], [0x80, 0x80], [0x7c]]) {
       expect(() => clientService.getMetadata.requestDeserialize(Buffer.from(bytes))).toThrow(/./);
     }
   });
 });
 
-test("a message that was encoded in parts is the message", () => {
+test("a message encoded in parts equals the message encoded at once", () => {
   const { GetMetadataResponse, Topic } = sordini.client.v1;
   const partition = (number: number) => ({ partition: number, leaderId: 1, replicas: [1] });
   const numbers = Array.from({ length: 300 }, (_, number) => number);

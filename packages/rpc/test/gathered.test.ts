@@ -80,8 +80,8 @@ beforeAll(async () => {
     consume: (stream) => {
       stream.on("data", () => {
         const rest = { errorCode: 0, errorMessage: "", highWatermark: 1, logStartOffset: 0 };
-        const place = { topicId: "C".repeat(22), partition: 0, assignmentId: 1 };
-        stream.write({ partitions: [{ ...place, ...rest, currentLeader: null, runs }] });
+        const partition = { topicId: "C".repeat(22), partition: 0, assignmentId: 1 };
+        stream.write({ partitions: [{ ...partition, ...rest, currentLeader: null, runs }] });
       });
       stream.on("end", () => stream.end());
     },
@@ -104,7 +104,7 @@ afterAll(() => {
   server.forceShutdown();
 });
 
-// Guards what gathered.ts assumes of grpc-js, in both directions.
+// Checks the assumptions of gathered.ts about grpc-js, in both directions.
 test("grpc-js sends gathered messages from client and from server", async () => {
   const produce = openStream(client, clientService.produce);
   const credit = new Promise((resolve) => produce.once("data", (m) => resolve(m.creditBytes)));

@@ -4,16 +4,16 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { generate } from "../../../scripts/generate-rpc.ts";
 
-test("the committed code is what `npm run gen` makes of proto/", () => {
-  const folder = mkdtempSync(join(tmpdir(), "sordini-gen-"));
+test("the committed code matches what `npm run gen` generates from proto/", () => {
+  const directory = mkdtempSync(join(tmpdir(), "sordini-gen-"));
   try {
-    generate(folder);
+    generate(directory);
     const differing = ["rpc.js", "rpc.d.ts", "descriptors.binpb"].filter((file) => {
       const committed = readFileSync(join(import.meta.dirname, "../src/generated", file));
-      return !committed.equals(readFileSync(join(folder, file)));
+      return !committed.equals(readFileSync(join(directory, file)));
     });
     expect(differing).toEqual([]);
   } finally {
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   }
 }, 60_000);

@@ -3,13 +3,13 @@ import { type Endpoint, formatEndpoint } from "@sordini/base";
 import { channelOptions } from "@sordini/rpc";
 import type { DataPath } from "../input-guard.ts";
 
-/** What a stream to another node needs. */
+/** The dependencies of a stream to another node. */
 export interface Connections {
   readonly channels: Channels;
   readonly dataPath: DataPath;
 }
 
-/** One connection to each address, opened when it is first needed. */
+/** Keeps one connection per address, and opens it on first use. */
 export class Channels {
   readonly #clients = new Map<string, Client>();
 
@@ -22,7 +22,7 @@ export class Channels {
     return client;
   }
 
-  /** The process there is known to run now: no more waiting after connections that it refused. */
+  /** Skips the reconnect backoff of a failed connection, because the target is known to be up. */
   retry(target: Endpoint): void {
     const address = formatEndpoint(target);
     const client = this.#clients.get(address);

@@ -34,8 +34,8 @@ interface Link {
 }
 
 /**
- * Sends Raft messages over one stream per address, in order while the stream lasts. A message for a
- * peer that cannot be reached, or that does not read, is dropped: Raft repeats what matters.
+ * Sends Raft messages over one stream per address, in order while the stream lasts. It drops a
+ * message if the peer is unreachable or does not read, because Raft retransmits what it needs.
  */
 export class GrpcRaftTransport {
   readonly #options: RaftTransportOptions;
@@ -116,7 +116,7 @@ export class GrpcRaftTransport {
     if (link.refusal === reason) return;
     link.refusal = reason;
     const fields = { controller: link.address.nodeId, at: formatEndpoint(link.address), reason };
-    this.#options.log.warn("a controller refuses this one", fields);
+    this.#options.log.warn("Another controller refused the connection of this controller", fields);
   }
 }
 

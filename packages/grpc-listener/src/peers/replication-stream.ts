@@ -18,7 +18,7 @@ import { watchStream } from "./stream-events.ts";
 
 type ReplicateRequest = RequestOf<typeof replicationService.replicate>;
 
-/** The follower's end of its stream to one leader broker. */
+/** Opens the follower's end of its stream to one leader broker. */
 export function openReplication(
   { channels, dataPath }: Connections,
   target: Endpoint,
@@ -57,28 +57,28 @@ function toPush(push: ReplicaPushMessage): ReplicaPush {
   const { topicId, partition, leaderEpoch, attachId, highWatermark, baseOffset, runs } = push;
   const { diverging, errorCode, logStartOffset, producers } = push;
   const error = errorName(errorCode);
-  if (error === "OFFSET_OUT_OF_RANGE") quantity(logStartOffset, "where to start anew");
+  if (error === "OFFSET_OUT_OF_RANGE") quantity(logStartOffset, "log_start_offset");
   return {
     topicId,
     partition,
     leaderEpoch,
     attachId,
     error,
-    highWatermark: offsetOrNone(highWatermark, "a high watermark"),
-    logStart: offsetOrNone(logStartOffset, "a log start"),
+    highWatermark: offsetOrNone(highWatermark, "high_watermark"),
+    logStart: offsetOrNone(logStartOffset, "log_start_offset"),
     tombstoneBounds: {
-      removalEnd: quantity(push.tombstoneRemovalEndOffset, "a tombstone removal end"),
-      cleaningTarget: quantity(push.cleaningTargetOffset, "a cleaning target"),
+      removalEnd: quantity(push.tombstoneRemovalEndOffset, "tombstone_removal_end_offset"),
+      cleaningTarget: quantity(push.cleaningTargetOffset, "cleaning_target_offset"),
     },
     diverging: diverging && {
-      epoch: offsetOrNone(diverging.epoch, "an epoch"),
-      end: quantity(diverging.endOffset, "the end of an epoch"),
+      epoch: offsetOrNone(diverging.epoch, "diverging.epoch"),
+      end: quantity(diverging.endOffset, "diverging.end_offset"),
     },
-    baseOffset: offsetOrNone(baseOffset, "a base offset"),
-    probeId: quantity(push.probeId, "a probe id"),
+    baseOffset: offsetOrNone(baseOffset, "base_offset"),
+    probeId: quantity(push.probeId, "probe_id"),
     producers: producers && {
-      end: quantity(producers.endOffset, "the end of a snapshot"),
-      epoch: offsetOrNone(producers.epoch, "the epoch of a snapshot"),
+      end: quantity(producers.endOffset, "producers.end_offset"),
+      epoch: offsetOrNone(producers.epoch, "producers.epoch"),
       content: producers.content,
     },
     runs,

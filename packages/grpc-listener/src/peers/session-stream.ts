@@ -9,7 +9,7 @@ import { watchStream } from "./stream-events.ts";
 
 type SessionResponse = ReceivedResponseOf<typeof controllerService.session>;
 
-/** The broker's end of its session with one controller. */
+/** Opens the broker's end of its session with one controller. */
 export function openSessionStream(
   { channels, dataPath }: Connections,
   target: Endpoint,
@@ -65,20 +65,20 @@ function toHeartbeatReply(reply: NonNullable<SessionResponse["heartbeatReply"]>)
   if (voters.every((voter) => voter.nodeId >= 0 && isValidEndpoint(voter))) {
     return { fenced, mayShutDown, leadershipsLeft, voters };
   }
-  throw new MalformedError("a voter in a heartbeat response is not id@host:port");
+  throw new MalformedError("A voter in a heartbeat response has an invalid id or endpoint");
 }
 
-/** A heartbeat at every turn, or never, is nothing that a controller of ours asks for. */
+/** Refuses intervals that would make the broker send heartbeats constantly or never. */
 function toAccepted(accepted: NonNullable<SessionResponse["accepted"]>): SessionAccepted {
-  const brokerEpoch = quantity(accepted.brokerEpoch, "a broker epoch");
+  const brokerEpoch = quantity(accepted.brokerEpoch, "broker_epoch");
   const within = { min: sessionIntervalMsMin, max: sessionIntervalMsMax };
   const sessionTimeoutMs = quantityWithin(accepted.sessionTimeoutMs, {
     ...within,
-    what: "a session's timeout in ms",
+    field: "session_timeout_ms",
   });
   const heartbeatIntervalMs = quantityWithin(accepted.heartbeatIntervalMs, {
     ...within,
-    what: "the interval of heartbeats in ms",
+    field: "heartbeat_interval_ms",
   });
   return { brokerEpoch, sessionTimeoutMs, heartbeatIntervalMs };
 }

@@ -3,15 +3,15 @@ import { type ClientStream, type Method, type ReceivedResponseOf, toCallError } 
 import type { DataPath, Source } from "../input-guard.ts";
 
 export interface StreamEvents<M extends Method> {
-  /** Where what the server answers is taken; and its name for the log. */
+  /** Handles malformed responses, and logs them under the name `from`. */
   readonly dataPath: DataPath;
   readonly from: Source;
   onMessage(message: ReceivedResponseOf<M>): void;
-  /** The stream ended for whatever reason but our own `cancel`; called once, nothing follows. */
+  /** Is called once when the stream ends, unless it was cancelled locally. No event follows it. */
   onClosed(reason: string, error: ServiceError | null): void;
 }
 
-/** Turns a client stream's events into at most one `onClosed`. Returns our own way to end it. */
+/** Delivers the events of a client stream. Returns a function that cancels the stream. */
 export function watchStream<M extends Method>(
   stream: ClientStream<M>,
   events: StreamEvents<M>,
@@ -24,13 +24,13 @@ export function watchStream<M extends Method>(
   };
   stream.on("data", (message: ReceivedResponseOf<M>) => {
     if (!open) return;
-    const nonsense = events.dataPath.take(events.from, () => events.onMessage(message));
-    if (nonsense === null) return;
+    const problem = events.dataPath.handleMessage(events.from, () => events.onMessage(message));
+    if (problem === null) return;
     stream.cancel();
-    closed(`it answered what makes no sense: ${nonsense}`, null);
+    closed(`the peer sent a malformed message: ${problem}`, null);
   });
   stream.on("error", (error: ServiceError) => closed(toCallError(error).message, error));
-  stream.on("end", () => closed("the other side ended the stream", null));
+  stream.on("end", () => closed("the peer ended the stream", null));
   return () => {
     open = false;
     stream.cancel();

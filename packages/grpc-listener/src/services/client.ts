@@ -9,25 +9,22 @@ import { deleteRecords, listOffsets } from "./offsets.ts";
 import { contextsOn } from "./request-context.ts";
 import { createResultBudget, ProduceSession } from "./produce.ts";
 
-type TurnEnd = Pick<Timers, "soon">;
+type TickTimers = Pick<Timers, "soon">;
 
-const realTurnEnd: TurnEnd = {
+const realTimers: TickTimers = {
   soon: (callback) => {
     setImmediate(callback);
   },
 };
 
-/**
- * ClientService over the broker core. `listener` is the name under which clients find leaders;
- * `timers` say when a turn of the event loop ends, in another world than the real one.
- */
+/** Implements ClientService on one listener of a broker. The simulator passes its own `timers`. */
 export function clientHandlers(
   broker: BrokerApi,
   listener: string,
-  timers: TurnEnd = realTurnEnd,
+  timers: TickTimers = realTimers,
 ): Handlers<typeof clientService> {
   const failed = failureFields(broker, listener);
-  const owed = createResultBudget();
+  const resultBudget = createResultBudget();
   const scheduler = new FairScheduler({ timers, costPerTick: costPerTickMax });
   const metadata = new MetadataResponses(broker);
   const contextOf = contextsOn(listener);
@@ -35,7 +32,7 @@ export function clientHandlers(
   return {
     produce: (stream) =>
       void new ProduceSession(
-        { broker, scheduler, failed, owed },
+        { broker, scheduler, failed, resultBudget },
         stream,
         contextOf(stream).caller,
       ),

@@ -9,7 +9,7 @@ import {
 
 const { ServingStatus } = grpc.health.v1.HealthCheckResponse;
 
-/** The standard health service. The server as a whole ("") is the only service that it knows. */
+/** Implements the standard gRPC health service. It knows only the whole server, named "". */
 export class Health {
   #serving = false;
   readonly #watchers = new Set<ServerCall<typeof healthService.watch>>();
@@ -24,7 +24,7 @@ export class Health {
     return {
       check: ({ service }) => {
         if (service === "") return { status: this.#status };
-        const details = `no service ${quoted(service)} is known here; the empty name asks for all`;
+        const details = `Unknown service ${quoted(service)}; use the empty name for the server`;
         throw toStatusError("NOT_FOUND", details);
       },
       watch: (call) => {

@@ -6,16 +6,16 @@ import { refuse } from "../translate/refuse.ts";
 export type HelloTimers = Pick<Timers, "after">;
 
 /**
- * Refuses `stream` unless somebody says in time who is there: as long as it is open, its connection
- * keeps a place among those for other nodes. Call what this returns once the hello has come, or the
- * stream is over.
+ * Ends the stream unless the peer identifies itself in time, because an open stream occupies one of
+ * the connections that are reserved for nodes. Returns a function that cancels the timeout; call it
+ * when the hello arrives or the stream ends.
  */
 export function awaitHello(
   stream: Pick<ServerStream<Method>, "emit">,
   timers: HelloTimers,
 ): () => void {
   const timer = timers.after(helloMsMax, () => {
-    refuse(stream, `nobody said within ${helloMsMax} ms who is there`);
+    refuse(stream, `The peer did not identify itself within ${helloMsMax} ms`);
   });
   return () => timer.cancel();
 }

@@ -1,7 +1,7 @@
 import type { Handlers, nodeService } from "@sordini/rpc";
 import type { NodeIdentity } from "../identify.ts";
 
-/** NodeService: who answers here. `offline` gives the paths of log directories that are. */
+/** Implements NodeService. `offline` returns the paths of the offline log directories. */
 export function nodeHandlers(
   identity: NodeIdentity,
   offline: () => string[] = () => [],

@@ -24,7 +24,7 @@ export interface ProduceContext {
   /** Bounds the results that one event-loop tick encodes, for all streams of the listener. */
   readonly scheduler: FairScheduler;
   readonly failed: FailureFields;
-  readonly owed: Budget;
+  readonly resultBudget: Budget;
 }
 
 /** Returns the budget for a listener's produce results that are pending or not yet sent. */
@@ -33,14 +33,15 @@ export function createResultBudget(): Budget {
   return new Budget({ ...limits, eviction: { ...limits, subject: "Unsent produce results" } });
 }
 
-type Place = { readonly topicId: string; readonly partition: number };
+type PartitionId = { readonly topicId: string; readonly partition: number };
 
 /**
- * One produce stream. Requests go to the core in the order in which they arrive; results leave as
- * they are known, gathered once an event-loop turn so that a burst of answers is one message.
- * Credit for a request's bytes is granted anew when its last partition is answered. A request is
- * answered when its answer has left: one message is under way at a time, and a client that sends
- * without reading runs into the bounds of what it may be owed.
+ * Serves one produce stream. Requests go to the broker in the order of their arrival. Results are
+ * sent as they become known, and those of one event-loop tick share a message. The client regains
+ * the credit for a request when its last partition has a result.
+ *
+ * Only one message is in flight at a time, and a request counts as unacknowledged until its results
+ * have been sent. A client that sends without reading therefore runs into the limits.
  */
 export class ProduceSession {
   readonly #context: ProduceContext;
@@ -48,20 +49,20 @@ export class ProduceSession {
   readonly #caller: Caller;
   #results: ProduceResult[] = [];
   #creditBytes = produceWindowBytesMax;
-  #unansweredBytes = 0;
-  /** Of the results that wait for the next message, and of the one that is under way. */
-  #answeredBytes = 0;
+  #unacknowledgedBytes = 0;
+  /** The bytes of the completed requests whose results have not been written yet. */
+  #completedBytes = 0;
   #isSending = false;
-  readonly #owed: Lease<string>;
+  readonly #lease: Lease<string>;
   #isFlushQueued = false;
-  #isWaitingForRoom = false;
+  #isWaitingForCapacity = false;
   #open = true;
 
   constructor(context: ProduceContext, stream: ProduceStream, caller: Caller) {
     this.#context = context;
     this.#stream = stream;
     this.#caller = caller;
-    this.#owed = createLease(caller.address, (reason) => this.#refuse(reason));
+    this.#lease = createLease(caller.address, (reason) => this.#refuse(reason));
     stream.on("data", (message) => this.#onRequest(message));
     stream.on("end", () => {
       this.#close();
@@ -77,24 +78,23 @@ export class ProduceSession {
     const { requestId, acks, timeoutMs, partitions } = message;
     const bytes = partitions.reduce((sum, { runs }) => sum + (runs[0]?.length ?? 0), 0);
     // A single large batch may exceed the window, so only the earlier requests count.
-    if (this.#unansweredBytes >= 2 * produceWindowBytesMax) {
-      this.#refuse(`more than ${2 * produceWindowBytesMax} bytes of batches without an answer`);
+    if (this.#unacknowledgedBytes >= 2 * produceWindowBytesMax) {
+      this.#refuse(`More than ${2 * produceWindowBytesMax} bytes of batches are unacknowledged`);
       return;
     }
-    this.#unansweredBytes += bytes;
+    this.#unacknowledgedBytes += bytes;
     this.#countResults(partitions.length);
-    if (!this.#open) return; // that was too much
-    let waiting = partitions.length;
+    if (!this.#open) return; // The budget has evicted this stream.
+    let remaining = partitions.length;
     const onResult: ProduceDone = (index, result) => {
       if (!this.#open) return;
       if (acks !== 0 || "error" in result) {
-        const place = partitions[index] as Place;
-        this.#results.push(this.#toResult(requestId, place, result));
+        this.#results.push(this.#toResult(requestId, partitions[index] as PartitionId, result));
       } else {
         this.#countResults(-1);
       }
-      waiting--;
-      if (waiting === 0) this.#onAnswered(bytes);
+      remaining--;
+      if (remaining === 0) this.#onCompleted(bytes);
       this.#flushSoon();
     };
     const appends = partitions.map(({ topicId, partition, leaderEpoch, runs }) => {
@@ -104,13 +104,13 @@ export class ProduceSession {
     void this.#context.broker.produce({ acks, partitions: appends, onResult }, context);
   }
 
-  #onAnswered(bytes: number): void {
-    this.#answeredBytes += bytes;
+  #onCompleted(bytes: number): void {
+    this.#completedBytes += bytes;
     this.#creditBytes += bytes;
   }
 
   #countResults(change: number): void {
-    this.#context.owed.resize(this.#owed, this.#owed.bytes + change * entryOverheadBytes);
+    this.#context.resultBudget.resize(this.#lease, this.#lease.bytes + change * entryOverheadBytes);
   }
 
   #flushSoon(): void {
@@ -124,23 +124,23 @@ export class ProduceSession {
     });
   }
 
-  // While the core is full, results go out but no credit does: producers wait at their end.
+  // While the broker is full, results are sent without credit, which makes the producer wait.
   #flush(resultsMax: number): number {
     if (!this.#open || this.#isSending) return 0;
     const results = this.#takeResults(resultsMax);
     const count = results.length;
-    // What was produced counts as answered with the last of its results.
+    // Credit is granted only with the message that carries the last pending result.
     const hasMore = this.#results.length > 0;
     const granted = hasMore ? 0 : this.#grantedCredit();
     if (count === 0 && granted === 0) return 0;
-    const answeredBytes = hasMore ? 0 : this.#answeredBytes;
-    this.#answeredBytes -= answeredBytes;
+    const completedBytes = hasMore ? 0 : this.#completedBytes;
+    this.#completedBytes -= completedBytes;
     this.#creditBytes -= granted;
     this.#isSending = true;
     this.#stream.write({ creditBytes: granted, results }, () => {
       this.#isSending = false;
       if (!this.#open) return;
-      this.#unansweredBytes -= answeredBytes;
+      this.#unacknowledgedBytes -= completedBytes;
       this.#countResults(-count);
       if (this.#results.length > 0 || this.#creditBytes > 0) this.#flushSoon();
     });
@@ -156,43 +156,43 @@ export class ProduceSession {
 
   #grantedCredit(): number {
     const granted = this.#context.broker.canAccept(this.#caller) ? this.#creditBytes : 0;
-    if (this.#creditBytes > granted) this.#waitForRoom();
+    if (this.#creditBytes > granted) this.#waitForCapacity();
     return granted;
   }
 
-  #waitForRoom(): void {
-    if (this.#isWaitingForRoom) return;
-    this.#isWaitingForRoom = true;
+  #waitForCapacity(): void {
+    if (this.#isWaitingForCapacity) return;
+    this.#isWaitingForCapacity = true;
     this.#context.broker.onceAccepting(this.#caller, () => {
-      this.#isWaitingForRoom = false;
+      this.#isWaitingForCapacity = false;
       this.#flushSoon();
     });
   }
 
-  #refuse(why: string): void {
+  #refuse(reason: string): void {
     this.#close();
-    refuse(this.#stream, why);
+    refuse(this.#stream, reason);
   }
 
   #close(): void {
     if (!this.#open) return;
     this.#open = false;
     this.#results = [];
-    this.#context.owed.resize(this.#owed, 0);
+    this.#context.resultBudget.resize(this.#lease, 0);
   }
 
   #toResult(
     requestId: number,
-    { topicId, partition }: Place,
+    { topicId, partition }: PartitionId,
     result: ProduceSuccess | PartitionFailure,
   ): ProduceResult {
-    const place = { requestId, topicId, partition };
+    const ids = { requestId, topicId, partition };
     if ("error" in result) {
       const recordErrors = [...(result.recordErrors ?? [])];
-      return { ...place, ...this.#context.failed(result), baseOffset: -1, recordErrors };
+      return { ...ids, ...this.#context.failed(result), baseOffset: -1, recordErrors };
     }
     const { baseOffset, logStart } = result;
-    return { ...place, ...success, baseOffset, logStartOffset: logStart };
+    return { ...ids, ...success, baseOffset, logStartOffset: logStart };
   }
 }
 

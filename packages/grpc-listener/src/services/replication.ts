@@ -11,19 +11,21 @@ import {
   type ReplicaPushMessage,
   type replicationService,
   type ServerStream,
-  endWithFailure,
   type Handlers,
 } from "@sordini/rpc";
 import { identifyPeer } from "../peer-identity.ts";
 import { offsetOrNone, quantity } from "../translate/quantities.ts";
+import { refuseWith } from "../translate/refuse.ts";
 import { awaitHello, type HelloTimers } from "./hello.ts";
 
-// The leader's side of one follower's stream: the first message says who follows, the rest are
-// positions and credit up, pushes down.
 
 type ReplicateStream = ServerStream<typeof replicationService.replicate>;
 type ReplicateRequest = ReceivedRequestOf<typeof replicationService.replicate>;
 
+/**
+ * Implements ReplicationService, the leader's end of a follower's stream. The follower sends a
+ * hello, then its positions and credit. The leader pushes batches.
+ */
 export function replicationHandlers(
   broker: Leader,
   timers: HelloTimers,
@@ -38,15 +40,15 @@ function serveReplicate(
   stream: ReplicateStream,
 ): void {
   let sender: SenderEvents | null = null;
-  const noLongerWait = awaitHello(stream, timers);
+  const cancelHelloTimeout = awaitHello(stream, timers);
 
   stream.on("data", (request) => {
-    noLongerWait();
+    cancelHelloTimeout();
     sender ??= open(request);
     sender?.onUpdate({
       positions: request.positions.map(toPosition),
       detach: request.detach,
-      creditBytes: quantity(request.creditBytes, "bytes of credit"),
+      creditBytes: quantity(request.creditBytes, "credit_bytes"),
     });
   });
   stream.on("drain", () => sender?.onDrain());
@@ -59,7 +61,7 @@ function serveReplicate(
 
   function open({ hello }: ReplicateRequest): SenderEvents | null {
     if (hello === null) {
-      refuse({ error: "INVALID_REQUEST", message: "the first message must carry a hello" });
+      refuse({ error: "INVALID_REQUEST", message: "The first message must carry a hello" });
       return null;
     }
     const { followerId, leaderId, clusterId, brokerEpoch, directoryIds } = hello;
@@ -69,8 +71,8 @@ function serveReplicate(
       refuse(peer);
       return null;
     }
-    const named: ReplicationHello = { clusterId, followerId, brokerEpoch, leaderId, directoryIds };
-    const accepted = broker.acceptReplication(named, {
+    const follower: ReplicationHello = { clusterId, followerId, brokerEpoch, leaderId, directoryIds };
+    const accepted = broker.acceptReplication(follower, {
       push: (pushes) => stream.write({ pushes: pushes.map(toMessage) }),
       close: refuse,
     });
@@ -80,12 +82,11 @@ function serveReplicate(
   }
 
   function refuse(failure: Failure): void {
-    const { error, message } = failure;
-    endWithFailure(stream, { errorCode: errorCode(error), message, controllerId: -1 });
+    refuseWith(stream, failure);
   }
 
   function closed(): void {
-    noLongerWait();
+    cancelHelloTimeout();
     sender?.onClosed();
     sender = null;
   }
@@ -93,13 +94,13 @@ function serveReplicate(
 
 function toPosition(position: ReplicateRequest["positions"][number]): ReplicaPosition {
   const { topicId, partition, leaderEpoch, attachId, lastEpoch } = position;
-  const logStart = quantity(position.logStartOffset, "a log start");
-  const logEnd = quantity(position.logEndOffset, "a log end");
-  const durableEnd = quantity(position.durableEndOffset, "a durable end");
-  offsetOrNone(lastEpoch, "the epoch of a last record");
+  const logStart = quantity(position.logStartOffset, "log_start_offset");
+  const logEnd = quantity(position.logEndOffset, "log_end_offset");
+  const durableEnd = quantity(position.durableEndOffset, "durable_end_offset");
+  offsetOrNone(lastEpoch, "last_epoch");
   const cleaning = {
-    cleanedEnd: quantity(position.cleanedEndOffset, "a cleaned end"),
-    heldTombstoneEnd: quantity(position.heldTombstoneEndOffset, "the end of held tombstones"),
+    cleanedEnd: quantity(position.cleanedEndOffset, "cleaned_end_offset"),
+    heldTombstoneEnd: quantity(position.heldTombstoneEndOffset, "held_tombstone_end_offset"),
   };
   return {
     topicId,
@@ -110,7 +111,7 @@ function toPosition(position: ReplicateRequest["positions"][number]): ReplicaPos
     logEnd,
     durableEnd,
     lastEpoch,
-    probeId: quantity(position.probeId, "a probe id"),
+    probeId: quantity(position.probeId, "probe_id"),
     cleaning,
   };
 }

@@ -1,24 +1,24 @@
 import { MalformedError } from "@sordini/base";
 
-// Protobuf's integers hold more than what they stand for here. What a peer says is looked at before
-// anybody reckons with it.
+// Protobuf's integer types allow values that make no sense as offsets or sizes. These functions
+// validate a peer's numbers before they are used, and throw a MalformedError that names the field.
 
-/** A count, an offset, a size: 0 or more, and safe to add to. */
-export function quantity(value: number, what: string): number {
+/** Returns a count, an offset or a size, which must be a non-negative safe integer. */
+export function quantity(value: number, field: string): number {
   if (Number.isSafeInteger(value) && value >= 0) return value;
-  throw new MalformedError(`${what} is 0 or more, found ${value}`);
+  throw new MalformedError(`${field} must be 0 or more, found ${value}`);
 }
 
-/** The same, or -1 for none. */
-export function offsetOrNone(value: number, what: string): number {
-  return value === -1 ? value : quantity(value, what);
+/** Like `quantity`, but also accepts -1, which means none. */
+export function offsetOrNone(value: number, field: string): number {
+  return value === -1 ? value : quantity(value, field);
 }
 
-/** One that lies between the two, both included. */
+/** Returns an integer that must be from `min` to `max`, inclusive. */
 export function quantityWithin(
   value: number,
-  { min, max, what }: { readonly min: number; readonly max: number; readonly what: string },
+  { min, max, field }: { readonly min: number; readonly max: number; readonly field: string },
 ): number {
   if (Number.isSafeInteger(value) && value >= min && value <= max) return value;
-  throw new MalformedError(`${what} is from ${min} to ${max}, found ${value}`);
+  throw new MalformedError(`${field} must be from ${min} to ${max}, found ${value}`);
 }

@@ -6,7 +6,7 @@ import kafkajs from "kafkajs";
 import { expect, test } from "vitest";
 import { callOnce } from "../../src/call-once.ts";
 
-test("the coordinator itself refuses what the SDK checks before it asks", async () => {
+test("the coordinator refuses invalid requests that bypass the SDK's checks", async () => {
   const settings = { "offsets.topic.num.partitions": "1" };
   await using cluster = await startCluster({ brokers: 1, settings });
   const { bootstrap } = cluster;

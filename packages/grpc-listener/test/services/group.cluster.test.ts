@@ -3,7 +3,7 @@ import { startCluster } from "@sordini/testing";
 import { afterAll, expect, test } from "vitest";
 import { controlMessageBytesMax, streamsPerConnectionMax } from "../../src/limits.ts";
 
-// The SDK's members at the listener's limits, which the simulator's wire does not have.
+// Tests SDK group members at the listener's limits, which the simulated network does not have.
 
 const partitions = streamsPerConnectionMax + 2;
 const settings = { "offsets.topic.num.partitions": "1" };
@@ -17,7 +17,7 @@ afterAll(async () => {
   await cluster.close();
 });
 
-test("one client has more members than one connection has streams", async () => {
+test("a client can have more members than one connection has streams", async () => {
   const members = records.map(() => client.consumer({ group: "many" }));
   const firsts = members.map((member) => member.subscribe("t").next());
   const idle = () => members.filter(({ assignment }) => assignment.length === 0).length;
@@ -27,12 +27,12 @@ test("one client has more members than one connection has streams", async () => 
   await Promise.all(members.map((member) => member.close()));
 });
 
-test("a commit has more metadata than one message has bytes", async () => {
+test("a commit can have more metadata than fits into one message", async () => {
   await client.producer().sendMany("t", records);
   await using member = client.consumer({ group: "wordy", from: "earliest" });
   await member.subscribe("t").next();
   const metadata = "€".repeat(controlMessageBytesMax / partitions / 2);
-  const offsets = member.assignment.map((place) => ({ ...place, offset: 1, metadata }));
+  const offsets = member.assignment.map((partition) => ({ ...partition, offset: 1, metadata }));
   await member.commit(offsets);
   expect(await member.committed()).toEqual(offsets);
 });

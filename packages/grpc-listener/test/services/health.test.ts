@@ -5,24 +5,24 @@ import { Health } from "../../src/services/health.ts";
 
 const { ServingStatus } = grpc.health.v1.HealthCheckResponse;
 
-/** What a watcher of that service is told, at first and when the server begins to serve. */
-function toldTo(service: string): unknown[] {
+/** Returns the statuses that a watcher receives, initially and when the server starts serving. */
+function statusesFor(service: string): unknown[] {
   const health = new Health();
-  const told: ResponseOf<typeof healthService.watch>[] = [];
+  const received: ResponseOf<typeof healthService.watch>[] = [];
   const call = {
     request: { service },
     on: () => undefined,
-    write: (message: ResponseOf<typeof healthService.watch>) => told.push(message) > 0,
+    write: (message: ResponseOf<typeof healthService.watch>) => received.push(message) > 0,
   };
   health.handlers().watch(call);
   health.setServing(true);
-  return told.map(({ status }) => status);
+  return received.map(({ status }) => status);
 }
 
-test("whoever watches the server is told of every change", () => {
-  expect(toldTo("")).toEqual([ServingStatus.NOT_SERVING, ServingStatus.SERVING]);
+test("a watcher of the server receives every change", () => {
+  expect(statusesFor("")).toEqual([ServingStatus.NOT_SERVING, ServingStatus.SERVING]);
 });
 
-test("whoever watches what is not here is told so, and never that it serves", () => {
-  expect(toldTo("flights")).toEqual([ServingStatus.SERVICE_UNKNOWN]);
+test("a watcher of an unknown service receives only SERVICE_UNKNOWN", () => {
+  expect(statusesFor("flights")).toEqual([ServingStatus.SERVICE_UNKNOWN]);
 });

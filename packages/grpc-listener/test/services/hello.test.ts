@@ -7,18 +7,18 @@ import { silentLog } from "../../src/input-guard.ts";
 import { GrpcServer } from "../../src/server.ts";
 import { serving } from "../serving.ts";
 
-// Streams between nodes on which nobody says who is there: each would keep a place for ever.
+// A peer that never identifies itself must not occupy a connection forever.
 
 const closing: (() => void)[] = [];
 afterEach(() => {
   for (const close of closing.splice(0)) close();
 });
 
-/** Time passes when the test says so. */
-class Waits {
+/** Timers that fire only when the test calls them. */
+class ManualTimers {
   readonly pending = new Set<() => void>();
   readonly #begun = Promise.withResolvers<void>();
-  /** Somebody waits. */
+  /** Resolves when the first timer is set. */
   readonly begun = this.#begun.promise;
 
   after(_: number, callback: () => void): { readonly cancel: () => void } {
@@ -28,7 +28,7 @@ class Waits {
   }
 }
 
-function servedBy(timers: Waits): GrpcServer {
+function servedBy(timers: ManualTimers): GrpcServer {
   const server = new GrpcServer({ isForPeers: true });
   const nothing = (): void => undefined;
   const raft = { receive: nothing, onPeerFound: nothing, onPeerLost: nothing, timers };
@@ -42,12 +42,12 @@ function servedBy(timers: Waits): GrpcServer {
   return server;
 }
 
-async function clientOf(waits: Waits): Promise<Client> {
-  const place = await serving(servedBy(waits));
-  const client = new Client(`127.0.0.1:${place.port}`, credentials.createInsecure());
+async function clientOf(timers: ManualTimers): Promise<Client> {
+  const listener = await serving(servedBy(timers));
+  const client = new Client(`127.0.0.1:${listener.port}`, credentials.createInsecure());
   closing.push(
     () => client.close(),
-    () => place[Symbol.dispose](),
+    () => listener[Symbol.dispose](),
   );
   return client;
 }
@@ -56,25 +56,25 @@ test.each([
   ["a controller", raftService.deliver],
   ["a follower", replicationService.replicate],
   ["a broker", controllerService.session],
-] as const)("a stream of %s that never says who it is ends", async (_, method) => {
-  const waits = new Waits();
-  const client = await clientOf(waits);
+] as const)("a stream of %s that never says sender it is ends", async (_, method) => {
+  const timers = new ManualTimers();
+  const client = await clientOf(timers);
   const stream = openStream(client, method);
-  await waits.begun;
-  for (const callback of waits.pending) callback();
+  await timers.begun;
+  for (const callback of timers.pending) callback();
   const [error] = (await once(stream, "error")) as [Error];
-  expect(error.message).toContain("who is there");
-  expect(waits.pending.size).toBe(0);
+  expect(error.message).toContain("did not identify itself");
+  expect(timers.pending.size).toBe(0);
 });
 
-test("a controller that says who it is stays", async () => {
-  const waits = new Waits();
-  const client = await clientOf(waits);
+test("the stream of a controller that identifies itself stays open", async () => {
+  const timers = new ManualTimers();
+  const client = await clientOf(timers);
   const stream = openStream(client, raftService.deliver);
-  const who = { clusterId: "A".repeat(22), fromNodeId: 2, fromDirectoryId: "A".repeat(22) };
-  stream.write({ hello: { ...who, toNodeId: 1 } });
+  const sender = { clusterId: "A".repeat(22), fromNodeId: 2, fromDirectoryId: "A".repeat(22) };
+  stream.write({ hello: { ...sender, toNodeId: 1 } });
   await once(stream, "data");
-  expect(waits.pending.size).toBe(0);
+  expect(timers.pending.size).toBe(0);
   stream.on("error", () => undefined);
   stream.cancel();
 });

@@ -14,24 +14,24 @@ import { createResultBudget, ProduceSession } from "../../src/services/produce.t
 
 type Response = ResponseOf<typeof clientService.produce>;
 
-// A client that sends without reading: nothing that is written is ever taken.
+// The client in these tests reads a response only when the test calls its entry in `unsent`.
 
 const success = { baseOffset: 0, logStart: 0, appendTimeMs: -1 };
 
 class Client {
   readonly written: Response[] = [];
-  readonly taken: (() => void)[] = [];
-  readonly asked: ProduceDone[] = [];
-  readonly owed: Budget;
+  readonly unsent: (() => void)[] = [];
+  readonly pending: ProduceDone[] = [];
+  readonly resultBudget: Budget;
   #receive: (message: ProduceRequestMessage) => void = () => undefined;
   #soon: (() => void)[] = [];
   refusal: string | null = null;
 
-  constructor(owed = createResultBudget(), peer = "stranger:1") {
-    this.owed = owed;
+  constructor(resultBudget = createResultBudget(), peer = "client:1") {
+    this.resultBudget = resultBudget;
     const broker: Pick<BrokerApi, "produce" | "canAccept" | "onceAccepting"> = {
       produce: ({ onResult }: { onResult: ProduceDone }) => {
-        this.asked.push(onResult);
+        this.pending.push(onResult);
         return new Promise<never>(() => undefined);
       },
       canAccept: () => true,
@@ -44,9 +44,9 @@ class Client {
       on: (event: string, listener: never) => {
         if (event === "data") this.#receive = listener;
       },
-      write: (message: Response, taken: () => void) => {
+      write: (message: Response, unsent: () => void) => {
         this.written.push(message);
-        this.taken.push(taken);
+        this.unsent.push(unsent);
         return false;
       },
       getPeer: () => peer,
@@ -58,11 +58,11 @@ class Client {
       },
     };
     void new ProduceSession(
-      { broker, scheduler, failed, owed },
+      { broker, scheduler, failed, resultBudget },
       stream,
       contextsOn("CLIENTS")(stream).caller,
     );
-    this.turn();
+    this.tick();
   }
 
   send(partitionCount: number, bytes = 0): void {
@@ -72,51 +72,51 @@ class Client {
     this.#receive({ requestId: 1, acks: 1, timeoutMs: 0, partitions });
   }
 
-  answer(count: number): void {
-    const done = this.asked.shift();
+  complete(count: number): void {
+    const done = this.pending.shift();
     for (let index = 0; index < count; index++) done?.(index, success);
-    this.turn();
+    this.tick();
   }
 
-  turn(): void {
+  tick(): void {
     for (const callback of this.#soon.splice(0)) callback();
   }
 }
 
 const resultsMax = (produceResultsBytesMax * clientShare) / entryOverheadBytes;
 
-test("one answer is under way at a time, and the rest is gathered", () => {
+test("one response is in flight at a time, and later results share the next one", () => {
   const client = new Client();
   client.send(1);
   client.send(2);
-  client.answer(1);
-  client.answer(2);
+  client.complete(1);
+  client.complete(2);
   expect(client.written.map(({ results }) => results?.length)).toEqual([0]);
-  client.taken.shift()?.();
-  client.turn();
+  client.unsent.shift()?.();
+  client.tick();
   expect(client.written.map(({ results }) => results?.length)).toEqual([0, 3]);
 });
 
-test("whoever never reads answers runs into what may be owed, although all are known", () => {
+test("a client that never reads is evicted when its unsent results exceed the budget", () => {
   const client = new Client();
   for (let sent = 0; sent + 1000 <= resultsMax; sent += 1000) {
     client.send(1000);
-    client.answer(1000);
+    client.complete(1000);
   }
   expect(client.refusal).toBeNull();
   client.send(1000);
   expect(client.refusal).toMatch(/Unsent produce results exceed .* on this connection/);
-  expect(client.owed.used).toBe(0);
+  expect(client.resultBudget.used).toBe(0);
 });
 
-test("what has gathered leaves in messages of so many results, and credit with the last", () => {
+test("many results are split into several messages, and the last one grants the credit", () => {
   const client = new Client();
   const count = costPerTickMax + 1;
   client.send(count, 7);
-  client.answer(count);
+  client.complete(count);
   for (let message = 0; message < 2; message++) {
-    client.taken.shift()?.();
-    client.turn();
+    client.unsent.shift()?.();
+    client.tick();
   }
   const [, first, last] = client.written;
   expect(first).toMatchObject({ creditBytes: 0 });
@@ -125,33 +125,33 @@ test("what has gathered leaves in messages of so many results, and credit with t
   expect(last?.results).toHaveLength(1);
 });
 
-test("batches count as unanswered until their answer has left", () => {
+test("batches count as unacknowledged until their results have been sent", () => {
   const client = new Client();
   for (let count = 0; count < 2; count++) {
     client.send(1, produceWindowBytesMax);
-    client.answer(1);
+    client.complete(1);
   }
   client.send(1, 1);
-  expect(client.refusal).toMatch(/more than \d+ bytes of batches without an answer/);
+  expect(client.refusal).toMatch(/More than \d+ bytes of batches are unacknowledged/);
 });
 
-test("whoever reads may go on for ever", () => {
+test("a client that reads its responses is never refused", () => {
   const client = new Client();
   for (let round = 0; round < 100; round++) {
     client.send(1000, produceWindowBytesMax / 1000);
-    client.answer(1000);
-    for (const taken of client.taken.splice(0)) taken();
-    client.turn();
-    for (const taken of client.taken.splice(0)) taken();
+    client.complete(1000);
+    for (const unsent of client.unsent.splice(0)) unsent();
+    client.tick();
+    for (const unsent of client.unsent.splice(0)) unsent();
   }
   expect(client.refusal).toBeNull();
-  expect(client.owed.used).toBe(0);
+  expect(client.resultBudget.used).toBe(0);
 });
 
-test("the streams of one connection share its bound, another connection has its own", () => {
-  const owed = createResultBudget();
-  const [one, two] = [new Client(owed), new Client(owed)];
-  const good = new Client(owed, "friend:2");
+test("the streams of one connection share a budget, and another connection has its own", () => {
+  const resultBudget = createResultBudget();
+  const [one, two] = [new Client(resultBudget), new Client(resultBudget)];
+  const good = new Client(resultBudget, "friend:2");
   good.send(1);
   one.send(resultsMax - 1);
   two.send(2);

@@ -6,7 +6,7 @@ import { GrpcServer } from "../../src/server.ts";
 import { contextsOn } from "../../src/services/request-context.ts";
 import { serving } from "../serving.ts";
 
-/** Who asks, for a call and for a stream of one client that calls itself so. */
+/** Returns the callers of a unary call and of a stream from one client with this client id. */
 async function callersOf(clientId: string | undefined): Promise<readonly Caller[]> {
   const callers: Caller[] = [];
   const contextOf = contextsOn("CLIENTS");
@@ -25,10 +25,10 @@ async function callersOf(clientId: string | undefined): Promise<readonly Caller[
       },
     },
   );
-  using place = await serving(server);
+  using listener = await serving(server);
   const options = clientId === undefined ? {} : { "grpc.primary_user_agent": clientId };
   const insecure = credentials.createInsecure();
-  const client = new Client(`127.0.0.1:${place.port}`, insecure, options);
+  const client = new Client(`127.0.0.1:${listener.port}`, insecure, options);
   try {
     await callUnary(client, { method: getMetadata, request: {} });
     const stream = openStream(client, consume);
@@ -41,17 +41,17 @@ async function callersOf(clientId: string | undefined): Promise<readonly Caller[
   return callers;
 }
 
-test("what comes over one connection has one caller, by the name it gives itself", async () => {
-  const [asked, read] = await callersOf("billing 2.0");
-  expect(asked).toEqual({
+test("the calls and streams of a connection have the same caller and client id", async () => {
+  const [ofCall, ofStream] = await callersOf("billing 2.0");
+  expect(ofCall).toEqual({
     address: expect.stringMatching(/^127\.0\.0\.1:\d+$/),
     listener: "CLIENTS",
     clientId: "billing 2.0",
     principal: "User:ANONYMOUS",
   });
-  expect(read).toEqual(asked);
+  expect(ofStream).toEqual(ofCall);
 });
 
-test("a client that gives itself no name has none", async () => {
+test("the client id is empty if the client sets none", async () => {
   expect((await callersOf(undefined))[0]?.clientId).toBe("");
 });

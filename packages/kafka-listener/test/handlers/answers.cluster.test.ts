@@ -7,7 +7,7 @@ import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { Conversation } from "../conversation.ts";
 
-// What clients lean on beyond the plain question, asked by hand of two brokers.
+// Sends raw requests to two brokers, and checks the details that clients rely on.
 
 let cluster: Cluster;
 /** `all[0]` is broker 1. */
@@ -16,7 +16,7 @@ let broker: Conversation;
 
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 2 });
-  all = await Promise.all(cluster.bootstrap.split(",").map((place) => Conversation.open(place)));
+  all = await Promise.all(cluster.bootstrap.split(",").map((target) => Conversation.open(target)));
   broker = all[0] as Conversation;
 });
 afterAll(async () => {
@@ -26,22 +26,24 @@ afterAll(async () => {
 
 const byDefault = { numPartitions: -1, replicationFactor: -1, assignments: [], configs: [] };
 
-/** On these brokers, a partition each, and ready. Returns the topic's id. */
+/**
+ * Creates a topic with one partition on each leader, waits until they serve, and returns its id.
+ */
 async function createTopic(name: string, ...leaders: readonly number[]): Promise<string> {
   const assignments = leaders.map((nodeId, partitionIndex) => {
     return { partitionIndex, brokerIds: [nodeId] };
   });
   const topic = { ...byDefault, name, assignments };
-  const { topics } = await broker.ask(apis.createTopics, 7, { topics: [topic] });
+  const { topics } = await broker.send(apis.createTopics, 7, { topics: [topic] });
   expect(topics).toMatchObject([{ errorCode: 0, numPartitions: leaders.length }]);
   for (const [partitionIndex, nodeId] of leaders.entries()) {
-    const question = {
+    const request = {
       replicaId: -1,
       topics: [{ name, partitions: [{ partitionIndex, timestamp: -1 }] }],
     };
     const isReady = async (): Promise<boolean> => {
       const leader = all[nodeId - 1] as Conversation;
-      const listed = await leader.ask(apis.listOffsets, 7, question);
+      const listed = await leader.send(apis.listOffsets, 7, request);
       return listed.topics[0]?.partitions[0]?.errorCode === 0;
     };
     await expect.poll(isReady).toBe(true);
@@ -56,7 +58,7 @@ function batchOf(...values: readonly string[]): Uint8Array {
 }
 
 async function produce(topicId: string, records: Uint8Array, { acks = -1, partition = 0 } = {}) {
-  const { responses, nodeEndpoints } = await broker.ask(apis.produce, 13, {
+  const { responses, nodeEndpoints } = await broker.send(apis.produce, 13, {
     acks,
     timeoutMs: 5000,
     topicData: [{ topicId, partitionData: [{ index: partition, records }] }],
@@ -76,33 +78,33 @@ interface FetchOptions {
 async function fetch(topicId: string | null, options: FetchOptions = {}) {
   const { offset = 0, partition = 0, session = [0, -1], maxWaitMs = 0 } = options;
   const { lastFetchedEpoch = -1, partitionMaxBytes = 1 << 20 } = options;
-  const place = { partition, fetchOffset: offset, partitionMaxBytes, lastFetchedEpoch };
-  const answer = await broker.ask(apis.fetch, 17, {
+  const target = { partition, fetchOffset: offset, partitionMaxBytes, lastFetchedEpoch };
+  const response = await broker.send(apis.fetch, 17, {
     maxWaitMs,
     minBytes: 1,
     sessionId: session[0],
     sessionEpoch: session[1],
-    topics: topicId === null ? [] : [{ topicId, partitions: [place] }],
+    topics: topicId === null ? [] : [{ topicId, partitions: [target] }],
   });
-  return { ...answer, partitions: answer.responses.flatMap(({ partitions }) => partitions) };
+  return { ...response, partitions: response.responses.flatMap(({ partitions }) => partitions) };
 }
 
-test("a topic is refused, checked, created and deleted by the rules", async () => {
+test("each topic of a request is validated, created or deleted on its own", async () => {
   const topics = ["new", "twice", "twice", "b@d"].map((name) => ({ ...byDefault, name }));
-  const ask = (validateOnly: boolean) =>
-    broker.ask(apis.createTopics, 7, { topics, validateOnly, timeoutMs: 5000 });
+  const create = (validateOnly: boolean) =>
+    broker.send(apis.createTopics, 7, { topics, validateOnly, timeoutMs: 5000 });
   const errors = ["NONE", "INVALID_REQUEST", "INVALID_TOPIC_EXCEPTION"];
-  const checked = await ask(true);
+  const checked = await create(true);
   expect(checked.topics.map(({ errorCode }) => errorName(errorCode))).toEqual(errors);
   expect(checked.topics[0]).toMatchObject({ topicId: zeroUuid, numPartitions: 1 });
-  const created = await ask(false);
+  const created = await create(false);
   expect(created.topics.map(({ errorCode }) => errorName(errorCode))).toEqual(errors);
-  const again = await ask(false);
+  const again = await create(false);
   expect(errorName(again.topics[0]?.errorCode ?? 0)).toBe("TOPIC_ALREADY_EXISTS");
 
   const topicId = created.topics[0]?.topicId ?? zeroUuid;
   const nobody = { topicId: zeroUuid };
-  const deleted = await broker.ask(apis.deleteTopics, 6, {
+  const deleted = await broker.send(apis.deleteTopics, 6, {
     topics: [{ name: "new", topicId }, { topicId }, { ...nobody, name: "nobody" }, nobody],
     timeoutMs: 5000,
   });
@@ -115,10 +117,10 @@ test("a topic is refused, checked, created and deleted by the rules", async () =
   ]);
 });
 
-test("a topic grows on the brokers that are named", async () => {
+test("CreatePartitions places new partitions on the assigned brokers", async () => {
   await createTopic("grows", 1);
   const grow = (count: number, ...brokers: readonly number[]) =>
-    broker.ask(apis.createPartitions, 3, {
+    broker.send(apis.createPartitions, 3, {
       topics: [{ name: "grows", count, assignments: brokers.map((id) => ({ brokerIds: [id] })) }],
       timeoutMs: 5000,
       validateOnly: false,
@@ -128,7 +130,7 @@ test("a topic grows on the brokers that are named", async () => {
   expect(refused).toMatchObject({ errorMessage: expect.stringContaining("3 partitions") });
   await expect
     .poll(async () => {
-      const { topics } = await broker.ask(apis.metadata, 12, { topics: [{ name: "grows" }] });
+      const { topics } = await broker.send(apis.metadata, 12, { topics: [{ name: "grows" }] });
       return topics[0]?.partitions.map(({ leaderId }) => leaderId);
     })
     .toEqual([1, 2, 2]);
@@ -142,8 +144,8 @@ test("topics are described page by page, with all their partitions", async () =>
   const names = ["page-2", "page-1", "page-none"].map((name) => ({ name }));
   const pages: string[] = [];
   const describeFrom = async (cursor: Cursor): Promise<void> => {
-    const question = { topics: names, responsePartitionLimit: 2, cursor };
-    const page = await broker.ask(apis.describeTopicPartitions, 0, question);
+    const request = { topics: names, responsePartitionLimit: 2, cursor };
+    const page = await broker.send(apis.describeTopicPartitions, 0, request);
     const topics = page.topics.map(({ name, errorCode, partitions }) =>
       [name, errorCode, ...partitions.map(({ partitionIndex }) => partitionIndex)].join(" "),
     );
@@ -154,7 +156,7 @@ test("topics are described page by page, with all their partitions", async () =>
   expect(pages).toEqual(["page-1 0 0 1", "page-1 0 2, page-2 0 0", "page-2 0 1, page-none 3"]);
 });
 
-test("who asks the wrong broker is told the right one, and where it is", async () => {
+test("a broker that is not the leader returns the leader and its endpoint", async () => {
   const topicId = await createTopic("elsewhere", 2);
   const elsewhere = {
     currentLeader: { leaderId: 2, leaderEpoch: 0 },
@@ -167,14 +169,14 @@ test("who asks the wrong broker is told the right one, and where it is", async (
   expect({ ...partitions[0], nodeEndpoints }).toMatchObject(elsewhere);
 });
 
-test("a fetch session names what changed, and nothing else", async () => {
+test("an incremental fetch returns only the partitions that changed", async () => {
   const topicId = await createTopic("session", 1, 1);
   await produce(topicId, batchOf("a", "b"));
   const first = await fetch(topicId, { session: [0, 0] });
   const { sessionId } = first;
   expect(sessionId).toBeGreaterThan(0);
   expect(first.partitions).toMatchObject([{ partitionIndex: 0, highWatermark: 2 }]);
-  // Where it was put it stays, until it is named again.
+  // The fetch offset stays the same until the client sends the partition again.
   expect((await fetch(null, { session: [sessionId, 1] })).partitions).toHaveLength(1);
   expect((await fetch(topicId, { session: [sessionId, 2], offset: 2 })).partitions).toEqual([]);
   expect((await fetch(null, { session: [sessionId, 3] })).partitions).toEqual([]);
@@ -187,19 +189,19 @@ test("a fetch session names what changed, and nothing else", async () => {
   expect(errorName(unknown.errorCode)).toBe("FETCH_SESSION_ID_NOT_FOUND");
 });
 
-test("epochs tell a reader what it may believe", async () => {
+test("leader epochs let a consumer detect a diverging log", async () => {
   const topicId = await createTopic("epochs", 1);
   await produce(topicId, batchOf("a", "b"));
-  const ask = async (currentLeaderEpoch: number, leaderEpoch: number) => {
+  const endOf = async (currentLeaderEpoch: number, leaderEpoch: number) => {
     const partitions = [{ partition: 0, currentLeaderEpoch, leaderEpoch }];
-    const question = { topics: [{ topic: "epochs", partitions }] };
-    const { topics } = await broker.ask(apis.offsetForLeaderEpoch, 4, question);
+    const request = { topics: [{ topic: "epochs", partitions }] };
+    const { topics } = await broker.send(apis.offsetForLeaderEpoch, 4, request);
     const { errorCode = 0, leaderEpoch: epoch, endOffset } = topics[0]?.partitions[0] ?? {};
     return [errorName(errorCode), epoch, endOffset];
   };
-  expect(await ask(-1, 0)).toEqual(["NONE", 0, 2]);
-  expect(await ask(0, 7)).toEqual(["NONE", -1, -1]);
-  expect(await ask(1, 0)).toEqual(["UNKNOWN_LEADER_EPOCH", -1, -1]);
+  expect(await endOf(-1, 0)).toEqual(["NONE", 0, 2]);
+  expect(await endOf(0, 7)).toEqual(["NONE", -1, -1]);
+  expect(await endOf(1, 0)).toEqual(["UNKNOWN_LEADER_EPOCH", -1, -1]);
   const future = await fetch(topicId, { offset: 2, lastFetchedEpoch: 5 });
   expect(errorName(future.partitions[0]?.errorCode ?? 0)).toBe("OFFSET_OUT_OF_RANGE");
   const { partitions } = await fetch(topicId, { offset: 3, lastFetchedEpoch: 0 });
@@ -210,9 +212,9 @@ test("records are deleted below an offset", async () => {
   const topicId = await createTopic("shrinks", 1);
   await produce(topicId, batchOf("a", "b", "c"));
   const below = async (offset: number) => {
-    const question = { topics: [{ name: "shrinks", partitions: [{ partitionIndex: 0, offset }] }] };
-    const answer = await broker.ask(apis.deleteRecords, 2, { ...question, timeoutMs: 5000 });
-    const { errorCode = 0, lowWatermark } = answer.topics[0]?.partitions[0] ?? {};
+    const request = { topics: [{ name: "shrinks", partitions: [{ partitionIndex: 0, offset }] }] };
+    const response = await broker.send(apis.deleteRecords, 2, { ...request, timeoutMs: 5000 });
+    const { errorCode = 0, lowWatermark } = response.topics[0]?.partitions[0] ?? {};
     return [errorName(errorCode), lowWatermark];
   };
   expect(await below(2)).toEqual(["NONE", 2]);
@@ -220,21 +222,21 @@ test("records are deleted below an offset", async () => {
   expect(await below(-1)).toEqual(["NONE", 3]);
 });
 
-test("a producer is named anew each time, whoever it says that it is", async () => {
+test("InitProducerId always assigns a new id, whatever id the producer sends", async () => {
   const name = { transactionalId: null, transactionTimeoutMs: 0, producerId: 0, producerEpoch: 0 };
-  const first = await broker.ask(apis.initProducerId, 5, name);
-  const second = await broker.ask(apis.initProducerId, 5, name);
+  const first = await broker.send(apis.initProducerId, 5, name);
+  const second = await broker.send(apis.initProducerId, 5, name);
   expect([first, second]).toMatchObject([{ producerEpoch: 0 }, { producerEpoch: 0 }]);
   expect(second.producerId).not.toBe(first.producerId);
   const transactional = { ...name, transactionalId: "mine" };
-  const refused = await broker.ask(apis.initProducerId, 5, transactional);
+  const refused = await broker.send(apis.initProducerId, 5, transactional);
   expect(errorName(refused.errorCode)).toBe("INVALID_REQUEST");
 });
 
-test("a group's coordinator is the same whoever is asked, and a transaction has none", async () => {
+test("every broker returns the same group coordinator, and no transaction coordinator", async () => {
   const find = async (keyType: number, by: Conversation) => {
-    const asked = { keyType, coordinatorKeys: ["a"] };
-    return (await by.ask(apis.findCoordinator, 5, asked)).coordinators[0];
+    const query = { keyType, coordinatorKeys: ["a"] };
+    return (await by.send(apis.findCoordinator, 5, query)).coordinators[0];
   };
   const found = await Promise.all(all.map((each) => find(0, each)));
   expect(found[0]).toMatchObject({ key: "a", errorCode: 0, host: "127.0.0.1" });
@@ -244,7 +246,7 @@ test("a group's coordinator is the same whoever is asked, and a transaction has 
   expect(errorName((await find(2, broker))?.errorCode ?? 0)).toBe("INVALID_REQUEST");
 });
 
-test("settings are changed alone, as items of a list, or all at once", async () => {
+test("configs are altered incrementally and atomically, or replaced as a whole", async () => {
   await createTopic("settings", 1);
   const resource = { resourceType: 2, resourceName: "settings" };
   const alter = async (
@@ -255,14 +257,14 @@ test("settings are changed alone, as items of a list, or all at once", async () 
       configOperation,
       value,
     }));
-    const { responses } = await broker.ask(apis.incrementalAlterConfigs, 1, {
+    const { responses } = await broker.send(apis.incrementalAlterConfigs, 1, {
       resources: [{ ...resource, configs: changes }],
       validateOnly: false,
     });
     return errorName(responses[0]?.errorCode ?? 0);
   };
-  const inForce = async () => {
-    const { results } = await broker.ask(apis.describeConfigs, 4, {
+  const effective = async () => {
+    const { results } = await broker.send(apis.describeConfigs, 4, {
       resources: [{ ...resource, configurationKeys: ["retention.ms", "segment.ms"] }],
     });
     return results[0]?.configs.map(({ value, configSource }) => [value, configSource]);
@@ -272,27 +274,27 @@ test("settings are changed alone, as items of a list, or all at once", async () 
     ["1000", 1],
     ["2000", 1],
   ];
-  await expect.poll(inForce).toEqual(both);
+  await expect.poll(effective).toEqual(both);
   expect(await alter(["retention.ms", 0, "soon"], ["segment.ms", 1, null])).toBe("INVALID_CONFIG");
   expect(await alter(["retention.ms", 7, "1"])).toBe("INVALID_REQUEST");
-  expect(await inForce()).toEqual(both);
+  expect(await effective()).toEqual(both);
   const configs = [{ name: "segment.ms", value: "3000" }];
-  await broker.ask(apis.alterConfigs, 2, {
+  await broker.send(apis.alterConfigs, 2, {
     resources: [{ ...resource, configs }],
     validateOnly: false,
   });
-  await expect.poll(inForce).toEqual([
+  await expect.poll(effective).toEqual([
     ["604800000", 5],
     ["3000", 1],
   ]);
 });
 
-test("a topic decides whose time its records have, and refuses some by name", async () => {
+test("a topic's timestamp configs refuse old records or assign the log append time", async () => {
   const topicId = await createTopic("timed", 1);
   const set = async (name: string, value: string) => {
     const configs = [{ name, configOperation: 0, value }];
     const resources = [{ resourceType: 2, resourceName: "timed", configs }];
-    const { responses } = await broker.ask(apis.incrementalAlterConfigs, 1, {
+    const { responses } = await broker.send(apis.incrementalAlterConfigs, 1, {
       resources,
       validateOnly: false,
     });
@@ -313,11 +315,11 @@ test("a topic decides whose time its records have, and refuses some by name", as
   await expect.poll(timeOf).toBeGreaterThanOrEqual(startMs);
 });
 
-// Java's consumer does so when it closes.
+// Java's consumer does this when it closes.
 test.each([
   { what: "ends", epoch: -1 },
-  { what: "begins anew", epoch: 0 },
-])("a fetch that waits is answered before its session $what", async ({ epoch }) => {
+  { what: "restarts", epoch: 0 },
+])("a waiting fetch gets its response before its session $what", async ({ epoch }) => {
   const topicId = await createTopic(`overtaken${epoch}`, 1);
   const { sessionId } = await fetch(topicId, { session: [0, 0] });
   const waiting = fetch(null, { session: [sessionId, 1], maxWaitMs: 50 });
@@ -333,32 +335,32 @@ test("a fetch session reports a new log start, and moves to another connection",
   const { sessionId } = await fetch(topicId, { session: [0, 0], offset: 2 });
   const partitions = [{ partitionIndex: 0, offset: 1 }];
   const topics = [{ name: "moving", partitions }];
-  await broker.ask(apis.deleteRecords, 2, { topics, timeoutMs: 5000 });
+  await broker.send(apis.deleteRecords, 2, { topics, timeoutMs: 5000 });
   const changed = await fetch(null, { session: [sessionId, 1] });
   expect(changed.partitions).toMatchObject([{ logStartOffset: 1, highWatermark: 2 }]);
 
   const other = await Conversation.open(cluster.bootstrap.split(",")[0] as string);
   const request = { maxWaitMs: 0, minBytes: 1, sessionId, sessionEpoch: 2, topics: [] };
-  const moved = await other.ask(apis.fetch, 17, request);
+  const moved = await other.send(apis.fetch, 17, request);
   expect(moved).toMatchObject({ errorCode: 0, sessionId, responses: [] });
   const forgottenTopicsData = [{ topicId, partitions: [0] }];
   const last = { ...request, sessionEpoch: 3, maxWaitMs: 600_000, forgottenTopicsData };
-  expect(await other.ask(apis.fetch, 17, last)).toMatchObject({ errorCode: 0, sessionId: 0 });
+  expect(await other.send(apis.fetch, 17, last)).toMatchObject({ errorCode: 0, sessionId: 0 });
   other.close();
 });
 
-test("a fetch gets the first batch, however little it asks for (KIP-74)", async () => {
+test("a fetch returns the first batch even if it exceeds the size limit (KIP-74)", async () => {
   const topicId = await createTopic("little", 1);
   await produce(topicId, batchOf("a"));
   const { partitions } = await fetch(topicId, { partitionMaxBytes: 0 });
   expect(partitions[0]?.records).toHaveLength(batchOf("a").length);
 });
 
-test("a topic without a name is refused in versions that cannot say null", async () => {
-  const deleted = await broker.ask(apis.deleteTopics, 1, { topicNames: [""], timeoutMs: 5000 });
+test("a topic without a name is refused in versions whose response cannot have a null name", async () => {
+  const deleted = await broker.send(apis.deleteTopics, 1, { topicNames: [""], timeoutMs: 5000 });
   expect(deleted.responses).toMatchObject([{ name: "" }]);
   expect(deleted.responses[0]?.errorCode).not.toBe(0);
-  const { topics } = await broker.ask(apis.metadata, 10, { topics: [{ name: null }] });
+  const { topics } = await broker.send(apis.metadata, 10, { topics: [{ name: null }] });
   expect(topics.map(({ name, errorCode }) => [name, errorName(errorCode)])).toEqual([
     ["", "INVALID_REQUEST"],
   ]);
@@ -366,21 +368,21 @@ test("a topic without a name is refused in versions that cannot say null", async
 
 test("DescribeQuorum lists each voter's controller endpoint", async () => {
   const topics = [{ topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }];
-  const { nodes } = await broker.ask(apis.describeQuorum, 2, { topics });
+  const { nodes } = await broker.send(apis.describeQuorum, 2, { topics });
   const listeners = [{ name: "CONTROLLER", host: "127.0.0.1", port: expect.any(Number) }];
   expect(nodes).toEqual([1, 2].map((nodeId) => ({ nodeId, listeners })));
 });
 
-test("DescribeLogDirs has the size of the disk", async () => {
+test("DescribeLogDirs reports the size of the disk", async () => {
   const { blocks, bsize } = statfsSync(cluster.directory);
-  const [directory] = (await broker.ask(apis.describeLogDirs, 4, { topics: null })).results;
+  const [directory] = (await broker.send(apis.describeLogDirs, 4, { topics: null })).results;
   expect(directory?.totalBytes).toBe(blocks * bsize);
   expect(directory?.usableBytes).toBeGreaterThan(0);
 });
 
 test("UpdateFeatures accepts the levels that ApiVersions lists, and no others", async () => {
   const client = { clientSoftwareName: "test", clientSoftwareVersion: "1" };
-  const { finalizedFeatures } = await broker.ask(apis.apiVersions, 4, client);
+  const { finalizedFeatures } = await broker.send(apis.apiVersions, 4, client);
   const levels = finalizedFeatures.map(
     ({ name, maxVersionLevel }) => [name, maxVersionLevel] as const,
   );
@@ -395,7 +397,7 @@ test("UpdateFeatures accepts the levels that ApiVersions lists, and no others", 
       maxVersionLevel,
     }));
     const request = { featureUpdates, validateOnly: true };
-    return errorName((await broker.ask(apis.updateFeatures, 2, request)).errorCode);
+    return errorName((await broker.send(apis.updateFeatures, 2, request)).errorCode);
   };
   expect(await update([...levels, ["share.version", 0]])).toBe("NONE");
   for (const [name, level] of [...levels, ["share.version", 0] as const]) {
@@ -405,15 +407,15 @@ test("UpdateFeatures accepts the levels that ApiVersions lists, and no others", 
 });
 
 test("AddRaftVoter finds the controller by its listener, whatever the directory id", async () => {
-  const asked = { topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] };
-  const { topics, nodes } = await broker.ask(apis.describeQuorum, 2, { topics: [asked] });
+  const query = { topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] };
+  const { topics, nodes } = await broker.send(apis.describeQuorum, 2, { topics: [query] });
   // The leader knows only the endpoints that other controllers advertise to it.
   const follower = nodes.find(({ nodeId }) => nodeId !== topics[0]?.partitions[0]?.leaderId);
   const add = async (port: number) => {
     const listeners = [{ name: "CONTROLLER", host: "127.0.0.1", port }];
     const voter = { voterId: follower?.nodeId ?? -1, voterDirectoryId: zeroUuid, listeners };
     const request = { ...voter, clusterId: null, timeoutMs: 10_000 };
-    return errorName((await broker.ask(apis.addRaftVoter, 1, request)).errorCode);
+    return errorName((await broker.send(apis.addRaftVoter, 1, request)).errorCode);
   };
   expect(await add(follower?.listeners[0]?.port ?? 0)).toBe("DUPLICATE_VOTER");
   expect(await add(1)).toBe("INVALID_REQUEST");
@@ -423,16 +425,16 @@ test("a group's configs are altered, described and listed", async () => {
   const resource = { resourceType: 32, resourceName: "configured" };
   const name = "consumer.session.timeout.ms";
   const configs = [{ name, configOperation: 0, value: "50000" }];
-  const { responses } = await broker.ask(apis.incrementalAlterConfigs, 1, {
+  const { responses } = await broker.send(apis.incrementalAlterConfigs, 1, {
     resources: [{ ...resource, configs }],
     validateOnly: false,
   });
   expect(responses).toMatchObject([{ errorCode: 0 }]);
   const describeGroup = async () => {
     const resources = [{ ...resource, configurationKeys: [name] }];
-    return (await broker.ask(apis.describeConfigs, 4, { resources })).results[0]?.configs;
+    return (await broker.send(apis.describeConfigs, 4, { resources })).results[0]?.configs;
   };
   await expect.poll(describeGroup).toMatchObject([{ name, value: "50000", configSource: 8 }]);
-  const listed = await broker.ask(apis.listConfigResources, 1, { resourceTypes: [32] });
+  const listed = await broker.send(apis.listConfigResources, 1, { resourceTypes: [32] });
   expect(listed.configResources).toMatchObject([resource]);
 });

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { handlers } from "../../src/handlers/handlers.ts";
 import { Conversation } from "../conversation.ts";
 
-// Each API that is served is asked a plain question in each of its versions.
+// Sends a simple request to every API in each of its versions.
 
 let cluster: Cluster;
 let broker: Conversation;
@@ -16,13 +16,13 @@ beforeAll(async () => {
   cluster = await startCluster({ brokers: 1 });
   broker = await Conversation.open(cluster.bootstrap);
   const topic = { name: "plain", numPartitions: 1, replicationFactor: 1 };
-  const { topics } = await broker.ask(apis.createTopics, 7, {
+  const { topics } = await broker.send(apis.createTopics, 7, {
     topics: [{ ...topic, assignments: [], configs: [] }],
   });
   topicId = topics[0]?.topicId ?? zeroUuid;
-  // The topic is known before the log of its partition is there.
+  // The topic is in the metadata before its log exists.
   await vi.waitUntil(async () => (await errorsOf(apis.fetch, 17)).length === 0, soon);
-  // Who looks for a coordinator first creates the topic in which groups are kept.
+  // The first FindCoordinator request creates the offsets topic.
   await vi.waitUntil(async () => (await errorsOf(apis.findCoordinator, 5)).length === 0, soon);
   await vi.waitUntil(async () => (await errorsOf(apis.offsetFetch, 9)).length === 0, soon);
 });
@@ -38,9 +38,9 @@ const settings = { resourceType: 2, resourceName: "plain" };
 const group = { groupId: "group", memberId: "nobody", generationId: 1 };
 const voter = { clusterId: "of somebody else", voterId: 7, voterDirectoryId: zeroUuid };
 
-type Questions = Readonly<Record<number, () => object>>;
+type Requests = Readonly<Record<number, () => object>>;
 
-const questionsOfGroups: Questions = {
+const groupRequests: Requests = {
   8: () => ({
     groupId: "group",
     memberId: "",
@@ -81,9 +81,9 @@ const questionsOfGroups: Questions = {
   69: () => ({ groupIds: ["assigned"], includeAuthorizedOperations: true }),
 };
 
-/** By the API's key: a question, and the errors that are no surprise. */
-const questions: Questions = {
-  ...questionsOfGroups,
+/** A request for each API key. */
+const requests: Requests = {
+  ...groupRequests,
   0: () => ({
     acks: -1,
     timeoutMs: 1000,
@@ -147,6 +147,7 @@ const questions: Questions = {
   81: () => voter,
 };
 
+/** The error that each request is expected to get, if any. */
 const expected: Readonly<Record<number, number>> = {
   0: errorCode("INVALID_RECORD"),
   11: errorCode("UNKNOWN_MEMBER_ID"),
@@ -165,14 +166,14 @@ const served = [...handlers.values()].flatMap(({ api, versions: [first, last] })
   Array.from({ length: last - first + 1 }, (_, i) => [api.name, first + i, api] as const),
 );
 
-test.each(served)("%s v%i is answered", async (_, version, api: Api) => {
-  expect(questions, `a question for ${api.name}`).toHaveProperty(String(api.key));
+test.each(served)("%s v%i is served", async (_, version, api: Api) => {
+  expect(requests, `a request for ${api.name}`).toHaveProperty(String(api.key));
   expect(await errorsOf(api, version)).toEqual(api.key in expected ? [expected[api.key]] : []);
 });
 
 async function errorsOf(api: Api, version: number): Promise<readonly number[]> {
-  const answer = await broker.ask(api, version, questions[api.key]?.() as never);
-  return [...errorCodesIn(answer)].filter((code) => code !== 0);
+  const response = await broker.send(api, version, requests[api.key]?.() as never);
+  return [...errorCodesIn(response)].filter((code) => code !== 0);
 }
 
 function* errorCodesIn(value: unknown): Generator<number> {

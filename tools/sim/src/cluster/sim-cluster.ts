@@ -9,7 +9,7 @@ import {
 } from "@sordini/base";
 import { decodeMessage } from "@sordini/controller";
 import type { Controller } from "@sordini/controller";
-import type { Broker } from "@sordini/broker";
+import type { Broker, PipelineOptions } from "@sordini/broker";
 import { type CommittedEntry, emptyImage, type Image } from "@sordini/metadata";
 import {
   type Index,
@@ -45,6 +45,8 @@ export interface SimClusterOptions {
   readonly checkers: (view: ClusterView) => readonly StateChecker[];
   /** True to include the fields of log messages in the timeline. */
   readonly trace: boolean;
+  /** The authorizer and the request observer of every broker. Default: none. */
+  readonly pipeline?: PipelineOptions;
 }
 
 /** Called when a new Raft leader is elected, and again when it first commits an entry. */
@@ -263,6 +265,7 @@ export class SimCluster implements ClusterView, Listeners {
       listeners: this,
       shape: this.shape,
       clusterId: this.clusterId,
+      pipeline: this.#options.pipeline ?? {},
       log: (node: SimNode) => this.#log(node),
       onRan: (node: SimNode) => void this.#touched.add(node),
       onRaftSend: (node: SimNode, message: Uint8Array) => this.#onRaftSend(node, message),

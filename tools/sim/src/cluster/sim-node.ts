@@ -9,7 +9,7 @@ import {
   randomUuid,
   type Uuid,
 } from "@sordini/base";
-import { Broker, logConfigOf } from "@sordini/broker";
+import { Broker, logConfigOf, type PipelineOptions } from "@sordini/broker";
 import {
   type BrokerProbe,
   Controller,
@@ -47,6 +47,7 @@ export interface NodeHost {
   readonly listeners: Listeners;
   readonly shape: Shape;
   readonly clusterId: Uuid;
+  readonly pipeline: PipelineOptions;
   readonly log: (node: SimNode) => LogSink;
   /** Called after the node has run, so that it is checked. */
   readonly onRan: (node: SimNode) => void;
@@ -284,8 +285,9 @@ export class SimNode implements NodeView {
         pushesInFlightMax: shape.pushesInFlightMax,
       }),
       rng: this.#rng("broker"),
+      ...this.#host.pipeline,
       matchTopics,
-      onRoom: (reason) => this.#died(process, new DiskSpaceFreedError(reason)),
+      onSpaceFreed: (reason) => this.#died(process, new DiskSpaceFreedError(reason)),
       onReplaced: (reason) => this.#died(process, new ReplacedError(reason)),
       ...ports,
     });

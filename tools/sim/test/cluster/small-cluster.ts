@@ -1,3 +1,4 @@
+import type { PipelineOptions } from "@sordini/broker";
 import { topicByName } from "@sordini/metadata";
 import { Chance } from "../../src/chance.ts";
 import { drawShape, type Shape } from "../../src/cluster/shape.ts";
@@ -26,19 +27,20 @@ export class SmallCluster {
   readonly world: World;
   readonly cluster: SimCluster;
 
-  constructor(shape: Partial<Shape> = {}) {
+  constructor(shape: Partial<Shape> = {}, pipeline: PipelineOptions = {}) {
     this.world = new World({ seed: 1, afterEvent: () => this.cluster.afterEvent() });
     this.cluster = new SimCluster({
       world: this.world,
       shape: { ...drawShape(new Chance(1)), ...defaults, ...shape },
       checkers: () => [],
       trace: false,
+      pipeline,
     });
   }
 
   /** Returns a running cluster whose topic exists and has every replica in sync. */
-  static async started(shape: Partial<Shape> = {}): Promise<SmallCluster> {
-    const small = new SmallCluster(shape);
+  static async started(shape: Partial<Shape> = {}, pipeline: PipelineOptions = {}): Promise<SmallCluster> {
+    const small = new SmallCluster(shape, pipeline);
     small.cluster.startFirst();
     void new Topics(small.cluster).createPermanent();
     const { brokers, replicationFactor } = small.cluster.shape;

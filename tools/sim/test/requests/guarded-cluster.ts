@@ -1,0 +1,138 @@
+import { crc32c, errorName } from "@sordini/base";
+import type { Action, Caller, CompletedRequest } from "@sordini/broker";
+import { brokerAdminHandlers, clientHandlers, groupHandlers } from "@sordini/grpc-listener";
+import { topicByName } from "@sordini/metadata";
+import { BatchBuilder } from "@sordini/records";
+import { adminService, bytesOf, clientService, groupService, type Method } from "@sordini/rpc";
+import type { Api } from "@sordini/wire";
+import { Chance } from "../../src/chance.ts";
+import { listenerName } from "../../src/cluster/sim-node.ts";
+import { InMemoryServer } from "../../src/network/in-memory-server.ts";
+import { KafkaSocket } from "../../src/network/kafka-socket.ts";
+import { permanentTopic } from "../../src/workload/topics.ts";
+import { SmallCluster } from "../cluster/small-cluster.ts";
+
+export const clientAddress = "guarded:1";
+export const grpcMethods = {
+  ...clientService,
+  ...groupService,
+  ...adminService,
+};
+
+/** One broker with an authorizer and an observer, and a client for each of its protocols. */
+export class GuardedCluster {
+  /** Decides the actions of this class's clients. Every other caller may do everything. */
+  allows: (action: Action) => boolean = () => true;
+  /** What the observer has seen of the latest request. */
+  completed: CompletedRequest[] = [];
+  #small!: SmallCluster;
+
+  static async start(): Promise<GuardedCluster> {
+    const guarded = new GuardedCluster();
+    const isOther = ({ address }: Caller) => address !== clientAddress;
+    guarded.#small = await SmallCluster.started(
+      { controllers: 1, brokers: 1, replicationFactor: 1 },
+      {
+        authorizer: {
+          authorize: (caller, action) => isOther(caller) || guarded.allows(action),
+          authorizeAny: (caller, operation, type) =>
+            isOther(caller) ||
+            guarded.allows({ operation, resource: { type, name: "*" }, isRequired: false }),
+        },
+        observer: {
+          onCompleted: (request) => {
+            if (!isOther(request.caller)) guarded.completed.push(request);
+          },
+        },
+      },
+    );
+    await guarded.#small.pass(1_000);
+    return guarded;
+  }
+
+  /** The id of `permanentTopic`. */
+  get topicId(): string {
+    return topicByName(this.#small.cluster.image, permanentTopic)?.topicId ?? "";
+  }
+
+  /** The simulated wall clock. A topic may refuse records whose timestamps are far from it. */
+  get wallMs(): number {
+    return this.#small.cluster.node(1).process?.wallMs() ?? 0;
+  }
+
+  /** The committed metadata. It is the same object until something changes. */
+  get image(): object {
+    return this.#small.cluster.image;
+  }
+
+  /** Sends one request through the Kafka listener, and returns its response. */
+  kafka<A extends Api>(api: A, version: number, body: object) {
+    const { cluster } = this.#small;
+    const process = cluster.newClient();
+    return this.#run(process, async () => {
+      const socket = new KafkaSocket({
+        network: cluster.network,
+        process,
+        chance: new Chance(1),
+        brokerId: 1,
+        address: clientAddress,
+        endpoint: () => cluster.node(1).kafkaEndpoint(),
+        timeoutMs: 30_000,
+      });
+      const response = socket.request(api, version, body as never);
+      socket.flush();
+      return response.finally(() => socket.close());
+    });
+  }
+
+  /** Sends one message to a gRPC method. Returns the first result, or the status as `errorCode`. */
+  grpc(method: Method, request: object): Promise<object> {
+    const { broker, process } = this.#small.cluster.node(1);
+    if (broker === null || process === null) throw new Error("The broker is not running");
+    const server = new InMemoryServer();
+    server.add(clientService, clientHandlers(broker.api, listenerName, process));
+    server.add(groupService, groupHandlers(broker.api, listenerName));
+    server.add(adminService, brokerAdminHandlers(broker.api, listenerName));
+    return this.#run(process, () => {
+      const { promise, resolve } = Promise.withResolvers<object>();
+      const onMessage = (bytes: Buffer) => {
+        const response = method.responseDeserialize(bytes) as { results?: unknown[] };
+        const isOnlyCredit = method === clientService.produce && response.results?.length === 0;
+        if (!isOnlyCredit) resolve(response);
+      };
+      const call = server.accept(method.path, {
+        peer: clientAddress,
+        message: onMessage,
+        respond: onMessage,
+        hasRoom: () => true,
+        end: (error) => resolve({ errorCode: error?.failure?.errorCode ?? -1 }),
+      });
+      call?.receive(bytesOf(method.requestSerialize(request as never)));
+      return promise.finally(() => call?.cancel());
+    });
+  }
+
+  async #run<T>(process: { run(task: () => void): unknown }, send: () => Promise<T>): Promise<T> {
+    this.completed = [];
+    const responses: T[] = [];
+    process.run(() => void send().then((response) => responses.push(response)));
+    await this.#small.until(() => responses.length > 0);
+    return responses[0] as T;
+  }
+}
+
+/** Returns the distinct errors anywhere in a response, sorted. */
+export function errorsIn(response: unknown): string[] {
+  const errors = new Set<string>();
+  JSON.stringify(response, (key, value: unknown) => {
+    if (key === "errorCode" && value !== 0) errors.add(errorName(value as number));
+    return value;
+  });
+  return [...errors].sort();
+}
+
+export function oneBatch(timestampMs = 0): Uint8Array {
+  const builder = new BatchBuilder({ bytesMax: 1_000 });
+  builder.append({ value: "v" }, timestampMs);
+  return builder.build({ crc32c });
+}
