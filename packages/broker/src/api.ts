@@ -189,7 +189,7 @@ export interface FetchRequest {
   readonly partitions: readonly FetchPartition[];
   /** The broker responds once this many bytes are available. With 0 it does not wait. */
   readonly minBytes: number;
-  /** The longest wait for `minBytes`. An error in any partition ends the wait at once. */
+  /** The longest wait for `minBytes`. An error in any partition ends the wait early. */
   readonly maxWaitMs: Millis;
   /**
    * The size limit of the response, at most the broker's `fetch.max.bytes`. Only the first batch of

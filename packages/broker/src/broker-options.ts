@@ -54,12 +54,12 @@ export interface BrokerOptions extends PipelineOptions {
   readonly matchTopics: MatchTopics;
   readonly log: LogSink;
   /** Another process has registered with this broker's id, so this one must shut down. */
-  readonly onReplaced: (why: string) => void;
+  readonly onReplaced: (reason: string) => void;
   /**
    * A full log directory has free space again. The process should restart to recover its logs;
    * until then they are read-only.
    */
-  readonly onRoom?: (why: string) => void;
+  readonly onSpaceFreed?: (reason: string) => void;
   /** A dynamic setting may have changed (`MetadataView.setting`). */
   readonly onSettings?: (metadata: MetadataView) => void;
   /** `isFenced` has changed. A broker starts fenced. */

@@ -101,7 +101,7 @@ export class TestCluster {
       directories: [(events) => this.#openDirectory(id, events)],
       peers: this.network.peersOf(id),
       onReplaced: (reason) => this.replaced.push(`${id}: ${reason}`),
-      onRoom: () => this.withFreeSpace.push(id),
+      onSpaceFreed: () => this.withFreeSpace.push(id),
       onSettings: (metadata) => this.connectionsMax.set(id, metadata.setting("max.connections")),
       onFencing: (fenced) => this.fencing.push([id, fenced]),
       matchTopics: (pattern, names) =>

@@ -21,7 +21,7 @@ export interface Source {
 }
 
 /**
- * Contains the damage of malformed input (docs/adr/0021). If a handler throws a MalformedError, the
+ * Limits the effect of malformed input (docs/adr/0021). If a handler throws a MalformedError, the
  * guard logs it and closes only that stream or call. It guards both ends of a stream, because a
  * response from another node is as untrusted as a request.
  *

@@ -24,7 +24,7 @@ import {
 import { type Budgets, createBudgets } from "./connections/budgets.ts";
 import { type Accepted, Connection } from "./connections/connection.ts";
 import { compressionUnsupported, StreamGuard } from "./connections/stream-guard.ts";
-import { DataPath, silentLog } from "./input-guard.ts";
+import { InputGuard, silentLog } from "./input-guard.ts";
 import {
   consumeMessageBytesMax,
   controlMessageBytesMax,
@@ -84,7 +84,7 @@ export interface GrpcServerOptions {
 /** Serves gRPC over any Duplex stream. Services must be added before the first call. */
 export class GrpcServer {
   readonly #server: Server;
-  readonly #dataPath: DataPath;
+  readonly #inputGuard: InputGuard;
   readonly #budgets: Budgets;
   readonly #isForPeers: boolean;
   readonly #connections = new Map<ServerHttp2Session, Connection>();
@@ -103,7 +103,7 @@ export class GrpcServer {
 
   constructor(options: GrpcServerOptions = {}) {
     const { log = silentLog, budgets = createBudgets(), idleMsMax, isForPeers = false } = options;
-    this.#dataPath = new DataPath(log);
+    this.#inputGuard = new InputGuard(log);
     this.#budgets = budgets;
     this.#isForPeers = isForPeers;
     this.#server = new Server({
@@ -132,7 +132,7 @@ export class GrpcServer {
     for (const { path, requestStream, responseStream } of Object.values(service)) {
       if (!requestStream && !responseStream) this.#unaryPaths.add(path);
     }
-    const guarded = this.#dataPath.guard(service, this.#closeOnError(service, handlers));
+    const guarded = this.#inputGuard.guard(service, this.#closeOnError(service, handlers));
     const served = implementation(service, guarded, (peer, work) =>
       this.#budgets.unaryCalls.enqueue(this.#byPeer.get(peer) ?? this, work),
     );

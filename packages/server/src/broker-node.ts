@@ -216,7 +216,7 @@ function createBroker(
     matchTopics,
     log,
     onReplaced: onFailed,
-    onRoom: onWantsRestart,
+    onSpaceFreed: onWantsRestart,
     onSettings: (metadata) => {
       log.setLevel(metadata.setting("sordini.log.level"));
       const connectionsMax = metadata.setting("max.connections");

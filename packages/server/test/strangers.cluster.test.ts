@@ -72,7 +72,7 @@ async function isWell(): Promise<void> {
 test("garbage between controllers ends its stream, and no process", async () => {
   const raft = strangerInRaft(2);
   for (const to of [1, 3]) raft.send(controllerAt(to), Uint8Array.of(9));
-  await expect.poll(() => lines.join("\n")).toContain("something came that makes no sense");
+  await expect.poll(() => lines.join("\n")).toContain("it carried a malformed message");
   raft.close();
   await isWell();
 });

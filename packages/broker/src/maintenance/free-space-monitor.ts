@@ -10,7 +10,7 @@ import { slowRetryMs } from "../limits.ts";
 export class FreeSpaceMonitor {
   readonly #exhausted: () => readonly LogDirectory[];
   readonly #timers: Timers;
-  readonly #onRoom: () => void;
+  readonly #onSpaceFreed: () => void;
   #timer: Timer | undefined;
   #stopped = false;
 
@@ -18,11 +18,11 @@ export class FreeSpaceMonitor {
     readonly exhausted: () => readonly LogDirectory[];
     readonly timers: Timers;
     /** Called once, when every exhausted directory has recovered. */
-    readonly onRoom: () => void;
+    readonly onSpaceFreed: () => void;
   }) {
     this.#exhausted = options.exhausted;
     this.#timers = options.timers;
-    this.#onRoom = options.onRoom;
+    this.#onSpaceFreed = options.onSpaceFreed;
   }
 
   start(): void {
@@ -49,6 +49,6 @@ export class FreeSpaceMonitor {
       return;
     }
     this.stop();
-    this.#onRoom();
+    this.#onSpaceFreed();
   }
 }

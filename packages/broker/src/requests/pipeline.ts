@@ -15,7 +15,7 @@ import { type Authorizer, Permissions } from "./authorizer.ts";
 import type { BrokerCore } from "./core.ts";
 import type { HandlerScope, Operation, RequestContext } from "./operation.ts";
 
-/** Is told about every request that has completed, for example to record metrics. */
+/** Observes every request that has completed, for example to record metrics. */
 export interface RequestObserver {
   onCompleted(request: CompletedRequest): void;
 }

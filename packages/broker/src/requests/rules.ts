@@ -2,7 +2,7 @@ import type { Failure } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import { type AclOperation, cluster, group, type Permissions } from "./authorizer.ts";
 
-// The building blocks for the `authorize` column of the operation table.
+// These are the building blocks for the `authorize` column of the operation table.
 
 /** Decides which part of a request the caller may run. It is called only with an authorizer. */
 export type Rule<Request, Response> = (

@@ -24,7 +24,7 @@ describe("sordini health", () => {
   test("exits with 1 and one line if the server is unreachable", async () => {
     const { exitCode, stdout, stderr } = await healthWith([...broker, "listeners=A://127.0.0.1:1"]);
     expect([exitCode, stdout]).toEqual([1, ""]);
-    expect(stderr).toMatch(/^sordini: 127\.0\.0\.1:1 does not answer: .*ECONNREFUSED.*\n$/);
+    expect(stderr).toMatch(/^sordini: 127\.0\.0\.1:1 does not respond: .*ECONNREFUSED.*\n$/);
   });
 
   test("exits with 1 if the configuration is invalid", async () => {

@@ -1,12 +1,12 @@
 import { Client, connectivityState, credentials } from "@grpc/grpc-js";
 import { type Endpoint, formatEndpoint } from "@sordini/base";
 import { channelOptions } from "@sordini/rpc";
-import type { DataPath } from "../input-guard.ts";
+import type { InputGuard } from "../input-guard.ts";
 
 /** The dependencies of a stream to another node. */
 export interface Connections {
   readonly channels: Channels;
-  readonly dataPath: DataPath;
+  readonly inputGuard: InputGuard;
 }
 
 /** Keeps one connection per address, and opens it on first use. */

@@ -19,7 +19,7 @@ import {
   type RequestOf,
   toCallError,
 } from "@sordini/rpc";
-import { DataPath, silentLog } from "../input-guard.ts";
+import { InputGuard, silentLog } from "../input-guard.ts";
 import { decodeReply, encodeCommand, type ForwardedReply } from "../translate/forwarding.ts";
 import { toAlterPartitionReply } from "../translate/leader-commands.ts";
 import { toQuorumDescription } from "../translate/quorum.ts";
@@ -31,15 +31,15 @@ export type GrpcPeers = Peers & { close(): void };
 
 /** Creates the broker's gRPC connections to other nodes. `close` ends all of them. */
 export function createGrpcPeers(clusterId: Uuid, log: LogSink = silentLog): GrpcPeers {
-  const dataPath = new DataPath(log);
+  const inputGuard = new InputGuard(log);
   const bulk = new Channels();
   const control = new Channels();
 
   return {
     openReplication: (target, hello, events) =>
-      openReplication({ channels: bulk, dataPath }, target, { hello, events }),
+      openReplication({ channels: bulk, inputGuard }, target, { hello, events }),
     openSession: (controller, registration, events) =>
-      openSessionStream({ channels: control, dataPath }, controller, { registration, events }),
+      openSessionStream({ channels: control, inputGuard }, controller, { registration, events }),
     forward: (controller, request, timeoutMs) =>
       send({ client: control.to(controller), timeoutMs }, request, clusterId).catch(toRedirect),
     describeQuorum: (controller, timeoutMs) =>

@@ -7,7 +7,7 @@ import {
 } from "@sordini/base";
 import { newestMetadataVersion } from "@sordini/metadata";
 import { type ClientStream, openStream, raftService, toCallError } from "@sordini/rpc";
-import { DataPath } from "../input-guard.ts";
+import { InputGuard } from "../input-guard.ts";
 import { raftLinksMax, raftQueuedMessagesMax } from "../limits.ts";
 import { Channels } from "./channels.ts";
 import { watchStream } from "./stream-events.ts";
@@ -39,14 +39,14 @@ interface Link {
  */
 export class GrpcRaftTransport {
   readonly #options: RaftTransportOptions;
-  readonly #dataPath: DataPath;
+  readonly #inputGuard: InputGuard;
   readonly #channels = new Channels();
   /** The least recently used link comes first. */
   readonly #links = new Map<string, Link>();
 
   constructor(options: RaftTransportOptions) {
     this.#options = options;
-    this.#dataPath = new DataPath(options.log);
+    this.#inputGuard = new InputGuard(options.log);
   }
 
   send(to: ControllerAddress, message: Uint8Array): void {
@@ -87,7 +87,7 @@ export class GrpcRaftTransport {
     const { address } = link;
     const stream = openStream(this.#channels.to(address), raftService.deliver);
     watchStream(stream, {
-      dataPath: this.#dataPath,
+      inputGuard: this.#inputGuard,
       from: { path: raftService.deliver.path, peer: `controller ${address.nodeId}` },
       onMessage: () => undefined,
       onClosed: (reason, error) => {

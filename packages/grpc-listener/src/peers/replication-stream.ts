@@ -20,13 +20,13 @@ type ReplicateRequest = RequestOf<typeof replicationService.replicate>;
 
 /** Opens the follower's end of its stream to one leader broker. */
 export function openReplication(
-  { channels, dataPath }: Connections,
+  { channels, inputGuard }: Connections,
   target: Endpoint,
   { hello, events }: { readonly hello: ReplicationHello; readonly events: ReceiverEvents },
 ): ReceiverStream {
   const stream = openStream(channels.to(target), replicationService.replicate);
   const cancel = watchStream(stream, {
-    dataPath,
+    inputGuard,
     from: { path: replicationService.replicate.path, peer: `leader ${hello.leaderId}` },
     onMessage: ({ pushes }) => events.onPushes(pushes.map(toPush)),
     onClosed: (reason) => events.onClosed(reason),

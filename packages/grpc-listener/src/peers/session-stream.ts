@@ -11,13 +11,13 @@ type SessionResponse = ReceivedResponseOf<typeof controllerService.session>;
 
 /** Opens the broker's end of its session with one controller. */
 export function openSessionStream(
-  { channels, dataPath }: Connections,
+  { channels, inputGuard }: Connections,
   target: Endpoint,
   { registration, events }: { readonly registration: Registration; readonly events: SessionEvents },
 ): ControllerSessionStream {
   const stream = openStream(channels.to(target), controllerService.session);
   const cancel = watchStream(stream, {
-    dataPath,
+    inputGuard,
     from: {
       path: controllerService.session.path,
       peer: `controller at ${target.host}:${target.port}`,

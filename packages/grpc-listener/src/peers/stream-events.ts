@@ -1,10 +1,10 @@
 import type { ServiceError } from "@grpc/grpc-js";
 import { type ClientStream, type Method, type ReceivedResponseOf, toCallError } from "@sordini/rpc";
-import type { DataPath, Source } from "../input-guard.ts";
+import type { InputGuard, Source } from "../input-guard.ts";
 
 export interface StreamEvents<M extends Method> {
   /** Handles malformed responses, and logs them under the name `from`. */
-  readonly dataPath: DataPath;
+  readonly inputGuard: InputGuard;
   readonly from: Source;
   onMessage(message: ReceivedResponseOf<M>): void;
   /** Is called once when the stream ends, unless it was cancelled locally. No event follows it. */
@@ -24,7 +24,7 @@ export function watchStream<M extends Method>(
   };
   stream.on("data", (message: ReceivedResponseOf<M>) => {
     if (!open) return;
-    const problem = events.dataPath.handleMessage(events.from, () => events.onMessage(message));
+    const problem = events.inputGuard.handleMessage(events.from, () => events.onMessage(message));
     if (problem === null) return;
     stream.cancel();
     closed(`the peer sent a malformed message: ${problem}`, null);

@@ -56,7 +56,7 @@ test.each([
   ["a controller", raftService.deliver],
   ["a follower", replicationService.replicate],
   ["a broker", controllerService.session],
-] as const)("a stream of %s that never says sender it is ends", async (_, method) => {
+] as const)("the stream of %s is ended without a hello", async (_, method) => {
   const timers = new ManualTimers();
   const client = await clientOf(timers);
   const stream = openStream(client, method);

@@ -355,7 +355,7 @@ export class SimCluster implements ClusterView, Listeners {
   #log(node: SimNode): LogSink {
     const log = (fact: string, fields?: Readonly<Record<string, unknown>>): void => {
       this.counts.add(fact);
-      if (fact === "log directory offline") node.isOffline = true;
+      if (fact === "A log directory is offline") node.isOffline = true;
       const detail = this.#options.trace ? JSON.stringify(fields ?? {}) : "";
       this.world.note(`n${node.nodeId}   ${fact}`, detail);
     };

@@ -3,7 +3,7 @@ import {
   brokerAdminHandlers,
   clientHandlers,
   controllerHandlers,
-  DataPath,
+  InputGuard,
   quorumHandlers,
   Health,
   nodeHandlers,
@@ -99,7 +99,7 @@ async function invoke<Service extends Record<string, Method>>(
   } catch {
     return; // grpc-js fails such a call before it reaches the handler.
   }
-  const guarded = new DataPath(log, () => small.world.nowMs).guard(service, handlers);
+  const guarded = new InputGuard(log, () => small.world.nowMs).guard(service, handlers);
   const handler = guarded[name] as UnaryHandler<Method>;
   let outcome: { readonly fault?: unknown } | null = null;
   small.cluster.node(node).process?.run(() => {

@@ -3,7 +3,7 @@ import { anonymousPrincipal } from "@sordini/broker";
 import {
   clientHandlers,
   controllerHandlers,
-  DataPath,
+  InputGuard,
   groupHandlers,
   raftHandlers,
   replicationHandlers,
@@ -97,7 +97,7 @@ async function serve<Service extends Record<string, Method>>(
 ): Promise<void> {
   const { node, service, handlers } = target;
   const wire = new Wire(service[name] as Method);
-  const guarded = new DataPath(log, () => small.world.nowMs).guard(service, handlers);
+  const guarded = new InputGuard(log, () => small.world.nowMs).guard(service, handlers);
   small.cluster.node(node).process?.run(() => {
     (guarded[name] as (stream: ServerStream<Method>) => void)(wire.stream);
     for (const bytes of messages) wire.receive(bytes);
@@ -172,7 +172,7 @@ describe("no stream input crashes a node", () => {
     const { requestSerialize } = raftService.deliver;
     const malformed = requestSerialize({ hello: validHello, message: Uint8Array.of(9) });
     await serve(target, "deliver", [Uint8Array.from(malformed)]);
-    expect(lines).toContain("closed a stream on which something came that makes no sense");
+    expect(lines).toContain("Closed a stream because it carried a malformed message");
   });
 
   test("from brokers to a controller", async () => {
