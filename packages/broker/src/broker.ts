@@ -52,7 +52,8 @@ export class Broker {
     this.#freeSpace = new FreeSpaceMonitor({
       exhausted: () => this.#logs?.exhausted ?? [],
       timers,
-      onSpaceFreed: () => options.onSpaceFreed?.("A log directory that was full has free space again"),
+      onSpaceFreed: () =>
+        options.onSpaceFreed?.("A log directory that was full has free space again"),
     });
     this.#retention = new RetentionManager({
       partitions,

@@ -22,7 +22,7 @@ export async function checkHealth(
   try {
     const found = await identify(endpoint, timeoutMs);
     const mismatch = differenceOf(expected, found);
-    if (mismatch !== null) return `${address} is ${mismatch}: another server is using the port`;
+    if (mismatch !== null) return `${address} is ${mismatch}: another server uses the port`;
     if (found.offlineLogDirs.length > 0) {
       const paths = found.offlineLogDirs.join(", ");
       return `${address} cannot write to ${paths}: the disk is full or has failed; see its log`;

@@ -33,7 +33,8 @@ export class Conversation {
     this.#socket.write(Buffer.concat(encodeRequest(api, header, request)));
     this.#lastFrame = this.#lastFrame.then(() => this.#frame());
     const reply = decodeResponse(api, apiVersion, await this.#lastFrame);
-    if (reply.correlationId !== correlationId) throw new Error("the response has the wrong correlation id");
+    if (reply.correlationId !== correlationId)
+      throw new Error("the response has the wrong correlation id");
     return reply.response;
   }
 

@@ -39,7 +39,7 @@ async function fetchAt(nodeId: number, rackId: string) {
   return responses[0]?.partitions[0];
 }
 
-test("the leader redirects a consumer to the replica in its rack, which serves the records", async () => {
+test("the leader redirects a consumer to the replica in its rack", async () => {
   const fetchAtLeader = () => fetchAt(1, "rack-2");
   await expect.poll(fetchAtLeader).toMatchObject({ errorCode: 0, preferredReadReplica: 2 });
   expect((await fetchAtLeader())?.records).toHaveLength(0);

@@ -80,7 +80,7 @@ test("kafkajs shares its group with a KIP-848 member, and then leaves it", async
   await modern.close();
 });
 
-test("kafkajs shares its group with the SDK, and regains all partitions when the SDK leaves", async () => {
+test("kafkajs shares its group with the SDK, and later regains all partitions", async () => {
   await using client = new Client({ bootstrap: cluster.bootstrap });
   const consumer = client.consumer({ group: "arrivals" });
   const lookingAhead = consumer.run(/(?=f)/, () => {});

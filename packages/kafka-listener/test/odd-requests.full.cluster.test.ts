@@ -9,7 +9,10 @@ import { OddRequests } from "./odd-requests.ts";
 const requestsPerVersion = 10;
 
 /** These APIs would remove the only node from its cluster. */
-const excluded: ReadonlySet<number> = new Set([apis.unregisterBroker.key, apis.removeRaftVoter.key]);
+const excluded: ReadonlySet<number> = new Set([
+  apis.unregisterBroker.key,
+  apis.removeRaftVoter.key,
+]);
 
 test("every request that matches its schema gets a response, in every version", async () => {
   await using cluster = await startCluster({ brokers: 1 });

@@ -76,7 +76,7 @@ test("pipelined DeleteTopics, CreateTopics, Produce and ListOffsets keep their o
   broker.close();
 });
 
-test("a leader accepts the first record of a partition created through another broker", async () => {
+test("a leader accepts the first record of a partition created elsewhere", async () => {
   const admin = await Conversation.open(addresses[0]);
   const leader = await Conversation.open(addresses[1]);
   await admin.send(apis.createTopics, 7, createRequest("growing", 2));

@@ -76,7 +76,7 @@ test("another node that has the port is no good answer, nor is another cluster's
   health.setServing(true);
   const listeners = `GRPC://127.0.0.1:${port}`;
   expect(await ask(listeners)).toBe(
-    `127.0.0.1:${port} is node 2, not node 1: another server is using the port`,
+    `127.0.0.1:${port} is node 2, not node 1: another server uses the port`,
   );
   expect(await ask(listeners, ["node.id=2"])).toBeNull();
   expect(await ask(listeners, ["node.id=2", `sordini.cluster.id=${"X".repeat(22)}`])).toContain(
@@ -88,7 +88,7 @@ test("nor is a node in another role", async () => {
   const port = await startServer({ role: "controller" });
   health.setServing(true);
   expect(await ask(`GRPC://127.0.0.1:${port}`)).toBe(
-    `127.0.0.1:${port} is node 1 as a controller, not as a broker: another server is using the port`,
+    `127.0.0.1:${port} is node 1 as a controller, not as a broker: another server uses the port`,
   );
 });
 
@@ -109,7 +109,7 @@ test("a lone controller, whose id was drawn, is known by its metadata log", asyn
   const place = `127.0.0.1:${port}`;
   const settings = ["process.roles=controller", `controller.quorum.voters=1@${place}`];
   expect(await ask(`CONTROLLER://${place}`, settings)).toBe(
-    `${place} is a node of cluster ${other}, not of cluster ${own}: another server is using the port`,
+    `${place} is a node of cluster ${other}, not of cluster ${own}: another server uses the port`,
   );
 });
 

@@ -92,7 +92,7 @@ export class Permissions {
   }
 
   #check(operation: AclOperation, resource: Resource, shownName: string): Failure | null {
-    const key = `${operation} ${resource.type} ${shownName}`;
+    const key = `${operation} ${resource.type} ${resource.name} ${shownName}`;
     const known = this.#checked.get(key);
     if (known !== undefined) return known;
     const action = { operation, resource, isRequired: true };

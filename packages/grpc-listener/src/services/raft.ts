@@ -1,11 +1,4 @@
-import {
-  type Endpoint,
-
-  formatEndpoint,
-  isFailure,
-  isValidEndpoint,
-  quoted,
-} from "@sordini/base";
+import { type Endpoint, formatEndpoint, isFailure, isValidEndpoint, quoted } from "@sordini/base";
 import { type Handlers, type raftService } from "@sordini/rpc";
 import { identifyPeer } from "../peer-identity.ts";
 import { refuse, refuseWith } from "../translate/refuse.ts";

@@ -18,7 +18,6 @@ import { offsetOrNone, quantity } from "../translate/quantities.ts";
 import { refuseWith } from "../translate/refuse.ts";
 import { awaitHello, type HelloTimers } from "./hello.ts";
 
-
 type ReplicateStream = ServerStream<typeof replicationService.replicate>;
 type ReplicateRequest = ReceivedRequestOf<typeof replicationService.replicate>;
 
@@ -71,7 +70,13 @@ function serveReplicate(
       refuse(peer);
       return null;
     }
-    const follower: ReplicationHello = { clusterId, followerId, brokerEpoch, leaderId, directoryIds };
+    const follower: ReplicationHello = {
+      clusterId,
+      followerId,
+      brokerEpoch,
+      leaderId,
+      directoryIds,
+    };
     const accepted = broker.acceptReplication(follower, {
       push: (pushes) => stream.write({ pushes: pushes.map(toMessage) }),
       close: refuse,

@@ -21,7 +21,10 @@ beforeAll(async () => {
   const { topics } = await broker.send(apis.metadata, 12, { topics: [{ name: topic }] });
   topicId = topics[0]?.topicId ?? zeroUuid;
   const isReady = async (): Promise<boolean> => {
-    const found = await broker.send(apis.findCoordinator, 4, { keyType: 0, coordinatorKeys: ["a"] });
+    const found = await broker.send(apis.findCoordinator, 4, {
+      keyType: 0,
+      coordinatorKeys: ["a"],
+    });
     if (found.coordinators[0]?.errorCode !== 0) return false;
     const groups = [{ groupId: "a", memberId: null, topics: [] }];
     const fetched = await broker.send(apis.offsetFetch, 8, { groups });
@@ -190,7 +193,7 @@ test("a commit from a non-member is refused with an error that its version knows
   expect(await commit(8, { groupId, memberId, generation })).toBe("NONE");
 });
 
-test("groups are filtered by state and type, and described by the API of their protocol", async () => {
+test("groups are filtered by state and type, and described by their protocol", async () => {
   const { memberId } = await joinAlone("classic");
   const heartbeat = {
     groupId: "assigned",
@@ -202,7 +205,12 @@ test("groups are filtered by state and type, and described by the API of their p
   };
   const response = await broker.send(apis.consumerGroupHeartbeat, 1, heartbeat);
   const all = { topicPartitions: [{ topicId, partitions: [0, 1] }] };
-  expect(response).toMatchObject({ errorCode: 0, memberId: "first", memberEpoch: 1, assignment: all });
+  expect(response).toMatchObject({
+    errorCode: 0,
+    memberId: "first",
+    memberEpoch: 1,
+    assignment: all,
+  });
 
   const list = async (statesFilter: string[], typesFilter: string[]) => {
     const { groups } = await broker.send(apis.listGroups, 5, { statesFilter, typesFilter });
@@ -235,12 +243,14 @@ test("groups are filtered by state and type, and described by the API of their p
     groupState: "Stable",
     groupEpoch: 1,
     assignorName: "uniform",
-    members: [{ memberId: "first", assignment: assignment, targetAssignment: assignment, memberType: 1 }],
+    members: [
+      { memberId: "first", assignment: assignment, targetAssignment: assignment, memberType: 1 },
+    ],
   });
   expect(nameOf(groups[1]?.errorCode)).toBe("GROUP_ID_NOT_FOUND");
 });
 
-test("a member of a consumer group fetches offsets with its current epoch or with none", async () => {
+test("a KIP-848 member fetches offsets with its current epoch or with none", async () => {
   const heartbeat = {
     groupId: "epochs",
     memberId: "me",
@@ -303,7 +313,9 @@ test("a request that repeats one item many times cannot inflate the response", a
   const topics = [{ name: topic, partitionIndexes: times(1_000, 0) }];
   const responses = [
     await broker.send(apis.offsetFetch, 8, { groups: [{ groupId, topics }] }),
-    await broker.send(apis.offsetFetch, 8, { groups: times(1_000, { groupId: "a", topics: null }) }),
+    await broker.send(apis.offsetFetch, 8, {
+      groups: times(1_000, { groupId: "a", topics: null }),
+    }),
     await broker.send(apis.describeGroups, 5, { groups: times(1_000, "a") }),
   ];
   const errors = responses.map(({ groups }) => nameOf(groups[0]?.errorCode));

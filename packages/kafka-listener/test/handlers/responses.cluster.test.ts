@@ -233,7 +233,7 @@ test("InitProducerId always assigns a new id, whatever id the producer sends", a
   expect(errorName(refused.errorCode)).toBe("INVALID_REQUEST");
 });
 
-test("every broker returns the same group coordinator, and no transaction coordinator", async () => {
+test("all brokers agree on a group coordinator, and a transaction has none", async () => {
   const find = async (keyType: number, by: Conversation) => {
     const query = { keyType, coordinatorKeys: ["a"] };
     return (await by.send(apis.findCoordinator, 5, query)).coordinators[0];
@@ -356,7 +356,7 @@ test("a fetch returns the first batch even if it exceeds the size limit (KIP-74)
   expect(partitions[0]?.records).toHaveLength(batchOf("a").length);
 });
 
-test("a topic without a name is refused in versions whose response cannot have a null name", async () => {
+test("a topic without a name is refused also in versions without null names", async () => {
   const deleted = await broker.send(apis.deleteTopics, 1, { topicNames: [""], timeoutMs: 5000 });
   expect(deleted.responses).toMatchObject([{ name: "" }]);
   expect(deleted.responses[0]?.errorCode).not.toBe(0);

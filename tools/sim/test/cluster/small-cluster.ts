@@ -39,7 +39,10 @@ export class SmallCluster {
   }
 
   /** Returns a running cluster whose topic exists and has every replica in sync. */
-  static async started(shape: Partial<Shape> = {}, pipeline: PipelineOptions = {}): Promise<SmallCluster> {
+  static async started(
+    shape: Partial<Shape> = {},
+    pipeline: PipelineOptions = {},
+  ): Promise<SmallCluster> {
     const small = new SmallCluster(shape, pipeline);
     small.cluster.startFirst();
     void new Topics(small.cluster).createPermanent();

@@ -104,7 +104,7 @@ export class GuardedCluster {
         peer: clientAddress,
         message: onMessage,
         respond: onMessage,
-        hasRoom: () => true,
+        hasCapacity: () => true,
         end: (error) => resolve({ errorCode: error?.failure?.errorCode ?? -1 }),
       });
       call?.receive(bytesOf(method.requestSerialize(request as never)));

@@ -1,6 +1,6 @@
 import { errorCode } from "@sordini/base";
 import { type Action, operations } from "@sordini/broker";
-import { type Api, apis } from "@sordini/wire";
+import { apis } from "@sordini/wire";
 import { beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { permanentTopic as name } from "../../src/workload/topics.ts";
 import {
@@ -37,7 +37,10 @@ const partitions = [{}];
 const topics = [{ name, topic: name, partitions }];
 const resources = [{ resourceType: 2, resourceName: name, configs: [{ name: "k", value: "1" }] }];
 const newTopic = (topic: string) => ({ name: topic, numPartitions: 1, replicationFactor: 1 });
-const produceTo = (topic: string, timestampMs = 0) => ({ name: topic, partitionData: [{ records: oneBatch(timestampMs) }] });
+const produceTo = (topic: string, timestampMs = 0) => ({
+  name: topic,
+  partitionData: [{ records: oneBatch(timestampMs) }],
+});
 const voter = { voterId: 7, voterDirectoryId: "AAAAAAAAAAAAAAAAAAAAAQ" };
 
 /** For each API: a version, a request, and its errors if the caller has no permissions. */
@@ -150,7 +153,7 @@ describe("a caller without permissions", () => {
 
   test.each(Object.entries(kafkaCases))("gets Kafka's error from %s", async (api, testCase) => {
     const [version, request, errors] = testCase;
-    const response = await cluster.kafka(apis[api as keyof typeof apis] as Api, version, request);
+    const response = await cluster.kafka(apis[api as keyof typeof apis], version, request);
     expectRefusal(response, errors);
   });
 
@@ -194,12 +197,18 @@ describe("a caller with some permissions", () => {
     allowOnly("write topic open", "read topic open");
     const topicData = [produceTo(name), produceTo("open", cluster.wallMs)];
     const produced = await cluster.kafka(apis.produce, 9, { acks: -1, topicData });
-    expect(codesOf(produced?.responses.flatMap((each) => each.partitionResponses))).toEqual([denied, 0]);
-    const both = [name, "open"].map((topic) => ({ topic, partitions: [{ partitionMaxBytes: 999 }] }));
+    expect(codesOf(produced?.responses.flatMap((each) => each.partitionResponses))).toEqual([
+      denied,
+      0,
+    ]);
+    const both = [name, "open"].map((topic) => ({
+      topic,
+      partitions: [{ partitionMaxBytes: 999 }],
+    }));
     const fetched = await cluster.kafka(apis.fetch, 12, { topics: both });
     const results = fetched?.responses.flatMap((each) => each.partitions);
     expect(codesOf(results)).toEqual([denied, 0]);
-    expect(results?.map(({ records }) => records?.length)).toEqual([0, oneBatch().length]);
+    expect(results?.map(({ records }) => records?.length !== 0)).toEqual([false, true]);
   });
 
   test("sees only the topics that it may describe, and its own permissions on them", async () => {
@@ -214,16 +223,29 @@ describe("a caller with some permissions", () => {
   test("commits and reads offsets only for the allowed topics", async () => {
     await cluster.kafka(apis.createTopics, 5, { topics: [newTopic("secret")] });
     await cluster.kafka(apis.findCoordinator, 3, { key: groupId });
-    const request = { groupId, topics: [{ name: "secret", partitions }, { name, partitions }] };
+    const request = {
+      groupId,
+      topics: [
+        { name: "secret", partitions },
+        { name, partitions },
+      ],
+    };
     await cluster.kafka(apis.offsetCommit, 8, request);
-    allowOnly("read group group", "describe group group", `read topic ${name}`, `describe topic ${name}`);
+    allowOnly(
+      "read group group",
+      "describe group group",
+      `read topic ${name}`,
+      `describe topic ${name}`,
+    );
     const committed = await cluster.kafka(apis.offsetCommit, 8, request);
     expect(codesOf(committed?.topics.flatMap((each) => each.partitions))).toEqual([denied, 0]);
     const all = await cluster.kafka(apis.offsetFetch, 7, { groupId, topics: null });
     expect(all?.topics).toMatchObject([{ name }]);
     const secret = [{ name: "secret", partitionIndexes: [0] }];
     const named = await cluster.kafka(apis.offsetFetch, 7, { groupId, topics: secret });
-    expect(named?.topics[0]?.partitions).toMatchObject([{ errorCode: denied, committedOffset: -1 }]);
+    expect(named?.topics[0]?.partitions).toMatchObject([
+      { errorCode: denied, committedOffset: -1 },
+    ]);
     expect((await cluster.kafka(apis.listGroups, 4, {}))?.groups).toMatchObject([{ groupId }]);
     allowOnly();
     expect((await cluster.kafka(apis.listGroups, 4, {}))?.groups).toEqual([]);

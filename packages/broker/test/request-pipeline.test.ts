@@ -1,0 +1,83 @@
+import { expect, test, vi } from "vitest";
+import { entriesPerStepMax } from "../src/limits.ts";
+import type { Authorizer } from "../src/requests/authorizer.ts";
+import { createBrokerApi } from "../src/requests/broker-api.ts";
+import { operation } from "../src/requests/operation.ts";
+import { type PipelineOptions, RequestPipeline } from "../src/requests/pipeline.ts";
+import { anyone } from "../src/requests/rules.ts";
+import { callFrom } from "./client.ts";
+import { VirtualTime } from "./virtual-time.ts";
+
+// The permissions of each operation are tested through both listeners, in tools/sim/test/requests.
+
+const context = callFrom("client:1");
+const allowAll: Authorizer = { authorize: () => true, authorizeAny: () => true };
+
+function pipelineIn(time: VirtualTime, options: PipelineOptions = {}): RequestPipeline {
+  return new RequestPipeline({ clock: time, timers: time } as never, options);
+}
+
+test("an operation without a cost reaches its handler synchronously (I49)", () => {
+  const handle = vi.fn(() => ({}));
+  const options = { authorizer: allowAll, observer: { onCompleted: vi.fn() } };
+  const row = operation<null, object>({ authorize: anyone, handle });
+  void pipelineIn(new VirtualTime(), options).methodOf("row", row)(null, context);
+  expect(handle).toHaveBeenCalledOnce();
+});
+
+test("the permissions of a row are not evaluated without an authorizer", async () => {
+  const authorize = vi.fn(anyone);
+  const row = operation<null, object>({ authorize, handle: () => ({}) });
+  await pipelineIn(new VirtualTime()).methodOf("row", row)(null, context);
+  expect(authorize).not.toHaveBeenCalled();
+});
+
+test.each([
+  ["keeps its slot until it completes", false, 1],
+  ["lets the next one start when it releases its slot", true, 2],
+])("a large request %s", async (_, releases, startedCount) => {
+  const time = new VirtualTime();
+  const finish = Promise.withResolvers<object>();
+  let started = 0;
+  const row = operation<null, object>({
+    authorize: anyone,
+    cost: () => entriesPerStepMax + 1,
+    handle(_request, { releaseSlot }) {
+      started += 1;
+      if (releases) releaseSlot();
+      return finish.promise;
+    },
+  });
+  const method = pipelineIn(time).methodOf("row", row);
+  const responses = Promise.all([method(null, context), method(null, context)]);
+  await time.advance(100);
+  expect(started).toBe(startedCount);
+  finish.resolve({ isDone: true });
+  await time.advance(100);
+  expect(await responses).toEqual([{ isDone: true }, { isDone: true }]);
+});
+
+test("a group request is pending on its connection only until it completes", async () => {
+  const completed = { reply: Promise.resolve({ kind: "done" }), cancel: vi.fn() };
+  const waiting = { reply: new Promise(() => undefined), cancel: vi.fn() };
+  const submit = vi.fn().mockReturnValueOnce(completed).mockReturnValueOnce(waiting);
+  const broker = createBrokerApi({ groups: { submit } } as never, {});
+  const pending = new Set<{ cancel(): void }>();
+  const command = { kind: "deleteGroup", groupId: "group" } as const;
+  await broker.deleteGroup(command, { ...context, pending });
+  void broker.deleteGroup(command, { ...context, pending });
+  expect([...pending]).toEqual([waiting]);
+});
+
+test("a permission on a topic name does not cover a topic with that id", async () => {
+  const topicId = "A".repeat(22);
+  const submit = vi.fn(async () => ({ kind: "deleteTopics", topics: [] }));
+  const core = { sync: { submit }, view: { topicName: () => "secret" } };
+  const authorizer: Authorizer = {
+    ...allowAll,
+    authorize: (_, { resource }) => resource.name === topicId,
+  };
+  const command = { kind: "deleteTopics", names: [topicId], topicIds: [topicId] } as const;
+  await createBrokerApi(core as never, { authorizer }).deleteTopics(command, context);
+  expect(submit).toHaveBeenCalledWith({ ...command, topicIds: [] }, context);
+});
