@@ -78,7 +78,12 @@ function createShared(options: BrokerOptions, { hasSession }: StartedState) {
 function createRequestPaths(options: BrokerOptions, shared: Shared, state: StartedState) {
   const { nodeId, incarnationId, rack, selectsByRack } = options.config;
   const { view, client, sync, timers } = shared;
-  const groups = new Groups({ ...options, ...shared, nodeId, isInTouch: state.hasSession });
+  const groups = new Groups({
+    ...options,
+    ...shared,
+    nodeId,
+    hasControllerSession: state.hasSession,
+  });
   return {
     produce: {
       path: new ProducePath({ ...options, ...shared, budget: shared.produceBudget }),

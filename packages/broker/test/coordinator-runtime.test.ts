@@ -105,7 +105,7 @@ class Fixture {
       wheel: new DeadlineWheel({ clock: this.time, timers: this.time }),
       log: new MemoryLog(),
       sync: { barrier: vi.fn() },
-      isInTouch: () => true,
+      hasControllerSession: () => true,
       crc32c,
     },
   );
@@ -218,6 +218,21 @@ test("appends that are in doubt return the state to the committed image", async 
   expect(results).toEqual([unavailable, unavailable]);
   expect(fixture.runtime.shards.get(0)?.state.image.history).toEqual(["0: a+1"]);
   expect(fixture.effects).toEqual(["loaded 0 pending", "committed add"]);
+});
+
+test("a key is rebuilt again if its append in doubt commits after all", async () => {
+  const fixture = new Fixture();
+  const leader = fixture.lead();
+  fixture.add("a", 1);
+  leader.appendError = notEnoughReplicas;
+  leader.observer?.onAppendsStopped?.();
+  const watcher = fixture.watch("a");
+  leader.commit();
+  // The next failure, although it concerns another key, moves the state to the newer image.
+  fixture.add("b", 1);
+  await fixture.time.advance(10);
+  expect(fixture.runtime.shards.get(0)?.state.image.history).toEqual(["0: a+1"]);
+  expect(watcher).toEqual(unavailable);
 });
 
 test("an oversized batch fails with the coordinator's own error and changes nothing", async () => {

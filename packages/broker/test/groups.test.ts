@@ -346,7 +346,7 @@ test("a stream member that dies with its coordinator is removed promptly", async
   const { cluster, client } = await startWithGroup();
   const { groupId } = client;
   const groups = async () => cluster.broker(await outcome(cluster, client.find())).groups;
-  const events = { onNews: () => {}, onEnded: () => {} };
+  const events = { onUpdate: () => {}, onEnded: () => {} };
   const opened = (await groups()).openSession({ groupId, memberId: "" }, events);
   const session = (await outcome(cluster, opened)) as MemberSession;
   for (const memberId of [session.memberId, "polls"]) {

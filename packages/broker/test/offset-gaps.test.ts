@@ -89,7 +89,7 @@ test("a log of groups waits while its high watermark lies in a hole", async () =
     timers: { soon: (turn) => void turns.push(turn), after: vi.fn() },
     view: { image: emptyImage },
     sync: { barrier: vi.fn() },
-    isInTouch: vi.fn(),
+    hasControllerSession: vi.fn(),
     onLoaded,
     onUnreadable: vi.fn(),
     onEnded: vi.fn(),

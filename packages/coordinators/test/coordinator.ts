@@ -73,8 +73,9 @@ export class Coordinator {
       assert(this.waiting.delete(deferred.call), "a plan replied to a request that is not waiting");
     }
     const isLost = !commits && planned.records.length > 0;
-    for (const deferred of planned.deferredReplies)
+    for (const deferred of planned.deferredReplies) {
       this.replies.set(deferred.call, isLost ? null : deferred.reply);
+    }
     const { groupId } = request;
     this.state = isLost ? { ...planned.state, image: before.image } : planned.state;
     if (!isLost) this.log.push(...planned.records.map(encodeRecord));

@@ -89,8 +89,9 @@ describe("a group with members of both protocols", () => {
       const sides = ["classic", "consumer"] as const;
       const staying = stay.some(Boolean) ? sides.filter((_, i) => stay[i]) : sides;
       const all = (side: "classic" | "consumer", kind: "restart" | "stop" | "act") => {
-        for (let client = 0; client < 5; client += 1)
+        for (let client = 0; client < 5; client += 1) {
           mixed.apply({ side, event: { kind, client } });
+        }
       };
       for (const side of sides) all(side, staying.includes(side) ? "restart" : "stop");
       for (let second = 0; second < 120; second += 1) {

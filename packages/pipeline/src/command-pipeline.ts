@@ -55,7 +55,7 @@ export interface CommandPipelineOptions<State, Command, Change, Reply> {
    * Called when a command's changes are too large or fail to commit. The call is synchronous, so it
    * precedes the planning of any other command.
    */
-  readonly onDiscarded?: (command: Command) => void;
+  readonly onDiscarded?: (command: Command, outcome: "tooLarge" | "refused" | "inDoubt") => void;
 }
 
 interface InFlight<Change> {
@@ -147,7 +147,7 @@ export class CommandPipeline<State, Command, Change, Reply> {
     const entry = core.encode(changes);
     const sizeBytes = entry.length;
     if (sizeBytes > limits.entryBytesMax) {
-      this.#options.onDiscarded?.(command);
+      this.#options.onDiscarded?.(command, "tooLarge");
       return { outcome: "tooLarge", sizeBytes };
     }
     this.#planned = { state };
@@ -174,7 +174,7 @@ export class CommandPipeline<State, Command, Change, Reply> {
     const end = new Promise<AppendEnd>((resolve) => {
       this.#options.log.append(entry, (result) => {
         this.#settle(item, result);
-        if (result.outcome !== "committed") this.#options.onDiscarded?.(command);
+        if (result.outcome !== "committed") this.#options.onDiscarded?.(command, result.outcome);
         resolve(result);
       });
     });

@@ -47,7 +47,7 @@ export function api<Request extends Fields, Response extends Fields>(
 }
 
 function codecOf(definition: ApiDefinition, version: number): Codec {
-  assert(speaks(definition, version), `${definition.name} has no version ${version}`);
+  assert(supportsVersion(definition, version), `${definition.name} has no version ${version}`);
   const { request, response, flexibleSince } = definition;
   const isFlexible = flexibleSince !== null && version >= flexibleSince;
   const format = { version, isFlexible };
@@ -61,6 +61,9 @@ function codecOf(definition: ApiDefinition, version: number): Codec {
 }
 
 /** Returns whether the schemas describe `version`. */
-export function speaks({ versions: [first, last] }: ApiDefinition, version: number): boolean {
+export function supportsVersion(
+  { versions: [first, last] }: ApiDefinition,
+  version: number,
+): boolean {
   return version >= first && version <= last;
 }

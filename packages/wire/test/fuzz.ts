@@ -8,7 +8,7 @@ import {
   decodeRequest,
   encodeRequest,
   openRequest,
-  speaks,
+  supportsVersion,
 } from "../src/index.ts";
 import { messageOf } from "./message-arbitrary.ts";
 
@@ -139,7 +139,7 @@ function tryDecode(input: Uint8Array) {
     const incoming = openRequest(input);
     const { apiKey, apiVersion } = incoming.header;
     const api = apiByKey.get(apiKey);
-    if (api === undefined || !speaks(api, apiVersion)) return null;
+    if (api === undefined || !supportsVersion(api, apiVersion)) return null;
     return { api, apiVersion, request: decodeRequest(api, incoming) };
   } catch (error) {
     if (error instanceof MalformedError) return null;

@@ -14,7 +14,7 @@ export interface CoordinatorLogOptions<Image> extends LeadershipCheckOptions {
   /** Returns the image after the encoded batches. */
   readonly replay: (image: Image, batches: Uint8Array) => Image;
   /** False if this broker has lost its controller session and may have been replaced unawares. */
-  readonly isInTouch: () => boolean;
+  readonly hasControllerSession: () => boolean;
   /** Called at most once, when everything that earlier leaders may have committed is replayed. */
   readonly onLoaded: () => void;
   /** Called when a read fails. After that, only `onEnded` can be called. */
@@ -89,7 +89,7 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
    */
   async confirm(): Promise<Refused | null> {
     if (this.#isStopped) return notLeading;
-    return this.#options.isInTouch() ? null : this.confirmLeadership();
+    return this.#options.hasControllerSession() ? null : this.confirmLeadership();
   }
 
   /** Resolves to null once the image holds every commit that was acknowledged before this call. */

@@ -19,7 +19,10 @@ import type { CoordinatorTypes, ShardHandler } from "./state-machine.ts";
 /** What every coordinator needs from the broker. */
 export interface CoordinatorPorts
   extends Pick<InternalTopicOptions, "view" | "client">,
-    Pick<ShardOptions<never, never>, "clock" | "timers" | "wheel" | "log" | "sync" | "isInTouch"> {
+    Pick<
+      ShardOptions<never, never>,
+      "clock" | "timers" | "wheel" | "log" | "sync" | "hasControllerSession"
+    > {
   readonly nodeId: NodeId;
   readonly crc32c: Crc32c;
 }

@@ -17,6 +17,7 @@ import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import { type BatchCodec, type LogBatch, toLogBatch } from "./batch-codec.ts";
 import { CoordinatorLog, type CoordinatorLogOptions } from "./coordinator-log.ts";
 import { type DeferredCall, DeferredCalls } from "./deferred-calls.ts";
+import { FailedAppends } from "./failed-appends.ts";
 import { KeyTimers } from "./key-timers.ts";
 import type { PendingCall } from "./pending-call.ts";
 import type {
@@ -29,7 +30,7 @@ import type {
 } from "./state-machine.ts";
 
 export interface ShardOptions<T extends CoordinatorTypes, H extends ShardHandler<T>>
-  extends Pick<CoordinatorLogOptions<unknown>, "view" | "sync" | "isInTouch"> {
+  extends Pick<CoordinatorLogOptions<unknown>, "view" | "sync" | "hasControllerSession"> {
   readonly machine: StateMachine<T>;
   readonly createHandler: (shard: Shard<T>) => H;
   readonly codec: BatchCodec<T["record"]>;
@@ -85,9 +86,8 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
   readonly #pipeline: CommandPipeline<ImageOf<T>, Operation<T>, Batch<T>, null>;
   readonly #timers: KeyTimers;
   readonly #deferred = new DeferredCalls<T>();
+  readonly #failedAppends = new FailedAppends();
   #state: T["state"];
-  /** Set from a failed append until the rollback: the keys whose state must be rebuilt. */
-  #failedKeys: Set<string> | null = null;
   #isLoaded = false;
   #stopReason: Failure | null = null;
 
@@ -127,9 +127,9 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
         bytesInFlightMax: coordinatorBytesInFlightMax,
       },
       timers,
-      onDiscarded: ({ command, plan }) => {
-        this.#failedKeys ??= new Set();
-        if (plan?.survivesFailedAppend !== true) this.#failedKeys.add(machine.keyOf(command));
+      onDiscarded: ({ command, plan }, outcome) => {
+        const key = plan?.survivesFailedAppend === true ? null : machine.keyOf(command);
+        this.#failedAppends.add(key, { isInDoubt: outcome === "inDoubt" });
       },
     });
     this.handler = options.createHandler(this);
@@ -207,10 +207,9 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
    * runs on the next use of the state, because the log reports a series of failures one by one.
    */
   #rollBack(): void {
-    if (this.#failedKeys === null || this.#stopReason !== null) return;
+    const keys = this.#failedAppends.takeKeys(this.#log.committed());
+    if (keys === null || this.#stopReason !== null) return;
     const { machine } = this.#options;
-    const keys = [...this.#failedKeys];
-    this.#failedKeys = null;
     const before = this.#state;
     const image = this.#pipeline.plannedState();
     this.#state = machine.restore({ ...before, image }, keys, this.#context());

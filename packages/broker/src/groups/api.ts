@@ -81,7 +81,7 @@ export interface MemberName {
 
 export interface MemberEvents {
   /** Called when a heartbeat would bring the member a new epoch, new partitions or an error. */
-  onNews(): void;
+  onUpdate(): void;
   /** Called at most once. After it, no further request of this stream may be executed. */
   onEnded(reason: Failure): void;
 }

@@ -86,7 +86,7 @@ export class MemberSessions {
       this.#changed.delete(groupId);
       const group = consumerGroupOf(this.#host.image(), groupId);
       for (const [memberId, presence] of this.#groups.get(groupId) ?? []) {
-        if (presence.kind === "connected" && hasUpdate(group, memberId)) presence.events.onNews();
+        if (presence.kind === "connected" && hasUpdate(group, memberId)) presence.events.onUpdate();
       }
     });
   }

@@ -26,8 +26,9 @@ export function planJoinGroup(draft: Draft, command: JoinGroup): JoinResult {
   if (refused !== null) return refused;
   const { memberId, instanceId, takesMemberId } = command;
   const { membership } = draft;
-  if (membership.pendingIds.has(memberId) && instanceId === null)
+  if (membership.pendingIds.has(memberId) && instanceId === null) {
     return addMember(draft, command, memberId);
+  }
   if (memberId !== "") return rejoin(draft, command);
   const newId = newMemberId(draft, command);
   const replacedId = instanceId === null ? undefined : membership.instances.get(instanceId);

@@ -14,8 +14,9 @@ export function checkHeartbeat({ context }: Draft, command: ConsumerHeartbeat): 
   const invalidName = checkNames(groupId, [...names, ...(command.subscribedTopicNames ?? [])]);
   if (invalidName !== null) return invalidName;
   if (memberId === "") return invalidRequest("The member id may be empty only when joining");
-  if (memberEpoch < staticLeaveEpoch)
+  if (memberEpoch < staticLeaveEpoch) {
     return invalidRequest(`Member epoch ${memberEpoch} is invalid`);
+  }
   if (memberEpoch === staticLeaveEpoch && instanceId === null) {
     return invalidRequest("Only a member with a group.instance.id can leave temporarily");
   }
@@ -46,8 +47,9 @@ function checkPattern(
 
 function checkJoin(command: ConsumerHeartbeat): Failure | null {
   const { rebalanceTimeoutMs, subscribedTopicNames, subscribedTopicRegex, owned } = command;
-  if (rebalanceTimeoutMs === null)
+  if (rebalanceTimeoutMs === null) {
     return invalidRequest("A joining member must send a rebalance timeout");
+  }
   if (owned === null || owned.length > 0) {
     return invalidRequest("A joining member must send an empty list of owned partitions");
   }

@@ -87,8 +87,9 @@ export function checkMemberEpoch(
   // The previous epoch is accepted if the response with the new epoch may have been lost.
   const isBehind = memberEpoch === current.previousEpoch && owned !== null;
   // A static member that has left temporarily must rejoin instead.
-  if (isBehind && current.epoch !== staticLeaveEpoch && isWithin(owned, current.assigned))
+  if (isBehind && current.epoch !== staticLeaveEpoch && isWithin(owned, current.assigned)) {
     return null;
+  }
   return failure(
     "FENCED_MEMBER_EPOCH",
     `Member ${quoted(memberId)} of group ${quoted(groupId)} is in epoch ${current.epoch}, not ` +

@@ -56,8 +56,9 @@ function converted({ group, membership, context }: Draft, member: LiveMember): C
   const owned = isAssigned
     ? readAssignment(inGeneration.assignment)
     : (subscription?.ownedPartitions ?? null);
-  if (membership.protocolType !== "consumer" || subscription === null || owned === null)
+  if (membership.protocolType !== "consumer" || subscription === null || owned === null) {
     return null;
+  }
   const classicMemberMetadata = { sessionTimeoutMs, supportedProtocols: protocols };
   return {
     member: {
@@ -76,8 +77,9 @@ function converted({ group, membership, context }: Draft, member: LiveMember): C
 /** Drops the classic membership and tells the members with waiting requests to rejoin. */
 function dropClassicMembership(draft: Draft): void {
   const { groupId, membership } = draft;
-  for (const call of membership.round?.waiting.values() ?? [])
+  for (const call of membership.round?.waiting.values() ?? []) {
     draft.respond(call, rebalancing(groupId));
+  }
   draft.setLive({ ...emptyMembership, wakeAt: membership.wakeAt });
 }
 

@@ -36,8 +36,9 @@ export function planDeleteOffsets(
 ): DeleteOffsetsReply | Failure {
   const { groupId, membership } = draft;
   if (stateOf(draft, groupId) === "Dead") return noSuchGroup(groupId);
-  if (membership.members.size > 0 && membership.protocolType !== "consumer")
+  if (membership.members.size > 0 && membership.protocolType !== "consumer") {
     return notEmpty(groupId);
+  }
   const countMax = offsetsPerRequestMax(groupId);
   const committedAt = ({ topic, partition }: PartitionName) =>
     draft.image.offsets.get(groupId)?.get(topic)?.get(partition);

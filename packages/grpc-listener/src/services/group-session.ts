@@ -76,7 +76,7 @@ export class GroupSession {
 
   async #welcome(hello: Payload<"hello">): Promise<Response | Failure> {
     const events = {
-      onNews: () => {
+      onUpdate: () => {
         if (!this.#owesHeartbeat) this.#write({ hasNews: true });
         this.#owesHeartbeat = true;
       },
