@@ -12,7 +12,7 @@ import { entriesPerStepMax, quickRetryMs } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { retainedProducersOf } from "./retained-producers.ts";
-import { Pace } from "./pace.ts";
+import { Pace } from "./throttler.ts";
 import { TombstoneScheduler } from "./tombstone-scheduler.ts";
 
 export interface LogCleanerOptions {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { Pace } from "../src/maintenance/pace.ts";
+import { Pace } from "../src/maintenance/throttler.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
 class PacedWork {
