@@ -227,7 +227,7 @@ export interface FetchedPartition {
   /**
    * Whole batches below the high watermark. They are views of shared memory: do not modify them.
    */
-  readonly runs: readonly Uint8Array[];
+  readonly recordSets: readonly Uint8Array[];
   readonly sizeBytes: number;
   /** The offset at which the next fetch continues. */
   readonly nextOffset: Offset;
@@ -258,7 +258,7 @@ export interface FetchCursor<P extends FetchPartition> {
   assigned(): P[];
   forget(partition: PartitionRef): void;
   /** Returns the offsets of a partition or its error, without reading any batches. */
-  standing(partition: P): FetchedPartition | PartitionFailure;
+  describe(partition: P): FetchedPartition | PartitionFailure;
   /**
    * Starts a round; only one may run at a time. Calls `done` once, never synchronously, with the
    * batches and errors that it found, or with nothing if `maxWaitMs` has passed. A partition that

@@ -44,7 +44,7 @@ export class Broker {
     this.#options = options;
     this.#components = createComponents(options, {
       brokerEpoch: () => this.brokerEpoch,
-      hasSession: () => this.#session?.isInTouch === true,
+      hasSession: () => this.#session?.isEstablished === true,
       logs: () => this.#logs,
     });
     this.api = createBrokerApi(this.#components, options);

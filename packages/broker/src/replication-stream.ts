@@ -71,13 +71,13 @@ export interface ReplicaPush extends PartitionRef {
   readonly producers: LogSnapshot | null;
   /** The follower echoes a new value immediately (see `LeadershipProbes`). Absent or 0 if none. */
   readonly probeId?: number;
-  readonly runs: readonly Uint8Array[];
+  readonly recordSets: readonly Uint8Array[];
 }
 
 /** Returns the credit that a push consumes, in bytes. Both ends use this function. */
 export function pushSizeBytes(push: ReplicaPush): number {
   let size = pushOverheadBytes + (push.producers?.content.length ?? 0);
-  for (const run of push.runs) size += run.length;
+  for (const run of push.recordSets) size += run.length;
   return size;
 }
 

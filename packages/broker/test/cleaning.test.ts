@@ -52,7 +52,7 @@ async function read(client: TestClient, ref: PartitionRef, from = 0): Promise<st
   for (let offset = from; ; ) {
     const result = await client.fetch(ref, { offset });
     if ("error" in result) throw new Error(`${result.error}: ${result.message}`);
-    for (const bytes of result.runs) {
+    for (const bytes of result.recordSets) {
       for (const batch of iterateBatches(bytes)) {
         for (const record of iterateRecords(recordBytesOf(bytes, batch), batch.header)) {
           const [key, value] = [record.key, record.value].map((part) => `${textOf(part)}`);
@@ -286,7 +286,7 @@ test.each([1, 1 << 20])(
       const partitions = [{ ...flights, leaderEpoch: -1, offset, lastEpoch: -1, bytesMax }];
       const result = await cluster.at(1).fetch(flights, { partitions });
       if ("error" in result) throw new Error(result.message);
-      const batches = result.runs.flatMap((bytes) => [...iterateBatches(bytes)]);
+      const batches = result.recordSets.flatMap((bytes) => [...iterateBatches(bytes)]);
       baseOffsets.push(...batches.map(({ header }) => header.baseOffset));
       offset = result.nextOffset;
     }

@@ -114,7 +114,7 @@ export class TestClient {
     for (let offset = from; ; ) {
       const result = await this.fetch(ref, { offset });
       if ("error" in result) throw new Error(`${result.error}: ${result.message}`);
-      for (const bytes of result.runs) values.push(...valuesOf(bytes));
+      for (const bytes of result.recordSets) values.push(...valuesOf(bytes));
       if (result.nextOffset === offset) return values;
       offset = result.nextOffset;
     }

@@ -51,7 +51,7 @@ class ScriptedLeader {
   }
 
   read({ offset, end }: ReadRequest): ReadResult {
-    return { runs: this.batches.slice(offset, end), sizeBytes: 0, nextOffset: end };
+    return { recordSets: this.batches.slice(offset, end), sizeBytes: 0, nextOffset: end };
   }
 
   commit(): void {

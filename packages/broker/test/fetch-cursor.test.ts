@@ -42,7 +42,7 @@ function begin(cursor: FetchCursor<FetchPartition>, request = round): { results?
 
 function valuesIn(results: Results | undefined): string[] {
   return (results ?? []).flatMap(({ result }) =>
-    "error" in result ? [result.error] : result.runs.flatMap(valuesOf),
+    "error" in result ? [result.error] : result.recordSets.flatMap(valuesOf),
   );
 }
 

@@ -55,7 +55,7 @@ async function start(values: readonly (readonly string[])[], { isOnDisk = false 
 }
 
 function batchCounts(response: FetchResponse): number[] {
-  return response.map((each) => ("error" in each ? -1 : each.runs.flatMap(valuesOf).length));
+  return response.map((each) => ("error" in each ? -1 : each.recordSets.flatMap(valuesOf).length));
 }
 
 describe.each([{ isOnDisk: false }, { isOnDisk: true }])("size limits %o", (options) => {

@@ -18,7 +18,12 @@ describe("fetch", () => {
     await cluster.at(1).produce(flights, ["d"]);
     const result = await cluster.at(1).fetch(flights, { offset: 1 });
     expect(result).toMatchObject({ highWatermark: 4, logStart: 0, nextOffset: 4 });
-    expect("runs" in result && result.runs.flatMap(valuesOf)).toEqual(["a", "b", "c", "d"]);
+    expect("recordSets" in result && result.recordSets.flatMap(valuesOf)).toEqual([
+      "a",
+      "b",
+      "c",
+      "d",
+    ]);
   });
 
   test("returns only the first batch if it exceeds the size limit (KIP-74)", async () => {
@@ -29,7 +34,7 @@ describe("fetch", () => {
   test("returns nothing at the log end, and an error outside the log", async () => {
     const { cluster, flights } = await withRecords(["a", "b"]);
     expect(await cluster.at(1).fetch(flights, { offset: 2 })).toMatchObject({
-      runs: [],
+      recordSets: [],
       sizeBytes: 0,
     });
     for (const offset of [3, -1]) {
@@ -63,7 +68,7 @@ describe("fetch", () => {
     cluster.network.cut(1, 2);
     await cluster.at(1).produce(flights, ["b"], { acks: 1 });
     expect(await cluster.at(1).read(flights)).toEqual(["a"]);
-    expect(await cluster.at(1).fetch(flights, { offset: 2 })).toMatchObject({ runs: [] });
+    expect(await cluster.at(1).fetch(flights, { offset: 2 })).toMatchObject({ recordSets: [] });
   });
 
   test("records that are no longer cached are read from the disk", async () => {

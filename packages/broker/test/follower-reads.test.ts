@@ -26,7 +26,7 @@ describe("a leader (KIP-392)", () => {
     await produce(cluster, flights, ["a", "b"]);
     for (const offset of [0, 2]) {
       const redirected = await cluster.at(1).fetch(flights, { ...here, offset, maxWaitMs: 5000 });
-      expect(redirected).toMatchObject({ preferredReplica: 2, runs: [], nextOffset: offset });
+      expect(redirected).toMatchObject({ preferredReplica: 2, recordSets: [], nextOffset: offset });
     }
   });
 
@@ -70,7 +70,7 @@ describe("a follower (KIP-392)", () => {
     await produce(cluster, flights, ["a", "b"]);
     const served = (await cluster.at(2).fetch(flights, here)) as FetchedPartition;
     expect(served).toMatchObject({ highWatermark: 2, lastStable: 2, logStart: 0, nextOffset: 2 });
-    expect(served.runs.flatMap(valuesOf)).toEqual(["a", "b"]);
+    expect(served.recordSets.flatMap(valuesOf)).toEqual(["a", "b"]);
     for (const rack of ["", "a", "c"]) {
       const refused = await cluster.at(2).fetch(flights, { rack });
       expect(refused).toMatchObject({

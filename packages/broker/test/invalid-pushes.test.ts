@@ -36,7 +36,7 @@ const push = (topicId: string): fc.Arbitrary<ReplicaPush> =>
       producers: fc.option(
         fc.record({ end: offset.map((end) => Math.max(end, 0)), epoch, content }),
       ),
-      runs: fc.array(fc.uint8Array({ maxLength: 80 }), { maxLength: 2 }),
+      recordSets: fc.array(fc.uint8Array({ maxLength: 80 }), { maxLength: 2 }),
     })
     // A leader may tell a follower to restart beyond its log end, but not inside a batch such as
     // this one at offsets 0 and 1.

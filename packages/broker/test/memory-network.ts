@@ -172,7 +172,7 @@ export class MemoryNetwork {
   #push(connection: Connection, pushes: readonly ReplicaPush[], events: ReceiverEvents): boolean {
     this.pushMessages += 1;
     this.pushes += pushes.length;
-    const copies = pushes.map((push) => ({ ...push, runs: copied(push.runs) }));
+    const copies = pushes.map((push) => ({ ...push, recordSets: copied(push.recordSets) }));
     this.#deliver(connection, () => events.onPushes(copies));
     return !this.hasBackpressure;
   }
@@ -216,12 +216,12 @@ export class MemoryNetwork {
   }
 }
 
-function copied(runs: readonly Uint8Array[]): readonly Uint8Array[] {
-  const size = runs.reduce((sum, chunk) => sum + chunk.length, 0);
+function copied(recordSets: readonly Uint8Array[]): readonly Uint8Array[] {
+  const size = recordSets.reduce((sum, chunk) => sum + chunk.length, 0);
   if (size === 0) return [];
   const whole = new Uint8Array(size);
   let position = 0;
-  for (const chunk of runs) {
+  for (const chunk of recordSets) {
     whole.set(chunk, position);
     position += chunk.length;
   }

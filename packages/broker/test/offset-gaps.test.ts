@@ -75,7 +75,7 @@ test("a log of groups waits while its high watermark lies in a hole", async () =
   /** The only batch is at offset 5. */
   const read = async ({ offset, end }: ReadRequest): Promise<ReadResult> => {
     asked.push(`${offset} to ${end}`);
-    return { runs: [], sizeBytes: 0, nextOffset: end > 5 ? 6 : offset };
+    return { recordSets: [], sizeBytes: 0, nextOffset: end > 5 ? 6 : offset };
   };
   const asked: string[] = [];
   const turns: (() => void)[] = [];

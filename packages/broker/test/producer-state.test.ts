@@ -214,10 +214,10 @@ test("a replay that retention overtakes starts again (B47)", async () => {
   const log = { logStart: 0, logEnd: 4, loadSnapshot: async () => null };
   const read = async ({ offset }: { offset: number }) => {
     if (offset === 1) log.logStart = 3;
-    if (offset < log.logStart) return { runs: [], sizeBytes: 0, nextOffset: offset };
+    if (offset < log.logStart) return { recordSets: [], sizeBytes: 0, nextOffset: offset };
     const bytes = bytesOf({ id: offset === 3 ? 8 : 7, sequence: offset });
     stampBatch(bytes, 0, { baseOffset: offset, leaderEpoch: 0 });
-    return { runs: [bytes], sizeBytes: bytes.length, nextOffset: offset + 1 };
+    return { recordSets: [bytes], sizeBytes: bytes.length, nextOffset: offset + 1 };
   };
   const time = new VirtualTime();
   const replays: Replay[] = [];

@@ -30,7 +30,7 @@ async function oneBroker(configs: Record<string, string>) {
 async function stored(client: TestClient, ref: Parameters<TestClient["fetch"]>[0]) {
   const fetched = await client.fetch(ref);
   if ("error" in fetched) throw new Error(fetched.message);
-  return fetched.runs.flatMap((bytes) =>
+  return fetched.recordSets.flatMap((bytes) =>
     [...iterateBatches(bytes)].flatMap((batch) => {
       expect(isBatchIntact(bytes, batch.position, crc32c)).toBe(true);
       const records = iterateRecords(recordBytesOf(bytes, batch, decompression), batch.header);

@@ -131,7 +131,7 @@ describe("nothing is stored that a consumer could not parse", () => {
     client.sendBatches(flights, batch);
     await cluster.time.settle();
     const fetched = await client.fetch(flights);
-    const [stored] = "runs" in fetched ? fetched.runs : [];
+    const [stored] = "recordSets" in fetched ? fetched.recordSets : [];
     expect(stored && maxTimestampAt(stored, 0)).toBe(1001);
     expect(stored && isBatchIntact(stored, 0, crc32c)).toBe(true);
   });

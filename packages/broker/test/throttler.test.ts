@@ -1,49 +1,51 @@
 import { expect, test } from "vitest";
-import { Pace } from "../src/maintenance/throttler.ts";
+import { Throttler } from "../src/maintenance/throttler.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
-class PacedWork {
+class ThrottledWork {
   readonly time = new VirtualTime();
   bytesPerSecond = 1000;
-  readonly pace = new Pace({
+  readonly throttler = new Throttler({
     clock: this.time,
     timers: this.time,
     bytesPerSecond: () => this.bytesPerSecond,
   });
 
-  /** How long it takes until `bytes` may be moved, and what the answer is. */
-  async take(bytes: number): Promise<{ afterMs: number; mayGoOn: boolean }> {
+  /** Returns the result of `take`, and how long it waited. */
+  async take(bytes: number): Promise<{ afterMs: number; mayContinue: boolean }> {
     const startMs = this.time.monotonicMs();
-    let result: { afterMs: number; mayGoOn: boolean } | undefined;
-    void this.pace
+    let result: { afterMs: number; mayContinue: boolean } | undefined;
+    void this.throttler
       .take(bytes)
-      .then((mayGoOn) => (result = { afterMs: this.time.monotonicMs() - startMs, mayGoOn }));
+      .then(
+        (mayContinue) => (result = { afterMs: this.time.monotonicMs() - startMs, mayContinue }),
+      );
     await this.time.until(() => result !== undefined, 1_000_000);
-    return result as { afterMs: number; mayGoOn: boolean };
+    return result as { afterMs: number; mayContinue: boolean };
   }
 }
 
-test("whoever took more than his share waits before the next", async () => {
-  const work = new PacedWork();
-  expect(await work.take(2000)).toEqual({ afterMs: 0, mayGoOn: true });
+test("a call that exceeds the rate delays the next call", async () => {
+  const work = new ThrottledWork();
+  expect(await work.take(2000)).toEqual({ afterMs: 0, mayContinue: true });
   expect((await work.take(500)).afterMs).toBeCloseTo(2000, -1);
   expect((await work.take(500)).afterMs).toBeCloseTo(500, -1);
 });
 
-test("another rate holds at once, also for what is owed", async () => {
-  const work = new PacedWork();
+test("a new rate also applies to the current wait", async () => {
+  const work = new ThrottledWork();
   await work.take(1_000_000);
   void work.time.after(5000, () => (work.bytesPerSecond = 1_000_000));
   expect((await work.take(1)).afterMs).toBeLessThan(8000);
 });
 
-test("cancel and stop end a wait at once", async () => {
-  const work = new PacedWork();
+test("cancel and stop end a wait immediately", async () => {
+  const work = new ThrottledWork();
   await work.take(1_000_000);
-  void work.time.after(100, () => work.pace.cancel());
-  const { afterMs, mayGoOn } = await work.take(1);
-  expect(mayGoOn).toBe(false);
+  void work.time.after(100, () => work.throttler.cancel());
+  const { afterMs, mayContinue } = await work.take(1);
+  expect(mayContinue).toBe(false);
   expect(afterMs).toBe(100);
-  void work.time.after(100, () => work.pace.stop());
-  expect(await work.take(1)).toMatchObject({ mayGoOn: false });
+  void work.time.after(100, () => work.throttler.stop());
+  expect(await work.take(1)).toMatchObject({ mayContinue: false });
 });

@@ -46,7 +46,7 @@ async function start(replicas: readonly NodeId[], more: Readonly<Record<string, 
     const text = (bytes: Uint8Array | null) => bytes && new TextDecoder().decode(bytes);
     for (let offset = log.logStart; offset < log.logEnd; ) {
       const read = await log.read({ offset, bytesMax: 1 << 20, end: log.logEnd });
-      for (const chunk of read.runs) {
+      for (const chunk of read.recordSets) {
         for (const batch of iterateBatches(chunk)) {
           for (const { key, value } of iterateRecords(recordBytesOf(chunk, batch), batch.header)) {
             found.push(`${text(key)}=${text(value)}`);

@@ -70,10 +70,10 @@ export function positionOf(follower: Follower): Position {
  */
 export function attachResponseArrived(
   follower: Follower,
-  { response: answer, log }: { readonly response: AttachResponse; readonly log: LogView },
+  { response, log }: { readonly response: AttachResponse; readonly log: LogView },
 ): FollowerAction {
-  if (!isCurrent(follower, answer)) return ignore;
-  const { result } = answer;
+  if (!isCurrent(follower, response)) return ignore;
+  const { result } = response;
   if (result.kind === "restart" && follower.phase === "replicating") {
     return restart(follower, result.at);
   }

@@ -81,7 +81,7 @@ export interface ReadRequest {
 
 /** Complete batches in offset order. They may share memory with the log, so do not modify them. */
 export interface ReadResult {
-  readonly runs: readonly Uint8Array[];
+  readonly recordSets: readonly Uint8Array[];
   readonly sizeBytes: number;
   /** The offset after the last returned batch, or the requested offset if there is none. */
   readonly nextOffset: Offset;

@@ -55,8 +55,8 @@ describe("bit flips", () => {
         const offset = (bit * 7) % 40;
         const found = await log.offsetForTimestamp(1000 + offset);
         expect(found).toEqual({ offset, timestampMs: 1000 + offset });
-        const { runs } = await log.read({ offset, bytesMax: 1, end: 40 });
-        expect(runs).toEqual([batchAt(offset, { valueBytes: 30 })]);
+        const { recordSets } = await log.read({ offset, bytesMax: 1, end: 40 });
+        expect(recordSets).toEqual([batchAt(offset, { valueBytes: 30 })]);
       }
     }
     const bare = withFileChanged(files, {});
@@ -179,7 +179,7 @@ describe("bit flips", () => {
     resumeRead();
     await truncating;
     expect((await reading).nextOffset).toBeGreaterThan(5);
-    expect(await later).toMatchObject({ runs: [], nextOffset: 5 });
+    expect(await later).toMatchObject({ recordSets: [], nextOffset: 5 });
     expect([log.online, opened.directory.corruptLogs()]).toEqual([true, []]);
   });
 
@@ -366,12 +366,12 @@ describe("a segment whose offsets span more than its index can store", () => {
     const again = await openOn(files);
     const reopened = again.directory.get(logId(0)) as PartitionLog;
     for (const i of [0, 1, 70, 150, 299]) {
-      const { runs } = await reopened.read({
+      const { recordSets } = await reopened.read({
         offset: i * count,
         bytesMax: 1,
         end: log.logEnd,
       });
-      expect(runs).toEqual([batches[i]]);
+      expect(recordSets).toEqual([batches[i]]);
     }
     expect(await readAll(reopened, { from: 300 * count })).toHaveLength(50 * batchAt(0).length);
     expect(again.directory.corruptLogs()).toEqual([]);

@@ -98,8 +98,10 @@ test("a read at any offset starts with the first batch that ends after it", asyn
     for (const log of await allCopies(whole)) {
       expect(log.epochs.entries).toEqual(whole.log.epochs.entries);
       for (let offset = 0; offset < log.logEnd; offset++) {
-        const { runs } = await log.read({ offset, bytesMax: 1, end: log.logEnd });
-        expect(runs).toEqual([whole.batches.find((batch) => nextOffsetAt(batch, 0) > offset)]);
+        const { recordSets } = await log.read({ offset, bytesMax: 1, end: log.logEnd });
+        expect(recordSets).toEqual([
+          whole.batches.find((batch) => nextOffsetAt(batch, 0) > offset),
+        ]);
       }
     }
   };

@@ -122,12 +122,12 @@ describe("reading", () => {
         const bytesMax = (offset * 131) % 2500;
         const result = each.read({ offset, bytesMax, end });
         kinds.add(isSynchronous(result));
-        const { runs, sizeBytes, nextOffset } = await result;
+        const { recordSets, sizeBytes, nextOffset } = await result;
         const first = batches.findIndex(({ next }) => next > offset);
         const last = batches.findIndex(({ next }) => next === nextOffset);
         const expected = batches.slice(first, last + 1);
         const wanted = Buffer.concat(expected.map(({ bytes }) => bytes));
-        expect(Buffer.concat(runs).equals(wanted)).toBe(true);
+        expect(Buffer.concat(recordSets).equals(wanted)).toBe(true);
         expect(sizeBytes).toBe(wanted.length);
         expect(expected.at(-1)?.base).toBeLessThan(end);
         expect(expected.length === 1 || sizeBytes <= bytesMax).toBe(true);
@@ -163,7 +163,7 @@ describe("reading", () => {
     const recordSet = recordSetAt(0);
     log.append(recordSet);
     const result = log.read({ offset: 0, bytesMax: 1000, end: 1 });
-    expect(isSynchronous(result) && result.runs[0]).toBe(recordSet.bytes);
+    expect(isSynchronous(result) && result.recordSets[0]).toBe(recordSet.bytes);
   });
 
   test("the tail cache keeps to its budget, but never evicts unwritten batches", async () => {
@@ -182,8 +182,8 @@ describe("reading", () => {
     large.set(recordSet.bytes, 5000);
     log.append({ ...recordSet, bytes: large.subarray(5000, 5000 + recordSet.bytes.length) });
     const result = await log.read({ offset: 0, bytesMax: 1000, end: 1 });
-    expect(result.runs).toEqual([recordSet.bytes]);
-    expect(result.runs[0]?.buffer).not.toBe(large.buffer);
+    expect(result.recordSets).toEqual([recordSet.bytes]);
+    expect(result.recordSets[0]?.buffer).not.toBe(large.buffer);
   });
 
   test("a timestamp lookup returns the first record at or after the timestamp", async () => {
@@ -246,8 +246,8 @@ describe("removing", () => {
     appendMany(log, 80, { epoch: 1, valueBytes: 1 });
     await world.directory.flush();
     for (const offset of offsets.slice(1).toReversed()) {
-      const { runs } = await log.read({ offset, bytesMax: 1, end: 81 });
-      expect(runs).toEqual([batchAt(offset, { epoch: 1, valueBytes: 1 })]);
+      const { recordSets } = await log.read({ offset, bytesMax: 1, end: 81 });
+      expect(recordSets).toEqual([batchAt(offset, { epoch: 1, valueBytes: 1 })]);
     }
   });
 
@@ -261,8 +261,8 @@ describe("removing", () => {
     appendMany(log, 80, { epoch: 1, valueBytes: 1 });
     await world.directory.flush();
     for (const offset of offsets.slice(1).toReversed()) {
-      const { runs } = await log.read({ offset, bytesMax: 1, end: 81 });
-      expect(runs).toEqual([batchAt(offset, { epoch: 1, valueBytes: 1 })]);
+      const { recordSets } = await log.read({ offset, bytesMax: 1, end: 81 });
+      expect(recordSets).toEqual([batchAt(offset, { epoch: 1, valueBytes: 1 })]);
     }
   });
 

@@ -202,21 +202,21 @@ export async function readAll(
   log: PartitionLog,
   { from = log.logStart, end = log.logEnd, bytesMax = 1000 } = {},
 ): Promise<Uint8Array> {
-  const runs: Uint8Array[] = [];
+  const recordSets: Uint8Array[] = [];
   let offset = from;
   while (offset < end) {
     const result: ReadResult = await log.read({ offset, bytesMax, end });
     expect(result.nextOffset).toBeGreaterThan(offset);
-    runs.push(...result.runs);
+    recordSets.push(...result.recordSets);
     offset = result.nextOffset;
   }
-  return concatenated(runs);
+  return concatenated(recordSets);
 }
 
-export function concatenated(runs: readonly Uint8Array[]): Uint8Array {
-  const whole = new Uint8Array(runs.reduce((sum, part) => sum + part.length, 0));
+export function concatenated(recordSets: readonly Uint8Array[]): Uint8Array {
+  const whole = new Uint8Array(recordSets.reduce((sum, part) => sum + part.length, 0));
   let position = 0;
-  for (const part of runs) {
+  for (const part of recordSets) {
     whole.set(part, position);
     position += part.length;
   }

@@ -67,7 +67,7 @@ export interface ControllerSessionOptions {
   /**
    * Another process has registered this broker id, so this one must exit. This is the last call.
    */
-  readonly onReplaced: (why: string) => void;
+  readonly onReplaced: (reason: string) => void;
 }
 
 /**
@@ -119,7 +119,7 @@ export class ControllerSession {
   }
 
   /** True while a session is established. Without one, the broker learns of no leader changes. */
-  get isInTouch(): boolean {
+  get isEstablished(): boolean {
     return this.#current?.isAccepted === true;
   }
 

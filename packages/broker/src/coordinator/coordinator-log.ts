@@ -141,9 +141,9 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
     }
   }
 
-  #apply({ runs, nextOffset }: ReadResult, end: Offset): void {
+  #apply({ recordSets, nextOffset }: ReadResult, end: Offset): void {
     try {
-      for (const batches of runs) this.#image = this.#options.replay(this.#image, batches);
+      for (const batches of recordSets) this.#image = this.#options.replay(this.#image, batches);
     } catch (error) {
       return this.#onReadError(error);
     }

@@ -16,7 +16,7 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
   hasAwaitedLeader = false;
   isRemoved = false;
 
-  /** What the next response will say about this partition; null if it says nothing. */
+  /** This partition's entry in the next response, or null if it has none. */
   result: FetchedPartition | PartitionFailure | null = null;
   /** The partition's share of the response's size limit, which can exceed `sizeBytes`. */
   chargedBytes = 0;
@@ -60,8 +60,8 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
       this.result = read;
       return;
     }
-    const runs = [...before.runs, ...read.runs];
-    this.result = { ...read, runs, sizeBytes: before.sizeBytes + read.sizeBytes };
+    const recordSets = [...before.recordSets, ...read.recordSets];
+    this.result = { ...read, recordSets, sizeBytes: before.sizeBytes + read.sizeBytes };
   }
 
   /** Clears the state of the current round. */

@@ -18,7 +18,7 @@ export function readSkippingEmptyBatches(
   request: ReadRequest,
 ): ReadResult | Promise<ReadResult> {
   const filter = (read: ReadResult): ReadResult | Promise<ReadResult> => {
-    if (!read.runs.some(hasEmptyBatch)) return read;
+    if (!read.recordSets.some(hasEmptyBatch)) return read;
     return withRecords(read) ?? readAfterEmptyBatches(log, request, read);
   };
   const read = log.read(request);
@@ -39,7 +39,7 @@ async function readAfterEmptyBatches(
   while (skippedBytes < chunkBytesMax && isReadable(last.nextOffset)) {
     const read = await log.read({ offset: last.nextOffset, bytesMax: skipReadBytes, end });
     if (read.sizeBytes === 0) break;
-    const [first] = withRecords(read)?.runs ?? [];
+    const [first] = withRecords(read)?.recordSets ?? [];
     if (first !== undefined) {
       const offset = baseOffsetAt(first, 0);
       if (!isReadable(offset)) break;
@@ -53,7 +53,11 @@ async function readAfterEmptyBatches(
     skippedBytes += read.sizeBytes;
   }
   const lastBatch = [...batchesOf(last)].at(-1) as Uint8Array;
-  const result = { runs: [lastBatch], sizeBytes: lastBatch.length, nextOffset: last.nextOffset };
+  const result = {
+    recordSets: [lastBatch],
+    sizeBytes: lastBatch.length,
+    nextOffset: last.nextOffset,
+  };
   // The response has to end here, or the next read could add a second empty batch to it.
   return last.nextOffset < end ? { ...result, isLimited: true } : result;
 }
@@ -69,15 +73,15 @@ function hasEmptyBatch(bytes: Uint8Array): boolean {
 
 /** Returns the result without its empty batches, or null if all are empty. */
 function withRecords(read: ReadResult): ReadResult | null {
-  const runs = [...batchesOf(read)].filter((batch) => recordCountAt(batch, 0) > 0);
-  const last = runs.at(-1);
+  const recordSets = [...batchesOf(read)].filter((batch) => recordCountAt(batch, 0) > 0);
+  const last = recordSets.at(-1);
   if (last === undefined) return null;
-  const sizeBytes = runs.reduce((sum, batch) => sum + batch.length, 0);
-  return { ...read, runs, sizeBytes, nextOffset: nextOffsetAt(last, 0) };
+  const sizeBytes = recordSets.reduce((sum, batch) => sum + batch.length, 0);
+  return { ...read, recordSets, sizeBytes, nextOffset: nextOffsetAt(last, 0) };
 }
 
-function* batchesOf({ runs }: ReadResult): Iterable<Uint8Array> {
-  for (const bytes of runs) {
+function* batchesOf({ recordSets }: ReadResult): Iterable<Uint8Array> {
+  for (const bytes of recordSets) {
     for (let position = 0; position < bytes.length; position += batchSizeAt(bytes, position)) {
       yield bytes.subarray(position, position + batchSizeAt(bytes, position));
     }

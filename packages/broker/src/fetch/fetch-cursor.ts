@@ -137,7 +137,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     this.#host.assignments.release(this.caller, 1);
   }
 
-  standing(requested: P): FetchedPartition | PartitionFailure {
+  describe(requested: P): FetchedPartition | PartitionFailure {
     return this.#host.reader.describe(requested, this.#location);
   }
 

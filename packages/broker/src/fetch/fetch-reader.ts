@@ -187,5 +187,5 @@ function checkOffset(replica: ReadableReplica, { offset }: FetchPartition): Fail
 }
 
 function emptyResult(replica: ReadableReplica, { offset }: FetchPartition): FetchedPartition {
-  return { ...boundsOf(replica), runs: [], sizeBytes: 0, nextOffset: offset };
+  return { ...boundsOf(replica), recordSets: [], sizeBytes: 0, nextOffset: offset };
 }

@@ -12,7 +12,7 @@ import { entriesPerStepMax, quickRetryMs } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { retainedProducersOf } from "./retained-producers.ts";
-import { Pace } from "./throttler.ts";
+import { Throttler } from "./throttler.ts";
 import { TombstoneScheduler } from "./tombstone-scheduler.ts";
 
 export interface LogCleanerOptions {
@@ -36,7 +36,7 @@ interface Candidate {
  */
 export class LogCleaner {
   readonly #options: LogCleanerOptions;
-  readonly #pace: Pace;
+  readonly #throttler: Throttler;
   readonly #tombstones: TombstoneScheduler;
   /** The backoff between two rounds, or null during a round. */
   #backoff: { readonly ms: Millis; readonly timer: Timer } | null = null;
@@ -45,7 +45,7 @@ export class LogCleaner {
   constructor(options: LogCleanerOptions) {
     this.#options = options;
     const bytesPerSecond = () => options.view.setting("log.cleaner.io.max.bytes.per.second");
-    this.#pace = new Pace({ ...options, bytesPerSecond });
+    this.#throttler = new Throttler({ ...options, bytesPerSecond });
     this.#tombstones = new TombstoneScheduler({ ...options, backoffMs: () => this.#backoffMs });
   }
 
@@ -71,7 +71,7 @@ export class LogCleaner {
   stop(): void {
     this.#stopped = true;
     this.#backoff?.timer.cancel();
-    this.#pace.stop();
+    this.#throttler.stop();
   }
 
   get #backoffMs(): Millis {
@@ -122,7 +122,7 @@ export class LogCleaner {
         isForced: part.dirtyBytes === 0,
         mapBytesMax: view.setting("log.cleaner.dedupe.buffer.size"),
         secret: [rng.uint32(), rng.uint32(), rng.uint32(), rng.uint32()],
-        pace: (bytes) => this.#pace.take(bytes),
+        pace: (bytes) => this.#throttler.take(bytes),
       });
       if (report === null) return false;
       this.#tombstones.onCleaned(log);
@@ -134,7 +134,7 @@ export class LogCleaner {
       sink.error("Failed to clean a log", fields);
       return false;
     } finally {
-      this.#pace.cancel(); // A stopped pass may still have a throttle timer running.
+      this.#throttler.cancel(); // A stopped pass may still have a throttle timer running.
     }
   }
 

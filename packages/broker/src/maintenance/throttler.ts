@@ -2,22 +2,22 @@ import type { Clock, Millis, Timer, Timers } from "@sordini/base";
 import { slowRetryMs } from "../limits.ts";
 
 /**
- * Holds work to so many bytes a second: whoever took more than his share waits before the next.
- * What is owed is counted in bytes, so that a new rate holds for it too.
+ * Limits work to a number of bytes per second. A call that exceeds the rate delays the next call.
+ * The excess is kept in bytes rather than as a deadline, so that a new rate applies to it too.
  */
-export class Pace {
+export class Throttler {
   readonly #clock: Clock;
   readonly #timers: Timers;
   readonly #bytesPerSecond: () => number;
-  #owedBytes = 0;
-  #seenMs: Millis = 0;
+  #excessBytes = 0;
+  #updatedAtMs: Millis = 0;
   #wait: { readonly timer: Timer; readonly end: (isDue: boolean) => void } | null = null;
   #isStopped = false;
 
   constructor(options: {
     readonly clock: Clock;
     readonly timers: Timers;
-    /** Asked again and again: it may change. */
+    /** Returns the current rate, which may change at any time. */
     readonly bytesPerSecond: () => number;
   }) {
     this.#clock = options.clock;
@@ -26,17 +26,17 @@ export class Pace {
   }
 
   /**
-   * Resolves to true when `bytes` more may be moved, or to false after `cancel` or `stop`. Only one
-   * call may wait at a time.
+   * Resolves to true when `bytes` more may be processed, or to false after `cancel` or `stop`. Only
+   * one call may wait at a time.
    */
   async take(bytes: number): Promise<boolean> {
     for (;;) {
       if (this.#isStopped) return false;
       const waitMs = this.#waitMs();
-      if (waitMs < 1) break; // no timer is that short
+      if (waitMs < 1) break; // Timers cannot wait for less than a millisecond.
       if (!(await this.#sleep(Math.min(waitMs, slowRetryMs)))) return false;
     }
-    this.#owedBytes += bytes;
+    this.#excessBytes += bytes;
     return true;
   }
 
@@ -52,12 +52,12 @@ export class Pace {
     this.cancel();
   }
 
-  /** Until nothing is owed any more, at the rate of now. */
+  /** Returns how long the excess takes to drain at the current rate. */
   #waitMs(): Millis {
     const [now, rate] = [this.#clock.monotonicMs(), this.#bytesPerSecond()];
-    this.#owedBytes = Math.max(0, this.#owedBytes - ((now - this.#seenMs) / 1000) * rate);
-    this.#seenMs = now;
-    return (this.#owedBytes / rate) * 1000;
+    this.#excessBytes = Math.max(0, this.#excessBytes - ((now - this.#updatedAtMs) / 1000) * rate);
+    this.#updatedAtMs = now;
+    return (this.#excessBytes / rate) * 1000;
   }
 
   /** Resolves to false if the wait is cancelled. */

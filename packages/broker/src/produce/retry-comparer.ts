@@ -86,7 +86,7 @@ async function readBatch(
 ): Promise<OpaqueBatch | Failure | null> {
   if (offset < log.logStart || offset >= log.logEnd) return null;
   try {
-    const [bytes] = (await log.read({ offset, bytesMax: 1, end: offset + 1 })).runs;
+    const [bytes] = (await log.read({ offset, bytesMax: 1, end: offset + 1 })).recordSets;
     if (bytes === undefined) return null;
     const [batch] = iterateBatches(bytes);
     return batch?.header.baseOffset === offset ? opaqueBatch(bytes, batch) : null;

@@ -24,7 +24,7 @@ export function attachPush(
     baseOffset: -1,
     tombstoneBounds: noTombstoneBounds,
   };
-  const nothing = { diverging: null, ...offsets, producers: null, runs: [] };
+  const nothing = { diverging: null, ...offsets, producers: null, recordSets: [] };
   const none = { topicId, partition, leaderEpoch, attachId, ...nothing };
   switch (result.kind) {
     case "diverging":

@@ -245,10 +245,14 @@ export class FollowerReplica implements Role, ReadableReplica {
   onPush(push: ReplicaPush): PushOutcome {
     if (!this.#log.online || !this.isReplicating) return "done";
     this.#echoProbe(push);
-    const { runs, leaderEpoch, attachId, baseOffset, highWatermark, logStart } = push;
+    const { recordSets, leaderEpoch, attachId, baseOffset, highWatermark, logStart } = push;
     const { tombstoneBounds } = push;
     const base = firstBatchOffset(push, this.#log);
-    const ends = validatePushedBatches(runs, { baseOffset: base, leaderEpoch }, this.#host.crc32c);
+    const ends = validatePushedBatches(
+      recordSets,
+      { baseOffset: base, leaderEpoch },
+      this.#host.crc32c,
+    );
     if ("error" in ends) {
       this.#host.log.error("Refused invalid batches from the leader", {
         partition: this.name,
@@ -274,7 +278,7 @@ export class FollowerReplica implements Role, ReadableReplica {
     const action = pushArrived(this.#state, header);
     if (action === "reattach") return "reattach";
     if (action === "ignore") return "done";
-    if (action === "append") this.#append(runs, baseOffset, ends);
+    if (action === "append") this.#append(recordSets, baseOffset, ends);
     if (this.highWatermark > highWatermarkBefore) this.#notifyObservers();
     this.#followLogStart(logStart);
     if (action === "offsetsOnly") return "done";
@@ -295,8 +299,8 @@ export class FollowerReplica implements Role, ReadableReplica {
     return error;
   }
 
-  #append(runs: readonly Uint8Array[], baseOffset: Offset, ends: readonly Offset[]): void {
-    for (const [i, bytes] of runs.entries()) {
+  #append(recordSets: readonly Uint8Array[], baseOffset: Offset, ends: readonly Offset[]): void {
+    for (const [i, bytes] of recordSets.entries()) {
       const base = ends[i - 1] ?? baseOffset;
       this.#log.append({ bytes, baseOffset: base, nextOffset: ends[i] as Offset });
       for (const { header } of iterateBatches(bytes)) {
@@ -306,11 +310,15 @@ export class FollowerReplica implements Role, ReadableReplica {
   }
 
   /** Moves the start of an empty log back to the first pushed batch, then appends the batches. */
-  #restartWith({ runs, leaderEpoch, attachId }: ReplicaPush, at: Offset, ends: Offset[]): void {
+  #restartWith(
+    { recordSets, leaderEpoch, attachId }: ReplicaPush,
+    at: Offset,
+    ends: Offset[],
+  ): void {
     const response = { leaderEpoch, attachId, result: { kind: "restart", at } } as const;
     const action = attachResponseArrived(this.#state, { response, log: this.#log });
     assert(action.kind === "restart", "a replicating follower must be able to restart");
-    this.#truncate(action, { fill: () => this.#append(runs, at, ends) });
+    this.#truncate(action, { fill: () => this.#append(recordSets, at, ends) });
   }
 
   #logTruncation(action: Truncation): void {

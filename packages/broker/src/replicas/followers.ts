@@ -169,14 +169,14 @@ export class Followers {
 
   #read(offset: Offset, bytesMax: number): ReadResult | Promise<ReadResult> {
     const end = this.#leader.state.logEnd;
-    if (offset === end) return { runs: [], sizeBytes: 0, nextOffset: offset };
+    if (offset === end) return { recordSets: [], sizeBytes: 0, nextOffset: offset };
     return this.#log.read({ offset, bytesMax, end });
   }
 
   #push(
     follower: FollowerProgress,
     attachId: number,
-    { runs, nextOffset }: ReadResult,
+    { recordSets, nextOffset }: ReadResult,
   ): ReplicaPush | null {
     const baseOffset = follower.cursor;
     const push = makePush(this.#leader.state, follower, { attachId, baseOffset, nextOffset });
@@ -196,7 +196,7 @@ export class Followers {
       baseOffset,
       producers: null,
       probeId: this.probes.send(follower.nodeId),
-      runs,
+      recordSets,
     };
   }
 

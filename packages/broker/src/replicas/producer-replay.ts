@@ -103,7 +103,7 @@ async function replayNextBatches(log: PartitionLog, replay: Replay, job: ReplayJ
     `the log has no batch at ${offset}, although that is below its end`,
   );
   const nowMs = job.clock.monotonicMs();
-  for (const bytes of read.runs) {
+  for (const bytes of read.recordSets) {
     for (const { header } of iterateBatches(bytes)) {
       if (table.end >= job.end()) return;
       table.replay(loggedBatchOf(header), nowMs);

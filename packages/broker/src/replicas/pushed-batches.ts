@@ -22,12 +22,12 @@ export interface Expected {
  * if any batch is invalid, and the follower must then append none of them (I20).
  */
 export function validatePushedBatches(
-  runs: readonly Uint8Array[],
+  recordSets: readonly Uint8Array[],
   { baseOffset, leaderEpoch }: Expected,
   crc32c: Crc32c,
 ): Offset[] | Failure {
   const ends: Offset[] = [];
-  for (const recordSet of runs) {
+  for (const recordSet of recordSets) {
     const end = validateRecordSet(
       recordSet,
       { baseOffset: ends.at(-1) ?? baseOffset, leaderEpoch },
@@ -84,7 +84,7 @@ function validateRecordSet(
  * that whole batch, which starts earlier. Kafka's followers do the same (KAFKA-6975).
  */
 export function firstBatchOffset(
-  { runs: [first], baseOffset }: Pick<ReplicaPush, "runs" | "baseOffset">,
+  { recordSets: [first], baseOffset }: Pick<ReplicaPush, "recordSets" | "baseOffset">,
   log: PartitionLog,
 ): Offset {
   if (first === undefined || log.logStart < log.logEnd) return baseOffset;

@@ -314,7 +314,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
       this.#restart(followers, next);
       return null;
     }
-    if (next.runs.length > 0 && !wasReady) attached.isCold = false;
+    if (next.recordSets.length > 0 && !wasReady) attached.isCold = false;
     if (followers.hasMoreFor(this)) this.#enqueue(attached);
     return next;
   }

@@ -15,7 +15,7 @@ export function fetchOnce(broker: BrokerApi, request: FetchRequest): FetchHandle
   const response = broker.fetch({ cursor, round }, context).then((results) => {
     cursor.close();
     const found = new Map(results.map(({ requested, result }) => [requested, result]));
-    return partitions.map((partition) => found.get(partition) ?? cursor.standing(partition));
+    return partitions.map((partition) => found.get(partition) ?? cursor.describe(partition));
   });
   return { response, cancel: () => cursor.close() };
 }

@@ -81,6 +81,6 @@ function toPush(push: ReplicaPushMessage): ReplicaPush {
       epoch: offsetOrNone(producers.epoch, "producers.epoch"),
       content: producers.content,
     },
-    runs,
+    recordSets: runs,
   };
 }

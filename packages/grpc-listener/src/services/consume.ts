@@ -172,7 +172,7 @@ function toFailed(assigned: Assigned, failure: FailedFields): ConsumedPartitionM
 
 function toConsumed(assigned: Assigned, fetched: FetchedPartition): ConsumedPartitionMessage {
   const { topicId, partition, assignmentId } = assigned;
-  const { highWatermark, logStart, runs } = fetched;
+  const { highWatermark, logStart, recordSets } = fetched;
   return {
     topicId,
     partition,
@@ -180,6 +180,6 @@ function toConsumed(assigned: Assigned, fetched: FetchedPartition): ConsumedPart
     ...success,
     highWatermark,
     logStartOffset: logStart,
-    runs,
+    runs: recordSets,
   };
 }

@@ -40,7 +40,7 @@ class Consumer {
       },
     };
     const offsets = { highWatermark: 9, lastStable: 9, logStart: 0, nextOffset: 1 };
-    const result = { ...offsets, runs: [], sizeBytes: responseBytes };
+    const result = { ...offsets, recordSets: [], sizeBytes: responseBytes };
     const broker = {
       openCursor: () => this.#cursor(),
       fetch: async () => this.#assigned.map((requested) => ({ requested, result })),

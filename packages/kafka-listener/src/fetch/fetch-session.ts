@@ -208,7 +208,7 @@ export class FetchSession {
     const all: FetchResult[] = [];
     for (const cached of this.#partitions.values()) {
       if (cached.assigned === null) continue;
-      all.push(this.#report(cached, results.get(cached) ?? cursor.standing(cached.assigned)));
+      all.push(this.#report(cached, results.get(cached) ?? cursor.describe(cached.assigned)));
     }
     return all;
   }

@@ -123,14 +123,14 @@ function toPartition(each: FetchResult, errors: PartitionErrors, isReadCommitted
     const divergingEpoch = { epoch: diverging.epoch, endOffset: diverging.end };
     return { ...empty, errorCode: 0, divergingEpoch };
   }
-  const { runs, preferredReplica } = result;
+  const { recordSets, preferredReplica } = result;
   return {
     partitionIndex,
     errorCode: 0,
     ...offsetFields(result),
     preferredReadReplica: preferredReplica ?? -1,
     abortedTransactions: isReadCommitted && preferredReplica === undefined ? [] : null,
-    records: runs.length === 1 ? (runs[0] as Uint8Array) : Buffer.concat(runs),
+    records: recordSets.length === 1 ? (recordSets[0] as Uint8Array) : Buffer.concat(recordSets),
   };
 }
 

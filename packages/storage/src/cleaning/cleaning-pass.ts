@@ -277,13 +277,13 @@ export class CleaningPass<Segment extends PassSegment> {
       if (offset < log.logStart) this.stop();
       if (this.#isStopped) return;
       const read = log.read({ offset, bytesMax: cleaningReadBytes, end: to });
-      const { runs, nextOffset, sizeBytes } = read instanceof Promise ? await read : read;
+      const { recordSets, nextOffset, sizeBytes } = read instanceof Promise ? await read : read;
       this.#readBytes += sizeBytes;
       if (nextOffset <= offset) {
         this.#isStopped = true;
         return;
       }
-      for (const bytes of runs) {
+      for (const bytes of recordSets) {
         for (const batch of iterateBatches(bytes)) yield { bytes, batch };
       }
       offset = nextOffset;

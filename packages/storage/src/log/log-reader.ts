@@ -25,10 +25,10 @@ export function readTail(
 ): ReadResult | undefined {
   const { offset, bytesMax } = request;
   const end = Math.min(request.end, log.logEnd);
-  if (offset >= end) return { runs: [], sizeBytes: 0, nextOffset: offset };
+  if (offset >= end) return { recordSets: [], sizeBytes: 0, nextOffset: offset };
   const first = log.tail.first;
   if (first === undefined || offset < first.baseOffset) return undefined;
-  const runs: Uint8Array[] = [];
+  const recordSets: Uint8Array[] = [];
   let sizeBytes = 0;
   let nextOffset = offset;
   const firstIndex = log.tail.partitionPoint((recordSet) => recordSet.nextOffset > offset);
@@ -38,13 +38,13 @@ export function readTail(
     const isStrict = sizeBytes > 0 || request.isStrict === true;
     const rest = { offset: nextOffset, end, bytesMax: bytesMax - sizeBytes, isStrict };
     const taken = takeBatches(recordSet, rest);
-    if (taken.bytes.length > 0) runs.push(taken.bytes);
+    if (taken.bytes.length > 0) recordSets.push(taken.bytes);
     sizeBytes += taken.bytes.length;
     nextOffset = taken.nextOffset;
-    if (taken.isLimited) return { runs, sizeBytes, nextOffset, isLimited: true };
+    if (taken.isLimited) return { recordSets, sizeBytes, nextOffset, isLimited: true };
     if (nextOffset < recordSet.nextOffset) break;
   }
-  return { runs, sizeBytes, nextOffset };
+  return { recordSets, sizeBytes, nextOffset };
 }
 
 /** Consecutive batches, of which the first starts at or after `baseOffset`. */
@@ -151,7 +151,7 @@ export class LogReader {
   /** See `PartitionLog.read`. The result is empty if the view does not hold the offset. */
   async read(view: LogView, wanted: ReadRequest): Promise<ReadResult> {
     const { offset } = wanted;
-    if (offset < view.logStart) return { runs: [], sizeBytes: 0, nextOffset: offset };
+    if (offset < view.logStart) return { recordSets: [], sizeBytes: 0, nextOffset: offset };
     const request = { ...wanted, end: Math.min(wanted.end, view.logEnd) };
     const fromMemory = readTail(this.#contents, request);
     if (fromMemory !== undefined) return fromMemory;
@@ -161,7 +161,8 @@ export class LogReader {
       const result = await this.#readFrom(view, location, request);
       this.#checkIntact(view, result);
       // The cleaner leaves gaps, but so does a skipped batch whose header claims too few offsets.
-      const isInGap = result.runs[0] === undefined || baseOffsetAt(result.runs[0], 0) > offset;
+      const isInGap =
+        result.recordSets[0] === undefined || baseOffsetAt(result.recordSets[0], 0) > offset;
       const isTooLarge = result.sizeBytes === 0 && result.isLimited === true;
       if (isInGap && !isTooLarge && location.offset < offset)
         await this.#walkTo(view, offset, location);
@@ -235,7 +236,7 @@ export class LogReader {
     const sizeBytes = claimedSize(bytes);
     const isFirst = location.offset === request.offset;
     if (request.isStrict === true && isFirst && sizeBytes > request.bytesMax) {
-      return { runs: [], sizeBytes: 0, nextOffset: request.offset, isLimited: true };
+      return { recordSets: [], sizeBytes: 0, nextOffset: request.offset, isLimited: true };
     }
     // If the first batch is larger than the request, exactly that batch is read again.
     const isPartial = sizeBytes > bytes.length && sizeBytes <= ioBytesMax;
@@ -284,11 +285,11 @@ export class LogReader {
     { recordSet, end }: { readonly recordSet: ReadRecordSet; readonly end: BatchLocation },
   ): ReadResult {
     const limited = isLimited ? { isLimited } : {};
-    if (bytes.length === 0) return { runs: [], sizeBytes: 0, nextOffset, ...limited };
+    if (bytes.length === 0) return { recordSets: [], sizeBytes: 0, nextOffset, ...limited };
     const left =
       recordSet.bytes.byteOffset + recordSet.bytes.length - (bytes.byteOffset + bytes.length);
     this.#remember({ ...end, position: end.position - left, offset: nextOffset });
-    return { runs: [bytes], sizeBytes: bytes.length, nextOffset, ...limited };
+    return { recordSets: [bytes], sizeBytes: bytes.length, nextOffset, ...limited };
   }
 
   /**
@@ -327,8 +328,8 @@ export class LogReader {
    * (F15), this replica is then replaced, instead of every reader failing. The CRC covers neither
    * the magic byte nor the leader epoch, so they are compared with 2 and with the epoch history.
    */
-  #checkIntact({ epochs }: LogView, { runs }: ReadResult): void {
-    for (const recordSet of runs) {
+  #checkIntact({ epochs }: LogView, { recordSets }: ReadResult): void {
+    for (const recordSet of recordSets) {
       for (let at = 0; at < recordSet.length; at += batchSizeAt(recordSet, at)) {
         const base = baseOffsetAt(recordSet, at);
         if (!isBatchIntact(recordSet, at, this.#ports.crc32c)) {

@@ -119,7 +119,7 @@ export class TimeLookup {
       if (offset >= Math.min(end, this.#log.logEnd)) return null;
       const request = { offset, bytesMax: ioBytesMin, end: this.#log.logEnd };
       const result = await this.#reader.read(this.#log, request);
-      for (const recordSet of result.runs) {
+      for (const recordSet of result.recordSets) {
         const found = firstBatchOf(recordSet, timestampMs);
         if (found !== null) return found.baseOffset < end ? found : null;
       }

@@ -255,9 +255,9 @@ async function readEach(
   while (offset < to) {
     if (offset < log.logStart || offset >= log.logEnd) return false;
     const end = Math.min(to, log.logEnd);
-    const { runs, nextOffset } = await log.read({ offset, bytesMax: readBytes, end });
+    const { recordSets, nextOffset } = await log.read({ offset, bytesMax: readBytes, end });
     if (nextOffset <= offset) return false;
-    for (const recordSet of runs) onRecordSet(recordSet);
+    for (const recordSet of recordSets) onRecordSet(recordSet);
     offset = nextOffset;
   }
   return true;

@@ -85,7 +85,7 @@ async function batchesOf(log: PartitionLog, end: Offset): Promise<BatchHeader[] 
   while (offset < end) {
     if (offset < log.logStart || offset >= log.logEnd) return null;
     const read = await log.read({ offset, bytesMax: readBytes, end: Math.min(end, log.logEnd) });
-    for (const recordSet of read.runs) {
+    for (const recordSet of read.recordSets) {
       for (const { header } of iterateBatches(recordSet)) batches.push(header);
     }
     if (read.nextOffset <= offset) return null;

@@ -76,9 +76,9 @@ function acknowledgeAll(
 }
 
 /** Returns a position that claims that the pushed records are already durable. */
-function claimOf({ runs, baseOffset, ...push }: ReplicaPush): ReplicaPosition {
+function claimOf({ recordSets, baseOffset, ...push }: ReplicaPush): ReplicaPosition {
   let end = baseOffset;
-  for (const recordSet of runs)
+  for (const recordSet of recordSets)
     for (const { header } of iterateBatches(recordSet)) end = header.nextOffset;
   const { topicId, partition, leaderEpoch } = push;
   const identity = { topicId, partition, leaderEpoch };

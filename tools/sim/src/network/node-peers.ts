@@ -211,13 +211,13 @@ function failureOf(result: Exclude<CallResult<unknown>, { outcome: "responded" }
 
 /** Copies the records into one buffer, as sending them over a real network would. */
 function copyOf(push: ReplicaPush): ReplicaPush {
-  const size = push.runs.reduce((sum, recordSet) => sum + recordSet.length, 0);
+  const size = push.recordSets.reduce((sum, recordSet) => sum + recordSet.length, 0);
   if (size === 0) return push;
   const whole = new Uint8Array(size);
   let position = 0;
-  for (const recordSet of push.runs) {
+  for (const recordSet of push.recordSets) {
     whole.set(recordSet, position);
     position += recordSet.length;
   }
-  return { ...push, runs: [whole] };
+  return { ...push, recordSets: [whole] };
 }

@@ -186,7 +186,7 @@ export class KeyedLoad {
       const fetchedAtMs = process.wallMs();
       const fetched = await this.#fetch(offset);
       if (fetched === null) return null;
-      for (const recordSet of fetched.runs) {
+      for (const recordSet of fetched.recordSets) {
         for (const record of recordsOf(recordSet, fetchedAtMs)) {
           if (record.offset >= offset) records.push(this.#checked(record));
           this.#failRetention(this.#retention.checkFetched(record));

@@ -95,14 +95,14 @@ export class LoadReader extends LoadLoop {
       this.#readReplicas.set(key, fetched.preferredReplica);
       return false;
     }
-    const { runs, nextOffset, highWatermark } = fetched;
+    const { recordSets, nextOffset, highWatermark } = fetched;
     const { topicId, partition } = location;
     client.cluster.onOffsetExposed({
       topicId,
       partition,
       end: Math.max(nextOffset, highWatermark),
     });
-    for (const recordSet of runs) this.#record(location, recordSet, offset);
+    for (const recordSet of recordSets) this.#record(location, recordSet, offset);
     const isFromFollower = this.#readReplicas.has(key);
     if (isFromFollower)
       client.cluster.counts.add("records read from followers", nextOffset - offset);

@@ -62,12 +62,12 @@ export class Stragglers extends LoadLoop {
   async #readBatch(log: PartitionLog, offset: Offset): Promise<Offset> {
     if (offset < log.logStart || offset >= log.logEnd) return offset;
     try {
-      const { runs, nextOffset } = await log.read({
+      const { recordSets, nextOffset } = await log.read({
         offset,
         bytesMax: 1,
         end: log.logEnd,
       });
-      const first = runs[0] === undefined ? offset : baseOffsetAt(runs[0], 0);
+      const first = recordSets[0] === undefined ? offset : baseOffsetAt(recordSets[0], 0);
       // Only the cleaner leaves gaps, here or on the replica that this one was copied from.
       if (first <= offset || this.#cluster.shape.cleanerBackoffMs > 0) return nextOffset;
       throw new InvariantViolation("I45", `a read at offset ${offset} began at ${first}`);

@@ -35,7 +35,7 @@ class TestNode {
     bytesPerRead: 4,
     read({ offset, end }: { readonly offset: number; readonly end: number }) {
       const nextOffset = Math.min(end, offset + this.bytesPerRead);
-      return { runs: [this.bytes.slice(offset, nextOffset)], nextOffset };
+      return { recordSets: [this.bytes.slice(offset, nextOffset)], nextOffset };
     },
   };
 

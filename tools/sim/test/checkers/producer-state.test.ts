@@ -26,7 +26,7 @@ function clusterOf(table: ProducerTable) {
     online: true,
     logStart: 0,
     logEnd: 2,
-    read: () => ({ runs: [batch], nextOffset: 2 }),
+    read: () => ({ recordSets: [batch], nextOffset: 2 }),
     loadSnapshot: (): unknown => null,
   };
   const replica = { name: "orders-0", log, isBusy: false, producers: { table } };

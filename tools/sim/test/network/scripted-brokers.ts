@@ -200,7 +200,7 @@ export class ScriptedBrokers {
       },
       assigned: () => Array.from(positions.values(), ({ requested }) => requested),
       forget: ({ partition }) => void positions.delete(partition),
-      standing: (requested) => this.#read(brokerId, requested),
+      describe: (requested) => this.#read(brokerId, requested),
       next,
       sent: () => {},
       close: () => end(),
@@ -213,10 +213,10 @@ export class ScriptedBrokers {
     const batch = log.batches.find(({ nextOffset }) => nextOffset > requested.offset);
     const position = { highWatermark: log.logEnd, lastStable: log.logEnd, logStart: 0 };
     if (batch === undefined) {
-      return { ...position, runs: [], sizeBytes: 0, nextOffset: requested.offset };
+      return { ...position, recordSets: [], sizeBytes: 0, nextOffset: requested.offset };
     }
     const { bytes, nextOffset } = batch;
-    return { ...position, runs: [bytes], sizeBytes: bytes.length, nextOffset };
+    return { ...position, recordSets: [bytes], sizeBytes: bytes.length, nextOffset };
   }
 
   #metadata(brokerId: number): MetadataView {
