@@ -71,7 +71,7 @@ test("produce reports too few in-sync replicas within seconds, then times out", 
     });
     await expect
       .poll(() => produce.stderr, { timeout: 10_000 })
-      .toMatch(/^sordini: waiting for strict-0 for \d\.\d s: 2 replicas are in sync/);
+      .toMatch(/^sordini: waiting for strict-0 for \d\.\d s: Only 2 replicas are in sync/);
     const { exitCode, stderr } = await produce.finished;
     expect(exitCode).toBe(1);
     expect(stderr).toContain("Not acknowledged within 4000 ms");

@@ -33,7 +33,7 @@ test("a broker that lost its disk can be unregistered and then rejoins empty", a
   await run("topic", "create", "alone", "--partitions", "3", "--replication-factor", "1");
   await run("topic", "create", "shared", "--partitions", "3", "--replication-factor", "3");
   const unknown = await run("cluster", "unregister", "9");
-  expect(unknown.stderr).toContain("Broker 9 is not registered");
+  expect(unknown.stderr).toContain("broker 9 is not registered");
   const alive = await run("cluster", "unregister", "2");
   expect(alive.stderr).toContain("broker 2 is active. Stop it");
 

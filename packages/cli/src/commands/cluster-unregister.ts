@@ -43,7 +43,7 @@ export function clusterUnregister(context: Context): Command {
 async function findAtRisk(admin: Admin, broker: number): Promise<readonly AtRiskPartition[]> {
   const [topics, { brokers }] = await Promise.all([admin.listTopics(), admin.describeCluster()]);
   const known = brokers.find(({ nodeId }) => nodeId === broker);
-  if (known === undefined) throw new UserError(`no broker is registered with id ${broker}`);
+  if (known === undefined) throw new UserError(`broker ${broker} is not registered`);
   if (!known.fenced) {
     throw new UserError(`broker ${broker} is active. Stop it before you unregister it.`);
   }
