@@ -71,22 +71,22 @@ test("a log with offset gaps is replicated unchanged and is readable from any of
   await fc.assert(fc.asyncProperty(layouts, check), { numRuns: 15 });
 });
 
-test("a log of groups waits while its high watermark lies in a hole", async () => {
+test("a coordinator keeps loading while the high watermark is in an offset gap", async () => {
   /** The only batch is at offset 5. */
   const read = async ({ offset, end }: ReadRequest): Promise<ReadResult> => {
-    asked.push(`${offset} to ${end}`);
+    reads.push(`${offset} to ${end}`);
     return { recordSets: [], sizeBytes: 0, nextOffset: end > 5 ? 6 : offset };
   };
-  const asked: string[] = [];
-  const turns: (() => void)[] = [];
+  const reads: string[] = [];
+  const ticks: (() => void)[] = [];
   const followers = { probes: {} };
-  const led = { logStart: 0, logEnd: 6, highWatermark: 3, read, observe: vi.fn(), followers };
+  const leader = { logStart: 0, logEnd: 6, highWatermark: 3, read, observe: vi.fn(), followers };
   const onLoaded = vi.fn();
   const log = new CoordinatorLog({
-    leader: led as unknown as LeaderReplica,
+    leader: leader as unknown as LeaderReplica,
     emptyImage: null,
     replay: () => null,
-    timers: { soon: (turn) => void turns.push(turn), after: vi.fn() },
+    timers: { soon: (tick) => void ticks.push(tick), after: vi.fn() },
     view: { image: emptyImage },
     sync: { barrier: vi.fn() },
     hasControllerSession: vi.fn(),
@@ -95,19 +95,19 @@ test("a log of groups waits while its high watermark lies in a hole", async () =
     onEnded: vi.fn(),
   });
   const commit = (highWatermark: number): void => {
-    led.highWatermark = highWatermark;
+    leader.highWatermark = highWatermark;
     log.onCommitted();
   };
-  const takeTurns = async (): Promise<void> => {
-    for (let i = 0; i < 10; i++) await Promise.resolve().then(() => turns.shift()?.());
+  const runTicks = async (): Promise<void> => {
+    for (let i = 0; i < 10; i++) await Promise.resolve().then(() => ticks.shift()?.());
   };
   log.start();
-  await takeTurns();
-  expect(asked).toEqual(["0 to 3"]);
+  await runTicks();
+  expect(reads).toEqual(["0 to 3"]);
   commit(4);
-  commit(6); // while it reads
+  commit(6); // This commit arrives during the read.
   expect(onLoaded).not.toHaveBeenCalled();
-  await takeTurns();
-  expect(asked).toEqual(["0 to 3", "0 to 4", "0 to 6"]);
+  await runTicks();
+  expect(reads).toEqual(["0 to 3", "0 to 4", "0 to 6"]);
   expect(onLoaded).toHaveBeenCalledOnce();
 });
