@@ -1,22 +1,23 @@
-// Whoever can write to the cache decides what runs. Node's default lies in the folder for temporary
-// files, where any user may have made it first: so ours is used only if it is ours alone.
+// Anyone who can write to the compile cache can run code in this process. Node's default cache is
+// in the temporary directory, where another user may have created it first, so this module enables
+// a cache only in a directory that is private to the current user.
 import { lstatSync, mkdirSync } from "node:fs";
-import module from "node:module"; // not by name: an old Node is to get as far as to be told so
+import module from "node:module"; // A named import would fail before the version check on old Node.
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-const uid = process.geteuid?.(); // none on Windows, where each user has a temporary folder
-const folder = join(tmpdir(), `node-compile-cache-${uid ?? "own"}`);
-// With that variable Node has enabled it already.
-if (!process.env.NODE_COMPILE_CACHE && isPrivate()) module.enableCompileCache(folder);
+const uid = process.geteuid?.(); // Undefined on Windows, where each user has a temporary directory.
+const directory = join(tmpdir(), `node-compile-cache-${uid ?? "own"}`);
+// If NODE_COMPILE_CACHE is set, Node has already enabled the cache.
+if (!process.env.NODE_COMPILE_CACHE && isPrivate()) module.enableCompileCache(directory);
 
 function isPrivate() {
   try {
-    mkdirSync(folder, { mode: 0o700 });
+    mkdirSync(directory, { mode: 0o700 });
   } catch (error) {
-    if (error.code !== "EEXIST") return false; // without a cache a start is only slower
+    if (error.code !== "EEXIST") return false; // Without a cache, startup is only slower.
   }
-  const found = lstatSync(folder);
-  if (uid === undefined) return found.isDirectory();
-  return found.isDirectory() && found.uid === uid && (found.mode & 0o077) === 0;
+  const stats = lstatSync(directory);
+  if (uid === undefined) return stats.isDirectory();
+  return stats.isDirectory() && stats.uid === uid && (stats.mode & 0o077) === 0;
 }

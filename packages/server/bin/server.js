@@ -2,12 +2,12 @@
 import "./needs-type-stripping.js";
 import "./enable-compile-cache.js";
 
-// Plain JavaScript: to strip the types of an entry, Node would load its stripper, which costs every
-// start 10 MB and 30 ms. What is loaded from here on comes stripped and compiled from the cache.
-void start(); // not awaited: the bundle is CommonJS
+// This file is plain JavaScript because a TypeScript entry point makes Node load its type stripper,
+// which adds 10 MB and 30 ms to every start. Later modules come from the compile cache.
+void start(); // The bundle is CommonJS, which has no top-level await.
 
 async function start() {
-  (await import("../src/stop-signals.ts")).listenForStop(); // before the rest, which is slow
+  (await import("../src/stop-signals.ts")).listenForStop(); // First, because the rest loads slowly.
   (await import("../src/node-flags.ts")).preloadBuiltins();
   (await import("../src/own-sources.ts")).resolveOwnSources();
   await import("../src/main.ts");

@@ -37,8 +37,8 @@ import {
   closeListeners,
   type OpenListener,
   openListeners,
-  placesOf,
-  warnOfOpenListeners,
+  boundEndpointsOf,
+  warnAboutExposedListeners,
 } from "./listen.ts";
 import { memoryLimitBytes } from "./memory-limit.ts";
 import { systemCrc32c } from "./ports/crc.ts";
@@ -55,13 +55,13 @@ export interface BrokerNodeOptions {
   readonly log: ServerLog;
   readonly listenerContext: ListenerContext;
   readonly onFailed: (reason: string) => void;
-  /** Nothing is lost, but only a new start can go on. */
+  /** Called when no data is lost but the broker must restart before it can continue. */
   readonly onWantsRestart: (reason: string) => void;
-  /** Of the log directory. */
+  /** The lock on the log directory. */
   readonly lock: FileLock;
 }
 
-/** One for the whole process: it is there to bound what all batches together cost. */
+/** The process shares one inspector, which bounds the total cost of validating batches. */
 const inspector = new ThreadedInspector();
 
 interface BrokerNodeParts {
@@ -72,10 +72,10 @@ interface BrokerNodeParts {
   readonly ready: Promise<void>;
 }
 
-/** The broker role of this process: log directory, peers, broker core and its listeners. */
+/** The broker role of this process: the log directory, peer connections, broker and listeners. */
 export class BrokerNode {
   readonly endpoints: readonly (Endpoint & { readonly name: string })[];
-  /** Resolves once the broker takes part in the cluster: registered, caught up and unfenced. */
+  /** Resolves once the broker has registered, caught up with the metadata and been unfenced. */
   readonly ready: Promise<void>;
   readonly #broker: Broker;
   readonly #listeners: readonly OpenListener[];
@@ -83,7 +83,7 @@ export class BrokerNode {
   readonly #health: Health;
 
   private constructor({ broker, listeners, peers, health, ready }: BrokerNodeParts) {
-    this.endpoints = placesOf(listeners);
+    this.endpoints = boundEndpointsOf(listeners);
     this.ready = ready;
     this.#broker = broker;
     this.#listeners = listeners;
@@ -92,19 +92,19 @@ export class BrokerNode {
   }
 
   /**
-   * Listens, recovers the logs, registers. Resolves before the controllers let the broker work:
-   * that is `ready`. Throws ServerError for what a user can mend.
+   * Opens the listeners, recovers the logs and starts to register. Resolves before the broker is
+   * unfenced; await `ready` for that. Throws ServerError for problems that an operator can fix.
    */
   static async start(options: BrokerNodeOptions): Promise<BrokerNode> {
     const { config, log, listenerContext } = options;
-    // The broker learns its ports before it exists: services answer once it has started.
-    const { brokerListeners, ownListener } = config;
-    const opened = ownListener === null ? brokerListeners : [...brokerListeners, ownListener];
+    // The listeners open first because the broker must know its ports when it is created.
+    const { brokerListeners, internalListener } = config;
+    const opened = internalListener === null ? brokerListeners : [...brokerListeners, internalListener];
     const listeners = await openListeners(opened, {
       listenerContext,
       audienceOf: ({ name }) => audienceOf(config, name),
     });
-    warnOfOpenListeners(
+    warnAboutExposedListeners(
       listeners.filter(({ name }) => name === config.replicationListener),
       log,
     );
@@ -126,13 +126,11 @@ export class BrokerNode {
       peers.close();
       throw new ServerError(failed.message);
     }
-    log.debug("log directories are open");
+    log.debug("Opened the log directories");
     return new BrokerNode({ broker, listeners, peers, health, ready });
   }
 
-  /**
-   * Controlled shutdown: leadership moves away first, unless the settings say not to wait for it.
-   */
+  /** Stops the broker. A controlled shutdown first waits for partition leadership to move. */
   async stop({ controlled }: { readonly controlled: boolean }): Promise<void> {
     this.#health.setServing(false);
     await this.#broker.shutdown(controlled ? undefined : 0);
@@ -141,9 +139,9 @@ export class BrokerNode {
   }
 }
 
-/** Every configured listener serves clients, also the one on which brokers replicate. */
-function audienceOf({ replicationListener, ownListener }: ServerConfig, name: string): Audience {
-  if (name === ownListener?.name) return "peers";
+/** Every configured listener serves clients, including the one that brokers use for replication. */
+function audienceOf({ replicationListener, internalListener }: ServerConfig, name: string): Audience {
+  if (name === internalListener?.name) return "peers";
   return name === replicationListener ? "both" : "clients";
 }
 
@@ -163,19 +161,19 @@ function addServices(
   const identity = { nodeId: config.nodeId, clusterId, role: "broker" } as const;
   const offline = (): string[] => broker.offlineDirectories;
   server.add(nodeService, nodeHandlers(identity, offline));
-  if (name !== config.ownListener?.name) {
+  if (name !== config.internalListener?.name) {
     server.add(clientService, clientHandlers(broker.api, name));
     server.add(groupService, groupHandlers(broker.api, name));
     server.add(adminService, brokerAdminHandlers(broker.api, name));
     kafka?.open(broker.api);
   }
-  // Who comes from outside has no business among the replicas.
+  // Client-only listeners must not expose the replication service.
   if (name === config.replicationListener) {
     server.addForPeers(replicationService, replicationHandlers(broker, systemTimers));
   }
 }
 
-interface BrokerSurroundings {
+interface BrokerDependencies {
   readonly peers: GrpcPeers;
   readonly listeners: readonly OpenListener[];
   readonly onFencing: (fenced: boolean) => void;
@@ -183,12 +181,12 @@ interface BrokerSurroundings {
 
 function createBroker(
   options: BrokerNodeOptions,
-  { peers, listeners, onFencing }: BrokerSurroundings,
+  { peers, listeners, onFencing }: BrokerDependencies,
 ): Broker {
   const { config, clusterId, rng, log, listenerContext } = options;
   const { onFailed, onWantsRestart } = options;
   const { replicationListener } = config;
-  assert(replicationListener !== null, "a broker has a listener for replication");
+  assert(replicationListener !== null, "a broker must have a replication listener");
   return new Broker({
     config: {
       clusterId,
@@ -227,7 +225,7 @@ function createBroker(
   });
 }
 
-/** Discovered controllers never include this node's own, which may be the only one that runs. */
+/** Adds this node's controller, which discovery omits although it may be the only one running. */
 function controllersOf({ voters, ownController }: ServerConfig): ServerConfig["voters"] {
   if (ownController === null || voters.includes(ownController)) return voters;
   return [...voters, ownController];

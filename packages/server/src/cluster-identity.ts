@@ -18,37 +18,36 @@ import { systemClock } from "./ports/time.ts";
 import { ServerError } from "./server-error.ts";
 import { storedCluster } from "./stored-cluster.ts";
 
-/** Wait for the answer of one controller, and between two rounds of questions. */
-const answerMsMax = 500;
-const roundPauseMs = 25;
+const requestTimeoutMs = 500;
+const retryPauseMs = 25;
 
-interface Surroundings {
+interface ClusterIdOptions {
   readonly config: ServerConfig;
   readonly rng: Rng;
   readonly log: LogSink;
   readonly listenerContext: ListenerContext;
-  /** Ends the wait. */
+  /** Cancels the wait for the controllers. */
   readonly stop: AbortSignal;
 }
 
 /**
- * The cluster that this node belongs to: as the settings say, else as its folders do. A new node
- * takes over the controllers' or, where they are all new, draws one (docs/adr/0019). Null when
- * `stop` came first. Throws ServerError, and FileError for what the file system refuses.
+ * Returns this node's cluster id, from the configuration or else from its data directories. A new
+ * node adopts the controllers' id, or generates one if they are all new (docs/adr/0019). Returns
+ * null if `stop` aborts first. Throws ServerError or FileError.
  */
-export async function findClusterId(surroundings: Surroundings): Promise<Uuid | null> {
-  const { config, log } = surroundings;
+export async function findClusterId(options: ClusterIdOptions): Promise<Uuid | null> {
+  const { config, log } = options;
   if (config.clusterId !== null) return config.clusterId;
   const stored = await storedCluster(config);
   if (stored !== null) return stored;
-  const agreed = await agree(surroundings);
-  if (agreed !== null) log.info("this node is new and has a cluster now", { clusterId: agreed });
+  const agreed = await negotiateClusterId(options);
+  if (agreed !== null) log.info("Obtained the cluster id for this new node", { clusterId: agreed });
   return agreed;
 }
 
-/** Asks the other controllers, and answers them, until one of them or this node knows. */
-async function agree(surroundings: Surroundings): Promise<Uuid | null> {
-  const { config, rng, log, listenerContext, stop } = surroundings;
+/** Polls the other controllers, and responds to their polls, until the cluster id is decided. */
+async function negotiateClusterId(options: ClusterIdOptions): Promise<Uuid | null> {
+  const { config, rng, log, listenerContext, stop } = options;
   const { nodeId } = config;
   const voters = config.voters.map((voter) => voter.nodeId);
   const needed = voters.length > 1 ? config.controllerListeners : [];
@@ -59,22 +58,21 @@ async function agree(surroundings: Surroundings): Promise<Uuid | null> {
   const waiting = new PersistentProblemLogger({
     log,
     clock: systemClock,
-    resolvedMessage: "has the cluster's id",
+    resolvedMessage: "Obtained the cluster id",
   });
   try {
     while (!stop.aborted) {
-      const { answers, silent } = await askOthers(config);
-      const step = nextIdentityStep({ nodeId, voters, responses: answers });
+      const { responses, unreachable } = await pollControllers(config);
+      const step = nextIdentityStep({ nodeId, voters, responses });
       if (step.kind === "adopt") return step.clusterId;
       if (step.kind === "generate") return randomUuid(rng);
-      if (step.kind === "conflict") throw new ServerError(`${step.reason}: ${advice}`);
-      const { reason } = step;
-      const what = silent.length === 0 ? advice : `Start the missing controllers, or ${advice}`;
+      if (step.kind === "conflict") throw new ServerError(`${step.reason}. ${setIdAdvice}`);
+      const advice = unreachable.length === 0 ? setIdAdvice : startControllersAdvice;
       waiting.update({
-        logMessage: "waits for the cluster's id",
-        fields: { reason, silent, advice: what },
+        logMessage: "Waiting for the cluster id",
+        fields: { reason: step.reason, unreachable, advice },
       });
-      await setTimeout(roundPauseMs);
+      await setTimeout(retryPauseMs);
     }
     return null;
   } finally {
@@ -82,30 +80,32 @@ async function agree(surroundings: Surroundings): Promise<Uuid | null> {
   }
 }
 
-const advice = "set sordini.cluster.id (CLUSTER_ID) alike on all nodes to give them one";
+const setIdAdvice = "Set sordini.cluster.id (CLUSTER_ID) to the same value on all nodes";
+const startControllersAdvice =
+  "Start the missing controllers, or set the same sordini.cluster.id (CLUSTER_ID) on all nodes";
 
-interface Answers {
-  readonly answers: ReadonlyMap<NodeId, Uuid | null>;
-  /** Who did not answer as one of the voters, where it was looked for, and what came instead. */
-  readonly silent: readonly string[];
+interface PollResult {
+  readonly responses: ReadonlyMap<NodeId, Uuid | null>;
+  /** The id, address and error of each voter that did not respond with its node id. */
+  readonly unreachable: readonly string[];
 }
 
-async function askOthers({ nodeId, voters }: ServerConfig): Promise<Answers> {
+async function pollControllers({ nodeId, voters }: ServerConfig): Promise<PollResult> {
   const others = voters.filter((voter) => voter.nodeId !== nodeId);
-  const asked = await Promise.allSettled(others.map((voter) => identify(voter, answerMsMax)));
-  const answers = new Map<NodeId, Uuid | null>();
-  const silent: string[] = [];
-  for (const [index, answer] of asked.entries()) {
-    const { nodeId: wanted, host, port } = others[index] as Voter;
-    if (answer.status === "fulfilled" && answer.value.nodeId === wanted) {
-      answers.set(wanted, answer.value.clusterId);
+  const results = await Promise.allSettled(others.map((each) => identify(each, requestTimeoutMs)));
+  const responses = new Map<NodeId, Uuid | null>();
+  const unreachable: string[] = [];
+  for (const [index, result] of results.entries()) {
+    const { nodeId: expectedId, host, port } = others[index] as Voter;
+    if (result.status === "fulfilled" && result.value.nodeId === expectedId) {
+      responses.set(expectedId, result.value.clusterId);
       continue;
     }
-    const why =
-      answer.status === "rejected"
-        ? toCallError(answer.reason as Error).message
-        : `node ${answer.value.nodeId} is there`;
-    silent.push(`${wanted} at ${host}:${port}: ${why}`);
+    const reason =
+      result.status === "rejected"
+        ? toCallError(result.reason as Error).message
+        : `node ${result.value.nodeId} responded instead`;
+    unreachable.push(`${expectedId} at ${host}:${port}: ${reason}`);
   }
-  return { answers, silent };
+  return { responses, unreachable };
 }

@@ -1,10 +1,10 @@
-// Node's own cache of bytecode. In the bundle `release/src/code-cache.ts` takes this file's place.
+// Flushes Node's bytecode cache. The bundle replaces this file with `release/src/code-cache.ts`.
 import { flushCompileCache } from "node:module";
 
-/** Stores the bytecode of what was loaded. */
-export function keepLoaded(): void {
+/** Saves the bytecode of the modules loaded so far. */
+export function cacheLoadedCode(): void {
   flushCompileCache();
 }
 
-/** The same here: Node's cache knows nothing of what has run since. */
-export const keepUsed = keepLoaded;
+/** Saves the bytecode of the code that has run. Only the bundle's cache can tell the two apart. */
+export const cacheExecutedCode = cacheLoadedCode;

@@ -30,25 +30,25 @@ import { adviceFor, FileError, KeyValueStoreError } from "@sordini/storage";
 import { advertisedEndpoint } from "./config/controllers.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import type { ListenerContext } from "./connections/listener-context.ts";
-import { LevelStorePlace } from "./level-store.ts";
+import { LevelStoreLocation } from "./level-store.ts";
 import { NodeFiles } from "./files-node.ts";
 import { connectionProbe } from "./ports/connection-probe.ts";
 import {
   closeListeners,
   type OpenListener,
   openListeners,
-  placesOf,
-  warnOfOpenListeners,
+  boundEndpointsOf,
+  warnAboutExposedListeners,
 } from "./listen.ts";
 import { systemCrc32c } from "./ports/crc.ts";
 import { systemClock, systemTimers } from "./ports/time.ts";
-import { refuseHalfRecovered } from "./recovery/moves.ts";
+import { checkNoUnfinishedRecovery } from "./recovery/moves.ts";
 import { ServerError } from "./server-error.ts";
 
 export interface ControllerNodeOptions {
   readonly config: ServerConfig;
   readonly clusterId: Uuid;
-  /** Folder of the Raft log. */
+  /** The directory of the Raft log. */
   readonly directory: string;
   readonly rng: Rng;
   readonly log: LogSink;
@@ -68,18 +68,21 @@ export class ControllerNode {
     readonly listeners: readonly OpenListener[];
     readonly transport: GrpcRaftTransport;
   }) {
-    this.endpoints = placesOf(parts.listeners);
+    this.endpoints = boundEndpointsOf(parts.listeners);
     this.#controller = parts.controller;
     this.#listeners = parts.listeners;
     this.#transport = parts.transport;
   }
 
-  /** Opens the Raft log, listens, joins the quorum. Throws ServerError for what a user can mend. */
+  /**
+   * Opens the Raft log and the listeners, and joins the quorum. Throws ServerError for problems
+   * that an operator can fix.
+   */
   static async start(options: ControllerNodeOptions): Promise<ControllerNode> {
     const { config, clusterId, log, listenerContext } = options;
     const opened = await openStore(options);
     const { directoryId } = opened.store;
-    tellOfDamage(options, opened);
+    logCorruption(options, opened);
     const { nodeId } = config;
     const transport = new GrpcRaftTransport({
       clusterId,
@@ -98,7 +101,7 @@ export class ControllerNode {
       transport.close();
       throw error;
     });
-    warnOfOpenListeners(listeners, log);
+    warnAboutExposedListeners(listeners, log);
     const health = new Health();
     for (const { server } of listeners) {
       server.add(
@@ -123,7 +126,7 @@ export class ControllerNode {
       server.add(healthService, health.handlers());
       server.add(nodeService, nodeHandlers({ nodeId, clusterId, role: "controller" }));
     }
-    startReading(controller, options.directory);
+    startController(controller, options.directory);
     health.setServing(true);
     return new ControllerNode({ controller, listeners, transport });
   }
@@ -135,8 +138,8 @@ export class ControllerNode {
   }
 }
 
-/** What a newer version wrote is nothing for this one: ServerError says so. */
-function startReading(controller: Controller, directory: string): void {
+/** Starts the controller. Throws ServerError if a newer version wrote the metadata log. */
+function startController(controller: Controller, directory: string): void {
   try {
     controller.start();
   } catch (error) {
@@ -145,60 +148,61 @@ function startReading(controller: Controller, directory: string): void {
   }
 }
 
-function tellOfDamage({ log, config }: ControllerNodeOptions, opened: OpenedRaftStore): void {
+function logCorruption({ log, config }: ControllerNodeOptions, opened: OpenedRaftStore): void {
   const { reason, quarantined } = opened;
-  if (quarantined.length > 0)
-    log.warn("what was damaged is kept", { where: quarantined.join(", ") });
+  if (quarantined.length > 0) {
+    log.warn("Quarantined corrupt metadata files", { paths: quarantined.join(", ") });
+  }
   if (reason === null) return;
-  log.warn("this controller cannot vote", { reason });
-  const others = config.voters.filter(({ nodeId }) => nodeId !== config.nodeId).length;
-  log.warn(
-    others === 0
-      ? "no other controller can repair it: `sordini quorum recover` brings it back"
-      : "if most controllers say so, `sordini quorum recover` brings the quorum back",
-  );
+  const isOnlyVoter = config.voters.every(({ nodeId }) => nodeId === config.nodeId);
+  const advice = isOnlyVoter
+    ? "No other controller can repair the log. Run `sordini quorum recover`."
+    : "If a majority of the controllers log this message, run `sordini quorum recover`.";
+  log.warn("This controller cannot vote because its metadata log is corrupt", { reason, advice });
 }
 
 async function openStore(options: ControllerNodeOptions): Promise<OpenedRaftStore> {
   const { directory, rng, clusterId } = options;
-  refuseHalfRecovered(directory);
-  const opened = await openedOrRefused({
-    location: new LevelStorePlace(`${directory}/log`),
+  checkNoUnfinishedRecovery(directory);
+  const opened = await openStoreOrThrow({
+    location: new LevelStoreLocation(`${directory}/log`),
     files: new DirectoryRaftFiles(new NodeFiles(), directory),
     crc32c: systemCrc32c,
     rng,
     clusterId,
   });
-  if (isFailure(opened)) throw new ServerError(`${directory}: ${opened.message}: ${ownerAdvice}`);
+  if (isFailure(opened)) throw new ServerError(`${directory}: ${opened.message}. ${clusterIdAdvice}`);
   return opened;
 }
 
-const ownerAdvice =
-  "set the cluster's id (sordini.cluster.id, CLUSTER_ID) to that of the folder, if what it holds " +
-  "is wanted; else point log.dirs and metadata.log.dir at other folders";
+const clusterIdAdvice =
+  "To keep this data, set sordini.cluster.id (CLUSTER_ID) to the stored cluster id. " +
+  "Otherwise point log.dirs and metadata.log.dir at other directories.";
 
-async function openedOrRefused(options: RaftStoreOptions): Promise<OpenedRaftStore | Failure> {
+async function openStoreOrThrow(options: RaftStoreOptions): Promise<OpenedRaftStore | Failure> {
   try {
     return await openRaftStore(options);
   } catch (error) {
     if (!(error instanceof KeyValueStoreError) && !(error instanceof FileError)) throw error;
-    throw new ServerError(`the metadata log: ${error.message}${adviceFor(error)}`);
+    throw new ServerError(`Cannot open the metadata log: ${error.message}${adviceFor(error)}`);
   }
 }
 
 /**
- * A full disk, a file of somebody else's or folders that came back from old copies are for a person
- * to mend. Anything else is for us, and thrown: a process whose invariants are broken ends at once,
- * and hands nothing over first.
+ * Describes a controller failure that an operator can fix, such as a full disk, wrong permissions
+ * or directories restored from old backups. Rethrows any other error, because a process whose
+ * invariants are broken must exit immediately, without a controlled shutdown.
  */
-export function whyStopped(error: unknown): string {
+export function describeControllerFailure(error: unknown): string {
   if (error instanceof ContradictionError) {
-    const advice = "`sordini quorum recover` goes on from before it, or from another folder";
-    return `${error.message}, as after folders came back from old copies: ${advice}`;
+    return (
+      `${error.message}. This can happen after directories are restored from old backups. ` +
+      "Run `sordini quorum recover` to continue from an earlier entry or from another directory."
+    );
   }
   if (error instanceof NewerRecordError) return error.message;
-  const isDisks = error instanceof KeyValueStoreError || error instanceof FileError;
-  if (isDisks) return `${error.message}${adviceFor(error)}`;
+  const isDiskError = error instanceof KeyValueStoreError || error instanceof FileError;
+  if (isDiskError) return `${error.message}${adviceFor(error)}`;
   throw error;
 }
 
@@ -235,6 +239,6 @@ function createController(
       rebalanceIntervalMs: config.number("leader.imbalance.check.interval.seconds") * 1000,
     },
     planDefaults: { staticConfigs: config.settings },
-    onFailed: (error) => onFailed(`the controller stopped: ${whyStopped(error)}`),
+    onFailed: (error) => onFailed(`The controller stopped: ${describeControllerFailure(error)}`),
   });
 }

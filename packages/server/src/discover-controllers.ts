@@ -18,11 +18,12 @@ const retryPauseMs = 100;
 /**
  * Finds the node ids of the controllers in `controller.quorum.bootstrap.servers` (KIP-853).
  *
- * The result never contains this node, so an empty controller joins as an observer and cannot take
- * part in starting a second cluster. A controller that has data does not wait, because its log
- * names the voters and they may all be restarting; its result can be empty. Neither does a
- * broker that has stored the voters: the bootstrap servers may all have been replaced. Every other
- * node waits for one controller of a running cluster. Resolves to null if `stop` ends that wait.
+ * The result never contains this node, so an empty controller joins as an observer and cannot help
+ * to start a second cluster. A controller that has data does not wait, because its log lists the
+ * voters and they may all be restarting; its result can be empty. A broker that has stored the
+ * voters does not wait either, because the bootstrap servers may all have been replaced. Every
+ * other node waits for one controller of a running cluster. Resolves to null if `stop` aborts
+ * first.
  */
 export async function discoverControllers(
   config: ServerConfig,
@@ -59,7 +60,7 @@ export async function discoverControllers(
   return null;
 }
 
-/** The other controller that listens at `server`, or the reason why there is none. */
+/** Returns the other controller that listens at `server`, or the reason why there is none. */
 async function identifyController(server: Endpoint, ownId: number): Promise<Voter | string> {
   const address = formatEndpoint(server);
   try {

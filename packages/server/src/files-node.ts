@@ -11,7 +11,7 @@ import {
   type LockRefusal,
   type OpenMode,
 } from "@sordini/storage";
-import { lockFolder } from "./ports/folder-lock.ts";
+import { lockDirectory } from "./ports/folder-lock.ts";
 import { shortCalls } from "./ports/short-calls.ts";
 import { spareDescriptors } from "./ports/spare-descriptors.ts";
 
@@ -22,8 +22,8 @@ const read = promisify(fs.read);
 const writev = promisify(fs.writev);
 
 /**
- * Writes up to this size are done at once when the pages are warm: they take some 16 us, and a hop
- * to the thread pool and back takes 20 (performance notes, A3).
+ * Writes up to this size are synchronous. With a warm page cache they take about 16 us, while a
+ * round trip to the thread pool takes 20 us (performance notes, A3).
  */
 const syncWriteBytesMax = 64 * 1024;
 
@@ -35,13 +35,13 @@ const openFlags = {
   replace: O_RDWR | O_CREAT | O_TRUNC,
 } as const;
 
-/** The storage port on the operating system's files. */
+/** Implements the `Files` port with the operating system's file system. */
 export class NodeFiles implements Files {
   async open(path: string, mode: OpenMode): Promise<File> {
-    return new NodeFile(path, await translated(path, () => openFile(path, openFlags[mode])));
+    return new NodeFile(path, await withFileErrors(path, () => openFile(path, openFlags[mode])));
   }
 
-  // One directory's names and sizes are in memory or about to be; a hop for each would cost more.
+  // Directory entries are usually cached, so synchronous calls are cheaper than the thread pool.
   async list(directory: string): Promise<readonly DirectoryEntry[]> {
     try {
       const entries = await shortCalls.make(() =>
@@ -63,30 +63,31 @@ export class NodeFiles implements Files {
   }
 
   async makeDirectory(path: string): Promise<void> {
-    await translated(path, () => shortCalls.make(() => makeFolder(path)));
+    await withFileErrors(path, () => shortCalls.make(() => makeDirectorySync(path)));
   }
 
   async rename({ from, to }: { readonly from: string; readonly to: string }): Promise<void> {
-    await translated(from, () => fs.promises.rename(from, to));
+    await withFileErrors(from, () => fs.promises.rename(from, to));
   }
 
   async remove(path: string): Promise<void> {
-    await translated(path, () => fs.promises.rm(path, { recursive: true, force: true }));
+    await withFileErrors(path, () => fs.promises.rm(path, { recursive: true, force: true }));
   }
 
   async freeBytes(directory: string): Promise<number> {
-    const { bavail, bsize } = await translated(directory, () => fs.promises.statfs(directory));
+    const { bavail, bsize } = await withFileErrors(directory, () => fs.promises.statfs(directory));
     return bavail * bsize;
   }
 
   async totalBytes(directory: string): Promise<number> {
-    const { blocks, bsize } = await translated(directory, () => fs.promises.statfs(directory));
+    const { blocks, bsize } = await withFileErrors(directory, () => fs.promises.statfs(directory));
     return blocks * bsize;
   }
 
   async syncDirectory(directory: string): Promise<void> {
-    if (process.platform === "win32") return; // cannot be opened there; NTFS journals its entries
-    await translated(directory, async () => {
+    // Windows cannot open a directory, and NTFS journals its entries.
+    if (process.platform === "win32") return;
+    await withFileErrors(directory, async () => {
       const descriptor = await descriptorOf(directory, fs.constants.O_DIRECTORY);
       try {
         await fsync(descriptor);
@@ -96,12 +97,12 @@ export class NodeFiles implements Files {
     });
   }
 
-  /** See `lockFolder`. */
+  /** See `lockDirectory`. */
   async lock(directory: string): Promise<FileLock | LockRefusal> {
-    return translated(directory, async () => {
-      const locked = lockFolder(directory);
+    return withFileErrors(directory, async () => {
+      const locked = lockDirectory(directory);
       if ("heldBy" in locked) return locked;
-      return { release: () => translated(directory, async () => locked.release()) };
+      return { release: () => withFileErrors(directory, async () => locked.release()) };
     });
   }
 }
@@ -119,13 +120,13 @@ class NodeFile implements File {
     const sizeBytes = buffers.reduce((sum, buffer) => sum + buffer.length, 0);
     if (sizeBytes > syncWriteBytesMax) return this.#writeAsync({ buffers, position, sizeBytes });
     let rest = buffers;
-    let at = position;
+    let nextPosition = position;
     try {
       for (;;) {
-        const written = fs.writevSync(this.#descriptor, rest, at);
+        const written = fs.writevSync(this.#descriptor, rest, nextPosition);
         rest = withoutFirst(rest, written);
         if (rest.length === 0) return;
-        at += written;
+        nextPosition += written;
       }
     } catch (error) {
       throw fileErrorOf(this.#path, error);
@@ -136,7 +137,7 @@ class NodeFile implements File {
     const buffer = Buffer.allocUnsafeSlow(length);
     let filled = 0;
     while (filled < length) {
-      const { bytesRead } = await translated(this.#path, () =>
+      const { bytesRead } = await withFileErrors(this.#path, () =>
         read(this.#descriptor, buffer, filled, length - filled, position + filled),
       );
       if (bytesRead === 0) break;
@@ -146,16 +147,16 @@ class NodeFile implements File {
   }
 
   async sync(): Promise<void> {
-    await translated(this.#path, () => fdatasync(this.#descriptor));
+    await withFileErrors(this.#path, () => fdatasync(this.#descriptor));
   }
 
   async truncate(sizeBytes: number): Promise<void> {
-    await translated(this.#path, () => ftruncate(this.#descriptor, sizeBytes));
+    await withFileErrors(this.#path, () => ftruncate(this.#descriptor, sizeBytes));
   }
 
-  // At once: what was written stays in the page cache, and a hop to a thread takes far longer.
+  // Closing does not flush the page cache, so a synchronous call is faster than the thread pool.
   async close(): Promise<void> {
-    await translated(this.#path, async () => fs.closeSync(this.#descriptor));
+    await withFileErrors(this.#path, async () => fs.closeSync(this.#descriptor));
   }
 
   async #writeAsync(write: {
@@ -164,19 +165,22 @@ class NodeFile implements File {
     sizeBytes: number;
   }): Promise<void> {
     let rest = write.buffers;
-    let at = write.position;
+    let nextPosition = write.position;
     while (rest.length > 0) {
-      const { bytesWritten } = await translated(this.#path, () =>
-        writev(this.#descriptor, rest, at),
+      const { bytesWritten } = await withFileErrors(this.#path, () =>
+        writev(this.#descriptor, rest, nextPosition),
       );
       rest = withoutFirst(rest, bytesWritten);
-      at += bytesWritten;
+      nextPosition += bytesWritten;
     }
   }
 }
 
-/** Not by mkdir's own `recursive`, which never ends where nothing can be made, as in /proc. */
-function makeFolder(path: string): void {
+/**
+ * Creates a directory and its parents. The `recursive` option of mkdir is not used because it loops
+ * forever where nothing can be created, such as in /proc.
+ */
+function makeDirectorySync(path: string): void {
   try {
     fs.mkdirSync(path);
   } catch (error) {
@@ -184,18 +188,18 @@ function makeFolder(path: string): void {
     if (found?.isDirectory() === true) return;
     if (found !== undefined) throw new FileError("ENOTDIR", `${path}: not a directory`);
     if (codeOf(error) === "EEXIST") {
-      throw new FileError("ENOENT", `${path}: leads to ${fs.readlinkSync(path)}, where nothing is`);
+      throw new FileError("${path}: broken symbolic link to ${fs.readlinkSync(path)}", `${path}: leads to ${fs.readlinkSync(path)}, where nothing is`);
     }
     const parent = dirname(path);
     if (codeOf(error) !== "ENOENT" || fs.existsSync(parent)) throw error;
-    makeFolder(parent);
-    makeFolder(path);
+    makeDirectorySync(parent);
+    makeDirectorySync(path);
   }
 }
 
 /**
- * Opens a file. Anything else, such as a pipe, would hold the caller, or a thread, until somebody
- * writes to it.
+ * Opens a regular file. Other file types are rejected because reading a pipe, for example, would
+ * block until another process writes to it.
  */
 async function openFile(path: string, flags: number): Promise<number> {
   const descriptor = await descriptorOf(path, flags | fs.constants.O_NONBLOCK);
@@ -203,7 +207,7 @@ async function openFile(path: string, flags: number): Promise<number> {
     const found = fs.fstatSync(descriptor);
     if (found.isFile()) return descriptor;
     if (found.isDirectory()) throw new FileError("EISDIR", `${path}: is a directory`);
-    throw new FileError("NOT_A_FILE", `${path}: neither a file nor a folder`);
+    throw new FileError("${path}: not a regular file or directory", `${path}: neither a file nor a folder`);
   } catch (error) {
     fs.closeSync(descriptor);
     throw error;
@@ -214,7 +218,7 @@ function descriptorOf(path: string, flags: number): Promise<number> {
   return shortCalls.make(() => spareDescriptors.use(() => fs.openSync(path, flags)));
 }
 
-/** Of what a link names, if it names something: a link that leads nowhere is nobody's file. */
+/** Returns the stats of a file or of a link's target, or undefined if it does not exist. */
 function statOf(path: string, isLink: boolean): fs.Stats | undefined {
   try {
     return fs.statSync(path, { throwIfNoEntry: false });
@@ -224,7 +228,7 @@ function statOf(path: string, isLink: boolean): fs.Stats | undefined {
   }
 }
 
-/** What is left of `buffers` after their first `count` bytes; a full disk may take only a part. */
+/** Returns `buffers` without their first `count` bytes, for continuing after a partial write. */
 function withoutFirst(buffers: readonly Uint8Array[], count: number): readonly Uint8Array[] {
   let skipped = 0;
   for (const [index, buffer] of buffers.entries()) {
@@ -236,8 +240,8 @@ function withoutFirst(buffers: readonly Uint8Array[], count: number): readonly U
   return [];
 }
 
-/** What the file system refuses in `action`, as a FileError that names `path`. */
-export async function translated<T>(path: string, action: () => Promise<T>): Promise<T> {
+/** Runs `action` and converts any error to a FileError that names `path`. */
+export async function withFileErrors<T>(path: string, action: () => Promise<T>): Promise<T> {
   try {
     return await action();
   } catch (error) {

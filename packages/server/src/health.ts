@@ -10,28 +10,28 @@ import { ServerError } from "./server-error.ts";
 import { storedCluster } from "./stored-cluster.ts";
 
 /**
- * Asks the server that runs with these settings on this machine whether it is the node that they
- * name, and does its work: a broker that is unfenced and can write to its disks, a controller that
- * listens. Nobody has to repeat the ports of the settings in a health check. Resolves to null, or
- * to a sentence that says what is wrong; never rejects for what a user can mend.
+ * Checks the health of the local server that uses these settings, so that a health check need not
+ * repeat its ports. The server must have the configured identity. A broker must be unfenced and
+ * able to write to its disks, and a controller must be listening. Resolves to null if the server is
+ * healthy, and otherwise to a description of the problem, including configuration errors.
  */
-export async function askHealth(sources: ConfigSources, timeoutMs: number): Promise<string | null> {
+export async function checkServerHealth(sources: ConfigSources, timeoutMs: number): Promise<string | null> {
   try {
     const { config } = readConfig(sources);
     const clusterId = await clusterIdOf(config);
-    const answers = await Promise.all(
+    const problems = await Promise.all(
       listenersOfRoles(config).map(([role, listener]) =>
-        checkHealth(placeHere(listener), { nodeId: config.nodeId, clusterId, role }, timeoutMs),
+        checkHealth(localAddressOf(listener), { nodeId: config.nodeId, clusterId, role }, timeoutMs),
       ),
     );
-    return answers.find((answer) => answer !== null) ?? null;
+    return problems.find((problem) => problem !== null) ?? null;
   } catch (error) {
     if (!(error instanceof ConfigError) && !(error instanceof PropertiesError)) throw error;
     return error.message;
   }
 }
 
-/** As the settings or the folder say; null when neither does, or the folder is not ours to read. */
+/** Returns the configured or stored cluster id, or null if there is none or it is unreadable. */
 async function clusterIdOf(config: ServerConfig): Promise<Uuid | null> {
   if (config.clusterId !== null) return config.clusterId;
   try {
@@ -42,7 +42,7 @@ async function clusterIdOf(config: ServerConfig): Promise<Uuid | null> {
   }
 }
 
-/** One listener for each role: any of a role's listeners knows. */
+/** Returns one listener for each role, since all listeners of a role report the same health. */
 function listenersOfRoles(config: ServerConfig): (readonly [NodeRole, Listener])[] {
   return [
     ...config.brokerListeners.slice(0, 1).map((listener) => ["broker", listener] as const),
@@ -50,8 +50,8 @@ function listenersOfRoles(config: ServerConfig): (readonly [NodeRole, Listener])
   ];
 }
 
-function placeHere({ name, host, port }: Listener): { host: string; port: number } {
-  if (port === 0) throw new ConfigError(`listeners: the port of ${name} is known to nobody`);
+function localAddressOf({ name, host, port }: Listener): { host: string; port: number } {
+  if (port === 0) throw new ConfigError(`Cannot check listener ${name} because it uses port 0`);
   if (host === "0.0.0.0") return { host: "127.0.0.1", port };
   return { host: host === "::" ? "::1" : host, port };
 }

@@ -10,10 +10,10 @@ export { type RunningServer, startServer } from "./server.ts";
 export { ServerError } from "./server-error.ts";
 export { tuneProcess } from "./node-flags.ts";
 export {
-  examineFolders,
-  type ExaminedFolder,
-  type LockedFolders,
+  examineDirectories,
+  type ExaminedDirectory,
+  type LockedDirectories,
 } from "./recovery/examined-folder.ts";
 export { finishInterrupted } from "./recovery/finish-interrupted.ts";
 export { findInterrupted, type RecoveryMoves } from "./recovery/moves.ts";
-export { carryOut, planRecovery, type RecoveryPlan } from "./recovery/recover-quorum.ts";
+export { executeRecovery, planRecovery, type RecoveryPlan } from "./recovery/recover-quorum.ts";

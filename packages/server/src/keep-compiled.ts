@@ -1,12 +1,13 @@
-import { keepUsed } from "./compile-cache.ts";
+import { cacheExecutedCode } from "./compile-cache.ts";
 
 const flushMs = 1_000;
 
 /**
- * Writes what was loaded to the compile cache, once the process is idle: one that is killed later
- * never writes it at its end.
+ * Flushes the compile cache shortly after startup, because a process that is killed never flushes
+ * it on exit.
  */
-export function keepCompiled(): void {
-  setTimeout(keepUsed, flushMs).unref();
-  process.off("exit", keepUsed).once("exit", keepUsed); // if it is stopped before
+export function scheduleCompileCacheFlush(): void {
+  setTimeout(cacheExecutedCode, flushMs).unref();
+  // The process may exit before the timer fires.
+  process.off("exit", cacheExecutedCode).once("exit", cacheExecutedCode);
 }

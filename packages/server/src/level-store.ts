@@ -15,14 +15,14 @@ type Database = Level<Uint8Array, Uint8Array>;
 
 const files = new NodeFiles();
 
-/** Pairs fetched from LevelDB at once while iterating. */
+/** The number of key-value pairs that an iterator reads from LevelDB in one call. */
 const iteratePairsMax = 1_000;
 
 /**
- * A LevelDB directory. LevelDB hides some kinds of damage (docs/non-obvious.md): trust no content
- * that does not prove itself. What the file system refuses is thrown as a FileError.
+ * A LevelDB directory. LevelDB hides some kinds of corruption (docs/non-obvious.md), so callers
+ * must verify what they read. File system errors are thrown as FileError.
  */
-export class LevelStorePlace implements KeyValueStoreLocation {
+export class LevelStoreLocation implements KeyValueStoreLocation {
   readonly #path: string;
 
   constructor(path: string) {
@@ -30,11 +30,11 @@ export class LevelStorePlace implements KeyValueStoreLocation {
   }
 
   async open({ createIfMissing }: { createIfMissing: boolean }): Promise<KeyValueStore | null> {
-    // Without CURRENT LevelDB sees no store and would make a new one over what is there.
+    // Without the CURRENT file, LevelDB would create a new store over the existing data.
     if (!(await this.#has("CURRENT"))) {
       if (await this.#has("data")) {
-        const what = `the store in ${this.#path} has lost its file CURRENT`;
-        throw new KeyValueStoreError("CORRUPTED", what);
+        const message = `The CURRENT file of the store in ${this.#path} is missing`;
+        throw new KeyValueStoreError("CORRUPTED", message);
       }
       if (!createIfMissing) return null;
       await files.makeDirectory(this.#path);
@@ -48,35 +48,35 @@ export class LevelStorePlace implements KeyValueStoreLocation {
       await database.open();
     } catch (error) {
       const { code, message } = await this.#typed(error);
-      throw new KeyValueStoreError(code, `cannot open the store in ${this.#path}: ${message}`);
+      throw new KeyValueStoreError(code, `Cannot open the store in ${this.#path}: ${message}`);
     }
     return new LevelStore(database, (error) => this.#typed(error));
   }
 
   /**
-   * A file that is not there is proof of damage where the store still is. Where it is gone as a
-   * whole, its volume was taken away, or somebody has moved it.
+   * Converts a LevelDB error. A missing file means corruption only if the rest of the store still
+   * exists. If the whole store is gone, its volume was unmounted or the directory was moved.
    */
   async #typed(error: unknown): Promise<KeyValueStoreError> {
     const typed = typedError(error);
-    const isProof = typed.code !== "CORRUPTED" || (await this.#has("CURRENT"));
-    return isProof ? typed : new KeyValueStoreError("ENOENT", typed.message);
+    const isAccurate = typed.code !== "CORRUPTED" || (await this.#has("CURRENT"));
+    return isAccurate ? typed : new KeyValueStoreError("ENOENT", typed.message);
   }
 
-  /** Renames the folder: `log.damaged-20260131T235959Z` beside `log`. */
+  /** Renames the directory from `log` to a name such as `log.damaged-20260131T235959Z`. */
   async quarantine(): Promise<string | null> {
     if (!(await this.#has("CURRENT")) && !(await this.#has("data"))) return null;
     const directory = dirname(this.#path);
     const time = new Date().toISOString().replaceAll(/[-:]|\.\d+/g, "");
     const taken = new Set((await files.list(directory)).map(({ name }) => name));
-    const wanted = `${basename(this.#path)}.damaged-${time}`;
-    const name = firstFree(wanted, taken);
+    const preferred = `${basename(this.#path)}.damaged-${time}`;
+    const name = firstUnusedName(preferred, taken);
     await files.rename({ from: this.#path, to: `${directory}/${name}` });
     await files.syncDirectory(directory);
     return `${directory}/${name}`;
   }
 
-  /** Of a store that was never finished there may be a LOCK, a LOG and an empty manifest. */
+  /** A store whose creation was interrupted has no data, only LOCK, LOG and an empty manifest. */
   async #has(what: "CURRENT" | "data"): Promise<boolean> {
     const entries = await files.list(this.#path);
     return entries.some(({ name }) =>
@@ -85,9 +85,9 @@ export class LevelStorePlace implements KeyValueStoreLocation {
   }
 }
 
-function firstFree(wanted: string, taken: ReadonlySet<string>): string {
+function firstUnusedName(preferred: string, taken: ReadonlySet<string>): string {
   for (let number = 1; ; number++) {
-    const name = number === 1 ? wanted : `${wanted}-${number}`;
+    const name = number === 1 ? preferred : `${preferred}-${number}`;
     if (!taken.has(name)) return name;
   }
 }
@@ -95,7 +95,7 @@ function firstFree(wanted: string, taken: ReadonlySet<string>): string {
 class LevelStore implements KeyValueStore {
   readonly #database: Database;
   readonly #typedError: (error: unknown) => Promise<KeyValueStoreError>;
-  /** The newest batch. Each waits for the one before: LevelDB's threads keep no order. */
+  /** The latest write. Each write waits for the previous one because LevelDB may reorder them. */
   #written: Promise<void> = Promise.resolve();
 
   constructor(database: Database, typed: (error: unknown) => Promise<KeyValueStoreError>) {
@@ -126,14 +126,14 @@ class LevelStore implements KeyValueStore {
         ? ({ type: "put", key: operation.key, value: operation.value } as const)
         : ({ type: "del", key: operation.key } as const),
     );
-    // Level writes an empty batch nowhere, so there is nothing to sync for it either.
+    // Level skips an empty batch, so it does not sync anything either.
     const write = () => this.#typed(this.#database.batch(batch, { sync: true }));
     this.#written = this.#written.then(write);
     await this.#written;
   }
 
   async close(): Promise<void> {
-    await this.#written.catch(() => undefined); // whoever wrote was told
+    await this.#written.catch(() => undefined); // The caller of `batch` has received the error.
     await this.#typed(this.#database.close());
   }
 
@@ -154,11 +154,11 @@ class LevelStore implements KeyValueStore {
   }
 }
 
-/** Level wraps what LevelDB said as the cause of an error that says little. */
+/** Level wraps LevelDB's error in a generic one, so the details are in `cause`. */
 function typedError(error: unknown): KeyValueStoreError {
   if (!(error instanceof Error)) return new KeyValueStoreError("OTHER", String(error));
-  const told = error.cause instanceof Error ? error.cause : error;
-  return new KeyValueStoreError(codeOf(told), told.message);
+  const cause = error.cause instanceof Error ? error.cause : error;
+  return new KeyValueStoreError(codeOf(cause), cause.message);
 }
 
 function codeOf(error: Error): KeyValueStoreErrorCode {
@@ -166,13 +166,13 @@ function codeOf(error: Error): KeyValueStoreErrorCode {
   if (code === "LEVEL_LOCKED") return "LOCKED";
   if (code === "LEVEL_CORRUPTION") return "CORRUPTED";
   if (code === "LEVEL_DATABASE_NOT_OPEN" || code === "LEVEL_ITERATOR_NOT_OPEN") return "CLOSED";
-  return systemErrors.find(([words]) => error.message.includes(words))?.[1] ?? "OTHER";
+  return systemErrors.find(([text]) => error.message.includes(text))?.[1] ?? "OTHER";
 }
 
-/** LevelDB gives the system's error as its words alone (strerror). */
+/** LevelDB reports a system error only as its strerror text. */
 const systemErrors: readonly (readonly [string, KeyValueStoreErrorCode])[] = [
   ["Corruption:", "CORRUPTED"],
-  ["No such file or directory", "CORRUPTED"], // a file that CURRENT or the manifest names
+  ["No such file or directory", "CORRUPTED"], // CURRENT or the manifest names a missing file.
   ["No space left on device", "ENOSPC"],
   ["Disk quota exceeded", "ENOSPC"],
   ["Too many open files", "EMFILE"],

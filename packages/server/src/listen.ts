@@ -2,17 +2,17 @@ import type { LogSink } from "@sordini/base";
 import type { Listener } from "@sordini/configs";
 import type { Endpoint } from "@sordini/broker";
 import { GrpcServer } from "@sordini/grpc-listener";
-import { opennessOf } from "./config/peer-places.ts";
+import { isLoopback } from "./config/machine.ts";
 import { serveBothProtocols } from "./connections/both-protocols.ts";
 import { type ConnectionPool, Acceptor } from "./connections/acceptor.ts";
 import { LazyKafkaServer } from "./connections/lazy-kafka-server.ts";
 import type { ListenerContext } from "./connections/listener-context.ts";
 import { ServerError } from "./server-error.ts";
 
-/** A listener that is open, and who serves what arrives there. */
+/** An open listener and the servers that handle its connections. */
 export interface OpenListener extends Listener {
   readonly server: GrpcServer;
-  /** Null where no clients are expected. */
+  /** Null on a listener that does not serve clients. */
   readonly kafka: LazyKafkaServer | null;
   readonly acceptor: Acceptor;
 }
@@ -26,9 +26,11 @@ export interface ListenOptions {
 }
 
 /**
- * Listens everywhere or nowhere: a server for each listener, since clients are told the endpoints
- * of the one through which they came. Port 0 is replaced by the kernel's choice, in the
- * advertisement too. Add the services in the same turn: a call that finds none is refused. Throws
+ * Opens all listeners, or none if one fails. Each listener has its own server because clients
+ * receive the endpoints of the listener that they connected to. Port 0 is replaced by the port that
+ * the kernel chose, in the advertised address too.
+ *
+ * The caller must add the services in the same event-loop tick, or early calls are rejected. Throws
  * ServerError.
  */
 export async function openListeners(
@@ -37,35 +39,35 @@ export async function openListeners(
 ): Promise<OpenListener[]> {
   const results = await Promise.allSettled(listeners.map((listener) => open(listener, options)));
   const opened = results.flatMap((each) => (each.status === "fulfilled" ? [each.value] : []));
-  const refused = results.find((each) => each.status === "rejected");
-  if (refused === undefined) return opened;
+  const failed = results.find((each) => each.status === "rejected");
+  if (failed === undefined) return opened;
   closeListeners(opened);
-  throw refused.reason as Error;
+  throw failed.reason as Error;
 }
 
 async function open(listener: Listener, options: ListenOptions): Promise<OpenListener> {
   const { name, host, advertised } = listener;
   const { listenerContext, audienceOf } = options;
   const audience = audienceOf(listener);
-  const areClients = audience !== "peers";
+  const servesClients = audience !== "peers";
   const { budgets, log, idleMsMax } = listenerContext;
   const server = new GrpcServer({
     log,
     budgets,
-    ...(areClients ? { idleMsMax } : { isForPeers: true }),
+    ...(servesClients ? { idleMsMax } : { isForPeers: true }),
   });
-  const kafka = areClients ? new LazyKafkaServer({ listener: name, ...listenerContext }) : null;
+  const kafka = servesClients ? new LazyKafkaServer({ listener: name, ...listenerContext }) : null;
   const pools = poolsOf(audience, { server, kafka }, listenerContext);
   try {
     const acceptor = await Acceptor.open({ host, port: listener.port }, pools);
     const { port } = acceptor;
-    const told = advertised?.port === 0 ? { ...advertised, port } : advertised;
-    log.info("listens", { listener: name, host, port, advertised: told });
-    return { ...listener, port, advertised: told, server, kafka, acceptor };
+    const published = advertised?.port === 0 ? { ...advertised, port } : advertised;
+    log.info("Listening", { listener: name, host, port, advertised: published });
+    return { ...listener, port, advertised: published, server, kafka, acceptor };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    const place = `${name}://${host}:${listener.port}`;
-    throw new ServerError(`cannot listen on ${place}: ${message}: ${cureOf(code, host)}`);
+    const address = `${name}://${host}:${listener.port}`;
+    throw new ServerError(`Cannot listen on ${address}: ${message}. ${listenAdvice(code, host)}`);
   }
 }
 
@@ -82,42 +84,46 @@ function poolsOf(
     serve: serveBothProtocols({ grpc: server, kafka }, shared),
   };
   if (audience === "clients") return [clients];
-  // Followers still get in when clients have reached max.connections.
+  // Followers can still connect when clients have reached max.connections.
   const serveOverflow = serveBothProtocols({ grpc: { serve: servePeer }, kafka: null }, shared);
   return [clients, { quota: shared.peers, serve: serveOverflow }];
 }
 
-function cureOf(code: string | undefined, host: string): string {
-  const elsewhere =
-    "listen on 0.0.0.0 or on an address of this machine; where others find it is for " +
-    "`advertised.listeners` to say";
+function listenAdvice(code: string | undefined, host: string): string {
+  const bindAdvice =
+    "Listen on 0.0.0.0 or a local address, and put the public address in `advertised.listeners`.";
   switch (code) {
     case "EMFILE":
     case "ENFILE":
-      return "this process may open too few files (see `ulimit -n`)";
+      return "Raise the limit on open files (see `ulimit -n`).";
     case "EADDRINUSE":
-      return "is another program using the port? Stop it, or change `listeners`";
+      return "Stop the program that is using the port, or change `listeners`.";
     case "EADDRNOTAVAIL":
-      return `no interface of this machine has the address ${host}: ${elsewhere}`;
+      return `No interface of this machine has the address ${host}. ${bindAdvice}`;
     case "ENOTFOUND":
     case "EAI_AGAIN":
-      return `the name ${host} cannot be resolved here: ${elsewhere}`;
+      return `The host name ${host} cannot be resolved. ${bindAdvice}`;
     case "EACCES":
-      return "this user may not listen there: take a port from 1024 on in `listeners`";
+      return "This user may not bind that port. Use port 1024 or higher in `listeners`.";
     default:
-      return "change `listeners`";
+      return "Check `listeners`.";
   }
 }
 
-/** Those for peers that other machines get to: once, at the start. */
-export function warnOfOpenListeners(listeners: readonly OpenListener[], log: LogSink): void {
-  for (const listener of listeners) {
-    const openness = opennessOf(listener);
-    if (openness !== null) log.warn(openness);
+/** Logs a warning for each of the given peer listeners that other machines can reach. */
+export function warnAboutExposedListeners(listeners: readonly OpenListener[], log: LogSink): void {
+  for (const { name, host, port } of listeners) {
+    if (isLoopback(host)) continue;
+    log.warn("A listener for traffic between nodes is open to the network without authentication", {
+      listener: name,
+      host,
+      port,
+      advice: "Allow only trusted machines to reach it",
+    });
   }
 }
 
-/** Ends every connection at once. */
+/** Closes the listeners and all their connections immediately. */
 export function closeListeners(listeners: readonly OpenListener[]): void {
   for (const { server, kafka, acceptor } of listeners) {
     acceptor.close();
@@ -126,8 +132,8 @@ export function closeListeners(listeners: readonly OpenListener[]): void {
   }
 }
 
-/** Where the listeners really are. */
-export function placesOf(
+/** Returns the addresses that the listeners are bound to. */
+export function boundEndpointsOf(
   listeners: readonly OpenListener[],
 ): (Endpoint & { readonly name: string })[] {
   return listeners.map(({ name, host, port }) => ({ name, host, port }));

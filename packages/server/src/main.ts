@@ -1,5 +1,5 @@
-// What bin/server.js runs, a server process of its own: the same as `sordini server` without the
-// other commands in memory. Used where many processes start, such as `sordini dev` and the tests.
+// The entry point that bin/server.js loads. It behaves like `sordini server` but does not load the
+// other commands, which saves memory when `sordini dev` or a test starts many processes.
 import type { Socket } from "node:net";
 import { parseArgs } from "node:util";
 import { runServer } from "./run-server.ts";
@@ -17,16 +17,17 @@ if (values.config === undefined) {
   );
   process.exit(2);
 }
-// Whoever holds our standard input is gone, perhaps killed: a test's server must not outlive it.
+// Stdin closes when the parent process dies. A server started by a test must not outlive it.
 if (values["end-with-stdin"] === true) {
   const stdin = process.stdin as Socket;
   stdin.resume();
   stdin.unref();
   stdin.once("close", () => process.exit(1));
 }
-process.exitCode = 1; // should the event loop run dry before the server has ended
+process.exitCode = 1; // This applies if the event loop empties before the server has stopped.
 void runServer({
   configFile: values.config,
   overrides: values.override ?? [],
   environment: process.env,
-}).then((code) => process.exit(code)); // after a failed start, what was opened would keep it alive
+// After a failed start, open handles would keep the process alive.
+}).then((code) => process.exit(code));

@@ -1,32 +1,33 @@
-// A server in a small container. V8 sizes its heap by the container's limit, but lets dead Buffers,
-// which lie outside of the heap, pile up to 100 MB and more whatever the limit is: under load the
-// kernel would kill a node of 256 MB whose memory is half garbage. So we ask for the collection.
-// Rejected: other V8 flags for small containers, since the image's command cannot know the limit.
+// This module keeps a server within the memory limit of a small container. V8 sizes its heap by
+// that limit, but lets dead Buffers, which are outside the heap, grow beyond 100 MB. Under load,
+// the kernel would kill a 256 MB node whose memory is half garbage, so the server triggers
+// collections itself. V8 flags cannot solve this because the image's command does not know the
+// limit.
 import { getHeapStatistics, setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 
-/** From here on V8's own pace leaves room enough, and nothing is watched. */
+/** With a limit of at least this size, V8 collects often enough on its own. */
 const ampleBytes = 1 << 30;
-/** At 500 MB/s, 10 MB of Buffers are made between two checks. */
+/** At 500 MB/s, the server allocates 10 MB of Buffers between two checks. */
 const checkMs = 20;
 
-/** What the container (the cgroup) of this process may use; Infinity or huge without a limit. */
+/** Returns the cgroup memory limit, which is Infinity or very large if there is none. */
 export function memoryLimitBytes(): number {
   return process.constrainedMemory() || Number.POSITIVE_INFINITY;
 }
 
-/** The memory of a process. */
+/** The memory usage and garbage collector of a process. */
 export interface Memory {
   readonly limitBytes: number;
   residentBytes(): number;
-  /** Of Buffers, alive or not yet collected. */
+  /** Returns the size of all Buffers, including those that are dead but not yet collected. */
   externalBytes(): number;
   collect(): void;
 }
 
 /**
- * From now on, collects garbage whenever half of the limit is in use and Buffers have grown
- * by a tenth of it. Growth, not size: Buffers that are alive cause one collection, not one a check.
+ * Starts a timer that collects garbage whenever half of the limit is in use and Buffers have grown
+ * by a tenth of the limit. It measures growth so that live Buffers trigger only one collection.
  */
 export function collectWithinLimit(memory: Memory = processMemory()): void {
   if (memory.limitBytes >= ampleBytes) return;
@@ -48,11 +49,11 @@ function processMemory(): Memory {
     residentBytes: () => process.memoryUsage.rss(),
     externalBytes: () => getHeapStatistics().external_memory,
     collect: () => {
-      // Not at the start: after a change of flags V8 rejects what the compile cache holds.
+      // The flag is set lazily because V8 rejects the compile cache after its flags change.
       if (collect === undefined) setFlagsFromString("--expose-gc");
       collect ??= runInNewContext("gc") as NonNullable<typeof collect>;
       collect();
-      // Another thread frees the Buffers, and the next collection, however small, waits for it.
+      // Another thread frees the Buffers. A second, minor collection waits for that thread.
       collect({ type: "minor" });
     },
   };

@@ -1,6 +1,6 @@
 import { setFlagsFromString } from "node:v8";
 
-/** Node 22 does not have the regression below, and refuses to start with the flag against it. */
+/** Node 22 does not have the regression described below, and rejects the flag that avoids it. */
 const needsTuning = Number.parseInt(process.versions.node) >= 24;
 
 const collectorFlags = [
@@ -9,22 +9,22 @@ const collectorFlags = [
 ];
 
 /**
- * How Node should be started for a server. Node 24 answers every 64 MB of new Buffers with a full
- * collection of the heap (nodejs/node 61967, 63863), ten a second under load. Counted with the rest
- * of the heap, and with a first limit that leaves them room, they cost 40 % less CPU a byte, for
- * some 80 MB of memory under load and none when idle (docs/non-obvious.md). The young generation
- * is held to the size that it has in Node 22: one burst would grow it by 100 MB, which then stay.
+ * The Node flags for a server process. Node 24 runs a full garbage collection for every 64 MB of
+ * new Buffers (nodejs/node 61967, 63863), which is ten per second under load. Counting Buffers
+ * towards the heap limit, and raising the initial limit, saves 40% of the CPU time per byte. It
+ * costs about 80 MB under load and nothing when idle (docs/non-obvious.md). The young generation is
+ * limited to its size in Node 22, because one burst would permanently grow it by 100 MB.
  */
 export const serverNodeFlags: readonly string[] = needsTuning
   ? [...collectorFlags, "--max-semi-space-size=16"]
   : [];
 
-/** For a process that was started without the flags: sets the one that still works then. */
+/** Sets the one server flag that still takes effect after the process has started. */
 export function tuneProcess(): void {
   if (needsTuning) setFlagsFromString("--external-memory-accounted-in-global-limit");
 }
 
-/** Those of Node's own modules that every server needs, and that take long to compile. */
+/** The built-in modules that every server needs and that are slow to compile. */
 const builtins = [
   "assert",
   "cluster",
@@ -40,9 +40,9 @@ const builtins = [
 ];
 
 /**
- * Loads Node's own modules before anybody imports them. Node carries them compiled, but V8 takes
- * that code only under its default flags, and compiling them anew is a tenth of a server's start.
- * So our flags are taken back for that moment; the heap has been sized by then.
+ * Loads the built-in modules before they are imported. Node ships them precompiled, but V8 accepts
+ * that code only under its default flags, and recompiling takes a tenth of the startup time. This
+ * function therefore resets the server flags while it loads them. The heap is already sized.
  */
 export function preloadBuiltins(): void {
   if (!needsTuning || !serverNodeFlags.every((flag) => process.execArgv.includes(flag))) return;
@@ -52,13 +52,13 @@ export function preloadBuiltins(): void {
 }
 
 /**
- * Replaces this process by itself with the flags, where it was started without them: same process
- * id, same arguments. Where the system has no such call it goes on as it is.
+ * Re-executes this process with the server flags if any are missing, keeping its process id and
+ * arguments. Does nothing on platforms without execve.
  */
 export function restartWithServerFlags(): void {
   const missing = serverNodeFlags.filter((flag) => !process.execArgv.includes(flag));
   if (missing.length === 0 || process.execve === undefined) return;
   const args = [...missing, ...process.execArgv, ...process.argv.slice(1)];
-  process.removeAllListeners("warning"); // the call is stable enough to replace a process
+  process.removeAllListeners("warning"); // Suppresses the warning that execve is experimental.
   process.execve(process.execPath, [process.execPath, ...args], process.env);
 }

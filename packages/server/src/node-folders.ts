@@ -4,25 +4,25 @@ import type { ServerConfig } from "./config/server-config.ts";
 import { NodeFiles } from "./files-node.ts";
 import { ServerError } from "./server-error.ts";
 
-/** All that a node keeps on disk, locked: nobody else opens, reads or makes anything in it. */
-export interface NodeFolders {
-  /** Of the metadata log. */
+/** A node's data directories, locked against use by other processes. */
+export interface NodeDirectories {
+  /** The directory of the metadata log. */
   readonly metadata: string;
-  /** Of the first folder, which is that of the logs wherever there is a broker. */
+  /** The lock on the first directory, which on a broker is the log directory. */
   readonly logLock: FileLock;
-  /** When the last byte is written. */
+  /** Releases the locks. Call it only after the last write has completed. */
   release(): Promise<void>;
 }
 
 /**
- * Makes the folders where there are none and locks them: the first thing that a start does, and the
- * last thing that an end undoes. Throws ServerError when another process has one of them.
+ * Creates any missing data directories and locks them. A server does this first at startup and
+ * releases the locks last at shutdown. Throws ServerError if another process holds a lock.
  */
-export async function lockNodeFolders(config: ServerConfig): Promise<NodeFolders> {
+export async function lockNodeDirectories(config: ServerConfig): Promise<NodeDirectories> {
   const { logDirectory, isBroker, isController } = config;
-  const metadata = metadataFolderOf(config);
-  const keepsLogs = isBroker || metadata === metadataFolderIn(logDirectory);
-  const folders = [
+  const metadata = metadataDirectoryOf(config);
+  const keepsLogs = isBroker || metadata === defaultMetadataDirectory(logDirectory);
+  const directories = [
     ...(keepsLogs ? [resolve(logDirectory)] : []),
     ...(isController ? [metadata] : []),
   ];
@@ -31,7 +31,7 @@ export async function lockNodeFolders(config: ServerConfig): Promise<NodeFolders
     for (const lock of locks.splice(0).toReversed()) await lock.release();
   };
   try {
-    for (const folder of new Set(folders)) locks.push(await lockOne(folder));
+    for (const directory of new Set(directories)) locks.push(await lockOne(directory));
   } catch (error) {
     await release();
     throw error;
@@ -39,21 +39,21 @@ export async function lockNodeFolders(config: ServerConfig): Promise<NodeFolders
   return { metadata, logLock: locks[0] as FileLock, release };
 }
 
-/** Where a controller with these settings keeps the metadata log. */
-export function metadataFolderOf({ logDirectory, metadataDirectory }: ServerConfig): string {
-  return metadataDirectory === null ? metadataFolderIn(logDirectory) : resolve(metadataDirectory);
+/** Returns the directory in which a controller with these settings stores the metadata log. */
+export function metadataDirectoryOf({ logDirectory, metadataDirectory }: ServerConfig): string {
+  return metadataDirectory === null ? defaultMetadataDirectory(logDirectory) : resolve(metadataDirectory);
 }
 
-function metadataFolderIn(logDirectory: string): string {
+function defaultMetadataDirectory(logDirectory: string): string {
   return resolve(logDirectory, "__cluster_metadata-0");
 }
 
-async function lockOne(folder: string): Promise<FileLock> {
+async function lockOne(directory: string): Promise<FileLock> {
   const files = new NodeFiles();
-  await files.makeDirectory(folder);
-  const locked = await files.lock(folder);
+  await files.makeDirectory(directory);
+  const locked = await files.lock(directory);
   if (!("heldBy" in locked)) return locked;
   throw new ServerError(
-    `${folder} is in use by ${locked.heldBy}: stop that one first, or name another folder`,
+    `${directory} is in use by ${locked.heldBy}. Stop that process, or use another directory.`,
   );
 }

@@ -14,7 +14,7 @@ import { descriptorShares } from "./ports/descriptors.ts";
 import { systemRng } from "./ports/random.ts";
 import { systemClock, systemTimers } from "./ports/time.ts";
 
-/** Nothing is appended offline, so none of it is ever asked for. */
+/** These values are never used because offline tools do not append. */
 const config: LogConfig = {
   segmentBytesMax: 1 << 30,
   segmentAgeMsMax: Number.MAX_SAFE_INTEGER,
@@ -26,19 +26,19 @@ const config: LogConfig = {
 };
 
 /**
- * The logs of a node that does not run, for tools: opened as its next start would do it, recovery
- * included, and locked meanwhile. Nothing is made in a folder that is no node's.
+ * Locks and opens the logs of a stopped node for offline tools, running the same recovery as a
+ * start. Returns a failure, and creates nothing, if `directory` is not a log directory.
  */
 export async function openLogsOffline(
   directory: string,
   log: LogSink,
 ): Promise<LogDirectory | Failure> {
   const files = new NodeFiles();
-  const kafkas = await findKafkaLogs(files, directory);
-  if (kafkas !== null) return failure("KAFKA_STORAGE_ERROR", kafkaLogsMessage(directory, kafkas));
+  const kafkaLogs = await findKafkaLogs(files, directory);
+  if (kafkaLogs !== null) return failure("KAFKA_STORAGE_ERROR", kafkaLogsMessage(directory, kafkaLogs));
   const meta = await readMetaProperties(files, directory);
   if (meta === null) {
-    const message = `${directory} is no log directory: name one that log.dirs names`;
+    const message = `${directory} is not a log directory. Use a path from log.dirs.`;
     return failure("KAFKA_STORAGE_ERROR", message);
   }
   if (isFailure(meta)) return meta;

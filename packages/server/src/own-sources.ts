@@ -1,10 +1,10 @@
 import { type ResolveFnOutput, registerHooks } from "node:module";
 
 /**
- * Tells Node where our sources are: `./x.ts` is that file beside its importer, and a package of
- * ours is where it was found first. To find that out Node looks for links and package.json files
- * around each of 300 modules, which is a sixth of a server's start (docs/non-obvious.md). What is
- * loaded is the same; what is built into plain JavaScript is resolved as ever.
+ * Registers a fast module resolver for Sordini's sources. It resolves `./x.ts` relative to the
+ * importer and caches the location of each `@sordini` package. Node's resolver checks symbolic
+ * links and package.json files for each of 300 modules, which takes a sixth of the startup time
+ * (docs/non-obvious.md). The same modules are loaded, and JavaScript files are resolved as usual.
  */
 export function resolveOwnSources(): void {
   const packages = new Map<string, ResolveFnOutput>();

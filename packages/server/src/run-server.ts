@@ -1,11 +1,11 @@
 import { setImmediate, setTimeout } from "node:timers/promises";
 import type { LogSink } from "@sordini/base";
-import { keepLoaded } from "./compile-cache.ts";
+import { cacheLoadedCode } from "./compile-cache.ts";
 import { ConfigError } from "./config/load.ts";
 import { PropertiesError } from "./config/properties.ts";
 import { type ConfigSources, readConfigResolvingHosts } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
-import { keepCompiled } from "./keep-compiled.ts";
+import { scheduleCompileCacheFlush } from "./keep-compiled.ts";
 import { collectWithinLimit } from "./memory-limit.ts";
 import { tuneProcess } from "./node-flags.ts";
 import { LineOutput } from "./ports/line-output.ts";
@@ -14,15 +14,14 @@ import { type RunningServer, startServer } from "./server.ts";
 import { ServerError } from "./server-error.ts";
 import { listenForStop, whenStopped } from "./stop-signals.ts";
 
-/** Controlled shutdown gives up after this long: what orchestrators wait before they kill. */
+/** The timeout of a controlled shutdown. Orchestrators typically kill a process after this time. */
 const shutdownMsMax = 30_000;
-/** Between two attempts to start anew. */
+/** The delay between two attempts to restart. */
 const restartRetryMs = 5_000;
 
 /**
- * Runs a server until SIGTERM, SIGINT or SIGHUP. Prints one line on stdout once it serves, log
- * lines and errors on stderr. Resolves to the exit code: 0 after a clean shutdown, 1 after an
- * error.
+ * Runs a server until SIGTERM, SIGINT or SIGHUP. Prints one line to stdout when the server is
+ * ready, and logs to stderr. Resolves to the exit code: 0 after a clean shutdown, 1 after an error.
  */
 export async function runServer(sources: ConfigSources): Promise<number> {
   tuneProcess();
@@ -34,25 +33,25 @@ export async function runServer(sources: ConfigSources): Promise<number> {
     const { config, notices } = await readConfigResolvingHosts(sources);
     const level = config.text("sordini.log.level");
     const log = createLog(stderr, { level, nodeId: config.nodeId });
-    for (const { level, text } of notices) log[level](text);
-    await setImmediate(); // a signal that came while modules were loaded is heard now
+    for (const { level, logMessage } of notices) log[level](logMessage);
+    await setImmediate(); // Handles a signal that arrived while the modules were loading.
     if (stop.aborted) return 0;
-    const reason = await runToTheEnd(() => runOnce({ config, log, stop, output }), { log, stop });
+    const reason = await runWithRestarts(() => runOnce({ config, log, stop, output }), { log, stop });
     if (reason === null) return 0;
     stderr.write(`sordini: ${reason}\n`);
     return 1;
   } catch (error) {
-    if (!isUsersMistake(error)) throw error;
+    if (!isOperatorError(error)) throw error;
     stderr.write(`sordini: ${(error as Error).message}\n`);
     return 1;
   }
 }
 
-/** Where a server's words go, also its last ones. */
+/** Opens stdout and stderr, and flushes stderr when the process exits. */
 function openOutput(): Output {
   const stdout = new LineOutput({ descriptor: 1 });
   const stderr = new LineOutput({ descriptor: 2 });
-  process.once("exit", () => stderr.lastWords());
+  process.once("exit", () => stderr.flushBeforeExit());
   return { stdout, stderr };
 }
 
@@ -62,43 +61,43 @@ interface Output {
 }
 
 /**
- * Runs a server, and anew as often as it wants. Resolves to null once it was stopped, else to why
- * it cannot go on. Throws what the first start throws: later ones are tried again, since who had
- * waited for room may find that somebody else has taken it meanwhile (docs/adr/0018).
+ * Runs a server and restarts it whenever it requests that. Resolves to null once it is stopped, or
+ * to the reason for a fatal failure. An error in the first start is thrown. A failed restart is
+ * retried, because the disk space that triggered it may have been used up again (docs/adr/0018).
  */
-export async function runToTheEnd(
+export async function runWithRestarts(
   run: () => Promise<ServerEnd>,
-  { log, stop, retryMs = restartRetryMs }: RunToTheEndOptions,
+  { log, stop, retryMs = restartRetryMs }: RestartOptions,
 ): Promise<string | null> {
   for (let isFirst = true; !stop.aborted; ) {
     try {
       const end = await run();
       if (end.kind === "stopped") return null;
       if (end.kind === "failed") return end.reason;
-      log.warn("starts anew", { reason: end.reason });
+      log.warn("Restarting the server", { reason: end.reason });
       isFirst = false;
     } catch (error) {
       if (isFirst || !(error instanceof ServerError)) throw error;
-      log.warn("cannot start anew yet", { reason: error.message, againInMs: retryMs });
+      log.warn("Failed to restart the server; retrying", { reason: error.message, retryMs });
       const pause = setTimeout(retryMs, undefined, { signal: stop });
-      await pause.catch(() => undefined); // the loop looks whether it was stopped
+      await pause.catch(() => undefined); // The loop condition handles the abort.
     }
   }
   return null;
 }
 
-interface RunToTheEndOptions {
+interface RestartOptions {
   readonly log: LogSink;
   readonly stop: AbortSignal;
   readonly retryMs?: number;
 }
 
-/** How a server came to its end. */
+/** The reason why a server stopped. */
 export type ServerEnd =
   | { readonly kind: "stopped" }
   | { readonly kind: "failed" | "restart"; readonly reason: string };
 
-/** From a start to the end of what was started; throws what a user can mend. */
+/** Starts a server, waits until it must stop, and shuts it down. Throws ServerError. */
 async function runOnce({ config, log, stop, output }: ServerRun): Promise<ServerEnd> {
   const server = await startServer(config, { log, stop });
   if (server === null) return { kind: "stopped" };
@@ -107,18 +106,18 @@ async function runOnce({ config, log, stop, output }: ServerRun): Promise<Server
     server.failed.then((reason) => ({ kind: "failed", reason }) as const),
     server.wantsRestart.then((reason) => ({ kind: "restart", reason }) as const),
   ]);
-  const serves = await Promise.race([server.ready.then(() => true), ended.then(() => false)]);
-  if (serves) {
-    keepLoaded(); // at once: the servers of a short test are killed within their first second
+  const isReady = await Promise.race([server.ready.then(() => true), ended.then(() => false)]);
+  if (isReady) {
+    cacheLoadedCode(); // This cannot wait, because short tests kill their servers within a second.
     output.stdout.write(`${servingLine(server)}\n`);
-    keepCompiled();
+    scheduleCompileCacheFlush();
   }
   const end = await ended;
   const startMs = performance.now();
-  log.info("stopping", { reason: end.kind === "stopped" ? stop.reason : end.reason });
+  log.info("Stopping the server", { reason: end.kind === "stopped" ? stop.reason : end.reason });
   await shutDown(server, output.stderr);
-  // What is not followed by this was killed.
-  log.info("stopped", { afterMs: Math.round(performance.now() - startMs) });
+  // If this line is missing from the log, the process was killed.
+  log.info("Stopped the server", { afterMs: Math.round(performance.now() - startMs) });
   return end;
 }
 
@@ -130,20 +129,20 @@ interface ServerRun {
 }
 
 function servingLine({ clusterId, nodeId, endpoints }: RunningServer): string {
-  const places = endpoints.map(({ name, host, port }) => `${name}://${host}:${port}`).join(" ");
-  return `sordini node ${nodeId} of cluster ${clusterId} serves ${places}`;
+  const addresses = endpoints.map(({ name, host, port }) => `${name}://${host}:${port}`).join(" ");
+  return `sordini node ${nodeId} of cluster ${clusterId} is serving ${addresses}`;
 }
 
 async function shutDown(server: RunningServer, stderr: LineOutput): Promise<void> {
-  const tooLate = globalThis.setTimeout(() => {
-    stderr.write(`sordini: no clean shutdown within ${shutdownMsMax} ms, giving up\n`);
+  const timeout = globalThis.setTimeout(() => {
+    stderr.write(`sordini: Shutdown did not complete within ${shutdownMsMax} ms; exiting\n`);
     process.exit(1);
   }, shutdownMsMax);
   await server.stop();
-  clearTimeout(tooLate);
+  clearTimeout(timeout);
 }
 
-function isUsersMistake(error: unknown): boolean {
+function isOperatorError(error: unknown): boolean {
   return (
     error instanceof ConfigError || error instanceof PropertiesError || error instanceof ServerError
   );

@@ -1,4 +1,4 @@
-/** The server cannot start or go on for a reason that a person can mend; the message says which. */
+/** A problem that stops the server and that an operator can fix. It is printed without a stack. */
 export class ServerError extends Error {
   override readonly name = "ServerError";
 }

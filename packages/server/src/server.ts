@@ -15,7 +15,7 @@ import { createListenerContext } from "./connections/listener-context.ts";
 import { ControllerNode } from "./controller-node.ts";
 import { discoverControllers } from "./discover-controllers.ts";
 import { NodeFiles } from "./files-node.ts";
-import { lockNodeFolders, type NodeFolders } from "./node-folders.ts";
+import { lockNodeDirectories, type NodeDirectories } from "./node-directories.ts";
 import type { ServerLog } from "./ports/log.ts";
 import { systemRng } from "./ports/random.ts";
 import { spareDescriptors } from "./ports/spare-descriptors.ts";
@@ -24,44 +24,44 @@ import { ServerError } from "./server-error.ts";
 export interface RunningServer {
   readonly nodeId: number;
   readonly clusterId: Uuid;
-  /** Where the listeners really are: port 0 was replaced by the kernel's choice. */
+  /** The addresses that the listeners are bound to, with port 0 replaced by the actual port. */
   readonly endpoints: readonly (Endpoint & { readonly name: string })[];
-  /** Resolves once the server does its work: the broker is unfenced, the controller listens. */
+  /** Resolves once the broker is unfenced and the controller is listening. */
   readonly ready: Promise<void>;
-  /** Resolves to the reason when the server can no longer go on safely. Never rejects. */
+  /** Resolves to the reason when the server cannot safely continue. Never rejects. */
   readonly failed: Promise<string>;
-  /** Resolves to the reason when the server should be stopped and started anew. Never rejects. */
+  /** Resolves to the reason when the server needs a restart. Never rejects. */
   readonly wantsRestart: Promise<string>;
-  /** Controlled shutdown. */
+  /** Performs a controlled shutdown. */
   stop(): Promise<void>;
 }
 
 /**
- * Starts the roles that the settings name, in this process. Null when `stop` ended the wait for the
- * other nodes of a new cluster. Throws ServerError when a port is in use or a folder is locked,
- * damaged or another cluster's.
+ * Starts the configured roles in this process. Resolves to null if `stop` aborts while the node
+ * waits for the controllers. Throws ServerError if a port is in use, or if a directory is locked,
+ * corrupt or belongs to another cluster.
  */
 export async function startServer(
   config: ServerConfig,
   { log, stop }: { readonly log: ServerLog; readonly stop: AbortSignal },
 ): Promise<RunningServer | null> {
-  const folders = await withoutStack(() => takeFolders(config));
+  const directories = await withFileAdvice(() => acquireDirectories(config));
   try {
     const voters =
       config.voters.length > 0
         ? config.voters
-        : await withoutStack(() => discoverControllers(config, { log, stop }));
-    const server = voters && (await startIn(folders, { ...config, voters }, { log, stop }));
-    if (server === null) await folders.release();
+        : await withFileAdvice(() => discoverControllers(config, { log, stop }));
+    const server = voters && (await startRoles(directories, { ...config, voters }, { log, stop }));
+    if (server === null) await directories.release();
     return server;
   } catch (error) {
-    await folders.release();
+    await directories.release();
     throw error;
   }
 }
 
-async function startIn(
-  folders: NodeFolders,
+async function startRoles(
+  directories: NodeDirectories,
   config: ServerConfig,
   { log, stop }: { readonly log: ServerLog; readonly stop: AbortSignal },
 ): Promise<RunningServer | null> {
@@ -70,19 +70,19 @@ async function startIn(
   spareDescriptors.fill();
   const rng = systemRng();
   const listenerContext = createListenerContext(config, log);
-  const clusterId = await withoutStack(() =>
+  const clusterId = await withFileAdvice(() =>
     findClusterId({ config, rng, log, listenerContext, stop }),
   );
   if (clusterId === null) return null;
-  if (config.isBroker) await refuseLogs(config, clusterId);
+  if (config.isBroker) await validateLogDirectory(config, clusterId);
   const shared = { config, clusterId, rng, log, listenerContext, onFailed };
   const controller = config.isController
-    ? await ControllerNode.start({ ...shared, directory: folders.metadata })
+    ? await ControllerNode.start({ ...shared, directory: directories.metadata })
     : null;
   let broker: BrokerNode | null = null;
   try {
     broker = config.isBroker
-      ? await BrokerNode.start({ ...shared, lock: folders.logLock, onWantsRestart })
+      ? await BrokerNode.start({ ...shared, lock: directories.logLock, onWantsRestart })
       : null;
   } catch (error) {
     await controller?.stop();
@@ -99,45 +99,45 @@ async function startIn(
       try {
         await broker?.stop({ controlled: config.boolean("controlled.shutdown.enable") });
       } finally {
-        await stopped(controller, folders);
+        await stopAndUnlock(controller, directories);
       }
     },
   };
 }
 
-/** Whatever befell the broker: nobody gets the folders while the controller still writes there. */
-async function stopped(controller: ControllerNode | null, folders: NodeFolders): Promise<void> {
+/** Stops the controller before it releases the locks, so that no write happens without them. */
+async function stopAndUnlock(controller: ControllerNode | null, directories: NodeDirectories): Promise<void> {
   try {
     await controller?.stop();
   } finally {
-    await folders.release();
+    await directories.release();
   }
 }
 
-/** Whose folders these are must be known before anything is written, and nobody may be at it. */
-async function takeFolders(config: ServerConfig): Promise<NodeFolders> {
+/** Checks that the directories do not hold Apache Kafka's data, then locks them. */
+async function acquireDirectories(config: ServerConfig): Promise<NodeDirectories> {
   for (const directory of [config.logDirectory, config.metadataDirectory]) {
     if (directory === null) continue;
-    const kafkas = await findKafkaLogs(new NodeFiles(), resolve(directory));
-    if (kafkas !== null) throw new ServerError(kafkaLogsMessage(resolve(directory), kafkas));
+    const kafkaLogs = await findKafkaLogs(new NodeFiles(), resolve(directory));
+    if (kafkaLogs !== null) throw new ServerError(kafkaLogsMessage(resolve(directory), kafkaLogs));
   }
-  return lockNodeFolders(config);
+  return lockNodeDirectories(config);
 }
 
-/** Before the controller takes part in anything: of what it does nothing can be taken back. */
-async function refuseLogs({ logDirectory, nodeId }: ServerConfig, clusterId: Uuid): Promise<void> {
+/** Validates the log directory before the controller starts, whose actions cannot be undone. */
+async function validateLogDirectory({ logDirectory, nodeId }: ServerConfig, clusterId: Uuid): Promise<void> {
   const directory = resolve(logDirectory);
-  const refused = await checkLogDirectory({
+  const problem = await checkLogDirectory({
     files: new NodeFiles(),
     directory,
     clusterId,
     nodeId,
   });
-  if (refused !== null) throw new ServerError(refused.message);
+  if (problem !== null) throw new ServerError(problem.message);
 }
 
-/** What the file system refuses is for a person to mend. */
-async function withoutStack<T>(action: () => Promise<T>): Promise<T> {
+/** Converts a FileError to a ServerError with advice for the operator. */
+async function withFileAdvice<T>(action: () => Promise<T>): Promise<T> {
   try {
     return await action();
   } catch (error) {

@@ -1,19 +1,19 @@
 import { isatty } from "node:tty";
 
-// Loaded before anything else, and loads nothing of ours: the system drops a signal that process 1
-// of a container does not listen for, and a server's own code takes a few hundred milliseconds to
-// load.
+// This module is loaded first and imports no other Sordini code. The kernel drops signals for which
+// process 1 of a container has no handler, and the server takes a few hundred milliseconds to load.
 
-/** A second Ctrl-C counts from then on: runners such as npm pass on the first one once more. */
+/**
+ * A second Ctrl-C within this time is ignored, because runners such as npm repeat the first one.
+ */
 const repeatMsMin = 250;
 
 let stop: AbortSignal | null = null;
 
 /**
- * From the first call on, SIGTERM, SIGINT and SIGHUP (the terminal was closed) do not end the
- * process: the first of them aborts the signal that this gives, the same one at each call, with its
- * name as the reason. SIGUSR1 does nothing: Node would let everybody on this machine into the
- * process by its debugger.
+ * Installs handlers for SIGTERM, SIGINT and SIGHUP, and returns an AbortSignal that the first of
+ * them aborts with its name as the reason. Every call returns the same AbortSignal. SIGUSR1 is
+ * ignored, because Node would otherwise open its debugger to every user of the machine.
  */
 export function listenForStop(): AbortSignal {
   stop ??= listen();
@@ -38,7 +38,8 @@ function listen(): AbortSignal {
       return;
     }
     const isRepeated = performance.now() - firstMs >= repeatMsMin;
-    // Who presses Ctrl-C again in a terminal does not want to wait, wherever the log goes.
+    // A user who presses Ctrl-C again in a terminal wants to exit now, even if stderr is
+    // redirected.
     if (isRepeated && name === "SIGINT" && (isatty(0) || isatty(2))) process.exit(130);
   };
   for (const name of ["SIGTERM", "SIGINT", "SIGHUP"]) process.on(name, onSignal);

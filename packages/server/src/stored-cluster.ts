@@ -3,14 +3,13 @@ import { type ControllerAddress, isFailure, type Uuid } from "@sordini/base";
 import { readMetaProperties } from "@sordini/storage";
 import type { ServerConfig } from "./config/server-config.ts";
 import { NodeFiles } from "./files-node.ts";
-import { metadataFolderOf } from "./node-folders.ts";
+import { metadataDirectoryOf } from "./node-folders.ts";
 import { systemCrc32c } from "./ports/crc.ts";
 import { ServerError } from "./server-error.ts";
 
 /**
- * The cluster whose data a node's folders hold; null while the node is new. Changes nothing. Throws
- * ServerError for folders that do not say it as they should, FileError for what the file system
- * refuses.
+ * Returns the cluster id stored in the node's directories, or null if the node is new. It only
+ * reads. Throws ServerError if meta.properties is invalid, and FileError for file system errors.
  */
 export async function storedCluster(config: ServerConfig): Promise<Uuid | null> {
   const files = new NodeFiles();
@@ -20,12 +19,12 @@ export async function storedCluster(config: ServerConfig): Promise<Uuid | null> 
     return properties.clusterId;
   }
   if (!config.isController) return null;
-  // Loaded here, since a health check comes every few seconds and hardly ever needs it.
+  // The import is lazy because health checks run every few seconds and rarely need it.
   const { DirectoryRaftFiles, storedClusterId } = await import("@sordini/controller");
-  return storedClusterId(new DirectoryRaftFiles(files, metadataFolderOf(config)), systemCrc32c);
+  return storedClusterId(new DirectoryRaftFiles(files, metadataDirectoryOf(config)), systemCrc32c);
 }
 
-/** The voters that this node's broker has stored, if any. Throws as `storedCluster` does. */
+/** Returns the voters that this node's broker has stored. Throws the same errors as above. */
 export async function storedVoters(config: ServerConfig): Promise<readonly ControllerAddress[]> {
   const properties = await readMetaProperties(new NodeFiles(), resolve(config.logDirectory));
   if (properties === null) return [];

@@ -166,8 +166,8 @@ describe("what is no file holds nobody up", () => {
     spawnSync("mkfifo", [path.join(folder, ".lock")]);
     const module = import.meta.resolve("../src/ports/folder-lock.ts");
     const program = `
-      import { lockFolder } from ${JSON.stringify(module)};
-      lockFolder(${JSON.stringify(folder)});
+      import { lockDirectory } from ${JSON.stringify(module)};
+      lockDirectory(${JSON.stringify(folder)});
     `;
     const ended = spawnSync(process.execPath, ["--input-type=module", "-e", program], {
       encoding: "utf8",

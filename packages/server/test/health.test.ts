@@ -9,8 +9,8 @@ import { afterEach, beforeEach, expect, test } from "vitest";
 import { ConnectionQuota } from "../src/connections/connection-quota.ts";
 import { Acceptor } from "../src/connections/acceptor.ts";
 import { NodeFiles } from "../src/files-node.ts";
-import { askHealth } from "../src/health.ts";
-import { LevelStorePlace } from "../src/level-store.ts";
+import { checkServerHealth } from "../src/health.ts";
+import { LevelStoreLocation } from "../src/level-store.ts";
 import { systemCrc32c } from "../src/ports/crc.ts";
 
 // The health check knows only the server's settings, and finds the server by them.
@@ -57,7 +57,7 @@ function ask(listeners: string, more: readonly string[] = []): Promise<string | 
   writeFileSync(configFile, settings.join("\n"));
   const advertised = listeners.startsWith("GRPC") ? "GRPC://elsewhere:9092" : "";
   const environment = { KAFKA_ADVERTISED_LISTENERS: advertised };
-  return askHealth({ configFile, environment, overrides: [] }, 2000);
+  return checkServerHealth({ configFile, environment, overrides: [] }, 2000);
 }
 
 test("a server that serves is asked where it listens, not where others find it", async () => {
@@ -96,7 +96,7 @@ test("a lone controller, whose id was drawn, is known by its metadata log", asyn
   const [own, other] = ["X".repeat(22), "Y".repeat(22)];
   const metadata = join(folder, "data", "__cluster_metadata-0");
   const opened = await openRaftStore({
-    location: new LevelStorePlace(join(metadata, "log")),
+    location: new LevelStoreLocation(join(metadata, "log")),
     files: new DirectoryRaftFiles(new NodeFiles(), metadata),
     crc32c: systemCrc32c,
     rng: new Prng(1),

@@ -25,7 +25,7 @@ import {
 import { assert as check, asyncProperty, integer, nat } from "fast-check";
 import { Level } from "level";
 import { afterEach, beforeEach, describe, expect, inject, test, vi } from "vitest";
-import { LevelStorePlace } from "../src/level-store.ts";
+import { LevelStoreLocation } from "../src/level-store.ts";
 
 let root: string;
 beforeEach(async () => {
@@ -33,9 +33,9 @@ beforeEach(async () => {
 });
 afterEach(() => rm(root, { recursive: true }));
 
-describe("LevelStorePlace passes the exam", () => {
+describe("LevelStoreLocation passes the exam", () => {
   for (const { name, run } of keyValueStoreContractTests) {
-    test(name, () => run(new LevelStorePlace(join(root, "raft"))));
+    test(name, () => run(new LevelStoreLocation(join(root, "raft"))));
   }
 
   test("any history, with kills, reads like a sorted map", async () => {
@@ -53,7 +53,7 @@ describe("LevelStorePlace passes the exam", () => {
 
 test("a store that goes away while it is opened is not damaged, and nothing is made", async () => {
   const folder = join(root, "volume");
-  const place = new LevelStorePlace(join(folder, "raft"));
+  const place = new LevelStoreLocation(join(folder, "raft"));
   await (await place.open({ createIfMissing: true }))?.close();
   const opening = vi.spyOn(Level.prototype, "open");
   opening.mockImplementation(async function (this: Level) {
@@ -79,7 +79,7 @@ class LevelCandidate implements KeyValueCandidate {
   }
 
   get location(): KeyValueStoreLocation {
-    const place = new LevelStorePlace(`${this.#path}-${this.#kills}`);
+    const place = new LevelStoreLocation(`${this.#path}-${this.#kills}`);
     return {
       open: async (options) => (this.#store = await place.open(options)),
       quarantine: () => place.quarantine(),
@@ -207,7 +207,7 @@ describe("a damaged Raft store on LevelDB", () => {
 
   async function openStore(directory: string): Promise<OpenedRaftStore> {
     const opened = await openRaftStore({
-      location: new LevelStorePlace(join(directory, "level")),
+      location: new LevelStoreLocation(join(directory, "level")),
       files: new NodeRaftFiles(directory),
       crc32c,
       rng: new Prng(1),

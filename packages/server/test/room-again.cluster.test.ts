@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { Client } from "@sordini/client";
 import { createCluster } from "@sordini/testing";
 import { afterAll, expect, test } from "vitest";
-import { askHealth } from "../src/health.ts";
+import { checkServerHealth } from "../src/health.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "sordini-room-"));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -54,7 +54,7 @@ test("a server whose disk was full starts anew by itself once there is room", as
   const waiting = producer.send("t", { value: "meanwhile" });
   await expect.poll(() => facts, { timeout: 60_000 }).toContain("Waiting for free disk space");
   const configFile = join(cluster.directory, "node-1", "server.properties");
-  const health = () => askHealth({ configFile, environment: {}, overrides: [] }, 30_000);
+  const health = () => checkServerHealth({ configFile, environment: {}, overrides: [] }, 30_000);
   expect(await health()).toContain(`cannot write to ${node.dataDirectory}: the disk is full`);
   expect(await client.admin().describeLogDirs()).toMatchObject([{ logDirs: [{ online: false }] }]);
   rmSync(filler);

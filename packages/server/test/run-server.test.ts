@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { runToTheEnd, type ServerEnd } from "../src/run-server.ts";
+import { runWithRestarts, type ServerEnd } from "../src/run-server.ts";
 import { ServerError } from "../src/server-error.ts";
 
 const silent = (): void => undefined;
@@ -13,7 +13,7 @@ async function outcomeOf(...runs: (ServerEnd | Error)[]): Promise<[string | null
     if (next instanceof Error) throw next;
     return next;
   };
-  const reason = await runToTheEnd(run, { log, stop: new AbortController().signal, retryMs: 1 });
+  const reason = await runWithRestarts(run, { log, stop: new AbortController().signal, retryMs: 1 });
   return [reason, count];
 }
 
@@ -41,5 +41,5 @@ test("a stop ends the wait", async () => {
     return next as ServerEnd;
   };
   const options = { log, stop: stopping.signal, retryMs: 60_000 };
-  expect(await runToTheEnd(run, options)).toBeNull();
+  expect(await runWithRestarts(run, options)).toBeNull();
 });

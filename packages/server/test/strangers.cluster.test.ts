@@ -113,9 +113,9 @@ const wrong: [string, Partial<Registration>][] = [
 ];
 test.each(wrong)("%s is never registered", async (_, part) => {
   const registration: Registration = {
-    ...{ clusterId: clusterId(), brokerId: 7, incarnationId: forgedId, directoryIds: [forgedId] },
-    ...{ endpoints: [], rack: null, wasCleanShutdown: true, metadataOffset: 0 },
-    ...{ previousBrokerEpoch: -1, recordedBrokerEpoch: 0, ...part },
+     clusterId: clusterId(), brokerId: 7, incarnationId: forgedId, directoryIds: [forgedId],
+     endpoints: [], rack: null, wasCleanShutdown: true, metadataOffset: 0,
+     previousBrokerEpoch: -1, recordedBrokerEpoch: 0, ...part,
   };
   const peers = createGrpcPeers(clusterId());
   const { leaderId } = await client.admin().describeQuorum();
@@ -124,7 +124,7 @@ test.each(wrong)("%s is never registered", async (_, part) => {
       onRejected: ({ error }) => settle(error),
       onAccepted: () => settle("NONE"),
       onClosed: settle,
-      ...{ onSnapshot: ignore, onEntries: ignore, onHeartbeatReply: ignore },
+       onSnapshot: ignore, onEntries: ignore, onHeartbeatReply: ignore,
     });
   });
   peers.close();

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type FolderLock, lockFolder } from "@sordini/server/folder-lock";
+import { type DirectoryLock, lockDirectory } from "@sordini/server/folder-lock";
 import type { ListenerProxy, ProxiedListener } from "./proxy.ts";
 import { ExitCleanup } from "./exit-cleanup.ts";
 import { NodeProcess } from "./node-process.ts";
@@ -159,8 +159,8 @@ function validateOptions(options: ClusterOptions): void {
   }
 }
 
-function lockOrThrow(directory: string): FolderLock {
-  const lock = lockFolder(directory);
+function lockOrThrow(directory: string): DirectoryLock {
+  const lock = lockDirectory(directory);
   if ("heldBy" in lock) throw new DirectoryInUseError(`${directory} is in use by ${lock.heldBy}`);
   return lock;
 }

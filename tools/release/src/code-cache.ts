@@ -54,17 +54,17 @@ export function run(path: string): void {
   };
   const requireBeside = (name: string): unknown =>
     name.startsWith("./") && name !== "./code-cache.js" ? load(join(folder, name)) : ofNode(name);
-  process.once("exit", keepLoaded);
+  process.once("exit", cacheLoadedCode);
   load(path);
 }
 
 /** Stores the bytecode of files of which the cache has none. */
-export function keepLoaded(): void {
+export function cacheLoadedCode(): void {
   keep(extents.loaded);
 }
 
 /** Stores the bytecode of all functions that have run, unless an earlier process has. */
-export function keepUsed(): void {
+export function cacheExecutedCode(): void {
   keep(extents.used);
 }
 

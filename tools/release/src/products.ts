@@ -41,7 +41,7 @@ export const sordini: Product = {
     // The launchers see to these.
     "packages/server/bin/enable-compile-cache.js": "",
     "packages/server/src/compile-cache.ts":
-      'export { keepLoaded, keepUsed } from "./code-cache.js";',
+      'export { cacheLoadedCode, cacheExecutedCode } from "./code-cache.js";',
   },
   entryFields: {
     type: "commonjs",

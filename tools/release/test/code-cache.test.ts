@@ -14,7 +14,7 @@ beforeEach(async () => {
   await writeLaunchers(sordini, folder);
   write(
     "server-main.js",
-    'console.log(require("./part.js")()); require("./code-cache.js").keepUsed();',
+    'console.log(require("./part.js")()); require("./code-cache.js").cacheExecutedCode();',
   );
   write("part.js", "module.exports = () => 1;");
   return () => fs.rmSync(folder, { recursive: true });

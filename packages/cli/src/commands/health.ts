@@ -28,9 +28,9 @@ export function health({ environment, stdout }: Context): Command {
     )
     .option("--timeout-ms <ms>", "How long to wait for a response", wholeNumber(1, 600_000), 3000)
     .action(async ({ config, override = [], timeoutMs }: Options) => {
-      const { askHealth } = await import("@sordini/server/health");
+      const { checkServerHealth } = await import("@sordini/server/health");
       const sources = { configFile: config, environment, overrides: override };
-      const problem = await askHealth(sources, timeoutMs);
+      const problem = await checkServerHealth(sources, timeoutMs);
       if (problem !== null) throw new UserError(problem);
       await write(stdout, "serving\n");
     });

@@ -1,5 +1,5 @@
 import { type Command, Option } from "commander";
-import type { ExaminedFolder, RecoveryMoves, RecoveryPlan } from "@sordini/server";
+import type { ExaminedDirectory, RecoveryMoves, RecoveryPlan } from "@sordini/server";
 import { collected, wholeNumber } from "../arguments.ts";
 import { describedCommand } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -15,15 +15,15 @@ interface Options {
   readonly name?: readonly (readonly [string, string])[];
 }
 
-const columns: readonly Column<ExaminedFolder>[] = [
+const columns: readonly Column<ExaminedDirectory>[] = [
   { title: "PATH", value: ({ path }) => path },
   { title: "NODE", value: ({ nodeId }) => nodeId, align: "right" },
-  { title: "CLUSTER", value: ({ remains }) => remains.clusterId },
-  { title: "DIRECTORY", value: ({ remains }) => remains.directoryId },
-  { title: "TERM", value: ({ remains }) => remains.last.term, align: "right" },
-  { title: "LAST", value: ({ remains }) => remains.last.index, align: "right" },
-  { title: "HELD", value: ({ remains }) => remains.heldUpTo, align: "right" },
-  { title: "CORRUPTION", value: ({ remains }) => remains.problems.join("; ") || "none" },
+  { title: "CLUSTER", value: ({ salvaged }) => salvaged.clusterId },
+  { title: "DIRECTORY", value: ({ salvaged }) => salvaged.directoryId },
+  { title: "TERM", value: ({ salvaged }) => salvaged.last.term, align: "right" },
+  { title: "LAST", value: ({ salvaged }) => salvaged.last.index, align: "right" },
+  { title: "HELD", value: ({ salvaged }) => salvaged.heldUpTo, align: "right" },
+  { title: "CORRUPTION", value: ({ salvaged }) => salvaged.problems.join("; ") || "none" },
 ];
 
 /** `sordini quorum recover DIRECTORY...` */
@@ -49,7 +49,7 @@ export function quorumRecover(context: Context): Command {
       ),
     )
     .action(async (paths: readonly string[], options: Options) => {
-      const { carryOut, examineFolders, findInterrupted, planRecovery, ServerError } = await import(
+      const { executeRecovery, examineDirectories, findInterrupted, planRecovery, ServerError } = await import(
         "@sordini/server"
       );
       try {
@@ -58,9 +58,9 @@ export function quorumRecover(context: Context): Command {
           await finish(interrupted, { context, yes: options.yes === true });
           return;
         }
-        const locked = await examineFolders(paths);
+        const locked = await examineDirectories(paths);
         try {
-          const plan = planRecovery(locked.folders, {
+          const plan = planRecovery(locked.directories, {
             nodeId: options.node ?? null,
             rebuildsTopics: options.rebuildTopics === true,
             names: new Map(options.name ?? []),
@@ -73,7 +73,7 @@ export function quorumRecover(context: Context): Command {
             );
             return;
           }
-          await write(context.stdout, describeDone(plan, await carryOut(plan)));
+          await write(context.stdout, describeDone(plan, await executeRecovery(plan)));
         } finally {
           await locked.release();
         }
@@ -112,11 +112,11 @@ function topicName(text: string): readonly [string, string] {
 
 function describePlan(plan: RecoveryPlan, { stdout }: Context): string {
   const { chosen, nodeId, metadata, clusterId } = plan;
-  const { index, term } = chosen.remains.last;
+  const { index, term } = chosen.salvaged.last;
   const entryText = `entry ${index} of term ${term}`;
   const topics = metadata.image.topics.size;
   const lines = [
-    formatTable(columns, plan.folders, stdout),
+    formatTable(columns, plan.directories, stdout),
     `${chosen.path} has the most recent metadata: ${entryText}, ${counted(topics, "topic")}.`,
     `Controller ${nodeId} would become the only voter of cluster ${clusterId}, with a new ` +
       "directory id.",
@@ -128,16 +128,16 @@ function describePlan(plan: RecoveryPlan, { stdout }: Context): string {
 }
 
 function describeLosses(plan: RecoveryPlan): string[] {
-  const { chosen, entriesLost, metadata, lostTopics, rebuildsTopics, folders } = plan;
+  const { chosen, entriesLost, metadata, lostTopics, rebuildsTopics, directories } = plan;
   const lost =
     entriesLost > 0
       ? `${counted(entriesLost, "entry", "entries")} of the metadata log after entry ` +
-        `${chosen.remains.last.index}, which no directory can supply. Changes to topics, ` +
+        `${chosen.salvaged.last.index}, which no directory can supply. Changes to topics, ` +
         "settings and leaders are lost with them, and ISRs may be out of date"
       : null;
   return [
     "any metadata that exists only in directories that are not listed here",
-    ...(folders.length > 1 ? ["the voter status of these directories, which get new ids"] : []),
+    ...(directories.length > 1 ? ["the voter status of these directories, which get new ids"] : []),
     ...(lost === null ? [] : [lost]),
     ...metadata.dropped.map((what) => `an unreadable metadata record, ${what}`),
     ...lostTopics.map(({ topicId, name, partitions }) => {

@@ -7,7 +7,7 @@ const votersKey = "controller.quorum.voters";
 const bootstrapKey = "controller.quorum.bootstrap.servers";
 const controllerPortDefault = 9093;
 
-/** How the settings name the controllers: with their ids, or by address alone (KIP-853). */
+/** The configured controllers, either with their ids or by address alone (KIP-853). */
 export interface NamedControllers {
   readonly voters: readonly Voter[];
   /** Empty if there are voters. */
@@ -32,7 +32,7 @@ export function readControllers(
   return { voters, bootstrapServers: [] };
 }
 
-/** The port of a controller whose listener is not configured. */
+/** Returns the port for a controller whose listener is not configured. */
 export function impliedControllerPort(
   { voters, bootstrapServers }: NamedControllers,
   { nodeId, machine }: { readonly nodeId: number; readonly machine: Machine },
@@ -43,7 +43,7 @@ export function impliedControllerPort(
   return own?.port ?? controllerPortDefault;
 }
 
-interface ControllerNodeFacts {
+interface NodeDescription {
   readonly nodeId: number;
   /** Empty on a node that is not a controller. */
   readonly controllerListeners: readonly Listener[];
@@ -51,12 +51,12 @@ interface ControllerNodeFacts {
 }
 
 /**
- * The address of this controller: its entry among the voters, or else, as in Kafka, its first
- * controller listener as advertised. Returns null on a node that is not a controller.
+ * Returns this controller's address: its entry in the voter list or else, as in Kafka, the
+ * advertised address of its first controller listener. Returns null on a broker-only node.
  */
 export function ownController(
   { voters }: NamedControllers,
-  { nodeId, controllerListeners, machine }: ControllerNodeFacts,
+  { nodeId, controllerListeners, machine }: NodeDescription,
 ): Voter | null {
   const [listener] = controllerListeners;
   if (listener === undefined) return null;
@@ -67,9 +67,9 @@ export function ownController(
 }
 
 /**
- * The endpoint that this controller advertises to the others (docs/adr/0031). There is none if the
- * kernel chooses its port. There is none either if its own entry among the voters is one such as
- * `localhost:9093` while others are on other machines: they would connect to themselves.
+ * Returns the endpoint that this controller advertises to the others (docs/adr/0031). Returns
+ * undefined if the kernel chooses the port, or if this node's voter entry is a local address such
+ * as `localhost:9093` while other voters are remote, because they would connect to themselves.
  */
 export function advertisedEndpoint(config: {
   readonly voters: readonly Voter[];
@@ -90,17 +90,17 @@ export function advertisedEndpoint(config: {
  */
 export function withStandaloneVoter(
   named: NamedControllers,
-  node: ControllerNodeFacts,
+  node: NodeDescription,
 ): NamedControllers {
   const { nodeId, controllerListeners, machine } = node;
   const [first] = named.bootstrapServers;
   const isThisNode = (server: Endpoint): boolean =>
-    controllerListeners.some((listener) => leadsTo(server, listener, machine));
+    controllerListeners.some((listener) => isAddressOf(server, listener, machine));
   if (first === undefined || !named.bootstrapServers.every(isThisNode)) return named;
   return { voters: [{ nodeId, ...first }], bootstrapServers: [] };
 }
 
-function leadsTo(server: Endpoint, listener: Listener, machine: Machine): boolean {
+function isAddressOf(server: Endpoint, listener: Listener, machine: Machine): boolean {
   const { advertised } = listener;
   if (advertised?.port === server.port && isSameHost(advertised.host, server.host)) return true;
   if (listener.port !== server.port) return false;

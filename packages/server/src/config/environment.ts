@@ -1,16 +1,16 @@
 import type { Property } from "./properties.ts";
 
-/** Variables of Kafka's images that are no server settings. */
+/** Variables of the Kafka images that are not server settings. */
 const notSettings =
   /^KAFKA_((\w+_)?OPTS|(JMX|LOG4J|TOOLS_LOG4J)_\w+|HOME|VERSION|ENABLE_KRAFT|VOLUME_DIR)$/;
 
-/** Bitnami's list of the first voters, as `id@host:port:directory id` (KIP-853). */
+/** Bitnami's list of the initial voters, each as `id@host:port:directoryId` (KIP-853). */
 const initialControllers = "KAFKA_INITIAL_CONTROLLERS";
 
-/** What images of Kafka call the cluster's id: Apache's and Confluent's, and Bitnami's. */
+/** The variables that hold the cluster id in the Apache, Confluent and Bitnami images. */
 const clusterIds = new Set(["CLUSTER_ID", "KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID"]);
 
-/** What Kafka's images call the log level, in the words of log4j. */
+/** The variable that holds the log4j root level in the Kafka images. */
 const log4jLevel = "KAFKA_LOG4J_ROOT_LOGLEVEL";
 const logLevels: Readonly<Record<string, string>> = {
   TRACE: "debug",
@@ -23,16 +23,17 @@ const logLevels: Readonly<Record<string, string>> = {
 };
 
 /**
- * Settings from the environment, by the rules of Kafka's images: `KAFKA_` (or Bitnami's
- * `KAFKA_CFG_`) is cut off, then `___` means `-`, `__` means `_` and `_` means `.`. `SORDINI_X_Y`
- * means `sordini.x.y`. `CLUSTER_ID` and its like name the cluster, and log4j's root level is ours.
+ * Reads settings from the environment by the rules of the Kafka images: the prefix `KAFKA_` (or
+ * Bitnami's `KAFKA_CFG_`) is removed, then `___` becomes `-`, `__` becomes `_` and `_` becomes `.`.
+ * `SORDINI_X_Y` sets `sordini.x.y`. The images' variables for the cluster id and the log level map
+ * to `sordini.cluster.id` and `sordini.log.level`.
  */
 export function environmentProperties(
   environment: Readonly<Record<string, string | undefined>>,
 ): Property[] {
   const properties: Property[] = [];
   const names = Object.keys(environment).sort();
-  // Bitnami's image prefers its own spelling where a compose file has both.
+  // As in Bitnami's image, `KAFKA_CFG_X` takes precedence over `KAFKA_X`.
   const isBitnamiName = (name: string): boolean => name.startsWith("KAFKA_CFG_");
   for (const source of [
     ...names.filter((name) => !isBitnamiName(name)),
@@ -59,7 +60,7 @@ function settingOf(variable: string): string | null {
   if (notSettings.test(variable)) return null;
   if (variable.startsWith("KAFKA_CFG_")) return toKey(variable.slice("KAFKA_CFG_".length));
   if (variable.startsWith("KAFKA_")) return toKey(variable.slice("KAFKA_".length));
-  // SORDINI_BOOTSTRAP is the command line's, not the server's.
+  // SORDINI_BOOTSTRAP configures the CLI, not the server.
   if (variable.startsWith("SORDINI_") && variable !== "SORDINI_BOOTSTRAP") return toKey(variable);
   return null;
 }
@@ -67,5 +68,5 @@ function settingOf(variable: string): string | null {
 function toKey(rest: string): string {
   return rest
     .toLowerCase()
-    .replace(/_{1,3}/g, (run) => (run.length === 1 ? "." : run.length === 2 ? "_" : "-"));
+    .replace(/_{1,3}/g, (match) => (match.length === 1 ? "." : match.length === 2 ? "_" : "-"));
 }

@@ -8,21 +8,21 @@ import {
 } from "@sordini/configs";
 import type { Property } from "./properties.ts";
 
-/** A setting is wrong. The message names its source, key and value, and what would be valid. */
+/** A setting is invalid. The message names its source, key and value, and the allowed values. */
 export class ConfigError extends Error {
   override readonly name = "ConfigError";
 }
 
-/** A setting that was given, under its main key or under an alias. */
+/** A setting that the user configured, under its main key or under an alias. */
 interface Setting {
   readonly property: Property;
-  /** In canonical form and in the unit of the main key. */
+  /** The value in canonical form and in the unit of the main key. */
   readonly text: string;
 }
 
 /** The properties of one server, each validated on its own, with aliases and defaults resolved. */
 export class GivenSettings {
-  /** The canonical value of every known key that was given, by the key under which it was. */
+  /** The canonical value of every known key that was configured, including aliases. */
   readonly canonical = new Map<string, string>();
   readonly #settings = new Map<string, Setting>();
 
@@ -31,35 +31,35 @@ export class GivenSettings {
     for (const definition of serverConfigs.values()) this.#resolve(definition, properties);
   }
 
-  /** The property that sets a main key; null if the default applies. */
+  /** Returns the property that sets a main key, or null if the default applies. */
   propertyOf(key: string): Property | null {
     return this.#settings.get(key)?.property ?? null;
   }
 
-  /** Replaces the default of a key that depends on other settings. A given value stays. */
+  /** Sets a default that depends on other settings. An explicitly configured value is kept. */
   setDefault(key: string, text: string): void {
     if (this.propertyOf(key) === null) this.canonical.set(key, text);
   }
 
-  /** The value in force; null if there is neither a value nor a default. */
+  /** Returns the effective value, or null if the key has neither a value nor a default. */
   optional(key: string): string | null {
     return this.#settings.get(key)?.text ?? this.canonical.get(key) ?? definitionOf(key).fallback;
   }
 
-  /** The value in force. Throws ConfigError if there is none. */
+  /** Returns the effective value. Throws ConfigError if there is none. */
   text(key: string): string {
     const text = this.optional(key);
     if (text === null) throw new ConfigError(`${key} is not set: ${definitionOf(key).doc}`);
     return text;
   }
 
-  /** The value in force, as the type of the key converts it. */
+  /** Returns the effective value, converted to the key's type. */
   typed(key: string): unknown {
     const value = this.text(key);
     return validate(definitionOf(key).type, { key, value, source: "default" }, value);
   }
 
-  /** The parsed value; null if there is none. What `parse` throws becomes a ConfigError. */
+  /** Returns the parsed value, or null if there is none. Throws ConfigError if `parse` throws. */
   parsed<T>(key: string, parse: (text: string) => T): T | null {
     const text = this.optional(key);
     try {
@@ -69,7 +69,7 @@ export class GivenSettings {
     }
   }
 
-  /** An error about the value of `key`; `allowed` says what would be valid. */
+  /** Creates an error about the value of `key`. `allowed` describes the valid values. */
   invalid(key: string, allowed: string): ConfigError {
     const property = this.propertyOf(key);
     if (property === null) return new ConfigError(`${key} is not set; allowed: ${allowed}`);
@@ -112,7 +112,7 @@ function lastOfSynonyms(
     if (last?.property.origin === property.origin && last.text !== setting.text) {
       const other = `${last.property.key}=${last.property.value} (${last.property.source})`;
       const own = `${property.source}: ${property.key}=${property.value}`;
-      throw new ConfigError(`${own}: ${other} means the same: set one of them`);
+      throw new ConfigError(`${own} conflicts with its synonym ${other}. Set only one of them.`);
     }
     last = setting;
   }
@@ -136,6 +136,6 @@ function validate(
 
 function definitionOf(key: string): ConfigDefinition {
   const definition = serverConfigs.get(key);
-  if (definition === undefined) throw new Error(`no such setting: ${key}`);
+  if (definition === undefined) throw new Error(`Unknown setting: ${key}`);
   return definition;
 }

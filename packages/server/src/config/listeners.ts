@@ -1,44 +1,44 @@
 import type { Listener, ListenerEndpoint } from "@sordini/configs";
 import { isWildcard } from "./machine.ts";
-import { ownListener, ownListenerName, peerInterface } from "./peer-places.ts";
+import { internalListener, internalListenerName, peerInterface } from "./peer-places.ts";
 
-// Kafka's rules for several listeners on one server: each has a name, a place where it listens and
-// a place where others find it, and clients are told the endpoints of the listener through which
-// they came. So containers talk to each other by their own names while clients outside use the
+// This module implements Kafka's rules for multiple listeners. Each listener has a name, a bind
+// address and an advertised address. A client receives the advertised addresses of the listener
+// that it connected to, so containers can use their own host names while external clients use the
 // host's.
 
 export interface Listeners {
-  /** For clients and other brokers; empty on a node that is no broker. */
+  /** The listeners for clients and other brokers. Empty on a controller-only node. */
   readonly brokerListeners: readonly Listener[];
-  /** For controllers and broker sessions; empty on a node that is no controller. */
+  /** The listeners for controllers and broker sessions. Empty on a broker-only node. */
   readonly controllerListeners: readonly Listener[];
-  /** The name of the listener on which brokers replicate; null on no broker. */
+  /** The name of the listener that brokers use for replication. Null on a controller-only node. */
   readonly replicationListener: string | null;
-  /** That listener, where it is none of those for clients. */
-  readonly ownListener: Listener | null;
+  /** The replication-only listener that is added if `inter.broker.listener.name` is not set. */
+  readonly internalListener: Listener | null;
 }
 
-/** The settings that decide together; names are in upper case. */
+/** The settings that together determine the listeners. Listener names are in upper case. */
 export interface ListenerSettings {
   readonly isBroker: boolean;
   readonly isController: boolean;
-  /** Advertised in place of an empty host. */
+  /** The host name that is advertised for a listener with an empty host. */
   readonly hostName: string;
-  /** Null where the key is not set, here and below. */
+  /** This field and the nullable ones below are null if their key is not set. */
   readonly listeners: readonly ListenerEndpoint[] | null;
   readonly advertised: readonly ListenerEndpoint[] | null;
   readonly controllerNames: readonly string[];
   readonly interBrokerName: string | null;
-  /** The port where the voters find this controller; null on no controller. */
+  /** The port on which other voters reach this controller. Null on a broker-only node. */
   readonly controllerPort: number | null;
-  /** The hosts of the voters, and this node's among them; null where it is none. */
   readonly voterHosts: readonly string[];
+  /** This node's host in the voter list, or null if it is not a voter. */
   readonly ownVoterHost: string | null;
-  /** Protocol by name, as `listener.security.protocol.map` has it. */
+  /** The security protocol of each listener, from `listener.security.protocol.map`. */
   readonly protocols: ReadonlyMap<string, string> | null;
 }
 
-/** Two or more settings do not fit; `key` is the one to change, the message what would be right. */
+/** Settings conflict. `key` is the setting to change, and the message lists its valid values. */
 export class ListenerConflict extends Error {
   override readonly name = "ListenerConflict";
   readonly key: string;
@@ -53,7 +53,7 @@ const listenersDefault: readonly ListenerEndpoint[] = [
   { name: "PLAINTEXT", host: "127.0.0.1", port: 9092 },
 ];
 
-/** What listens where, and who is told of it. Throws ListenerConflict. */
+/** Returns the bind and advertised address of each listener. Throws ListenerConflict. */
 export function resolveListeners(configured: ListenerSettings): Listeners {
   const settings = { ...configured, advertised: advertisedForRoles(configured) };
   const endpoints = endpointsOf(settings);
@@ -66,11 +66,11 @@ export function resolveListeners(configured: ListenerSettings): Listeners {
     host: endpoint.host || "0.0.0.0",
     advertised: advertisementOf(settings, endpoint),
   }));
-  const isControllers = ({ name }: Listener): boolean => settings.controllerNames.includes(name);
-  const brokerListeners = listeners.filter((listener) => !isControllers(listener));
+  const isControllerListener = ({ name }: Listener): boolean => settings.controllerNames.includes(name);
+  const brokerListeners = listeners.filter((listener) => !isControllerListener(listener));
   return {
     brokerListeners,
-    controllerListeners: listeners.filter(isControllers),
+    controllerListeners: listeners.filter(isControllerListener),
     ...peerListener(settings, brokerListeners),
   };
 }
@@ -90,26 +90,27 @@ function advertisedForRoles(settings: ListenerSettings): readonly ListenerEndpoi
 function peerListener(
   settings: ListenerSettings,
   brokerListeners: readonly Listener[],
-): Pick<Listeners, "replicationListener" | "ownListener"> {
-  if (!settings.isBroker) return { replicationListener: null, ownListener: null };
+): Pick<Listeners, "replicationListener" | "internalListener"> {
+  if (!settings.isBroker) return { replicationListener: null, internalListener: null };
   if (settings.interBrokerName !== null) {
     const named = replicationListener(settings, settings.interBrokerName, brokerListeners);
-    return { replicationListener: named, ownListener: null };
+    return { replicationListener: named, internalListener: null };
   }
-  const advertised = brokerListeners.flatMap(({ name, advertised: told }) =>
-    told === null ? [] : [{ name, ...told }],
+  const advertised = brokerListeners.flatMap(({ name, advertised: endpoint }) =>
+    endpoint === null ? [] : [{ name, ...endpoint }],
   );
   if (advertised.length === 0) {
     throw new ListenerConflict("inter.broker.listener.name", "an advertised listener");
   }
   const { voterHosts, ownVoterHost } = settings;
-  const own = ownListener({ advertised, voterHosts, ownVoterHost }, brokerListeners);
-  return { replicationListener: own.name, ownListener: own };
+  const own = internalListener({ advertised, voterHosts, ownVoterHost }, brokerListeners);
+  return { replicationListener: own.name, internalListener: own };
 }
 
 /**
- * As Kafka's images do: who says only where it is found listens there on every interface. The
- * voters' list says it of a controller, which stays on the loopback interface where all nodes do.
+ * Returns the addresses to bind. If `listeners` is not set, the node binds each advertised listener
+ * on all interfaces, as the Kafka images do. A controller also binds its port from the voter list,
+ * and does so on loopback if all configured hosts are loopback addresses.
  */
 function endpointsOf(settings: ListenerSettings): readonly ListenerEndpoint[] {
   const { isBroker, listeners, advertised, controllerNames, controllerPort } = settings;
@@ -128,8 +129,10 @@ function checkPorts(endpoints: readonly ListenerEndpoint[]): void {
   for (const [index, one] of endpoints.entries()) {
     const other = endpoints.slice(index + 1).find((later) => collide(one, later));
     if (other === undefined) continue;
-    const text = `a port of its own for each listener, found ${one.port} for both ${one.name}`;
-    throw new ListenerConflict("listeners", `${text} and ${other.name}`);
+    throw new ListenerConflict(
+      "listeners",
+      `a different port for each listener, but ${one.name} and ${other.name} both use ${one.port}`,
+    );
   }
 }
 
@@ -150,7 +153,7 @@ function checkProtocols(
       const text = `${name}:PLAINTEXT${found}, since listeners has a listener ${name}`;
       throw new ListenerConflict("listener.security.protocol.map", text);
     }
-    // Without a map Kafka takes the name for the protocol.
+    // Without a protocol map, Kafka uses the listener name as the protocol.
     if (protocols === null && /^(SSL|SASL_PLAINTEXT|SASL_SSL)$/.test(name)) {
       throw new ListenerConflict("listeners", `no listener ${name}: ${notYet}, use PLAINTEXT`);
     }
@@ -166,18 +169,18 @@ function checkRoles(
   const refuse = (allowed: string): never => {
     throw new ListenerConflict("listeners", allowed);
   };
-  if (endpoints.some(({ name }) => name === ownListenerName)) {
-    refuse(`no listener ${ownListenerName}, which is a reserved name`);
+  if (endpoints.some(({ name }) => name === internalListenerName)) {
+    refuse(`no listener ${internalListenerName}, which is a reserved name`);
   }
   if (isController && controllers === undefined) {
     refuse(`a listener named ${controllerNames.join(" or ")} for the controller`);
   }
   if (isBroker && brokers === undefined) {
-    refuse(`a listener for the broker, beside ${controllerNames.join(", ")}`);
+    refuse(`a listener for the broker in addition to ${controllerNames.join(", ")}`);
   }
   if (!isBroker && brokers !== undefined) {
-    const others = `or controller.listener.names with ${brokers.name} in it`;
-    refuse(`no listener ${brokers.name} without process.roles=broker, ${others}`);
+    const { name } = brokers;
+    refuse(`no listener ${name} without process.roles=broker, unless it is in controller.listener.names`);
   }
   if (!isController && controllers !== undefined) {
     refuse(`no listener ${controllers.name} without process.roles=controller`);
@@ -195,17 +198,19 @@ function checkAdvertised(
       throw new ListenerConflict("advertised.listeners", text);
     }
     if (endpoint.host === "0.0.0.0") {
-      const text = `a host that others can reach for ${endpoint.name}, found ${endpoint.host}`;
+      const text = `a routable host for ${endpoint.name}, found ${endpoint.host}`;
       throw new ListenerConflict("advertised.listeners", text);
     }
   }
   if (advertised !== null || !isBroker) return;
-  const silent = endpoints.find(
+  const unroutable = endpoints.find(
     (endpoint) => endpoint.host === "0.0.0.0" && !controllerNames.includes(endpoint.name),
   );
-  if (silent === undefined) return;
-  const text = `advertised.listeners beside it, with the host under which others find`;
-  throw new ListenerConflict("listeners", `${text} ${silent.name}`);
+  if (unroutable === undefined) return;
+  throw new ListenerConflict(
+    "listeners",
+    `0.0.0.0 only if advertised.listeners gives a routable host for ${unroutable.name}`,
+  );
 }
 
 function advertisementOf(
@@ -231,9 +236,9 @@ function replicationListener(
   const choice = names.join(" or ");
   if (names.length === 0) throw new ListenerConflict(key, "an advertised listener");
   if (controllerNames.includes(interBrokerName)) {
-    throw new ListenerConflict(key, `${choice}: a controller's listener does not serve brokers`);
+    throw new ListenerConflict(key, `${choice} (a controller listener cannot be used between brokers)`);
   }
-  throw new ListenerConflict(key, `${choice}: a broker's listener that is advertised`);
+  throw new ListenerConflict(key, `${choice} (it must be an advertised broker listener)`);
 }
 
 function nameOf({ name }: Listener): string {

@@ -46,7 +46,7 @@ export function loadConfig(
   return { config, notices };
 }
 
-/** The last property of each key, in the order of those last properties. */
+/** Returns the last property of each key, ordered by that last occurrence. */
 function latestByKey(properties: readonly Property[]): ReadonlyMap<string, Property> {
   const latest = new Map<string, Property>();
   for (const property of properties) {
@@ -57,7 +57,7 @@ function latestByKey(properties: readonly Property[]): ReadonlyMap<string, Prope
   return latest;
 }
 
-/** A compose file often passes on a variable that is not set, which then is empty. */
+/** Whether an empty value means "not set". Compose files pass unset variables as empty strings. */
 function isUnsetWhenEmpty(key: string): boolean {
   const isOptionalAlias = key === "broker.id" || key === "cluster.id";
   return (
@@ -77,8 +77,8 @@ function refuseUnsupported(latest: ReadonlyMap<string, Property>): void {
 }
 
 /**
- * Kafka ignores a zookeeper.connect that was left beside KRaft settings. Without such settings the
- * brokers of a ZooKeeper cluster would each take the image's defaults and start a cluster alone.
+ * Kafka ignores a leftover zookeeper.connect if KRaft is configured too. Without KRaft settings it
+ * must be an error, because each broker would use the image's defaults and start its own cluster.
  */
 function checkZooKeeper(
   { key, value, origin }: Property,
@@ -87,7 +87,7 @@ function checkZooKeeper(
   if (key !== "zookeeper.connect" || value.trim() === "") return null;
   const roles = latest.get("process.roles");
   if (roles !== undefined && (roles.origin !== "file" || origin === "file")) return null;
-  return "there is no ZooKeeper here: set process.roles and controller.quorum.voters (KRaft)";
+  return "ZooKeeper is not supported. Set process.roles and controller.quorum.voters (KRaft).";
 }
 
 function checkConfigProvider(
@@ -96,7 +96,7 @@ function checkConfigProvider(
 ): string | null {
   const providers = parseList(latest.get("config.providers")?.value ?? "");
   if (!providers.some((provider) => value.includes(`\${${provider}:`))) return null;
-  return "config providers are not supported: give the value itself, or use a KAFKA_* variable";
+  return "Config providers are not supported. Set the value directly, or use a KAFKA_* variable.";
 }
 
 interface Identity {
@@ -166,8 +166,8 @@ function readListeners(
 }
 
 /**
- * Fits each heartbeat interval to its timeout, so that one late heartbeat is never fatal. Our
- * defaults are shorter than Kafka's, and a file may set just one value of a pair.
+ * Adjusts each heartbeat interval to its timeout, so that one late heartbeat is never fatal.
+ * Sordini's defaults are shorter than Kafka's, and a file may set only one value of a pair.
  */
 function heartbeatIntervals(given: GivenSettings): ReadonlyMap<string, number> {
   const number = (key: string): number => given.typed(key) as number;

@@ -2,15 +2,15 @@ import { lookup } from "node:dns/promises";
 import { isIPv4 } from "node:net";
 import { hostname, networkInterfaces } from "node:os";
 
-/** What the settings need to know about the machine, or container, on which the server runs. */
+/** The properties of the machine or container that affect the configuration. */
 export interface Machine {
-  /** Advertised by a listener that names no host. */
+  /** The host name that is advertised for a listener with an empty host. */
   readonly hostName: string;
-  /** Whether a host name or an address is known to lead to this machine. */
+  /** Whether a host name or an address is known to refer to this machine. */
   readonly isOwnHost: (host: string) => boolean;
 }
 
-/** This machine. `otherNames` are further host names that are known to lead to it. */
+/** Describes this machine. `otherNames` are additional host names that resolve to it. */
 export function thisMachine(otherNames: readonly string[] = []): Machine {
   const hostName = hostname();
   const names = new Set([hostName, ...otherNames].map((name) => name.toLowerCase()));
@@ -20,7 +20,7 @@ export function thisMachine(otherNames: readonly string[] = []): Machine {
   };
 }
 
-/** Those of `hosts` that resolve only to this machine, as the name of a Compose service does. */
+/** Returns the hosts that resolve only to this machine, such as its Compose service name. */
 export async function namesOfThisMachine(hosts: readonly string[]): Promise<string[]> {
   const results = await Promise.allSettled(hosts.map((host) => lookup(host, { all: true })));
   return hosts.filter((_, index) => {

@@ -4,10 +4,10 @@ import type { GivenSettings } from "./given-settings.ts";
 import type { Property } from "./properties.ts";
 import type { ServerConfig } from "./server-config.ts";
 
-/** A log line about a setting that does not stop the start: it is ignored, unknown or adjusted. */
+/** A log line about a setting that is ignored, unknown or adjusted. It does not prevent startup. */
 export interface Notice {
   readonly level: "warn" | "info";
-  readonly text: string;
+  readonly logMessage: string;
 }
 
 const definitionsByName = new Map(
@@ -23,11 +23,12 @@ export function noticesOfKey({ key, source }: Property): Notice[] {
   if (definition !== undefined && definition.isIgnored !== true) return [];
   const patterns = [...refusedKeys.map((rule) => rule.key), ...ignoredKeys];
   if (definition !== undefined || patterns.some((pattern) => pattern.test(key))) {
-    return [{ level: "info", text: `${source}: ${key} has no effect in Sordini and is ignored` }];
+    const logMessage = `Ignoring ${key} (${source}), which has no effect in Sordini`;
+    return [{ level: "info", logMessage }];
   }
   const near = equivalentKeys("broker", key) ?? nearestNames(key, [...definitionsByName.keys()]);
-  const hint = near.length > 0 ? `: did you mean ${near.join(" or ")}?` : "";
-  return [{ level: "warn", text: `${source}: unknown key ${key}${hint}` }];
+  const hint = near.length > 0 ? `; did you mean ${near.join(" or ")}?` : "";
+  return [{ level: "warn", logMessage: `Ignoring unknown setting ${key} (${source})${hint}` }];
 }
 
 /** Reports each number that is valid for Kafka but that this server replaces by a nearby one. */
@@ -39,8 +40,8 @@ export function noticesOfAdjusted(given: GivenSettings, config: ServerConfig): N
     const meansNoLimit = used === -1 || used === Number.MAX_SAFE_INTEGER;
     if (meansNoLimit || used === Number(given.text(key))) return [];
     const { source, value } = property;
-    const text = `${source}: ${key}=${value} acts as ${used}, the nearest usable value`;
-    return [{ level: "warn", text }];
+    const setting = `${key}=${value} (${source})`;
+    return [{ level: "warn", logMessage: `Using the nearest supported value ${used} for ${setting}` }];
   });
 }
 
@@ -51,9 +52,12 @@ export function noticesOfVoters({ voters, nodeId, controllerListeners }: ServerC
   if (own === undefined || ports.length === 0) return [];
   if (ports.includes(0) || ports.includes(own.port)) return [];
   const listeners = controllerListeners.map(({ name, port }) => `${name} on ${port}`);
-  const text =
-    `controller.quorum.voters: voter ${nodeId} is this node, on port ${own.port}, where it does ` +
-    `not listen as a controller (${listeners.join(", ")}): this works only if a proxy or a NAT ` +
-    "forwards that port";
-  return [{ level: "warn", text }];
+  return [
+    {
+      level: "warn",
+      logMessage:
+        `This node does not listen on its port in controller.quorum.voters (${own.port}). ` +
+        `Unless that port is forwarded, list one of its listeners: ${listeners.join(", ")}`,
+    },
+  ];
 }

@@ -1,51 +1,41 @@
 import type { Listener, ListenerEndpoint } from "@sordini/configs";
 import { isLoopback } from "./machine.ts";
 
-// Where nodes listen for each other when the settings do not say it. Whoever gets through to these
-// listeners is taken for a node that it names (docs/adr/0021), so they are open to other machines
-// only where the settings name some.
+// This module chooses the default addresses for traffic between nodes. These listeners trust the
+// node id that a peer claims (docs/adr/0021), so they bind loopback unless a remote host is
+// configured.
 
-/** The listener that brokers have for each other where none is named; no setting can name it. */
-export const ownListenerName = "INTER.BROKER";
+/** The name of the default inter-broker listener. The configuration may not use it. */
+export const internalListenerName = "INTER.BROKER";
 
-/** What the settings say about where this node and others are found. */
-export interface KnownPlaces {
-  /** Of this broker's listeners. */
+/** The configured addresses of this node and the controllers. */
+export interface KnownHosts {
+  /** This broker's advertised listeners. */
   readonly advertised: readonly ListenerEndpoint[];
-  /** Of the controllers. */
   readonly voterHosts: readonly string[];
-  /** Of this node, where it is one of them. */
+  /** This node's host in the voter list, or null if it is not a voter. */
   readonly ownVoterHost: string | null;
 }
 
-/** The interface for peers: all of them where any node is found elsewhere, else loopback. */
-export function peerInterface({ advertised, voterHosts }: KnownPlaces): string {
-  const hosts = [...advertised.map(({ host }) => host), ...voterHosts];
-  return hosts.every(isLoopback) ? "127.0.0.1" : "0.0.0.0";
+/** Returns the bind address for peers: loopback if all hosts are local, otherwise 0.0.0.0. */
+export function peerInterface({ advertised, voterHosts }: KnownHosts): string {
+  const all = [...advertised.map(({ host }) => host), ...voterHosts];
+  return all.every(isLoopback) ? "127.0.0.1" : "0.0.0.0";
 }
 
 /**
- * The kernel chooses its port, which the registration tells the other brokers. Where a firewall is
- * between them, `inter.broker.listener.name` names a listener with a port of one's choice. It
- * listens where the clients' listener does that others are told of.
+ * Returns the default inter-broker listener. It binds the same interface as the first client
+ * listener that advertises a non-loopback host. The kernel chooses its port, which other brokers
+ * learn from the registration. Behind a firewall, set `inter.broker.listener.name` instead.
  */
-export function ownListener(places: KnownPlaces, listeners: readonly Listener[]): Listener {
-  const host = peerInterface(places);
-  const told = listeners.find(({ advertised }) => advertised && !isLoopback(advertised.host));
-  const reached = told?.advertised?.host ?? places.ownVoterHost ?? "127.0.0.1";
+export function internalListener(hosts: KnownHosts, listeners: readonly Listener[]): Listener {
+  const host = peerInterface(hosts);
+  const external = listeners.find(({ advertised }) => advertised && !isLoopback(advertised.host));
+  const advertisedHost = external?.advertised?.host ?? hosts.ownVoterHost ?? "127.0.0.1";
   return {
-    name: ownListenerName,
-    host: told?.host ?? host,
+    name: internalListenerName,
+    host: external?.host ?? host,
     port: 0,
-    advertised: { host: isLoopback(reached) ? "127.0.0.1" : reached, port: 0 },
+    advertised: { host: isLoopback(advertisedHost) ? "127.0.0.1" : advertisedHost, port: 0 },
   };
-}
-
-/** The startup warning for a listener that nodes use, or null if it is on loopback. */
-export function opennessOf({ name, host, port }: Listener): string | null {
-  if (isLoopback(host)) return null;
-  return (
-    `listener ${name} on ${host}:${port} accepts traffic between nodes and is open to other ` +
-    "machines without authentication. Allow only trusted machines to reach it."
-  );
 }

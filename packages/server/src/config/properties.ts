@@ -5,7 +5,7 @@ export interface Property {
   readonly key: string;
   readonly value: string;
   readonly origin: "file" | "environment" | "override";
-  /** Where it came from, for messages: "server.properties:12", "KAFKA_LISTENERS", "--override". */
+  /** The location for error messages: "server.properties:12", "KAFKA_LISTENERS" or "--override". */
   readonly source: string;
 }
 

@@ -5,12 +5,12 @@ import { ConfigError, type LoadedConfig, loadConfig } from "./load.ts";
 import { namesOfThisMachine, thisMachine } from "./machine.ts";
 import { parseProperties, type Property } from "./properties.ts";
 
-/** Where the settings of a server come from; the later wins. */
+/** The sources of a server's settings. Each one overrides those before it. */
 export interface ConfigSources {
-  /** Path of a server.properties file. */
+  /** The path of a server.properties file. */
   readonly configFile: string;
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** `key=value`. */
+  /** Command-line overrides, each as `key=value`. */
   readonly overrides: readonly string[];
 }
 
@@ -20,8 +20,8 @@ export function readConfig(sources: ConfigSources): LoadedConfig {
 }
 
 /**
- * Like `readConfig`, but asks DNS whether the bootstrap servers of a controller are other names
- * of this machine, which decides whether it may start a cluster alone.
+ * Like `readConfig`, but also resolves a controller's bootstrap servers in DNS. The controller may
+ * start a cluster alone only if they all refer to this machine.
  */
 export async function readConfigResolvingHosts(sources: ConfigSources): Promise<LoadedConfig> {
   const properties = readProperties(sources);
@@ -46,11 +46,11 @@ function readText(file: string): string {
     bytes = readFileSync(file);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    const why = code === "EISDIR" ? "it is a folder: name the file in it" : message;
-    throw new ConfigError(`cannot read the configuration ${file}: ${why}`);
+    const reason = code === "EISDIR" ? "it is a directory" : message;
+    throw new ConfigError(`Cannot read the configuration file ${file}: ${reason}`);
   }
-  if (bytes.includes(0)) throw new ConfigError(`${file} is not text in UTF-8: save it as UTF-8`);
-  // Kafka reads ISO 8859-1. The decoder for UTF-8 drops the byte order mark of some editors.
+  if (bytes.includes(0)) throw new ConfigError(`${file} is not a UTF-8 text file. Save it as UTF-8.`);
+  // Kafka reads ISO 8859-1, so that is the fallback. TextDecoder removes a byte order mark.
   return isUtf8(bytes) ? new TextDecoder().decode(bytes) : Buffer.from(bytes).toString("latin1");
 }
 

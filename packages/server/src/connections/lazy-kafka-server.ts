@@ -2,7 +2,7 @@ import type { Budget } from "@sordini/base";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { BrokerApi } from "@sordini/broker";
 import type { KafkaServer, KafkaServerOptions } from "@sordini/kafka-listener";
-import { keepCompiled } from "../keep-compiled.ts";
+import { scheduleCompileCacheFlush } from "../keep-compiled.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";
 import { metadataWaitMsMax, quickRetryMs } from "./limits.ts";
 
@@ -52,7 +52,7 @@ export class LazyKafkaServer {
 
 async function load(options: KafkaOptions, broker: BrokerApi): Promise<KafkaServer> {
   const { KafkaServer, createRequestBudget } = await import("@sordini/kafka-listener");
-  keepCompiled();
+  scheduleCompileCacheFlush();
   requestBudget ??= createRequestBudget();
   const budgets = { ...options.budgets, inFlight: requestBudget };
   const server = new KafkaServer({ ...options, budgets, clock: systemClock, timers: systemTimers });

@@ -1,13 +1,13 @@
 import { connect } from "node:net";
 import type { BrokerProbe } from "@sordini/controller";
 
-const answerMsMax = 1_000;
+const connectTimeoutMs = 1_000;
 
-/** Opens a TCP connection and closes it again: a kernel refuses it where no process listens. */
+/** Opens and closes a TCP connection. The kernel refuses it if no process listens on the port. */
 export const connectionProbe: BrokerProbe = {
   isRefused: ({ host, port }) =>
     new Promise((resolve) => {
-      const socket = connect({ host, port, timeout: answerMsMax });
+      const socket = connect({ host, port, timeout: connectTimeoutMs });
       const settle = (refused: boolean): void => {
         socket.destroy();
         resolve(refused);
@@ -18,7 +18,7 @@ export const connectionProbe: BrokerProbe = {
     }),
 };
 
-/** A name with several addresses fails with one error for each: all must have refused. */
+/** A host with several addresses yields one error per address, and all must be refusals. */
 function isRefusal(error: NodeJS.ErrnoException): boolean {
   if (error instanceof AggregateError) return error.errors.every(isRefusal);
   return error.code === "ECONNREFUSED";

@@ -1,7 +1,7 @@
 import { crc32c as portable, type Crc32c } from "@sordini/base";
 import { crc32c as native } from "@node-rs/crc32";
 
-// The call into native code costs about as much as 200 bytes of the portable loop (docs/adr/0004).
+// A native call costs about as much as checksumming 200 bytes in JavaScript (docs/adr/0004).
 const nativeBytesMin = 256;
 
 export const systemCrc32c: Crc32c = (bytes, seed = 0) =>

@@ -1,50 +1,50 @@
 import fs from "node:fs";
 
-// How many files and sockets this process may have open, and who may have how many of them: read
-// and divided in this one place, so that a crowd of connections never takes from the logs what they
-// need to stay in service.
+// This module divides the process's file descriptors between segment files and connections, so that
+// a flood of connections cannot take the descriptors that the logs need.
 
 /** How the descriptors of this process are divided. */
 export interface DescriptorShares {
-  /** Soft limit of the process, or what is assumed where it cannot be read. */
+  /** The soft limit of the process, or an assumed value if it cannot be read. */
   readonly limit: number;
-  /** Segment files that a log directory keeps open. */
+  /** The number of segment files that a log directory may keep open. */
   readonly openFilesMax: number;
-  /** Sockets that listeners accept, all together. */
+  /** The number of connections that all listeners together may accept. */
   readonly connectionsMax: number;
 }
 
-/** Where the limit cannot be read: Node raises the soft limit to the hard one, which is larger. */
+/**
+ * A conservative fallback. Node raises the soft limit to the hard limit, which is usually larger.
+ */
 const limitAssumed = 1024;
-/** LevelDB, journals, directories that are synced, standard streams, peers of a cluster. */
-const descriptorsKept = 96;
-const openFilesMin = 16;
+/** Reserved for LevelDB, journals, directory syncs, standard streams and peer connections. */
+const reservedDescriptors = 96;
+/** The minimum for segment files and for connections, however low the limit is. */
+const shareMin = 16;
 const openFilesLimit = 32_768;
 /**
- * To open a file again and close another takes longer than to write a small batch, and each of many
- * partitions written in turn does so where they are more than that: with 20,000 descriptors, 10,000
- * are not.
+ * Slightly more than half, so that 20,000 descriptors keep the active segments of 10,000 partitions
+ * open. Reopening a file takes longer than writing a small batch.
  */
 const openFilesShare = 0.55;
-const connectionsMin = 16;
 
-/** Divides `limit`: half for segment files, the rest for sockets. */
+/** Gives about half of `limit` to segment files and the rest to connections. */
 export function shareDescriptors(limit: number): DescriptorShares {
-  const free = Math.max(limit - descriptorsKept, 0);
+  const free = Math.max(limit - reservedDescriptors, 0);
   const openFilesMax = Math.min(
-    Math.max(Math.floor(free * openFilesShare), openFilesMin),
+    Math.max(Math.floor(free * openFilesShare), shareMin),
     openFilesLimit,
   );
-  const connectionsMax = Math.max(free - openFilesMax, connectionsMin);
+  const connectionsMax = Math.max(free - openFilesMax, shareMin);
   return { limit, openFilesMax, connectionsMax };
 }
 
-/** The shares of this process. */
+/** Returns the shares for this process's limit. */
 export function descriptorShares(): DescriptorShares {
   return shareDescriptors(openFilesLimitOf("/proc/self/limits"));
 }
 
-/** "Max open files            1024                 524288               files" */
+/** Parses a line such as "Max open files   1024   524288   files". */
 function openFilesLimitOf(path: string): number {
   try {
     const line = /^Max open files\s+(\d+|unlimited)/m.exec(fs.readFileSync(path, "latin1"));

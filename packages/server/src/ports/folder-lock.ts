@@ -2,44 +2,41 @@ import fs from "node:fs";
 import { hostname } from "node:os";
 import { type KernelLock, takeKernelLock } from "./kernel-lock.ts";
 
-/** One folder, as long as this process has it to itself. */
-export interface FolderLock {
+/** An exclusive lock on a directory. */
+export interface DirectoryLock {
   release(): void;
 }
 
 const lockFile = ".lock";
 const claimPrefix = ".lock-";
-/** Folders that this process has locked: neither kernel nor claim would stop it. */
-const heldHere = new Set<string>();
+/**
+ * The directories that this process has locked. Kernel locks and claims only stop other processes.
+ */
+const heldByThisProcess = new Set<string>();
 
 /**
- * Locks a folder that exists, or says who has it and has changed nothing there. Two locks in one:
+ * Locks an existing directory. If it is already locked, describes the holder and changes nothing.
  *
- * The kernel's, on the file `.lock`, keeps apart whoever shares the file system and the kernel,
- * also containers that do not see each other's processes, and ends with the process.
+ * The lock is a kernel lock on the file `.lock`. It is released when the process exits, and it also
+ * excludes containers that share the file system but cannot see each other's processes.
  *
- * A claim, a file named after process id and start time, says who it is; and it is all there is
- * where the kernel's lock is not to be had, and against a server of version 0.1, which knows
- * nothing else. Each process first puts down its claim and then looks for claims of others that
- * live. Of two that come at once, at least one sees the other, and whoever sees another gives up:
- * there is no moment in which a stale lock is "taken over", which is where lock files go wrong. A
- * dead process's claim holds nobody up, even when its process id was given to another since.
+ * The holder also writes a claim: a file named after its process id and start time. The claim
+ * identifies the holder in error messages, and it is the only protection on a file system without
+ * locks. There, each process writes its claim and then gives up if it finds a claim of another live
+ * process. If two processes race, at least one sees the other, and no stale lock is ever taken
+ * over. The start time distinguishes a dead process from a new one with the same id.
  *
- * Synchronous: a few files of one folder, before anything else is done. Throws what `fs` throws.
+ * This function is synchronous because it runs before the server starts. Throws `fs` errors.
  */
-export function lockFolder(folder: string): FolderLock | { readonly heldBy: string } {
-  const directory = fs.realpathSync(folder);
-  if (heldHere.has(directory)) return { heldBy: "this process" };
+export function lockDirectory(lockedPath: string): DirectoryLock | { readonly heldBy: string } {
+  const directory = fs.realpathSync(lockedPath);
+  if (heldByThisProcess.has(directory)) return { heldBy: "this process" };
   const own = `${claimPrefix}${process.pid}-${startTimeOf(process.pid) ?? "0"}`;
   const path = `${directory}/${lockFile}`;
   const found = fs.statSync(path, { throwIfNoEntry: false });
-  if (found === undefined) {
-    const older = liveClaims(directory, own)[0];
-    if (older !== undefined) return { heldBy: describeClaim(directory, older) };
-  }
-  // A pipe would hold this process up, and what is no empty file is no database to the kernel lock.
+  // Opening a pipe would block, and SQLite cannot lock a file that contains other data.
   if (found !== undefined && !(found.isFile() && found.size === 0)) {
-    throw new Error(`${path} is no lock of ours, which is an empty file: move it away`);
+    throw new Error(`${path} is not a Sordini lock file, which must be empty. Move it away.`);
   }
   fs.closeSync(fs.openSync(path, "a"));
   const kernelLock = takeKernelLock(path);
@@ -49,10 +46,8 @@ export function lockFolder(folder: string): FolderLock | { readonly heldBy: stri
     kernelLock?.release();
   };
   try {
-    fs.writeFileSync(`${directory}/${own}`, `${kernelMark}process ${process.pid} on ${hostname()}`);
-    const other = liveClaims(directory, own).find(
-      (name) => kernelLock === null || !contentOf(`${directory}/${name}`).startsWith(kernelMark),
-    );
+    fs.writeFileSync(`${directory}/${own}`, `${holderPrefix}process ${process.pid} on ${hostname()}`);
+    const [other] = kernelLock === null ? liveClaims(directory, own) : [];
     if (other !== undefined) {
       giveUp();
       return { heldBy: describeClaim(directory, other) };
@@ -62,7 +57,7 @@ export function lockFolder(folder: string): FolderLock | { readonly heldBy: stri
     giveUp();
     throw error;
   }
-  heldHere.add(directory);
+  heldByThisProcess.add(directory);
   return { release: () => release(directory, { own, kernelLock }) };
 }
 
@@ -70,18 +65,16 @@ function release(
   directory: string,
   { own, kernelLock }: { readonly own: string; readonly kernelLock: KernelLock | null },
 ): void {
-  if (!heldHere.delete(directory)) return;
+  if (!heldByThisProcess.delete(directory)) return;
   try {
     fs.rmSync(`${directory}/${own}`, { force: true });
   } finally {
-    kernelLock?.release(); // the file stays: another may be about to lock it
+    kernelLock?.release(); // The file is kept because another process may be about to lock it.
   }
 }
 
-// ----------------------------------------------------------------------------------------- claims
-
-/** What our claims begin with: who finds the kernel's lock free knows that these are dead. */
-const kernelMark = "locked by ";
+/** A claim contains this text, followed by the holder's process id and host name. */
+const holderPrefix = "locked by ";
 
 function liveClaims(directory: string, own: string): string[] {
   return claimsIn(directory).filter((name) => name !== own && isLiveClaim(name));
@@ -91,14 +84,14 @@ function describeClaim(directory: string, name: string): string {
   return `process ${parseClaim(name)?.processId} (see ${directory}/${name})`;
 }
 
-/** Whoever has the kernel's lock: a process that is seen from here, or one of another container. */
+/** Describes the holder of the kernel lock, which may be a process in another container. */
 function describeHolder(directory: string, own: string): string {
-  const [seen] = liveClaims(directory, own);
-  if (seen !== undefined) return describeClaim(directory, seen);
+  const [visible] = liveClaims(directory, own);
+  if (visible !== undefined) return describeClaim(directory, visible);
   for (const name of claimsIn(directory)) {
-    const told = contentOf(`${directory}/${name}`);
-    if (!told.startsWith(kernelMark)) continue;
-    return `${told.slice(kernelMark.length)}, another container (see ${directory}/${name})`;
+    const content = contentOf(`${directory}/${name}`);
+    if (!content.startsWith(holderPrefix)) continue;
+    return `${content.slice(holderPrefix.length)}, another container (see ${directory}/${name})`;
   }
   return `another process (see ${directory}/${lockFile})`;
 }
@@ -111,7 +104,7 @@ function contentOf(path: string): string {
   try {
     return fs.readFileSync(path, "utf8");
   } catch {
-    return ""; // its owner has ended meanwhile
+    return ""; // The holder has just released the lock.
   }
 }
 
@@ -133,11 +126,12 @@ function isLiveClaim(name: string): boolean {
   }
 }
 
-/** When a process started, in clock ticks since boot; undefined when it does not run (any more). */
+/** Returns a process's start time in clock ticks since boot, or undefined if it is not running. */
 function startTimeOf(processId: number): string | undefined {
   try {
     const stat = fs.readFileSync(`/proc/${processId}/stat`, "latin1");
-    // The name in brackets may hold anything, so fields are counted from behind it: state is first.
+    // The command name may contain any character, so fields are counted from its closing
+    // parenthesis.
     const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
     return fields[0] === "Z" ? undefined : fields[19];
   } catch {

@@ -1,15 +1,14 @@
 import type * as Sqlite from "node:sqlite";
 
 /**
- * An exclusive lock that the kernel holds on a file (fcntl on Linux and macOS, LockFileEx on
- * Windows) and lets go of when the process ends, however it ends. It is seen by every process that
- * reaches the same file of the same kernel, whatever namespaces it is in. Node offers no such lock;
- * SQLite, which is part of Node, takes one for a transaction, and an empty file is an empty
- * database to it: with its journal in memory it writes nothing at all.
+ * An exclusive file lock that the kernel holds (fcntl on Linux and macOS, LockFileEx on Windows)
+ * and releases when the process exits for any reason. It is visible across namespaces. Node has no
+ * API for such locks, but its built-in SQLite takes one for a transaction. SQLite treats an empty
+ * file as an empty database and, with its journal in memory, writes nothing.
  *
- * Rejected: LevelDB's LOCK, since opening a store writes five files and renames one before it looks
- * at the lock; a listening socket in the folder, which tools that copy folders stumble over; the
- * age of a file, which makes every restart after a kill wait.
+ * The alternatives are worse. LevelDB writes five files and renames one before it checks its LOCK,
+ * a listening socket in the directory breaks copy tools, and a lock based on file age delays every
+ * restart after a crash.
  */
 export interface KernelLock {
   release(): void;
@@ -17,16 +16,15 @@ export interface KernelLock {
 
 /** SQLITE_BUSY: another process has the lock. */
 const busy = 5;
-/** SQLITE_IOERR_LOCK, _RDLOCK, _CHECKRESERVEDLOCK: the file system has no locks. */
+/** SQLITE_IOERR_LOCK, _RDLOCK and _CHECKRESERVEDLOCK: the file system does not support locks. */
 const withoutLocks: ReadonlySet<unknown> = new Set([3850, 2314, 3594]);
 
 /**
- * Locks an existing, empty file. "held" when somebody else has the lock; null when this Node has no
- * SQLite (before 22.13), or the file system has no locks. Throws when the file cannot be opened.
+ * Locks an existing, empty file. Returns "held" if another process holds the lock, and null if the
+ * file system does not support locks. Throws if the file cannot be opened.
  */
 export function takeKernelLock(path: string): KernelLock | "held" | null {
   const sqlite = loadSqlite();
-  if (sqlite === undefined) return null;
   let database: Sqlite.DatabaseSync | undefined;
   try {
     database = new sqlite.DatabaseSync(path, { timeout: 0 });
@@ -42,8 +40,8 @@ export function takeKernelLock(path: string): KernelLock | "held" | null {
   }
 }
 
-/** Node 22 warns that SQLite is experimental: in the output of a user's tests, who uses none. */
-function loadSqlite(): typeof Sqlite | undefined {
+/** Loads SQLite without Node 22's "experimental" warning, which would appear in users' tests. */
+function loadSqlite(): typeof Sqlite {
   const emitWarning: unknown = Reflect.get(process, "emitWarning");
   process.emitWarning = () => undefined;
   try {

@@ -1,26 +1,27 @@
 import { constants, fstatSync, openSync, writeSync } from "node:fs";
 import { Socket } from "node:net";
 
-// Standard output and error of a server. Whoever reads them may stand still (Ctrl-S in a terminal,
-// a stuck collector of logs), end, or have a full disk, and none of this may block or end a server.
-// So lines are written at once, in this thread and in order, through a descriptor that does not
-// block, and wait in a bounded queue while there is no room. A thread that writes would be no way
-// out: Node waits for its threads before it ends.
+// This module writes a server's stdout and stderr. The reader may stall (Ctrl-S in a terminal, a
+// stuck log collector), exit or run out of disk space, and none of that may block or crash the
+// server. Lines are written in order on the main thread through a non-blocking descriptor, and wait
+// in a bounded queue while it is full. A writer thread would not help because Node waits for its
+// threads before it exits.
 
-/** Lines that wait until they can be written; what comes beyond is lost, and counted. */
+/** The capacity of the queue. Further lines are dropped and counted. */
 export const waitingBytesMax = 1 << 20;
-/** Until it is tried again to write. */
+/** The delay before a failed write is retried. */
 const retryMs = 100;
-/** A process that ends waits this long for a reader who does not read. */
-const lastWordsMsMax = 200;
-const lastWordsPauseMs = 5;
+/** How long an exiting process waits for a stalled reader. */
+const flushMsMax = 200;
+const flushPauseMs = 5;
 
 export interface LineOutputOptions {
-  /** A process's 1 or 2, or what stands for it in a test. */
+  /** The file descriptor: 1 or 2, except in tests. */
   readonly descriptor: number;
   readonly waitingBytesMax?: number;
 }
 
+/** Writes lines to a file descriptor without ever blocking or throwing. */
 export class LineOutput {
   readonly #descriptor: number;
   readonly #bytesMax: number;
@@ -35,12 +36,12 @@ export class LineOutput {
     this.#bytesMax = bytesMax ?? waitingBytesMax;
   }
 
-  /** Who is told, from now on, how many lines were lost, once all that waited was written. */
-  tellOfLosses(onLost: (count: number) => void): void {
+  /** Sets the callback that receives the number of dropped lines once the queue has drained. */
+  onLinesDropped(onLost: (count: number) => void): void {
     this.#onLost = onLost;
   }
 
-  /** `text` is a line with its end, or several. Never throws, never blocks. */
+  /** Writes or queues one or more lines, including their line endings. */
   write(text: string): void {
     const bytes = Buffer.from(text);
     if (this.#waitingBytes + bytes.length > this.#bytesMax) {
@@ -52,12 +53,12 @@ export class LineOutput {
     if (this.#retry === undefined) this.#writeWaiting();
   }
 
-  /** Before the process ends: what waits, as far as it can be written soon. */
-  lastWords(): void {
-    const deadlineMs = performance.now() + lastWordsMsMax;
+  /** Writes the queued lines before the process exits, blocking briefly if the reader is slow. */
+  flushBeforeExit(): void {
+    const deadlineMs = performance.now() + flushMsMax;
     const pause = new Int32Array(new SharedArrayBuffer(4));
     while (this.#attempt() === "busy" && performance.now() < deadlineMs) {
-      Atomics.wait(pause, 0, 0, lastWordsPauseMs);
+      Atomics.wait(pause, 0, 0, flushPauseMs);
     }
   }
 
@@ -74,7 +75,9 @@ export class LineOutput {
     this.#onLost(lost);
   }
 
-  /** "busy": the reader has not read yet; "refused": no room, or nobody who reads. */
+  /**
+   * Returns "busy" if the reader is behind, and "refused" if the disk is full or the reader exited.
+   */
   #attempt(): "done" | "busy" | "refused" {
     for (;;) {
       const first = this.#waiting[0];
@@ -83,7 +86,7 @@ export class LineOutput {
         const written = writeSync(this.#descriptor, first);
         this.#waitingBytes -= written;
         if (written === first.length) this.#waiting.shift();
-        else this.#waiting[0] = first.subarray(written); // the rest of a line must follow
+        else this.#waiting[0] = first.subarray(written);
       } catch (error) {
         return (error as NodeJS.ErrnoException).code === "EAGAIN" ? "busy" : "refused";
       }
@@ -91,31 +94,32 @@ export class LineOutput {
   }
 }
 
-/** Of what was put into the other mode: a socket that is forgotten would be closed. */
+/** Keeps the sockets alive, because a garbage-collected socket would close its descriptor. */
 const holders: Socket[] = [];
 
 /**
- * A descriptor for the same place that does not block. Opened anew where that can be, since others
- * who have the pipe or the terminal would get into a mode that they did not ask for. What has no
- * path, such as a journal's socket, is put into that mode itself, as Node does with its streams.
+ * Returns a non-blocking descriptor for the same destination. It reopens the destination if
+ * possible, so that other processes that share the pipe or terminal keep their mode. A destination
+ * without a path, such as journald's socket, is switched to non-blocking mode, as Node's streams
+ * do.
  */
 function withoutBlocking(descriptor: number): number {
   try {
     const stat = fstatSync(descriptor);
     if (!stat.isFIFO() && !stat.isCharacterDevice() && !stat.isSocket()) return descriptor;
   } catch {
-    return descriptor; // closed: every line is lost
+    return descriptor; // The descriptor is closed, so every line will be dropped.
   }
   try {
     const flags = constants.O_WRONLY | constants.O_NONBLOCK | constants.O_NOCTTY;
     return openSync(`/proc/self/fd/${descriptor}`, flags);
   } catch {
-    // a socket, another user's, or no such folder on this system
+    // The destination is a socket or belongs to another user, or this system has no /proc.
   }
   try {
     holders.push(new Socket({ fd: descriptor, readable: false, writable: true }));
   } catch {
-    // a terminal; then its reader decides how long a line takes
+    // The destination is a terminal, so writes may block.
   }
   return descriptor;
 }

@@ -3,17 +3,17 @@ import { type Logger, pino } from "pino";
 import type { LineOutput } from "./line-output.ts";
 
 export interface ServerLog extends LogSink {
-  /** As `sordini.log.level` names it. */
+  /** Changes the level to a value of `sordini.log.level`. */
   setLevel(level: string): void;
 }
 
-/** JSON lines; on stderr, so that stdout stays for what a program was asked for. */
+/** Creates a logger that writes JSON lines to `output`. */
 export function createLog(
   output: LineOutput,
   { level, nodeId }: { readonly level: string; readonly nodeId: number },
 ): ServerLog {
   const logger = pino({ level, base: { node: nodeId } }, output);
-  output.tellOfLosses((lines) => logger.warn({ lines }, "log lines were lost"));
+  output.onLinesDropped((lines) => logger.warn({ lines }, "Dropped log lines that could not be written"));
   return {
     ...sinkOf(logger),
     setLevel: (level) => {
@@ -24,9 +24,9 @@ export function createLog(
 
 function sinkOf(logger: Logger): LogSink {
   return {
-    debug: (fact, fields) => logger.debug(fields ?? {}, fact),
-    info: (fact, fields) => logger.info(fields ?? {}, fact),
-    warn: (fact, fields) => logger.warn(fields ?? {}, fact),
-    error: (fact, fields) => logger.error(fields ?? {}, fact),
+    debug: (message, fields) => logger.debug(fields ?? {}, message),
+    info: (message, fields) => logger.info(fields ?? {}, message),
+    warn: (message, fields) => logger.warn(fields ?? {}, message),
+    error: (message, fields) => logger.error(fields ?? {}, message),
   };
 }

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { Prng, type Rng } from "@sordini/base";
 
 /**
- * A generator seeded from the system's randomness: ids are unique, and a call costs nanoseconds.
+ * Returns a fast generator with a cryptographically random seed, so that generated ids are unique.
  */
 export function systemRng(): Rng {
   const seed = randomBytes(8);

@@ -1,23 +1,24 @@
 import { Fifo } from "@sordini/base";
 
-/** Of one turn of the event loop, from its first such call on. */
+/** The time budget for short calls in one event-loop tick, measured from the first call. */
 const shareMs = 3;
 
 /**
- * System calls that take less than the way to a thread and back (40 us): to open a file takes 9, to
- * make one 24. They are made on the event loop; where thousands come at once, some in each turn.
+ * Runs system calls that are faster than a round trip to the thread pool (40 us), such as opening a
+ * file (9 us) or creating one (24 us). They run on the event loop, and a large burst is spread over
+ * several ticks.
  */
 export class ShortCalls {
   readonly #nowMs: () => number;
   readonly #waiting = new Fifo<() => void>();
-  /** Null: this turn has had no call. */
+  /** When the current tick's budget ends. Null until the tick's first call. */
   #endMs: number | null = null;
 
   constructor(nowMs = () => performance.now()) {
     this.#nowMs = nowMs;
   }
 
-  /** What `call` returns or throws. Calls are made in the order in which they are asked for. */
+  /** Runs `call` and returns its result. Calls run in the order in which they were submitted. */
   make<T>(call: () => T | Promise<T>): Promise<T> {
     const attempt = async () => call();
     if (this.#waiting.length === 0 && this.#hasTime()) return attempt();
@@ -35,5 +36,5 @@ export class ShortCalls {
   }
 }
 
-/** One for the process, whose event loop it is. */
+/** The process shares one instance because it has one event loop. */
 export const shortCalls = new ShortCalls();

@@ -1,63 +1,63 @@
 import fs from "node:fs";
 
-/** Descriptors that are kept for the logs when everything else has taken its share and more. */
+/** The number of descriptors that are held in reserve for the logs. */
 const sparesMax = 12;
-/** Waits between attempts once no spare is left; together some ten seconds. */
+/** When no spare is left, an open is retried for about ten seconds in total. */
 const attemptWaitMs = 100;
 const attemptsMax = 100;
 const refillMs = 1000;
 
 /**
- * Whoever opens a file for the logs does it here: when the process, or the system, has no
- * descriptor left, one that was kept for this is given up, and later a wait. Nobody has done
- * anything yet when an open is refused, so trying again is safe, which no failed sync is.
+ * Opens files for the logs. If the process or the system is out of descriptors, it closes a spare
+ * one and retries. If no spare is left, it waits between retries. A failed open has no side
+ * effects, so retrying it is safe, unlike retrying a failed fsync.
  */
 class SpareDescriptors {
   readonly #spares: number[] = [];
   #isRefilling = false;
 
-  /** Takes spares as long as there are descriptors. */
+  /** Opens as many spare descriptors as possible, up to the maximum. */
   fill(): void {
     try {
       while (this.#spares.length < sparesMax) this.#spares.push(fs.openSync("/dev/null", "r"));
     } catch {
-      // Whatever could be had will do.
+      // A partial reserve is still useful.
     }
   }
 
-  /** `openSync` at once, again with a spare, or after a while. */
+  /** Calls `openSync`, and retries it while the process is out of descriptors. */
   async use<T>(openSync: () => T): Promise<T> {
     try {
       return openSync();
     } catch (error) {
-      if (!isScarcity(error)) throw error;
-      return this.#insist(openSync);
+      if (!isOutOfDescriptors(error)) throw error;
+      return this.#retry(openSync);
     }
   }
 
-  /** As `use`, for what is done at once or not at all. */
+  /** Like `use`, but retries only once and never waits. */
   useSync<T>(openSync: () => T): T {
     try {
       return openSync();
     } catch (error) {
-      if (!isScarcity(error) || !this.#give()) throw error;
+      if (!isOutOfDescriptors(error) || !this.#releaseSpare()) throw error;
       return openSync();
     }
   }
 
-  async #insist<T>(openSync: () => T): Promise<T> {
+  async #retry<T>(openSync: () => T): Promise<T> {
     for (let attempt = 0; ; attempt++) {
       try {
-        const hasSpare = this.#give();
+        const hasSpare = this.#releaseSpare();
         if (!hasSpare) await new Promise((resolve) => setTimeout(resolve, attemptWaitMs));
         return openSync();
       } catch (error) {
-        if (!isScarcity(error) || attempt >= attemptsMax) throw error;
+        if (!isOutOfDescriptors(error) || attempt >= attemptsMax) throw error;
       }
     }
   }
 
-  #give(): boolean {
+  #releaseSpare(): boolean {
     const spare = this.#spares.pop();
     if (spare !== undefined) fs.closeSync(spare);
     if (!this.#isRefilling) {
@@ -72,9 +72,9 @@ class SpareDescriptors {
   }
 }
 
-/** One for the process, whose descriptors they are. */
+/** The process shares one reserve because the descriptor limit applies to the whole process. */
 export const spareDescriptors = new SpareDescriptors();
 
-function isScarcity(error: unknown): boolean {
+function isOutOfDescriptors(error: unknown): boolean {
   return error instanceof Error && "code" in error && /^E[MN]FILE$/.test(String(error.code));
 }

@@ -15,50 +15,50 @@ import {
   KeyValueStoreError,
   readMetaProperties,
 } from "@sordini/storage";
-import { NodeFiles, translated } from "../files-node.ts";
-import { LevelStorePlace } from "../level-store.ts";
+import { NodeFiles, withFileErrors } from "../files-node.ts";
+import { LevelStoreLocation } from "../level-store.ts";
 import { systemCrc32c } from "../ports/crc.ts";
 import { ServerError } from "../server-error.ts";
 import { type FoundLog, findLogs } from "./found-logs.ts";
-import { isRafts, refuseHalfRecovered } from "./moves.ts";
+import { isRaftFile, checkNoUnfinishedRecovery } from "./moves.ts";
 
-/** One node's folder as it was found; nothing in it was changed. */
-export interface ExaminedFolder {
-  /** As it was given. */
+/** The contents of one node's directory. Examining a directory does not change its data. */
+export interface ExaminedDirectory {
+  /** The absolute form of the path that the user gave. */
   readonly path: string;
-  /** Of the metadata log. */
+  /** The directory of the metadata log. */
   readonly metadata: string;
-  /** What the log directory says: null for a metadata folder alone. */
+  /** The node id from the log directory. Null if only a metadata directory was given. */
   readonly nodeId: number | null;
   readonly brokerEpoch: number;
-  readonly remains: SalvagedState;
+  readonly salvaged: SalvagedState;
   readonly logs: readonly FoundLog[];
 }
 
-/** Folders that are locked as long as they are looked at and recovered. */
-export interface LockedFolders {
-  readonly folders: readonly ExaminedFolder[];
+/** Directories that stay locked while they are examined and recovered. */
+export interface LockedDirectories {
+  readonly directories: readonly ExaminedDirectory[];
   release(): Promise<void>;
 }
 
 /**
- * Locks and reads metadata folders, or log directories with one in it. Throws ServerError when one
- * of them is in use, is no such folder, or cannot be read.
+ * Locks and reads metadata directories, or log directories that contain one. Throws ServerError if
+ * a directory is in use, has no metadata log or cannot be read.
  */
-export async function examineFolders(paths: readonly string[]): Promise<LockedFolders> {
+export async function examineDirectories(paths: readonly string[]): Promise<LockedDirectories> {
   const locks: FileLock[] = [];
   const release = async (): Promise<void> => {
     for (const lock of locks.splice(0).toReversed()) await lock.release();
   };
   try {
-    const folders: ExaminedFolder[] = [];
+    const directories: ExaminedDirectory[] = [];
     for (const path of new Set(paths.map((each) => resolve(each)))) {
       const metadata = await metadataIn(path);
-      for (const folder of new Set([path, metadata])) locks.push(await lockOrRefuse(folder));
-      refuseHalfRecovered(metadata); // by somebody who had the lock until now
-      folders.push(await examine(path, metadata));
+      for (const directory of new Set([path, metadata])) locks.push(await lockOrThrowInUse(directory));
+      checkNoUnfinishedRecovery(metadata); // The previous holder of the lock may have been interrupted.
+      directories.push(await examine(path, metadata));
     }
-    return { folders, release };
+    return { directories, release };
   } catch (error) {
     await release();
     if (!(error instanceof FileError) && !(error instanceof KeyValueStoreError)) throw error;
@@ -67,73 +67,76 @@ export async function examineFolders(paths: readonly string[]): Promise<LockedFo
 }
 
 const files = new NodeFiles();
-const keptByRecovery = "before-recovery-";
+const backupPrefix = "before-recovery-";
 
 async function metadataIn(path: string): Promise<string> {
   const inside = "__cluster_metadata-0";
   const names = (await files.list(path)).map(({ name }) => name);
   if (names.includes(inside)) return join(path, inside);
-  if (names.some((name) => isRafts(name) || name.startsWith(keptByRecovery))) return path;
+  if (names.some((name) => isRaftFile(name) || name.startsWith(backupPrefix))) return path;
   throw new ServerError(
-    `${path} holds no metadata log: name a controller's metadata.log.dir, or its log.dirs with ` +
-      `${inside} in it (create that empty, if it is lost for good)`,
+    `${path} contains no metadata log. Specify a controller's metadata.log.dir, or its log.dirs ` +
+      `if that contains ${inside}. If the metadata log is lost, create that directory empty.`,
   );
 }
 
-/** An empty `.lock` stays: to remove it would let two take the lock of two files of that name. */
-export async function lockOrRefuse(folder: string): Promise<FileLock> {
-  const locked = await files.lock(folder);
+/**
+ * Locks a directory or throws ServerError. The empty `.lock` file is never removed, because two
+ * processes could then lock two different files with that name.
+ */
+export async function lockOrThrowInUse(directory: string): Promise<FileLock> {
+  const locked = await files.lock(directory);
   if (!("heldBy" in locked)) return locked;
-  throw new ServerError(`${folder} is in use by ${locked.heldBy}: stop that one first`);
+  throw new ServerError(`${directory} is in use by ${locked.heldBy}. Stop that process first.`);
 }
 
-async function examine(path: string, metadata: string): Promise<ExaminedFolder> {
+async function examine(path: string, metadata: string): Promise<ExaminedDirectory> {
   const found = path === metadata ? null : await readMetaProperties(files, path);
   const properties = found === null || isFailure(found) ? null : found;
-  const remains = await readBest(metadata);
+  const salvaged = await readBest(metadata);
   return {
     path,
     metadata,
     nodeId: properties?.nodeId ?? null,
     brokerEpoch: properties?.brokerEpoch ?? 0,
-    remains: { ...remains, clusterId: remains.clusterId ?? properties?.clusterId ?? null },
+    salvaged: { ...salvaged, clusterId: salvaged.clusterId ?? properties?.clusterId ?? null },
     logs: properties === null ? [] : await findLogs(path, properties.nodeId),
   };
 }
 
 /**
- * Of the store in its place and those that were set aside, whichever holds most: by a start, or by
- * an earlier recovery. Not the unfinished `recovered-*` of one that was given up: its entries count
- * from behind the gap, and would go further than what the cluster has decided since.
+ * Reads the most up-to-date of the current store, the quarantined stores and the backups of earlier
+ * recoveries. It ignores the `recovered-*` directory of an abandoned recovery, whose indexes
+ * include the recovery gap and would appear newer than anything the cluster has committed since.
  */
 async function readBest(metadata: string): Promise<SalvagedState> {
   const names = (await files.list(metadata)).map(({ name }) => name);
-  const earlier = names.filter((name) => name.startsWith(keptByRecovery));
-  const own = await readFolder(metadata);
+  const earlier = names.filter((name) => name.startsWith(backupPrefix));
+  const own = await readDirectory(metadata);
   let best = own;
   for (const name of earlier.toSorted()) {
-    const kept = await readFolder(join(metadata, name));
+    const kept = await readDirectory(join(metadata, name));
     const isBetter = compareLast(kept, best) > 0;
-    const damage = isBetter ? [...own.problems, `read from ${name}`] : best.problems;
-    best = merged([best, kept], { best: isBetter ? kept : best, damage });
+    const problems = isBetter ? [...own.problems, `read from ${name}`] : best.problems;
+    best = merged([best, kept], { best: isBetter ? kept : best, problems });
   }
   return best;
 }
 
-async function readFolder(folder: string): Promise<SalvagedState> {
-  const names = (await files.list(folder)).map(({ name }) => name);
+async function readDirectory(directory: string): Promise<SalvagedState> {
+  const names = (await files.list(directory)).map(({ name }) => name);
   const stores = names.filter((name) => /^log(\.damaged-.*)?$/.test(name));
   const all: SalvagedState[] = [];
-  for (const store of [null, ...stores.toSorted()]) all.push(await readCopy(folder, store));
+  for (const store of [null, ...stores.toSorted()]) all.push(await readCopy(directory, store));
   const best = all.toSorted(compareLast).at(-1) as SalvagedState;
   const own = all[Math.max(stores.toSorted().indexOf("log") + 1, 0)] as SalvagedState;
-  return merged([own, ...all], { best, damage: own.problems });
+  return merged([own, ...all], { best, problems: own.problems });
 }
 
-/** What `best` holds, behind everything that any of them is known to have held. */
+/** Returns `best` with the highest term and index that any of the states is known to have had. */
 function merged(
   all: readonly SalvagedState[],
-  { best, damage }: { readonly best: SalvagedState; readonly damage: readonly string[] },
+  { best, problems }: { readonly best: SalvagedState; readonly problems: readonly string[] },
 ): SalvagedState {
   const [first] = all;
   return {
@@ -142,21 +145,21 @@ function merged(
     heldUpTo: Math.max(...all.map(({ heldUpTo }) => heldUpTo)),
     clusterId: best.clusterId ?? first?.clusterId ?? null,
     directoryId: best.directoryId ?? first?.directoryId ?? null,
-    problems: damage,
+    problems: problems,
   };
 }
 
-/** LevelDB writes whenever it opens: it gets a copy. */
+/** Reads a temporary copy of the store, because LevelDB writes to a store when it opens it. */
 async function readCopy(metadata: string, store: string | null): Promise<SalvagedState> {
   const raftFiles = new DirectoryRaftFiles(files, metadata);
   const rest = { files: raftFiles, crc32c: systemCrc32c };
   if (store === null) return salvageState({ ...rest, location: null });
   const prefix = join(tmpdir(), "sordini-recover-");
-  const temporary = await translated(prefix, () => mkdtemp(prefix));
+  const temporary = await withFileErrors(prefix, () => mkdtemp(prefix));
   try {
     const copy = join(temporary, "log");
-    await translated(copy, () => cp(join(metadata, store), copy, { recursive: true }));
-    return await salvageState({ ...rest, location: new LevelStorePlace(copy) });
+    await withFileErrors(copy, () => cp(join(metadata, store), copy, { recursive: true }));
+    return await salvageState({ ...rest, location: new LevelStoreLocation(copy) });
   } finally {
     await files.remove(temporary);
   }

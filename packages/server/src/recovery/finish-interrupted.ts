@@ -1,20 +1,20 @@
 import { FileError, type FileLock } from "@sordini/storage";
-import { lockOrRefuse } from "./examined-folder.ts";
+import { lockOrThrowInUse } from "./examined-directory.ts";
 import { finishMoves, type RecoveryMoves } from "./moves.ts";
 import { ServerError } from "../server-error.ts";
 
 /**
- * Finishes what an interrupted recovery had begun. False: it had not moved anything yet, and is
- * forgotten. Throws ServerError.
+ * Finishes an interrupted recovery. Returns false, and discards the recovery, if it had not been
+ * committed and so had not moved any files. Throws ServerError.
  */
 export async function finishInterrupted(moves: RecoveryMoves): Promise<boolean> {
   const locks: FileLock[] = [];
   try {
-    for (const folder of moves.folders) locks.push(await lockOrRefuse(folder));
+    for (const directory of moves.folders) locks.push(await lockOrThrowInUse(directory));
     return await finishMoves(moves);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    throw new ServerError(`${error.message}: run the same command again once that is mended`);
+    throw new ServerError(`${error.message}. Fix the problem and run the same command again.`);
   } finally {
     for (const lock of locks.toReversed()) await lock.release();
   }

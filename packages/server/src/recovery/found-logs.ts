@@ -5,16 +5,17 @@ import { dumpLogFile } from "@sordini/storage/log-dump";
 import { NodeFiles } from "../files-node.ts";
 import { systemCrc32c } from "../ports/crc.ts";
 
-/** One partition's log in a broker's log directory, by its newest batch. */
+/** A partition log in a broker's log directory, described by its last batch. */
 export interface FoundLog {
   readonly nodeId: NodeId;
   readonly topicId: TopicId;
   readonly partition: number;
   readonly leaderEpoch: number;
-  /** Offset after its last whole batch. */
+  /** The offset after the last complete batch. */
   readonly endOffset: number;
 }
 
+/** Returns the partition logs in a broker's log directory. */
 export async function findLogs(directory: string, nodeId: NodeId): Promise<FoundLog[]> {
   const logs: FoundLog[] = [];
   for (const { name, isDirectory } of await new NodeFiles().list(directory)) {
@@ -25,7 +26,7 @@ export async function findLogs(directory: string, nodeId: NodeId): Promise<Found
   return logs;
 }
 
-/** From the newest segment that holds a whole batch. */
+/** Reads the end of a log from the newest segment that contains a complete batch. */
 async function endOf(path: string): Promise<{ leaderEpoch: number; endOffset: number }> {
   const ports = { files: new NodeFiles(), crc32c: systemCrc32c };
   const names = (await ports.files.list(path)).map(({ name }) => name);
@@ -39,7 +40,8 @@ async function endOf(path: string): Promise<{ leaderEpoch: number; endOffset: nu
         end.endOffset = batch.lastOffset + 1;
       }
     } catch (error) {
-      if (!(error instanceof MalformedError)) throw error; // the log's end
+      // A malformed batch marks the end of the log.
+      if (!(error instanceof MalformedError)) throw error;
     }
     if (end.leaderEpoch >= 0) return end;
   }
@@ -47,8 +49,9 @@ async function endOf(path: string): Promise<{ leaderEpoch: number; endOffset: nu
 }
 
 /**
- * The topics that lie in log directories and that the metadata do not name: lost with the metadata,
- * or deleted while their broker was away. Their names are nowhere on disk.
+ * Returns the topics that have logs on disk but are not in the metadata. They were either lost with
+ * the metadata or deleted while their broker was down. Topic names are not stored with the logs, so
+ * they come from `names` or are generated.
  */
 export function topicsOf(
   logs: readonly FoundLog[],
@@ -70,7 +73,7 @@ export function topicsOf(
   });
 }
 
-/** A partition of which nobody has a log begins anew on a broker that has others. */
+/** A partition that has no log starts empty on a broker that has another partition of the topic. */
 function partitionOf(
   partition: number,
   logs: readonly FoundLog[],

@@ -1,125 +1,127 @@
 import fs from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { replaceFile } from "@sordini/storage";
-import { NodeFiles, translated } from "../files-node.ts";
+import { NodeFiles, withFileErrors } from "../files-node.ts";
 import { ServerError } from "../server-error.ts";
 
-// What a recovery moves, so that it can be killed anywhere. A mark in each folder says what is to
-// be moved; that of the chosen folder is the last to come and the last to go, and from its coming
-// on the recovery is decided: whoever finds it goes on with it. Until then nothing has been moved.
-// A controller does not start in a folder with a mark. Paths in a mark are relative to its folder:
-// a copy of the folders is finished where it lies, and never the folders that it was copied from.
+// This module moves the files of a quorum recovery in a crash-safe way. A marker file in each
+// directory describes the moves. The marker in the chosen directory is written last and removed
+// last, and writing it commits the recovery: nothing is moved before, and any later run finishes
+// the moves. A controller refuses to start in a directory that has a marker. Paths in a marker are
+// relative, so finishing the recovery in a copy of the directories never touches the originals.
 
-/** Name of the mark in a metadata folder. */
-export const recoveryMark = "recovery-under-way";
+/** The name of the marker file in a metadata directory. */
+export const recoveryMarker = "recovery-under-way";
 
-/** What is moved, and how far that is. */
+/** The moves of a recovery and their progress. The field names are the marker's JSON keys. */
 export interface RecoveryMoves {
-  /** Metadata folders. */
+  /** The metadata directory that receives the recovered log. */
   readonly chosen: string;
+  /** All metadata directories in the recovery, including the chosen one. */
   readonly folders: readonly string[];
-  /** In the chosen folder: the new metadata log, finished. */
+  /** The subdirectory of the chosen directory that holds the complete new metadata log. */
   readonly made: string;
-  /** In each folder: where its old one is kept. */
+  /** The subdirectory of each directory that receives its old metadata log. */
   readonly aside: string;
-  /** Which node the chosen folder is of. */
+  /** The node that owns the chosen directory. */
   readonly nodeId: number;
-  /** First all that is old goes out, then what is new comes in. */
+  /** The old files are moved out first, and then the new files are moved in. */
   readonly step: "out" | "in";
 }
 
-/** What belongs to the Raft log of a controller, by its name. */
-export function isRafts(name: string): boolean {
+/** Whether a file with this name is part of a controller's Raft state. */
+export function isRaftFile(name: string): boolean {
   return /^(raft-state-[01]|snapshot-\d{16}-\d{16}|log)$/.test(name);
 }
 
 /**
- * A recovery that was interrupted in one of these folders; null when there is none. Throws
- * ServerError when folders that belong to it are not where they were.
+ * Returns the interrupted recovery that involves one of these directories, or null if there is
+ * none. Throws ServerError if a directory of that recovery is missing.
  */
 export function findInterrupted(paths: readonly string[]): RecoveryMoves | null {
-  const places = paths.flatMap((path) => [join(path, "__cluster_metadata-0"), path]);
-  for (const place of places) {
-    const found = readMark(place);
+  const candidates = paths.flatMap((path) => [join(path, "__cluster_metadata-0"), path]);
+  for (const candidate of candidates) {
+    const found = readMarker(candidate);
     if (found === null) continue;
-    refuseIncomplete(place, found);
-    return readMark(found.chosen) ?? found;
+    refuseIncomplete(candidate, found);
+    return readMarker(found.chosen) ?? found;
   }
   return null;
 }
 
-/** A folder was moved away in between, or another one was put into the place of the chosen one. */
-function refuseIncomplete(place: string, { chosen, folders, made, aside }: RecoveryMoves): void {
-  const missing = folders.filter((folder) => !fs.existsSync(folder));
-  const hasMoved = folders.some((folder) => fs.existsSync(join(folder, aside)));
-  const isAnother = hasMoved && readMark(chosen)?.made !== made;
-  const absent = isAnother && missing.length === 0 ? [chosen] : missing;
+/** Throws if a directory was moved, or the chosen one was replaced, since the interruption. */
+function refuseIncomplete(candidate: string, { chosen, folders, made, aside }: RecoveryMoves): void {
+  const missing = folders.filter((directory) => !fs.existsSync(directory));
+  const hasMoved = folders.some((directory) => fs.existsSync(join(directory, aside)));
+  const wasReplaced = hasMoved && readMarker(chosen)?.made !== made;
+  const absent = wasReplaced && missing.length === 0 ? [chosen] : missing;
   if (absent.length === 0) return;
   throw new ServerError(
-    `${place} is in the middle of a recovery together with ${absent.join(", ")}, which is not ` +
-      "there any more: put these folders side by side again as they lay, then finish it",
+    `${candidate} is part of an interrupted recovery, but ${absent.join(", ")} is missing or was ` +
+      "replaced. Restore the directories to their original layout, then finish the recovery.",
   );
 }
 
-/** Throws ServerError where a recovery has begun and was not finished. */
-export function refuseHalfRecovered(metadata: string): void {
-  if (readMark(metadata) === null) return;
+/** Throws ServerError if the directory is part of an unfinished recovery. */
+export function checkNoUnfinishedRecovery(metadata: string): void {
+  if (readMarker(metadata) === null) return;
   throw new ServerError(
-    `${metadata} is in the middle of a recovery that was interrupted: finish it with ` +
+    `${metadata} is part of an interrupted recovery. Finish it with ` +
       `\`sordini quorum recover ${metadata} --yes\``,
   );
 }
 
-/** Marks the folders and moves. Throws FileError; whoever comes next goes on. */
+/** Writes the markers and moves the files. After a FileError, a later run can finish the moves. */
 export async function beginMoves(moves: RecoveryMoves): Promise<void> {
-  const others = moves.folders.filter((folder) => folder !== moves.chosen);
-  for (const folder of [...others, moves.chosen]) await writeMark(folder, moves);
+  const others = moves.folders.filter((directory) => directory !== moves.chosen);
+  for (const directory of [...others, moves.chosen]) await writeMarker(directory, moves);
   await finishMoves(moves);
 }
 
 /**
- * Goes on from wherever `moves`, the newest mark, was written. Can be repeated. False: it had not
- * been decided, and nothing was moved.
+ * Continues from the step recorded in `moves`, which must be the newest marker. It is idempotent.
+ * Returns false if the recovery had not been committed, in which case nothing was moved.
  */
 export async function finishMoves(moves: RecoveryMoves): Promise<boolean> {
   const files = new NodeFiles();
   const { chosen, folders, made, aside } = moves;
-  const isDecided = readMark(chosen) !== null;
-  if (isDecided) {
+  const isCommitted = readMarker(chosen) !== null;
+  if (isCommitted) {
     if (moves.step === "out") {
-      for (const folder of folders) await moveAll(folder, join(folder, aside));
-      await writeMark(chosen, { ...moves, step: "in" });
+      for (const directory of folders) await moveAll(directory, join(directory, aside));
+      await writeMarker(chosen, { ...moves, step: "in" });
     }
     await moveAll(join(chosen, made), chosen);
   }
-  await files.remove(join(chosen, made)); // what is left of it is nothing, or was never needed
-  const others = folders.filter((folder) => folder !== chosen);
-  for (const folder of [...others, chosen]) {
-    await files.remove(join(folder, recoveryMark));
-    await files.syncDirectory(folder);
+  // It is empty by now, or belongs to an uncommitted recovery.
+  await files.remove(join(chosen, made));
+  const others = folders.filter((directory) => directory !== chosen);
+  for (const directory of [...others, chosen]) {
+    await files.remove(join(directory, recoveryMarker));
+    await files.syncDirectory(directory);
   }
-  return isDecided;
+  return isCommitted;
 }
 
-function readMark(folder: string): RecoveryMoves | null {
+function readMarker(directory: string): RecoveryMoves | null {
   try {
-    const text = fs.readFileSync(join(folder, recoveryMark), "utf8");
-    const place = fs.realpathSync(folder);
-    return withPaths(JSON.parse(text) as RecoveryMoves, (path) => resolve(place, path));
+    const text = fs.readFileSync(join(directory, recoveryMarker), "utf8");
+    const candidate = fs.realpathSync(directory);
+    return withPaths(JSON.parse(text) as RecoveryMoves, (path) => resolve(candidate, path));
   } catch (error) {
     const code = error instanceof Error && "code" in error ? error.code : undefined;
     if (code === "ENOENT" || code === "ENOTDIR") return null;
-    throw new ServerError(`${join(folder, recoveryMark)} cannot be read: ${String(error)}`);
+    throw new ServerError(`Cannot read ${join(directory, recoveryMarker)}: ${String(error)}`);
   }
 }
 
-async function writeMark(folder: string, moves: RecoveryMoves): Promise<void> {
-  const written = await translated(folder, async () => {
-    const place = fs.realpathSync(folder);
-    return withPaths(moves, (path) => relative(place, fs.realpathSync(path)));
+async function writeMarker(directory: string, moves: RecoveryMoves): Promise<void> {
+  const written = await withFileErrors(directory, async () => {
+    const candidate = fs.realpathSync(directory);
+    return withPaths(moves, (path) => relative(candidate, fs.realpathSync(path)));
   });
   const bytes = new TextEncoder().encode(`${JSON.stringify(written)}\n`);
-  await replaceFile(new NodeFiles(), { directory: folder, name: recoveryMark, bytes });
+  await replaceFile(new NodeFiles(), { directory: directory, name: recoveryMarker, bytes });
 }
 
 function withPaths(moves: RecoveryMoves, change: (path: string) => string): RecoveryMoves {
@@ -131,7 +133,7 @@ async function moveAll(from: string, to: string): Promise<void> {
   await files.makeDirectory(to);
   await files.syncDirectory(dirname(to));
   for (const { name } of await files.list(from)) {
-    if (isRafts(name)) await files.rename({ from: `${from}/${name}`, to: `${to}/${name}` });
+    if (isRaftFile(name)) await files.rename({ from: `${from}/${name}`, to: `${to}/${name}` });
   }
   await files.syncDirectory(to);
   if (fs.existsSync(from)) await files.syncDirectory(from);

@@ -13,145 +13,145 @@ import {
 import { checkTopicName, NewerRecordError, topicByName } from "@sordini/metadata";
 import { FileError, KeyValueStoreError } from "@sordini/storage";
 import { NodeFiles } from "../files-node.ts";
-import { LevelStorePlace } from "../level-store.ts";
+import { LevelStoreLocation } from "../level-store.ts";
 import { systemCrc32c } from "../ports/crc.ts";
 import { systemRng } from "../ports/random.ts";
 import { ServerError } from "../server-error.ts";
-import type { ExaminedFolder } from "./examined-folder.ts";
+import type { ExaminedDirectory } from "./examined-directory.ts";
 import { topicsOf } from "./found-logs.ts";
 import { beginMoves } from "./moves.ts";
 
 export interface RecoveryChoices {
-  /** Which node the recovered folder is of, where its log directory does not say. */
+  /** The node id to use if the chosen directory does not record one. */
   readonly nodeId: NodeId | null;
-  /** Makes topics of the partition folders that the metadata do not name. */
+  /** Whether to recreate topics from partition directories that are not in the metadata. */
   readonly rebuildsTopics: boolean;
-  /** Of topics that are rebuilt. */
+  /** The names for recreated topics. */
   readonly names: ReadonlyMap<TopicId, string>;
 }
 
-/** What a recovery would do, and give up. */
+/** What a recovery would do, and what it would lose. */
 export interface RecoveryPlan {
-  readonly folders: readonly ExaminedFolder[];
-  /** Whose metadata go on. */
-  readonly chosen: ExaminedFolder;
+  readonly directories: readonly ExaminedDirectory[];
+  /** The directory whose metadata is kept. */
+  readonly chosen: ExaminedDirectory;
   readonly nodeId: NodeId;
   readonly clusterId: string;
   readonly metadata: ReadMetadata;
-  /** In log directories, but not in the metadata. */
+  /** The topics that have logs on disk but are not in the metadata. */
   readonly lostTopics: readonly FoundTopic[];
   readonly rebuildsTopics: boolean;
-  /** Entries that some folder is known to have held and none can show any more. */
+  /** The number of entries that are known to have existed but cannot be read from any directory. */
   readonly entriesLost: number;
 }
 
-/** Chooses the folder that goes furthest, as an election would. Throws ServerError. */
+/** Chooses the most up-to-date directory, as a Raft election would. Throws ServerError. */
 export function planRecovery(
-  folders: readonly ExaminedFolder[],
+  directories: readonly ExaminedDirectory[],
   { nodeId, rebuildsTopics, names }: RecoveryChoices,
 ): RecoveryPlan {
-  const chosen = folders.toSorted((a, b) => compareLast(a.remains, b.remains)).at(-1);
-  if (chosen === undefined) throw new ServerError("name at least one folder");
-  const clusters = new Set(folders.flatMap(({ remains: { clusterId } }) => clusterId ?? []));
+  const chosen = directories.toSorted((a, b) => compareLast(a.salvaged, b.salvaged)).at(-1);
+  if (chosen === undefined) throw new ServerError("Specify at least one directory");
+  const clusters = new Set(directories.flatMap(({ salvaged: { clusterId } }) => clusterId ?? []));
   const [clusterId, another] = [...clusters];
   if (clusterId === undefined) {
-    throw new ServerError("none of the folders says which cluster it belongs to");
+    throw new ServerError("None of the directories contains a cluster id");
   }
   if (another !== undefined) {
-    throw new ServerError(`the folders are of different clusters: ${[...clusters].join(", ")}`);
+    throw new ServerError(`The directories belong to different clusters: ${[...clusters].join(", ")}`);
   }
-  const ofNode = chosen.nodeId ?? nodeId;
-  if (ofNode === null) {
-    throw new ServerError(`${chosen.path} does not say of which node it is: name it with --node`);
+  const recoveredNodeId = chosen.nodeId ?? nodeId;
+  if (recoveredNodeId === null) {
+    throw new ServerError(`${chosen.path} does not contain a node id. Specify it with --node.`);
   }
-  folders.forEach(refuseNewer);
+  directories.forEach(refuseNewer);
   const metadata = readMetadataOf(chosen);
   checkNames(names, metadata);
-  const heldUpTo = Math.max(...folders.map(({ remains }) => remains.heldUpTo));
+  const heldUpTo = Math.max(...directories.map(({ salvaged }) => salvaged.heldUpTo));
   return {
-    folders,
+    directories,
     chosen,
-    nodeId: ofNode,
+    nodeId: recoveredNodeId,
     clusterId,
     metadata,
     lostTopics: topicsOf(
-      folders.flatMap(({ logs }) => logs),
+      directories.flatMap(({ logs }) => logs),
       metadata,
       names,
     ),
     rebuildsTopics,
-    entriesLost: heldUpTo - chosen.remains.last.index,
+    entriesLost: heldUpTo - chosen.salvaged.last.index,
   };
 }
 
 /**
- * Records of a later version are no damage: to give them up is for that version to offer. In no
- * folder, since all of them become empty ones.
+ * Throws if a newer version wrote the directory. Its records are not corrupt, so only that version
+ * may discard them. Every directory is checked because a recovery empties all of them.
  */
-function refuseNewer({ path, remains }: ExaminedFolder): void {
+function refuseNewer({ path, salvaged }: ExaminedDirectory): void {
   try {
-    readMetadata(remains);
+    readMetadata(salvaged);
   } catch (error) {
     if (!(error instanceof MalformedError)) throw error;
     if (!(error instanceof NewerRecordError)) return;
-    throw new ServerError(`${path}: ${error.message}, or recover with that version's command`);
+    throw new ServerError(`${path}: ${error.message}, or run the recovery with that version`);
   }
 }
 
-function readMetadataOf({ path, remains }: ExaminedFolder): ReadMetadata {
+function readMetadataOf({ path, salvaged }: ExaminedDirectory): ReadMetadata {
   try {
-    return readMetadata(remains);
+    return readMetadata(salvaged);
   } catch (error) {
     if (!(error instanceof MalformedError)) throw error;
-    throw new ServerError(`${path}: its snapshot cannot be read: ${error.message}: leave it out`);
+    throw new ServerError(`Cannot read the snapshot in ${path}: ${error.message}. Omit this directory.`);
   }
 }
 
 function checkNames(names: ReadonlyMap<TopicId, string>, { image }: ReadMetadata): void {
   const taken = new Set<string>();
   for (const name of names.values()) {
-    const wrong = checkTopicName(name);
-    if (wrong !== null) throw new ServerError(wrong.message);
+    const invalid = checkTopicName(name);
+    if (invalid !== null) throw new ServerError(invalid.message);
     if (taken.has(name) || topicByName(image, name) !== undefined) {
-      throw new ServerError(`there is another topic ${name}: each needs a name of its own`);
+      throw new ServerError(`Topic ${name} already exists. Choose a unique name.`);
     }
     taken.add(name);
   }
 }
 
 /**
- * Carries the plan out: the chosen folder becomes that of a controller that leads alone, all others
- * empty ones, whose controllers can be added to it. What was in them is moved into a folder inside,
- * whose names are returned. The new one is finished before anything is moved, and a carrying out
- * that is interrupted can be finished (moves.ts).
+ * Executes the plan. The chosen directory's controller becomes the only voter. The other
+ * directories are emptied, so that their controllers can be added to the quorum again. The old
+ * files are moved to backup subdirectories, whose paths are returned. The new log is complete
+ * before any file is moved, and an interrupted recovery can be finished (moves.ts).
  */
-export async function carryOut(plan: RecoveryPlan): Promise<string[]> {
+export async function executeRecovery(plan: RecoveryPlan): Promise<string[]> {
   try {
     return await writeAndMove(plan);
   } catch (error) {
     if (!(error instanceof FileError) && !(error instanceof KeyValueStoreError)) throw error;
-    const advice = "run the same command again once that is mended: it goes on where it stopped";
-    throw new ServerError(`${error.message}: ${advice}`);
+    throw new ServerError(`${error.message}. Fix the problem and run the same command again.`);
   }
 }
 
 async function writeAndMove(plan: RecoveryPlan): Promise<string[]> {
-  const { chosen, folders, clusterId, nodeId, metadata } = plan;
+  const { chosen, directories, clusterId, nodeId, metadata } = plan;
   const files = new NodeFiles();
   const time = new Date().toISOString().replaceAll(/[-:]|\.\d+/g, "");
   const made = `${chosen.metadata}/recovered-${time}`;
-  const terms = folders.map(({ remains }) => remains.term);
-  const indexes = folders.map(({ remains }) => remains.heldUpTo);
-  const brokerEpoch = Math.max(...folders.map((folder) => folder.brokerEpoch));
+  const terms = directories.map(({ salvaged }) => salvaged.term);
+  const indexes = directories.map(({ salvaged }) => salvaged.heldUpTo);
+  const brokerEpoch = Math.max(...directories.map((directory) => directory.brokerEpoch));
   const topics = plan.rebuildsTopics ? plan.lostTopics : [];
-  for (const folder of folders) await removeUndecided(folder.metadata);
-  const place = new LevelStorePlace(join(made, "log"));
+  for (const directory of directories) await removeUncommitted(directory.metadata);
+  const place = new LevelStoreLocation(join(made, "log"));
   const raftFiles = new DirectoryRaftFiles(files, made);
   await writeRecovered(
     { location: place, files: raftFiles, crc32c: systemCrc32c, rng: systemRng(), clusterId },
     {
       nodeId,
-      // Brokers know entries by their index: they must take what comes now for news.
+      // Brokers identify entries by index, so the recovered entries must be above any they have
+      // seen.
       at: {
         index: Math.max(...indexes) + recoveryEpochGap,
         term: Math.max(...terms) + recoveryEpochGap,
@@ -161,17 +161,17 @@ async function writeAndMove(plan: RecoveryPlan): Promise<string[]> {
   );
   const aside = `before-recovery-${time}`;
   await beginMoves({
-    ...{ chosen: chosen.metadata, folders: folders.map((each) => each.metadata), nodeId },
-    ...{ made: basename(made), aside, step: "out" },
+     chosen: chosen.metadata, folders: directories.map((each) => each.metadata), nodeId,
+     made: basename(made), aside, step: "out",
   });
-  return folders.map((folder) => join(folder.metadata, aside));
+  return directories.map((directory) => join(directory.metadata, aside));
 }
 
 /**
- * What a recovery had made that was interrupted before it marked a folder: it was made of what is
- * still there, and nothing counts on it. Where there is a mark, that one is finished first.
+ * Removes the output of a recovery that was interrupted before it wrote a marker. Its source files
+ * still exist and nothing refers to it. A recovery that has a marker is finished before this runs.
  */
-async function removeUndecided(metadata: string): Promise<void> {
+async function removeUncommitted(metadata: string): Promise<void> {
   const files = new NodeFiles();
   for (const { name } of await files.list(metadata)) {
     if (/^recovered-\d{8}T\d{6}Z$/.test(name)) await files.remove(join(metadata, name));

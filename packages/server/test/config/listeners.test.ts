@@ -80,7 +80,7 @@ describe("listeners", () => {
       { advertised: { host: "a" } },
       { advertised: null },
     ]);
-    expect(config.ownListener).toMatchObject({ advertised: { host: "a" } });
+    expect(config.internalListener).toMatchObject({ advertised: { host: "a" } });
   });
 
   test("a controller may have several, and replicates nothing", () => {
@@ -97,7 +97,7 @@ describe("listeners", () => {
   test("brokers replicate on the one that is named, in any case", () => {
     const named = { KAFKA_LISTENERS: "OUT://a:1,IN://a:2", KAFKA_INTER_BROKER_LISTENER_NAME: "in" };
     const config = load({ ...broker, ...named });
-    expect(config).toMatchObject({ replicationListener: "IN", ownListener: null });
+    expect(config).toMatchObject({ replicationListener: "IN", internalListener: null });
   });
 
   const here = { host: "127.0.0.1", advertised: { host: "127.0.0.1", port: 0 } };
@@ -129,8 +129,8 @@ describe("listeners", () => {
     "where none is named brokers have one of their own: %s",
     (_, environment, found) => {
       const config = load({ ...broker, ...environment });
-      expect(config.ownListener).toMatchObject({ port: 0, ...found });
-      expect(config.replicationListener).toBe(config.ownListener?.name);
+      expect(config.internalListener).toMatchObject({ port: 0, ...found });
+      expect(config.replicationListener).toBe(config.internalListener?.name);
       const names = config.brokerListeners.map(({ name }) => name);
       expect(names).not.toContain(config.replicationListener);
     },

@@ -52,7 +52,7 @@ test("a reader who stands still blocks nobody; what does not fit is counted and 
   const [reader, descriptor] = pipe();
   const output = new LineOutput({ descriptor, waitingBytesMax: 100_000 });
   const losses: number[] = [];
-  output.tellOfLosses((count) => losses.push(count));
+  output.onLinesDropped((count) => losses.push(count));
   for (let index = 0; index < 2_000; index++) output.write(line(index));
   expect(losses).toEqual([]);
   let text = "";
@@ -74,10 +74,10 @@ test("the last words of who ends wait for a reader, but not for ever", async () 
   const output = new LineOutput({ descriptor });
   for (let index = 0; index < 100; index++) output.write(line(index));
   const startMs = performance.now();
-  output.lastWords();
+  output.flushBeforeExit();
   expect(performance.now() - startMs).toBeLessThan(2_000);
   const first = readAll(reader);
-  output.lastWords();
+  output.flushBeforeExit();
   expect(first + readAll(reader)).toBe(
     Array.from({ length: 100 }, (_, index) => line(index)).join(""),
   );
@@ -86,12 +86,12 @@ test("the last words of who ends wait for a reader, but not for ever", async () 
 test("a full disk, a reader who is gone and a closed descriptor end nobody", () => {
   const full = new LineOutput({ descriptor: open("/dev/full", constants.O_WRONLY) });
   for (let index = 0; index < 2_000; index++) full.write(line(index));
-  full.lastWords();
+  full.flushBeforeExit();
   const [reader, descriptor] = pipe();
   const left = new LineOutput({ descriptor });
   closeSync(opened.splice(opened.indexOf(reader), 1)[0] as number);
   for (let index = 0; index < 2_000; index++) left.write(line(index));
-  left.lastWords();
+  left.flushBeforeExit();
   const closed = openSync(join(folder, "file"), "w");
   closeSync(closed);
   new LineOutput({ descriptor: closed }).write("x\n");

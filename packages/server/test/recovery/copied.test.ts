@@ -5,16 +5,16 @@ import { emptyImage } from "@sordini/metadata";
 import { DirectoryRaftFiles, recoveredRecords, writeRecovered } from "@sordini/controller";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { NodeFiles } from "../../src/files-node.ts";
-import { LevelStorePlace } from "../../src/level-store.ts";
+import { LevelStoreLocation } from "../../src/level-store.ts";
 import { systemCrc32c } from "../../src/ports/crc.ts";
 import { systemRng } from "../../src/ports/random.ts";
-import { examineFolders } from "../../src/recovery/examined-folder.ts";
+import { examineDirectories } from "../../src/recovery/examined-folder.ts";
 import {
   beginMoves,
   findInterrupted,
   finishMoves,
-  isRafts,
-  recoveryMark,
+  isRaftFile,
+  recoveryMarker,
 } from "../../src/recovery/moves.ts";
 
 // Folders of a recovery, copied or moved in the middle of it, and what it has kept of the old ones.
@@ -44,7 +44,7 @@ async function interrupt(name: string, renames: number): Promise<readonly string
   }
   let left = renames;
   vi.spyOn(NodeFiles.prototype, "rename").mockImplementation(async (at) => {
-    if (!at.to.endsWith(recoveryMark) && left-- <= 0) throw new Error("killed");
+    if (!at.to.endsWith(recoveryMarker) && left-- <= 0) throw new Error("killed");
     fs.renameSync(at.from, at.to);
   });
   const rest = { aside: "before-recovery-now", made: "recovered-now", nodeId: 1 };
@@ -71,18 +71,18 @@ test.each([1, 2, 3, 5])("a copy is finished where it lies: killed at %i", async 
   expect(treeOf(join(root, "original"))).toEqual(before);
   const [one = "", two = ""] = ["one", "two"].map((n) => join(root, "copy", n));
   expect(fs.readFileSync(join(one, "__cluster_metadata-0", "raft-state-0"), "utf8")).toBe("new");
-  expect(fs.readdirSync(join(two, "__cluster_metadata-0")).filter(isRafts)).toEqual([]);
+  expect(fs.readdirSync(join(two, "__cluster_metadata-0")).filter(isRaftFile)).toEqual([]);
   expect(findInterrupted([one, two])).toBeNull();
 });
 
 test.each([
   ["was moved away", (chosen: string) => fs.renameSync(chosen, `${chosen}-moved`)],
-  ["is another one now", (chosen: string) => fs.rmSync(join(chosen, recoveryMark))],
+  ["is another one now", (chosen: string) => fs.rmSync(join(chosen, recoveryMarker))],
 ])("nothing is finished nor forgotten where the chosen folder %s", async (_, change) => {
   const [chosen = "", other = ""] = await interrupt("original", 3);
   change(chosen);
   expect(() => findInterrupted([other])).toThrow(/side by side again/);
-  expect(fs.existsSync(join(other, recoveryMark))).toBe(true);
+  expect(fs.existsSync(join(other, recoveryMarker))).toBe(true);
 });
 
 test("what an earlier recovery has put aside is looked into", async () => {
@@ -91,7 +91,7 @@ test("what an earlier recovery has put aside is looked into", async () => {
   fs.mkdirSync(kept, { recursive: true });
   await writeRecovered(
     {
-      location: new LevelStorePlace(join(kept, "log")),
+      location: new LevelStoreLocation(join(kept, "log")),
       files: new DirectoryRaftFiles(new NodeFiles(), kept),
       crc32c: systemCrc32c,
       rng: systemRng(),
@@ -104,9 +104,9 @@ test("what an earlier recovery has put aside is looked into", async () => {
     },
   );
   for (const path of [root, metadata]) {
-    const locked = await examineFolders([path]);
+    const locked = await examineDirectories([path]);
     await locked.release();
-    expect(locked.folders[0]?.remains).toMatchObject({
+    expect(locked.folders[0]?.salvaged).toMatchObject({
       clusterId: "cluster",
       last: { index: 7, term: 3 },
       problems: expect.arrayContaining(["read from before-recovery-now"]),

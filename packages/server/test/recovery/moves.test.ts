@@ -8,9 +8,9 @@ import {
   beginMoves,
   findInterrupted,
   finishMoves,
-  isRafts,
+  isRaftFile,
   type RecoveryMoves,
-  refuseHalfRecovered,
+  checkNoUnfinishedRecovery,
 } from "../../src/recovery/moves.ts";
 
 // A recovery that is killed at its first operation on the disks, its second, and so on.
@@ -42,7 +42,7 @@ function raftLogIn(folder: string, content: string): void {
 
 /** Of which log the folder holds all files: "old", "new", "none", or "a mix". */
 function logIn(folder: string): string {
-  const names = fs.existsSync(folder) ? fs.readdirSync(folder).filter(isRafts) : [];
+  const names = fs.existsSync(folder) ? fs.readdirSync(folder).filter(isRaftFile) : [];
   if (names.length === 0) return "none";
   const files = ["raft-state-0", "raft-state-1", "log/CURRENT"].map((name) => join(folder, name));
   const found = new Set(files.map((file) => fs.existsSync(file) && fs.readFileSync(file, "utf8")));
@@ -84,7 +84,7 @@ test("wherever it is killed, nothing has happened or the next one finishes it", 
       continue;
     }
     assert(!isOver, "a mark is left");
-    expect(() => moves.folders.forEach(refuseHalfRecovered)).toThrow(/finish it with/);
+    expect(() => moves.folders.forEach(checkNoUnfinishedRecovery)).toThrow(/finish it with/);
     // The one who finishes it may be killed in turn.
     killAt(3);
     await finishMoves(found).catch(() => undefined);
@@ -95,7 +95,7 @@ test("wherever it is killed, nothing has happened or the next one finishes it", 
       isDecided && state(moves)[0] !== "old/none" ? recovered : untouched,
     );
     outcomes.add(`finished, ${state(moves)[0]}`);
-    for (const folder of moves.folders) refuseHalfRecovered(folder);
+    for (const folder of moves.folders) checkNoUnfinishedRecovery(folder);
     expect(fs.readdirSync(moves.chosen).map((name) => basename(name))).not.toContain(moves.made);
   }
   expect([...outcomes].toSorted()).toEqual([

@@ -6,11 +6,11 @@ import { DirectoryRaftFiles, recoveredRecords, writeRecovered } from "@sordini/c
 import { emptyImage } from "@sordini/metadata";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { NodeFiles } from "../../src/files-node.ts";
-import { LevelStorePlace } from "../../src/level-store.ts";
+import { LevelStoreLocation } from "../../src/level-store.ts";
 import { systemCrc32c } from "../../src/ports/crc.ts";
 import { systemRng } from "../../src/ports/random.ts";
-import { type ExaminedFolder, examineFolders } from "../../src/recovery/examined-folder.ts";
-import { carryOut, planRecovery } from "../../src/recovery/recover-quorum.ts";
+import { type ExaminedDirectory, examineDirectories } from "../../src/recovery/examined-folder.ts";
+import { executeRecovery, planRecovery } from "../../src/recovery/recover-quorum.ts";
 import { ServerError } from "../../src/server-error.ts";
 
 // What a recovery refuses, and what it finds of one that came to nothing.
@@ -30,7 +30,7 @@ async function metadataFolder(name: string, index: number, term = 3): Promise<st
   fs.mkdirSync(folder);
   await writeRecovered(
     {
-      location: new LevelStorePlace(join(folder, "log")),
+      location: new LevelStoreLocation(join(folder, "log")),
       files: new DirectoryRaftFiles(new NodeFiles(), folder),
       crc32c: systemCrc32c,
       rng: systemRng(),
@@ -50,7 +50,7 @@ const choices = { nodeId: 1, rebuildsTopics: false, names: new Map<string, strin
 /** What is wrong, when a person can mend it. */
 async function refusalOf(paths: readonly string[]): Promise<string> {
   try {
-    await (await examineFolders(paths)).release();
+    await (await examineDirectories(paths)).release();
   } catch (error) {
     if (error instanceof ServerError) return error.message;
     throw error;
@@ -77,8 +77,8 @@ test("what an undecided one has made is removed by the next", async () => {
   const other = await metadataFolder("two", 5);
   const leftovers = [folder, other].map((each) => join(each, "recovered-20260101T000000Z"));
   for (const leftover of leftovers) fs.mkdirSync(leftover);
-  const locked = await examineFolders([folder, other]);
-  await carryOut(planRecovery(locked.folders, choices));
+  const locked = await examineDirectories([folder, other]);
+  await executeRecovery(planRecovery(locked.folders, choices));
   await locked.release();
   expect(leftovers.filter((each) => fs.existsSync(each))).toEqual([]);
 });
@@ -91,22 +91,22 @@ test("a later term counts for more than a longer log, and in one term the longer
     await metadataFolder("later-and-shorter", 4, 4),
   ];
   for (const order of [paths, paths.toReversed()]) {
-    const locked = await examineFolders(order);
+    const locked = await examineDirectories(order);
     await locked.release();
     expect(planRecovery(locked.folders, choices).chosen.metadata).toBe(join(root, "later"));
   }
 });
 
 /** As found, but for what its snapshot holds. */
-function withSnapshot(folder: ExaminedFolder, json: string): ExaminedFolder {
-  return { ...folder, remains: { ...folder.remains, snapshotPayload: utf8Encode(json) } };
+function withSnapshot(folder: ExaminedDirectory, json: string): ExaminedDirectory {
+  return { ...folder, salvaged: { ...folder.salvaged, snapshotPayload: utf8Encode(json) } };
 }
 
 test("what a newer version wrote is not given up, in no folder", async () => {
   const paths = [await metadataFolder("one", 7), await metadataFolder("two", 5)];
-  const locked = await examineFolders(paths);
+  const locked = await examineDirectories(paths);
   await locked.release();
-  const [one, two] = locked.folders as [ExaminedFolder, ExaminedFolder];
+  const [one, two] = locked.folders as [ExaminedDirectory, ExaminedDirectory];
   const newer = withSnapshot(two, '[{"kind":"quota","v":1}]');
   expect(() => planRecovery([one, newer], choices)).toThrow(
     /^\S+two: .*was written by a newer Sordini.*that version's command/,
@@ -122,7 +122,7 @@ test("where no metadata are left, the log directory says which cluster it belong
   const properties = "version=1\ncluster.id=ours\nnode.id=2\ndirectory.id=4zCVxssY5hoELdZ4h0ZW3g\n";
   fs.writeFileSync(join(root, "meta.properties"), properties);
   fs.mkdirSync(join(root, "__cluster_metadata-0"));
-  const locked = await examineFolders([root, await metadataFolder("foreign", 7)]);
+  const locked = await examineDirectories([root, await metadataFolder("foreign", 7)]);
   await locked.release();
   const plan = planRecovery(locked.folders.slice(0, 1), choices);
   expect(plan).toMatchObject({ clusterId: "ours", nodeId: 2 });
