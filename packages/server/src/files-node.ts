@@ -11,7 +11,7 @@ import {
   type LockRefusal,
   type OpenMode,
 } from "@sordini/storage";
-import { lockDirectory } from "./ports/folder-lock.ts";
+import { lockDirectory } from "./ports/directory-lock.ts";
 import { shortCalls } from "./ports/short-calls.ts";
 import { spareDescriptors } from "./ports/spare-descriptors.ts";
 

@@ -13,7 +13,7 @@ export {
   examineDirectories,
   type ExaminedDirectory,
   type LockedDirectories,
-} from "./recovery/examined-folder.ts";
+} from "./recovery/examined-directory.ts";
 export { finishInterrupted } from "./recovery/finish-interrupted.ts";
 export { findInterrupted, type RecoveryMoves } from "./recovery/moves.ts";
 export { executeRecovery, planRecovery, type RecoveryPlan } from "./recovery/recover-quorum.ts";

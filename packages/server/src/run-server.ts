@@ -5,7 +5,7 @@ import { ConfigError } from "./config/load.ts";
 import { PropertiesError } from "./config/properties.ts";
 import { type ConfigSources, readConfigResolvingHosts } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
-import { scheduleCompileCacheFlush } from "./keep-compiled.ts";
+import { scheduleCompileCacheFlush } from "./flush-compile-cache.ts";
 import { collectWithinLimit } from "./memory-limit.ts";
 import { tuneProcess } from "./node-flags.ts";
 import { LineOutput } from "./ports/line-output.ts";

@@ -3,7 +3,7 @@ import { type ControllerAddress, isFailure, type Uuid } from "@sordini/base";
 import { readMetaProperties } from "@sordini/storage";
 import type { ServerConfig } from "./config/server-config.ts";
 import { NodeFiles } from "./files-node.ts";
-import { metadataDirectoryOf } from "./node-folders.ts";
+import { metadataDirectoryOf } from "./node-directories.ts";
 import { systemCrc32c } from "./ports/crc.ts";
 import { ServerError } from "./server-error.ts";
 

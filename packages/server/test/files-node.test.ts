@@ -164,7 +164,7 @@ describe("what is no file holds nobody up", () => {
     const folder = path.join(root, "locked");
     spawnSync("mkdir", [folder]);
     spawnSync("mkfifo", [path.join(folder, ".lock")]);
-    const module = import.meta.resolve("../src/ports/folder-lock.ts");
+    const module = import.meta.resolve("../src/ports/directory-lock.ts");
     const program = `
       import { lockDirectory } from ${JSON.stringify(module)};
       lockDirectory(${JSON.stringify(folder)});

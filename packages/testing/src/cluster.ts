@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type DirectoryLock, lockDirectory } from "@sordini/server/folder-lock";
+import { type DirectoryLock, lockDirectory } from "@sordini/server/directory-lock";
 import type { ListenerProxy, ProxiedListener } from "./proxy.ts";
 import { ExitCleanup } from "./exit-cleanup.ts";
 import { NodeProcess } from "./node-process.ts";

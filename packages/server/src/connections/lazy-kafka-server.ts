@@ -2,7 +2,7 @@ import type { Budget } from "@sordini/base";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { BrokerApi } from "@sordini/broker";
 import type { KafkaServer, KafkaServerOptions } from "@sordini/kafka-listener";
-import { scheduleCompileCacheFlush } from "../keep-compiled.ts";
+import { scheduleCompileCacheFlush } from "../flush-compile-cache.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";
 import { metadataWaitMsMax, quickRetryMs } from "./limits.ts";
 

@@ -8,7 +8,7 @@ import { NodeFiles } from "../../src/files-node.ts";
 import { LevelStoreLocation } from "../../src/level-store.ts";
 import { systemCrc32c } from "../../src/ports/crc.ts";
 import { systemRng } from "../../src/ports/random.ts";
-import { examineDirectories } from "../../src/recovery/examined-folder.ts";
+import { examineDirectories } from "../../src/recovery/examined-directory.ts";
 import {
   beginMoves,
   findInterrupted,

@@ -9,7 +9,7 @@ import { NodeFiles } from "../../src/files-node.ts";
 import { LevelStoreLocation } from "../../src/level-store.ts";
 import { systemCrc32c } from "../../src/ports/crc.ts";
 import { systemRng } from "../../src/ports/random.ts";
-import { type ExaminedDirectory, examineDirectories } from "../../src/recovery/examined-folder.ts";
+import { type ExaminedDirectory, examineDirectories } from "../../src/recovery/examined-directory.ts";
 import { executeRecovery, planRecovery } from "../../src/recovery/recover-quorum.ts";
 import { ServerError } from "../../src/server-error.ts";
 
