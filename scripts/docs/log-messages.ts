@@ -1,43 +1,39 @@
-// Finds what a server can log at the levels warn and error, by reading its sources.
+// This module scans the server's sources for the messages that it can log at warn and error level.
 
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "./pages.ts";
 
-/** Packages that are no part of a server process. */
+/** The packages that do not run in a server process. */
 const outside = /^packages\/(cli|client|testing)\//;
 
 /**
- * Calls whose message cannot be read off the call, as `FILE: FIRST ARGUMENT`, with the messages
- * they stand for. `...` is a part that varies. None: it passes on a `logMessage` found elsewhere.
+ * The log calls whose message is not a literal, keyed by `FILE: FIRST ARGUMENT`, with the messages
+ * that each can log. `...` stands for text that varies. An empty list means that the call only
+ * forwards a message that is found elsewhere.
  */
 export const computedMessages: Readonly<Record<string, readonly string[]>> = {
   "persistent-problem-logger.ts: problem.logMessage": [],
   "rate-limited-logger.ts: logMessage": [],
   "log.ts: fields ?? {}": [],
-  "log.ts: { lines }": ["log lines were lost"],
+  "log.ts: { lines }": ["Dropped log lines that could not be written"],
   "raft-node.ts: opened.reason": ["The Raft log is corrupt ...", "The Raft log was corrupt ..."],
-  "controller-node.ts: others === 0": [
-    "no other controller can repair it: ...",
-    "if most controllers say so, ...",
-  ],
-  "listen.ts: openness": ["listener ... accepts traffic between nodes and is open to other ..."],
-  "run-server.ts: text": [
-    "... unknown key ...",
-    "... the nearest usable value",
-    "controller.quorum.voters: voter ...",
+  "run-server.ts: message": [
+    "Ignoring unknown setting ...",
+    "Using the nearest supported value ...",
+    "This node does not listen on its port in controller.quorum.voters ...",
   ],
 };
 
-/** The sources of a server, by path. */
+/** Returns the server's source files, keyed by path. */
 export function serverSources(): Map<string, string> {
   const paths = globSync("packages/*/src/**/*.ts", { cwd: root }).filter((p) => !outside.test(p));
   return new Map(paths.map((path) => [path, readFileSync(join(root, path), "utf8")]));
 }
 
-/** The messages of one file. Throws for a call that neither it nor `computedMessages` explains. */
+/** Returns one file's messages. Throws for a computed message that is not in `computedMessages`. */
 export function messagesIn(path: string, source: string): string[] {
-  // `log.warn(X`, `log.error(X`, `log[level](X`, and the `logMessage: X` of a LogLine.
+  // This matches `log.warn(X`, `log.error(X`, `log[level](X` and a LogLine's `logMessage: X`.
   const call = /\.(?:warn|error)\(|\blog\[[^\]]+\]\(|(?<!readonly |\()\blogMessage: /;
   const argument = /\s*("[^"]*"|`[^`]*`|[^,)\n]+)/;
   const named = (name: string): string[] =>

@@ -67,5 +67,5 @@ test("rejects a directory that is in use or is not a log directory", async () =>
   expect(inUse.stderr).toContain("is in use by");
   const none = await run("log", "repair", cluster.directory);
   expect([none.exitCode, none.stdout]).toEqual([1, ""]);
-  expect(none.stderr).toContain("is no log directory: name one that log.dirs names");
+  expect(none.stderr).toContain("is not a log directory. Use a path from log.dirs.");
 });

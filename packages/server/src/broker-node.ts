@@ -99,7 +99,8 @@ export class BrokerNode {
     const { config, log, listenerContext } = options;
     // The listeners open first because the broker must know its ports when it is created.
     const { brokerListeners, internalListener } = config;
-    const opened = internalListener === null ? brokerListeners : [...brokerListeners, internalListener];
+    const opened =
+      internalListener === null ? brokerListeners : [...brokerListeners, internalListener];
     const listeners = await openListeners(opened, {
       listenerContext,
       audienceOf: ({ name }) => audienceOf(config, name),
@@ -140,7 +141,10 @@ export class BrokerNode {
 }
 
 /** Every configured listener serves clients, including the one that brokers use for replication. */
-function audienceOf({ replicationListener, internalListener }: ServerConfig, name: string): Audience {
+function audienceOf(
+  { replicationListener, internalListener }: ServerConfig,
+  name: string,
+): Audience {
   if (name === internalListener?.name) return "peers";
   return name === replicationListener ? "both" : "clients";
 }

@@ -171,7 +171,8 @@ async function openStore(options: ControllerNodeOptions): Promise<OpenedRaftStor
     rng,
     clusterId,
   });
-  if (isFailure(opened)) throw new ServerError(`${directory}: ${opened.message}. ${clusterIdAdvice}`);
+  if (isFailure(opened))
+    throw new ServerError(`${directory}: ${opened.message}. ${clusterIdAdvice}`);
   return opened;
 }
 

@@ -15,13 +15,20 @@ import { storedCluster } from "./stored-cluster.ts";
  * able to write to its disks, and a controller must be listening. Resolves to null if the server is
  * healthy, and otherwise to a description of the problem, including configuration errors.
  */
-export async function checkServerHealth(sources: ConfigSources, timeoutMs: number): Promise<string | null> {
+export async function checkServerHealth(
+  sources: ConfigSources,
+  timeoutMs: number,
+): Promise<string | null> {
   try {
     const { config } = readConfig(sources);
     const clusterId = await clusterIdOf(config);
     const problems = await Promise.all(
       listenersOfRoles(config).map(([role, listener]) =>
-        checkHealth(localAddressOf(listener), { nodeId: config.nodeId, clusterId, role }, timeoutMs),
+        checkHealth(
+          localAddressOf(listener),
+          { nodeId: config.nodeId, clusterId, role },
+          timeoutMs,
+        ),
       ),
     );
     return problems.find((problem) => problem !== null) ?? null;

@@ -29,5 +29,5 @@ void runServer({
   configFile: values.config,
   overrides: values.override ?? [],
   environment: process.env,
-// After a failed start, open handles would keep the process alive.
+  // After a failed start, open handles would keep the process alive.
 }).then((code) => process.exit(code));

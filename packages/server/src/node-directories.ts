@@ -41,7 +41,9 @@ export async function lockNodeDirectories(config: ServerConfig): Promise<NodeDir
 
 /** Returns the directory in which a controller with these settings stores the metadata log. */
 export function metadataDirectoryOf({ logDirectory, metadataDirectory }: ServerConfig): string {
-  return metadataDirectory === null ? defaultMetadataDirectory(logDirectory) : resolve(metadataDirectory);
+  return metadataDirectory === null
+    ? defaultMetadataDirectory(logDirectory)
+    : resolve(metadataDirectory);
 }
 
 function defaultMetadataDirectory(logDirectory: string): string {

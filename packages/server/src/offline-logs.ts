@@ -35,7 +35,8 @@ export async function openLogsOffline(
 ): Promise<LogDirectory | Failure> {
   const files = new NodeFiles();
   const kafkaLogs = await findKafkaLogs(files, directory);
-  if (kafkaLogs !== null) return failure("KAFKA_STORAGE_ERROR", kafkaLogsMessage(directory, kafkaLogs));
+  if (kafkaLogs !== null)
+    return failure("KAFKA_STORAGE_ERROR", kafkaLogsMessage(directory, kafkaLogs));
   const meta = await readMetaProperties(files, directory);
   if (meta === null) {
     const message = `${directory} is not a log directory. Use a path from log.dirs.`;

@@ -33,10 +33,13 @@ export async function runServer(sources: ConfigSources): Promise<number> {
     const { config, notices } = await readConfigResolvingHosts(sources);
     const level = config.text("sordini.log.level");
     const log = createLog(stderr, { level, nodeId: config.nodeId });
-    for (const { level, logMessage } of notices) log[level](logMessage);
+    for (const { level, message } of notices) log[level](message);
     await setImmediate(); // Handles a signal that arrived while the modules were loading.
     if (stop.aborted) return 0;
-    const reason = await runWithRestarts(() => runOnce({ config, log, stop, output }), { log, stop });
+    const reason = await runWithRestarts(() => runOnce({ config, log, stop, output }), {
+      log,
+      stop,
+    });
     if (reason === null) return 0;
     stderr.write(`sordini: ${reason}\n`);
     return 1;

@@ -106,7 +106,10 @@ async function startRoles(
 }
 
 /** Stops the controller before it releases the locks, so that no write happens without them. */
-async function stopAndUnlock(controller: ControllerNode | null, directories: NodeDirectories): Promise<void> {
+async function stopAndUnlock(
+  controller: ControllerNode | null,
+  directories: NodeDirectories,
+): Promise<void> {
   try {
     await controller?.stop();
   } finally {
@@ -125,7 +128,10 @@ async function acquireDirectories(config: ServerConfig): Promise<NodeDirectories
 }
 
 /** Validates the log directory before the controller starts, whose actions cannot be undone. */
-async function validateLogDirectory({ logDirectory, nodeId }: ServerConfig, clusterId: Uuid): Promise<void> {
+async function validateLogDirectory(
+  { logDirectory, nodeId }: ServerConfig,
+  clusterId: Uuid,
+): Promise<void> {
   const directory = resolve(logDirectory);
   const problem = await checkLogDirectory({
     files: new NodeFiles(),

@@ -24,7 +24,7 @@ test("nodes that know only bootstrap servers join one cluster and survive a rest
     },
     onLogLine: (nodeId, line) => {
       if (line.includes("Waiting for a controller")) waiting.add(nodeId);
-      if (line.includes('"listens"')) listening.add(nodeId);
+      if (line.includes('"Listening"')) listening.add(nodeId);
     },
   });
   const [founder, ...joiners] = cluster.nodes;

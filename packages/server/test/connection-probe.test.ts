@@ -2,7 +2,7 @@ import { createServer, type Server } from "node:net";
 import { expect, test } from "vitest";
 import { connectionProbe } from "../src/ports/connection-probe.ts";
 
-test("a port where nobody listens refuses, one where somebody listens does not", async () => {
+test("a closed port counts as refused, and an open port does not", async () => {
   const { server, port } = await listening();
   const endpoint = { listener: "GRPC", host: "127.0.0.1", port };
   expect(await connectionProbe.isRefused(endpoint)).toBe(false);
@@ -10,8 +10,8 @@ test("a port where nobody listens refuses, one where somebody listens does not",
   expect(await connectionProbe.isRefused(endpoint)).toBe(true);
 });
 
-test("a name without an address is no refusal", async () => {
-  const endpoint = { listener: "GRPC", host: "nobody.invalid", port: 9092 };
+test("a host name that does not resolve does not count as refused", async () => {
+  const endpoint = { listener: "GRPC", host: "nosuch.invalid", port: 9092 };
   expect(await connectionProbe.isRefused(endpoint)).toBe(false);
 });
 

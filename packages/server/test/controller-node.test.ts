@@ -3,7 +3,7 @@ import { KeyValueStoreError } from "@sordini/storage";
 import { expect, test } from "vitest";
 import { describeControllerFailure } from "../src/controller-node.ts";
 
-test("a controller that stops on a full disk says what to do", () => {
+test("a full disk is reported with advice", () => {
   const full = new KeyValueStoreError("ENOSPC", "IO error: /m/log/000003.log: No space left");
   expect(describeControllerFailure(full)).toBe(
     "IO error: /m/log/000003.log: No space left; " +
@@ -11,15 +11,18 @@ test("a controller that stops on a full disk says what to do", () => {
   );
 });
 
-test("a mistake of our own is no reason to stop in good order: it ends the process", () => {
+test("a programming error is rethrown, so that the process exits immediately", () => {
   expect(() => describeControllerFailure(new TypeError("x is undefined"))).toThrow(TypeError);
 });
 
-test("one whose metadata log contradicts itself names the way on", () => {
+test("a contradictory metadata log is reported with the recovery command", () => {
   expect(
-    describeControllerFailure(new ContradictionError("entry 9 contradicts the entries before it (why)")),
+    describeControllerFailure(
+      new ContradictionError("entry 9 contradicts the entries before it (why)"),
+    ),
   ).toBe(
-    "entry 9 contradicts the entries before it (why), as after folders came back from old " +
-      "copies: `sordini quorum recover` goes on from before it, or from another folder",
+    "entry 9 contradicts the entries before it (why). This can happen after directories are " +
+      "restored from old backups. Run `sordini quorum recover` to continue from an earlier entry " +
+      "or from another directory.",
   );
 });

@@ -6,13 +6,13 @@ import { createCluster } from "@sordini/testing";
 import { afterAll, expect, test } from "vitest";
 import { checkServerHealth } from "../src/health.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "sordini-room-"));
-afterAll(() => rmSync(folder, { recursive: true }));
+const directory = mkdtempSync(join(tmpdir(), "sordini-disk-space-"));
+afterAll(() => rmSync(directory, { recursive: true }));
 
-/** While this file exists, no byte of the server's disk is free. */
-const filler = join(folder, "filler");
+/** The server's disk appears full while this file exists. */
+const filler = join(directory, "filler");
 
-// Not everybody may mount a small disk: Node refuses the server's files to grow instead.
+// Mounting a small disk needs privileges, so this module makes writes that grow a file fail.
 const fullDisk = `
   import fs from "node:fs";
   const { writevSync, writev } = fs;
@@ -35,12 +35,12 @@ const fullDisk = `
 `;
 const module = `data:text/javascript;base64,${Buffer.from(fullDisk).toString("base64")}`;
 
-test("a server whose disk was full starts anew by itself once there is room", async () => {
-  const facts: string[] = [];
+test("a server whose disk was full restarts by itself once space is available", async () => {
+  const messages: string[] = [];
   await using cluster = await createCluster({
     brokers: 1,
     launcher: ["env", `NODE_OPTIONS=--import=${module}`],
-    onLogLine: (_, line) => facts.push((JSON.parse(line) as { msg: string }).msg),
+    onLogLine: (_, line) => messages.push((JSON.parse(line) as { msg: string }).msg),
   });
   const node = cluster.node(1);
   await node.start();
@@ -52,14 +52,14 @@ test("a server whose disk was full starts anew by itself once there is room", as
 
   writeFileSync(filler, "");
   const waiting = producer.send("t", { value: "meanwhile" });
-  await expect.poll(() => facts, { timeout: 60_000 }).toContain("Waiting for free disk space");
+  await expect.poll(() => messages, { timeout: 60_000 }).toContain("Waiting for free disk space");
   const configFile = join(cluster.directory, "node-1", "server.properties");
   const health = () => checkServerHealth({ configFile, environment: {}, overrides: [] }, 30_000);
   expect(await health()).toContain(`cannot write to ${node.dataDirectory}: the disk is full`);
   expect(await client.admin().describeLogDirs()).toMatchObject([{ logDirs: [{ online: false }] }]);
   rmSync(filler);
   await waiting;
-  await expect.poll(() => facts).toContain("starts anew");
+  await expect.poll(() => messages).toContain("Restarting the server");
   expect(node.pid).toBe(pid);
   await expect.poll(health, { timeout: 60_000 }).toBeNull();
 

@@ -21,14 +21,14 @@ async function emptyDirectory(): Promise<{ files: NodeFiles; directory: string }
 
 afterAll(() => fs.rm(root, { recursive: true }));
 
-describe("NodeFiles passes the exam of the port", () => {
+describe("NodeFiles passes the contract tests of the Files port", () => {
   test.each(filesContractTests(emptyDirectory))("$name", async ({ run }) => {
     await expect(run()).resolves.toBeUndefined();
   });
 });
 
-/** The files of a process that can be killed: the system then closes what it had open. */
-class MortalFiles extends NodeFiles {
+/** Simulates the files of a process that can be killed, which closes its open files. */
+class KillableFiles extends NodeFiles {
   readonly #opened = new Set<File>();
 
   override async open(...args: Parameters<NodeFiles["open"]>): Promise<File> {
@@ -46,34 +46,34 @@ class MortalFiles extends NodeFiles {
     };
   }
 
-  async kill(): Promise<MortalFiles> {
+  async kill(): Promise<KillableFiles> {
     for (const file of this.#opened) await file.close();
     this.#opened.clear();
     return this;
   }
 }
 
-test("NodeFiles and MemoryFiles answer any history alike", async () => {
+test("NodeFiles and MemoryFiles give the same results for random operations", async () => {
   await check(
     asyncProperty(nat(), integer({ min: 1, max: 80 }), async (seed, steps) => {
       const { directory } = await emptyDirectory();
-      const real = new MortalFiles();
+      const real = new KillableFiles();
       const kill = () => real.kill();
-      const answers = await runRandomFileOperations(
+      const results = await runRandomFileOperations(
         { files: real, directory, kill },
         { seed, steps },
       );
-      expect(answers).toEqual(await memoryAnswers({ seed, steps }));
+      expect(results).toEqual(await memoryResults({ seed, steps }));
     }),
     { seed: 4, numRuns: 150 },
   );
 }, 60_000);
 
-async function memoryAnswers(exam: { seed: number; steps: number }): Promise<string[]> {
+async function memoryResults(scenario: { seed: number; steps: number }): Promise<string[]> {
   let files = new MemoryFiles();
-  await files.makeDirectory("/exam");
+  await files.makeDirectory("/scenario");
   const kill = async () => (files = files.kill());
-  return runRandomFileOperations({ files, directory: "/exam", kill }, exam);
+  return runRandomFileOperations({ files, directory: "/scenario", kill }, scenario);
 }
 
 describe("a lock across processes", () => {
@@ -89,11 +89,11 @@ describe("a lock across processes", () => {
     return spawn(process.execPath, args, { stdio: ["ignore", "pipe", "inherit"] });
   }
 
-  test("is refused while the holder lives, and falls to the next when it was killed", async () => {
+  test("is refused while the holder is alive, and is available after it is killed", async () => {
     const { files, directory } = await emptyDirectory();
     const child = start(directory);
-    const [said] = await once(child.stdout, "data");
-    expect(String(said)).toBe("locked");
+    const [firstOutput] = await once(child.stdout, "data");
+    expect(String(firstOutput)).toBe("locked");
     const refused = await files.lock(directory);
     expect(refused).toMatchObject({ heldBy: expect.stringContaining(`process ${child.pid}`) });
 
@@ -102,15 +102,15 @@ describe("a lock across processes", () => {
     const lock = await files.lock(directory);
     expect(lock).toHaveProperty("release");
     const second = start(directory);
-    const [answer] = await once(second.stdout, "data");
-    expect(String(answer)).toContain(`process ${process.pid}`);
+    const [secondOutput] = await once(second.stdout, "data");
+    expect(String(secondOutput)).toContain(`process ${process.pid}`);
     second.kill("SIGKILL");
     await once(second, "exit");
     if ("release" in lock) await lock.release();
     expect(await fs.readdir(directory)).toEqual([".lock"]);
   });
 
-  test("a claim of a process whose id was given to another holds nobody up", async () => {
+  test("a claim whose process id has been reused does not block the lock", async () => {
     const { files, directory } = await emptyDirectory();
     await fs.writeFile(path.join(directory, `.lock-${process.ppid}-1`), "");
     const lock = await files.lock(directory);
@@ -120,64 +120,64 @@ describe("a lock across processes", () => {
 });
 
 describe("links", () => {
-  test("one that leads nowhere is said to, wherever on the way it stands", async () => {
+  test("the error names a broken link anywhere in the path", async () => {
     const { files, directory } = await emptyDirectory();
     const link = path.join(directory, "link");
     await fs.symlink("/nowhere/at/all", link);
-    for (const folder of [link, path.join(link, "data"), path.join(link, "a/b")]) {
-      await expect(files.makeDirectory(folder)).rejects.toMatchObject({
+    for (const target of [link, path.join(link, "data"), path.join(link, "a/b")]) {
+      await expect(files.makeDirectory(target)).rejects.toMatchObject({
         code: "ENOENT",
-        message: `${link}: leads to /nowhere/at/all, where nothing is`,
+        message: `${link}: broken symbolic link to /nowhere/at/all`,
       });
     }
   });
 
-  test("what a link names counts as there, and a link to nothing does not", async () => {
+  test("a listing follows links and omits broken ones", async () => {
     const { files, directory } = await emptyDirectory();
     const elsewhere = await emptyDirectory();
     await fs.writeFile(path.join(elsewhere.directory, "file"), "12345");
-    await fs.symlink(elsewhere.directory, path.join(directory, "a-folder"));
+    await fs.symlink(elsewhere.directory, path.join(directory, "a-directory"));
     await fs.symlink(path.join(elsewhere.directory, "file"), path.join(directory, "b-file"));
     await fs.symlink("/nowhere/at/all", path.join(directory, "c-nothing"));
     await fs.symlink("d-circle", path.join(directory, "d-circle"));
     const entries = await files.list(directory);
     expect(entries.toSorted((a, b) => (a.name < b.name ? -1 : 1))).toEqual([
-      { name: "a-folder", isDirectory: true, sizeBytes: 0 },
+      { name: "a-directory", isDirectory: true, sizeBytes: 0 },
       { name: "b-file", isDirectory: false, sizeBytes: 5 },
     ]);
-    await files.makeDirectory(path.join(directory, "a-folder"));
+    await files.makeDirectory(path.join(directory, "a-directory"));
   });
 });
 
 const hasPipes = spawnSync("mkfifo", [path.join(root, "pipe")]).status === 0;
 
-describe("what is no file holds nobody up", () => {
+describe("special files do not block the process", () => {
   test.skipIf(!hasPipes)("a pipe", async () => {
     const files = new NodeFiles();
     for (const mode of ["read", "write", "replace"] as const) {
       const opened = files.open(path.join(root, "pipe"), mode);
-      await expect(opened).rejects.toThrow(/\/pipe: neither a file nor a folder/);
+      await expect(opened).rejects.toThrow(/\/pipe: not a regular file or directory/);
     }
   });
 
   test.skipIf(!hasPipes)("a pipe where the lock should be", () => {
-    const folder = path.join(root, "locked");
-    spawnSync("mkdir", [folder]);
-    spawnSync("mkfifo", [path.join(folder, ".lock")]);
+    const target = path.join(root, "locked");
+    spawnSync("mkdir", [target]);
+    spawnSync("mkfifo", [path.join(target, ".lock")]);
     const module = import.meta.resolve("../src/ports/directory-lock.ts");
     const program = `
       import { lockDirectory } from ${JSON.stringify(module)};
-      lockDirectory(${JSON.stringify(folder)});
+      lockDirectory(${JSON.stringify(target)});
     `;
     const ended = spawnSync(process.execPath, ["--input-type=module", "-e", program], {
       encoding: "utf8",
       timeout: 10_000,
     });
     expect([ended.status, ended.signal]).toEqual([1, null]);
-    expect(ended.stderr).toMatch(/\.lock is no lock of ours.*move it away/);
+    expect(ended.stderr).toMatch(/\.lock is not a Sordini lock file.*Move it away/);
   });
 
-  test.skipIf(process.platform !== "linux")("a folder where nothing can be made", async () => {
+  test.skipIf(process.platform !== "linux")("a directory under /proc", async () => {
     const made = new NodeFiles().makeDirectory("/proc/nowhere/at/all");
     await expect(made).rejects.toMatchObject({ code: "ENOENT" });
   });

@@ -13,26 +13,26 @@ import { checkServerHealth } from "../src/health.ts";
 import { LevelStoreLocation } from "../src/level-store.ts";
 import { systemCrc32c } from "../src/ports/crc.ts";
 
-// The health check knows only the server's settings, and finds the server by them.
+// The health check locates the server from its settings alone.
 
-const say = (): void => undefined;
-const log = { debug: say, info: say, warn: say, error: say };
+const ignore = (): void => undefined;
+const log = { debug: ignore, info: ignore, warn: ignore, error: ignore };
 
 let server: GrpcServer;
 let acceptor: Acceptor | null;
 let health: Health;
-let folder: string;
+let directory: string;
 
 beforeEach(() => {
   server = new GrpcServer();
   acceptor = null;
   health = new Health();
-  folder = mkdtempSync(join(tmpdir(), "sordini-health-"));
+  directory = mkdtempSync(join(tmpdir(), "sordini-health-"));
 });
 afterEach(() => {
   acceptor?.close();
   server.close();
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
 async function startServer(given: Partial<NodeIdentity> = {}): Promise<number> {
@@ -48,10 +48,10 @@ async function startServer(given: Partial<NodeIdentity> = {}): Promise<number> {
   return acceptor.port;
 }
 
-function ask(listeners: string, more: readonly string[] = []): Promise<string | null> {
-  const configFile = join(folder, "server.properties");
+function check(listeners: string, more: readonly string[] = []): Promise<string | null> {
+  const configFile = join(directory, "server.properties");
   const voters = "controller.quorum.voters=9@127.0.0.1:1";
-  const dirs = `log.dirs=${join(folder, "data")}`;
+  const dirs = `log.dirs=${join(directory, "data")}`;
   const own = ["process.roles=broker", "node.id=1", voters, `listeners=${listeners}`, dirs];
   const settings = [...own, ...more];
   writeFileSync(configFile, settings.join("\n"));
@@ -60,41 +60,41 @@ function ask(listeners: string, more: readonly string[] = []): Promise<string | 
   return checkServerHealth({ configFile, environment, overrides: [] }, 2000);
 }
 
-test("a server that serves is asked where it listens, not where others find it", async () => {
+test("connects to the bind address, not the advertised address", async () => {
   const port = await startServer();
   health.setServing(true);
-  expect(await ask(`GRPC://:${port}`)).toBeNull();
+  expect(await check(`GRPC://:${port}`)).toBeNull();
 });
 
-test("a server that is not ready says so", async () => {
+test("reports a server that is not ready", async () => {
   const port = await startServer();
-  expect(await ask(`GRPC://127.0.0.1:${port}`)).toBe(`127.0.0.1:${port} is not serving yet`);
+  expect(await check(`GRPC://127.0.0.1:${port}`)).toBe(`127.0.0.1:${port} is not serving yet`);
 });
 
-test("another node that has the port is no good answer, nor is another cluster's", async () => {
+test("fails if another node or another cluster's node has the port", async () => {
   const port = await startServer({ nodeId: 2, clusterId: "Y".repeat(22) });
   health.setServing(true);
   const listeners = `GRPC://127.0.0.1:${port}`;
-  expect(await ask(listeners)).toBe(
+  expect(await check(listeners)).toBe(
     `127.0.0.1:${port} is node 2, not node 1: another server uses the port`,
   );
-  expect(await ask(listeners, ["node.id=2"])).toBeNull();
-  expect(await ask(listeners, ["node.id=2", `sordini.cluster.id=${"X".repeat(22)}`])).toContain(
+  expect(await check(listeners, ["node.id=2"])).toBeNull();
+  expect(await check(listeners, ["node.id=2", `sordini.cluster.id=${"X".repeat(22)}`])).toContain(
     `is a node of cluster ${"Y".repeat(22)}, not of cluster ${"X".repeat(22)}`,
   );
 });
 
-test("nor is a node in another role", async () => {
+test("fails if the node has another role", async () => {
   const port = await startServer({ role: "controller" });
   health.setServing(true);
-  expect(await ask(`GRPC://127.0.0.1:${port}`)).toBe(
+  expect(await check(`GRPC://127.0.0.1:${port}`)).toBe(
     `127.0.0.1:${port} is node 1 as a controller, not as a broker: another server uses the port`,
   );
 });
 
-test("a lone controller, whose id was drawn, is known by its metadata log", async () => {
+test("reads a controller's generated cluster id from its metadata log", async () => {
   const [own, other] = ["X".repeat(22), "Y".repeat(22)];
-  const metadata = join(folder, "data", "__cluster_metadata-0");
+  const metadata = join(directory, "data", "__cluster_metadata-0");
   const opened = await openRaftStore({
     location: new LevelStoreLocation(join(metadata, "log")),
     files: new DirectoryRaftFiles(new NodeFiles(), metadata),
@@ -106,20 +106,20 @@ test("a lone controller, whose id was drawn, is known by its metadata log", asyn
   await opened.store.close();
   const port = await startServer({ clusterId: other, role: "controller" });
   health.setServing(true);
-  const place = `127.0.0.1:${port}`;
-  const settings = ["process.roles=controller", `controller.quorum.voters=1@${place}`];
-  expect(await ask(`CONTROLLER://${place}`, settings)).toBe(
-    `${place} is a node of cluster ${other}, not of cluster ${own}: another server uses the port`,
+  const address = `127.0.0.1:${port}`;
+  const settings = ["process.roles=controller", `controller.quorum.voters=1@${address}`];
+  expect(await check(`CONTROLLER://${address}`, settings)).toBe(
+    `${address} is a node of cluster ${other}, not of cluster ${own}: another server uses the port`,
   );
 });
 
-test("nobody there", async () => {
+test("reports a refused connection", async () => {
   const port = await startServer();
   acceptor?.close();
-  expect(await ask(`GRPC://127.0.0.1:${port}`)).toMatch(/does not respond: .*ECONNREFUSED/);
+  expect(await check(`GRPC://127.0.0.1:${port}`)).toMatch(/does not respond: .*ECONNREFUSED/);
 });
 
-test("settings that make no sense are an answer too", async () => {
-  expect(await ask("GRPC://127.0.0.1:0")).toMatch(/the port of GRPC is known to nobody/);
-  expect(await ask("GRPC")).toMatch(/allowed: NAME:\/\/host:port/);
+test("reports invalid settings instead of throwing", async () => {
+  expect(await check("GRPC://127.0.0.1:0")).toMatch(/listener GRPC because it uses port 0/);
+  expect(await check("GRPC")).toMatch(/allowed: NAME:\/\/host:port/);
 });

@@ -33,12 +33,12 @@ beforeEach(async () => {
 });
 afterEach(() => rm(root, { recursive: true }));
 
-describe("LevelStoreLocation passes the exam", () => {
+describe("LevelStoreLocation passes the contract tests", () => {
   for (const { name, run } of keyValueStoreContractTests) {
     test(name, () => run(new LevelStoreLocation(join(root, "raft"))));
   }
 
-  test("any history, with kills, reads like a sorted map", async () => {
+  test("behaves like a sorted map under random operations and kills", async () => {
     let histories = 0;
     await check(
       asyncProperty(nat(), integer({ min: 1, max: 80 }), async (seed, steps) => {
@@ -48,26 +48,26 @@ describe("LevelStoreLocation passes the exam", () => {
       }),
       { seed: 4, numRuns: 12 },
     );
-  }, 300_000); // each round waits for the disk many times
+  }, 300_000); // Each round syncs many times.
 });
 
-test("a store that goes away while it is opened is not damaged, and nothing is made", async () => {
-  const folder = join(root, "volume");
-  const place = new LevelStoreLocation(join(folder, "raft"));
-  await (await place.open({ createIfMissing: true }))?.close();
+test("a store that disappears while opening is not reported as corrupt or recreated", async () => {
+  const volume = join(root, "volume");
+  const location = new LevelStoreLocation(join(volume, "raft"));
+  await (await location.open({ createIfMissing: true }))?.close();
   const opening = vi.spyOn(Level.prototype, "open");
   opening.mockImplementation(async function (this: Level) {
     opening.mockRestore();
-    await rename(folder, join(root, "elsewhere"));
+    await rename(volume, join(root, "elsewhere"));
     await this.open();
   });
-  await expect(place.open({ createIfMissing: false })).rejects.toMatchObject({ code: "ENOENT" });
+  await expect(location.open({ createIfMissing: false })).rejects.toMatchObject({ code: "ENOENT" });
   expect(await readdir(root)).toEqual(["elsewhere"]);
 });
 
 /**
- * What a killed process leaves is what a copy of its files shows: LevelDB has handed them to the
- * system. The process itself goes on here, so that its store has to be closed.
+ * Simulates a kill by copying the store's files, which contain everything that LevelDB has passed
+ * to the operating system. The original store is then closed because this process continues.
  */
 class LevelCandidate implements KeyValueCandidate {
   readonly #path: string;
@@ -79,10 +79,10 @@ class LevelCandidate implements KeyValueCandidate {
   }
 
   get location(): KeyValueStoreLocation {
-    const place = new LevelStoreLocation(`${this.#path}-${this.#kills}`);
+    const location = new LevelStoreLocation(`${this.#path}-${this.#kills}`);
     return {
-      open: async (options) => (this.#store = await place.open(options)),
-      quarantine: () => place.quarantine(),
+      open: async (options) => (this.#store = await location.open(options)),
+      quarantine: () => location.quarantine(),
     };
   }
 
@@ -90,14 +90,14 @@ class LevelCandidate implements KeyValueCandidate {
     const killed = this.#store;
     const from = `${this.#path}-${this.#kills}`;
     this.#kills += 1;
-    await copyMoment(from, `${this.#path}-${this.#kills}`);
+    await copyConsistently(from, `${this.#path}-${this.#kills}`);
     await killed?.close();
     return this.location;
   }
 }
 
-/** LevelDB goes on in the background: what it made or removed meanwhile would be half a copy. */
-async function copyMoment(from: string, to: string): Promise<void> {
+/** Copies a store, and retries if LevelDB's background thread added or removed files meanwhile. */
+async function copyConsistently(from: string, to: string): Promise<void> {
   for (;;) {
     const names = await readdir(from);
     try {
@@ -110,12 +110,12 @@ async function copyMoment(from: string, to: string): Promise<void> {
   }
 }
 
-// The Raft store on a real LevelDB whose files are damaged the way disks do it. The law: repaired
-// without loss, or without a vote and with a reason. Never silently shorter (I13).
-describe("a damaged Raft store on LevelDB", () => {
+// These tests corrupt the files of a Raft store on a real LevelDB. The store must either recover
+// without loss, or give up its vote and report a reason. It must never silently lose entries (I13).
+describe("a corrupt Raft store on LevelDB", () => {
   const entryCount = 8;
 
-  test("any file lost", async () => {
+  test("the loss of any one file is repaired or detected", async () => {
     const original = await prepare();
     for (const name of await filesOf(original)) {
       const copy = await copyOf(original);
@@ -124,7 +124,7 @@ describe("a damaged Raft store on LevelDB", () => {
     }
   });
 
-  test("all slots lost: follows, and never votes again", async () => {
+  test("the node keeps its entries but cannot vote if both state files are lost", async () => {
     const directory = await prepare();
     await rm(join(directory, "raft-state-0"));
     await rm(join(directory, "raft-state-1"));
@@ -134,7 +134,7 @@ describe("a damaged Raft store on LevelDB", () => {
     await opened.store.close();
   });
 
-  test("the write-ahead log cut at every byte of its last write, and at many before", async () => {
+  test("a truncated write-ahead log is repaired or detected", async () => {
     const original = await prepare();
     const log = (await filesOf(original)).find((name) => name.endsWith(".log")) as string;
     const { size } = await stat(join(original, log));
@@ -145,12 +145,12 @@ describe("a damaged Raft store on LevelDB", () => {
     for (const position of selected.filter((_, index) => index % step === 0)) {
       const copy = await copyOf(original);
       await truncate(join(copy, log), position);
-      await check(copy, `${log} cut at ${position} of ${size}`);
+      await check(copy, `${log} truncated at ${position} of ${size}`);
       await rm(copy, { recursive: true });
     }
-  }, 300_000); // each round waits for the disk many times
+  }, 300_000); // Each round syncs many times.
 
-  test("a bit flipped anywhere", async () => {
+  test("a flipped bit is repaired or detected", async () => {
     const original = await prepare();
     const rng = new Prng(4);
     const names = await filesOf(original);
@@ -167,11 +167,11 @@ describe("a damaged Raft store on LevelDB", () => {
       if (!(await check(copy, `a bit of ${name} at ${at}`))) refused += 1;
       await rm(copy, { recursive: true });
     }
-    // The faults were real: without the proof these would have been shorter logs.
+    // This proves that some of the faults destroyed entries.
     expect(refused).toBeGreaterThan(0);
-  }, 300_000); // each round waits for the disk many times
+  }, 300_000); // Each round syncs many times.
 
-  /** A closed store with some entries. */
+  /** Creates and closes a store with some entries. */
   async function prepare(): Promise<string> {
     const directory = join(root, "original");
     await mkdir(directory);
@@ -184,7 +184,7 @@ describe("a damaged Raft store on LevelDB", () => {
     return directory;
   }
 
-  /** Opens it, as a leader would repair it, and again. True when it still may vote. */
+  /** Opens the store, repairs it as a leader would, and reopens it. Returns whether it can vote. */
   async function check(directory: string, what: string): Promise<boolean> {
     const opened = await openStore(directory);
     const { canVote, entries, reason, store } = opened;
@@ -226,7 +226,7 @@ describe("a damaged Raft store on LevelDB", () => {
   }
 });
 
-/** Every file below the directory, by its relative path. */
+/** Returns the relative path of every file under the directory. */
 async function filesOf(directory: string): Promise<string[]> {
   const found = await readdir(directory, { recursive: true, withFileTypes: true });
   return found

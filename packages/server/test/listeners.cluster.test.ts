@@ -4,8 +4,7 @@ import { type Cluster, createCluster, freePorts } from "@sordini/testing";
 import kafkajs from "kafkajs";
 import { afterEach, beforeEach, expect, test } from "vitest";
 
-// Two nodes with a listener for brokers and one for clients outside, which is found under another
-// host name: whoever comes in through one is sent to the others through the same.
+// Each of the two nodes has an internal listener and an external one with another host name.
 
 let cluster: Cluster;
 let inside: readonly number[];
@@ -44,7 +43,7 @@ async function brokersSeenBy(bootstrap: string): Promise<string[]> {
   return brokers.map(({ host, port }) => `${host}:${port}`);
 }
 
-test("clients are told the endpoints of the listener through which they came", async () => {
+test("clients receive the endpoints of the listener that they connected to", async () => {
   expect(await brokersSeenBy(`127.0.0.1:${inside[0]}`)).toEqual(
     inside.map((port) => `127.0.0.1:${port}`),
   );
@@ -53,7 +52,7 @@ test("clients are told the endpoints of the listener through which they came", a
   );
 });
 
-test("records go in through one listener and come out of the other", async () => {
+test("records produced through one listener can be consumed through the other", async () => {
   await using writer = new Client({ bootstrap: `127.0.0.1:${outside[0]}` });
   await writer.admin().createTopics([{ name: "t", partitions: 4, replicationFactor: 2 }]);
   await using producer = writer.producer({ acks: "all" });
@@ -80,7 +79,7 @@ test("the inter-broker listener serves Kafka clients", async () => {
   expect(new Set(brokers.map(({ port }) => port))).toEqual(new Set(inside));
 });
 
-test("a follower gets in when clients have used up max.connections", async () => {
+test("a follower can connect when clients have reached max.connections", async () => {
   await using client = new Client({ bootstrap: `127.0.0.1:${outside[0]}` });
   const admin = client.admin();
   // The producer's open stream keeps its connection from being evicted as idle.

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { collectWithinLimit } from "../src/memory-limit.ts";
 
-// The rule alone. That it keeps a real container alive is tested by `npm run chaos:docker`.
+// These tests cover only the policy. `npm run chaos:docker` tests it in a real container.
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { serverNodeFlags } from "../src/node-flags.ts";
 
-// The tag is a hash of V8's flags. Which modules came compiled, only Node's internals tell.
+// The tag is a hash of V8's flags. Only Node's internals report which modules were precompiled.
 const program = `
   const { cachedDataVersionTag } = require("node:v8");
   const before = cachedDataVersionTag();
@@ -13,9 +13,9 @@ const program = `
   console.log(JSON.stringify({ isCompiled, hasSameFlags: cachedDataVersionTag() === before }));
 `;
 
-test("a server gets Node's own modules compiled, and has its flags again afterwards", () => {
+test("preloadBuiltins uses the precompiled modules and then restores the flags", () => {
   const args = [...serverNodeFlags, "--expose-internals", "--no-warnings", "-e", program];
   const options = { cwd: join(import.meta.dirname, ".."), encoding: "utf8" } as const;
-  const said: unknown = JSON.parse(execFileSync(process.execPath, args, options));
-  expect(said).toEqual({ isCompiled: true, hasSameFlags: true });
+  const output: unknown = JSON.parse(execFileSync(process.execPath, args, options));
+  expect(output).toEqual({ isCompiled: true, hasSameFlags: true });
 });

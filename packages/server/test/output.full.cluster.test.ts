@@ -8,8 +8,7 @@ import { Client } from "@sordini/client";
 import { type Cluster, createCluster } from "@sordini/testing";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
-// What becomes of a server's log must never become of the server: a disk that is full, a reader who
-// stands still and one who is gone.
+// A server must keep running if its log output hits a full disk, a stalled reader or a closed pipe.
 
 const main = fileURLToPath(import.meta.resolve("@sordini/server/main"));
 let cluster: Cluster;
@@ -26,7 +25,7 @@ afterEach(async () => {
 
 const config = () => join(cluster.directory, "node-1", "server.properties");
 
-/** Runs a server as a shell does; nobody reads what it says on a standard error of ours. */
+/** Starts a server through a shell. The test never reads the stderr socket that it passes in. */
 function run(redirections: string, nodeOptions = ""): ChildProcess {
   const command = `exec "$0" ${nodeOptions} "$1" --config "$2" ${redirections}`;
   server = spawn("bash", ["-c", command, process.execPath, main, config()], {
@@ -35,7 +34,7 @@ function run(redirections: string, nodeOptions = ""): ChildProcess {
   return server;
 }
 
-/** More log lines than a pipe and a socket hold: a topic is some ten of them. */
+/** Generates more log lines than a pipe or socket can buffer. Each topic logs about ten. */
 async function work(): Promise<void> {
   await using client = new Client({ bootstrap: cluster.bootstrap });
   await using admin = client.admin();
@@ -54,26 +53,26 @@ async function stop({ kill, exited }: { kill: () => void; exited: Promise<unknow
 
 describe.each([
   ["a full disk", "> /dev/full 2> /dev/full"],
-  ["a reader who is gone", "> >(true) 2> >(true)"],
-  ["a pipe that nobody reads", "2> >(sleep 60)"],
-  ["a socket that nobody reads", ""],
+  ["a closed pipe", "> >(true) 2> >(true)"],
+  ["a pipe that is never read", "2> >(sleep 60)"],
+  ["a socket that is never read", ""],
 ])("a server that logs to %s", (_what, redirections) => {
   test("starts, works and stops", async () => {
     const child = run(redirections);
     const exited = once(child, "exit");
-    await expect.poll(() => serves(), { timeout: 30_000 }).toBe(true);
+    await expect.poll(() => isServing(), { timeout: 30_000 }).toBe(true);
     await work();
     expect(await stop({ kill: () => child.kill("SIGTERM"), exited })).toBe(0);
   });
 });
 
-test("a fault that ends a server ends it, though nobody reads what it says", async () => {
+test("an uncaught exception ends the process even if stderr is never read", async () => {
   const fault = "setTimeout(()=>{throw new Error('fault'.repeat(1e6))},1e3)";
   const child = run("2> >(sleep 60)", `--import "data:text/javascript,${fault}"`);
   expect(await once(child, "exit")).toEqual([1, null]);
 });
 
-async function serves(): Promise<boolean> {
+async function isServing(): Promise<boolean> {
   try {
     await using client = new Client({ bootstrap: cluster.bootstrap });
     await using admin = client.admin();
@@ -90,28 +89,25 @@ const canMount =
     'd=$(mktemp -d) && mount -t tmpfs -o size=1m none "$d" && umount "$d" && rmdir "$d"',
   ]).status === 0;
 
-test.skipIf(!canMount)(
-  "a disk that has room again: what waited is there, and no half line",
-  async () => {
-    const disk = mkdtempSync(join(tmpdir(), "sordini-log-"));
-    execFileSync("mount", ["-t", "tmpfs", "-o", "size=1m", "none", disk]);
-    try {
-      execFileSync("sh", ["-c", `dd if=/dev/zero of=${disk}/filler bs=4k 2>/dev/null; true`]);
-      const child = run(`2>> ${disk}/log`);
-      const exited = once(child, "exit");
-      await expect.poll(() => serves(), { timeout: 30_000 }).toBe(true);
-      await work();
-      rmSync(join(disk, "filler"));
-      const facts = () =>
-        readFileSync(join(disk, "log"), "utf8")
-          .trim()
-          .split("\n")
-          .map((line) => (JSON.parse(line) as { msg: string }).msg);
-      expect(await stop({ kill: () => child.kill("SIGTERM"), exited })).toBe(0);
-      expect(facts().length).toBeGreaterThan(100);
-    } finally {
-      execFileSync("umount", [disk]);
-      rmSync(disk, { recursive: true });
-    }
-  },
-);
+test.skipIf(!canMount)("queued lines are written whole once the disk has space again", async () => {
+  const disk = mkdtempSync(join(tmpdir(), "sordini-log-"));
+  execFileSync("mount", ["-t", "tmpfs", "-o", "size=1m", "none", disk]);
+  try {
+    execFileSync("sh", ["-c", `dd if=/dev/zero of=${disk}/filler bs=4k 2>/dev/null; true`]);
+    const child = run(`2>> ${disk}/log`);
+    const exited = once(child, "exit");
+    await expect.poll(() => isServing(), { timeout: 30_000 }).toBe(true);
+    await work();
+    rmSync(join(disk, "filler"));
+    const messages = () =>
+      readFileSync(join(disk, "log"), "utf8")
+        .trim()
+        .split("\n")
+        .map((line) => (JSON.parse(line) as { msg: string }).msg);
+    expect(await stop({ kill: () => child.kill("SIGTERM"), exited })).toBe(0);
+    expect(messages().length).toBeGreaterThan(100);
+  } finally {
+    execFileSync("umount", [disk]);
+    rmSync(disk, { recursive: true });
+  }
+});

@@ -2,33 +2,33 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
-// In a process of its own: Vitest has a loader that is not Node's.
+// This runs in a child process because Vitest uses its own module loader.
 const program = `
   const before = await import("@sordini/base");
   const { resolveOwnSources } = await import("./src/own-sources.ts");
   resolveOwnSources();
   const after = [
     await import("@sordini/base"),
-    await import("@sordini/base"), // known by now
+    await import("@sordini/base"), // This one is cached.
     await import("../base/src/index.ts"),
   ];
   console.log(after.every((module) => module === before));
 `;
 
-test("our sources are the modules that Node finds by itself, each loaded once", () => {
+test("the resolver returns the same module instances as Node's resolver", () => {
   const options = { cwd: join(import.meta.dirname, ".."), encoding: "utf8" } as const;
-  const said = execFileSync(process.execPath, ["--input-type=module", "-e", program], options);
-  expect(said).toBe("true\n");
+  const output = execFileSync(process.execPath, ["--input-type=module", "-e", program], options);
+  expect(output).toBe("true\n");
 });
 
-const tellingHook = `
+const tracingHook = `
   import { registerHooks } from "node:module";
   registerHooks({ load: (url, context, next) => (console.log(url), next(url, context)) });
 `;
 
-test("a start loads neither Kafka's protocol nor RE2: they come with their first use", () => {
-  const server = join(import.meta.dirname, "../bin/server.js"); // says how to use it, and ends
-  const hook = `data:text/javascript,${encodeURIComponent(tellingHook)}`;
+test("the Kafka protocol and RE2 are loaded on first use, not at startup", () => {
+  const server = join(import.meta.dirname, "../bin/server.js"); // It prints its usage and exits.
+  const hook = `data:text/javascript,${encodeURIComponent(tracingHook)}`;
   const { stdout } = spawnSync(process.execPath, ["--import", hook, server], { encoding: "utf8" });
   expect(stdout).toContain("/server/src/broker-node.ts");
   for (const later of ["/kafka-listener/", "/wire/src/messages/", "/re2js/"]) {

@@ -8,8 +8,8 @@ import { Client } from "@sordini/client";
 import { type Cluster, createCluster, freePorts } from "@sordini/testing";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
-// A start that cannot be: somebody else has the folder, or the machine refuses what a start needs.
-// It ends with one sentence and changes nothing, and the next start finds everything.
+// These tests make a start fail because a directory is locked or the system denies a resource. The
+// server must print one error line and change nothing, and the next start must find all data.
 
 const main = fileURLToPath(import.meta.resolve("@sordini/server/main"));
 let cluster: Cluster;
@@ -20,27 +20,27 @@ beforeEach(async () => {
 afterEach(() => cluster.close());
 
 const node = () => cluster.node(1);
-const folder = () => join(cluster.directory, "node-1");
-const data = () => join(folder(), "data");
+const nodeDirectory = () => join(cluster.directory, "node-1");
+const data = () => join(nodeDirectory(), "data");
 
-interface Surroundings {
+interface RunOptions {
   readonly overrides?: readonly string[];
-  /** What starts the server: a command that takes another one. */
-  readonly by?: readonly string[];
+  /** A wrapper command that runs the server. */
+  readonly launcher?: readonly string[];
   readonly timeoutMs?: number;
 }
 
-/** Runs a server over the cluster's configuration until it ends by itself. */
-function run({ overrides = [], by = [], timeoutMs = 20_000 }: Surroundings) {
-  const config = join(folder(), "server.properties");
+/** Runs a server with the cluster's configuration until it exits. */
+function run({ overrides = [], launcher = [], timeoutMs = 20_000 }: RunOptions) {
+  const config = join(nodeDirectory(), "server.properties");
   const options = overrides.flatMap((override) => ["--override", override]);
-  const [command, ...args] = [...by, process.execPath, main, "--config", config, ...options];
+  const [command, ...args] = [...launcher, process.execPath, main, "--config", config, ...options];
   const ended = spawnSync(command as string, args, { encoding: "utf8", timeout: timeoutMs });
   return { code: ended.status, stderr: ended.stderr };
 }
 
-/** Nothing on stderr but one sentence. */
-function sentenceOf(ended: { readonly code: number | null; readonly stderr: string }): string {
+/** Checks that the server failed with exactly one error line, and returns that line. */
+function errorLineOf(ended: { readonly code: number | null; readonly stderr: string }): string {
   const lines = ended.stderr.split("\n").filter((line) => line !== "");
   expect(lines.filter((line) => !line.startsWith("{"))).toHaveLength(1);
   expect(ended.stderr).not.toMatch(/damaged|corrupt|\n {4}at /);
@@ -48,7 +48,7 @@ function sentenceOf(ended: { readonly code: number | null; readonly stderr: stri
   return lines.at(-1) ?? "";
 }
 
-/** Names and contents of all that is below. */
+/** Returns a hash of the names and contents of all files under the directory. */
 function treeOf(directory: string): string {
   const hash = createHash("sha256");
   const entries = readdirSync(directory, { recursive: true, withFileTypes: true });
@@ -93,13 +93,13 @@ async function otherPorts(): Promise<string[]> {
   ];
 }
 
-describe("a second server on a folder", () => {
-  test("is told who has it and changes nothing; the first one goes on", async () => {
+describe("a second server on the same directory", () => {
+  test("names the lock holder, changes nothing and does not disturb the first server", async () => {
     await node().start();
     await createTopicWith("before");
     const before = treeOf(data());
-    const sentence = sentenceOf(run({ overrides: await otherPorts() }));
-    expect(sentence).toContain(`${data()} is in use by process ${node().pid}`);
+    const errorLine = errorLineOf(run({ overrides: await otherPorts() }));
+    expect(errorLine).toContain(`${data()} is in use launcher process ${node().pid}`);
     expect(treeOf(data())).toBe(before);
     await send("after");
     await node().stop();
@@ -107,18 +107,18 @@ describe("a second server on a folder", () => {
     expect(await readAll()).toEqual(["before", "after"]);
   });
 
-  test("also when only the metadata folder is shared", async () => {
+  test("is refused if only the metadata directory is shared", async () => {
     await node().start();
     await createTopicWith("one");
     const metadata = join(data(), "__cluster_metadata-0");
     const before = treeOf(data());
-    const other = [`log.dirs=${join(folder(), "other")}`, `metadata.log.dir=${metadata}`];
-    const sentence = sentenceOf(run({ overrides: [...other, ...(await otherPorts())] }));
-    expect(sentence).toContain(`${metadata} is in use by process ${node().pid}`);
+    const other = [`log.dirs=${join(nodeDirectory(), "other")}`, `metadata.log.dir=${metadata}`];
+    const errorLine = errorLineOf(run({ overrides: [...other, ...(await otherPorts())] }));
+    expect(errorLine).toContain(`${metadata} is in use launcher process ${node().pid}`);
     expect(treeOf(data())).toBe(before);
   });
 
-  // Containers that share a volume have process ids of their own.
+  // Containers that share a volume have separate process id namespaces.
   const unshare = [
     "unshare",
     "--user",
@@ -129,12 +129,12 @@ describe("a second server on a folder", () => {
     "--mount-proc",
   ];
   const canUnshare = spawnSync("unshare", [...unshare.slice(1), "true"]).status === 0;
-  test.skipIf(!canUnshare)("also when they do not see each other's processes", async () => {
+  test.skipIf(!canUnshare)("is refused from another process id namespace", async () => {
     await node().start();
     await createTopicWith("one");
     const before = treeOf(data());
-    const sentence = sentenceOf(run({ overrides: await otherPorts(), by: unshare }));
-    expect(sentence).toMatch(/is in use by process \d+ on .*, another container/);
+    const errorLine = errorLineOf(run({ overrides: await otherPorts(), launcher: unshare }));
+    expect(errorLine).toMatch(/is in use launcher process \d+ on .*, another container/);
     expect(treeOf(data())).toBe(before);
     await node().stop();
     await node().start();
@@ -148,7 +148,7 @@ const canMount =
     'd=$(mktemp -d) && mount -t tmpfs -o size=1m none "$d" && umount "$d" && rmdir "$d"',
   ]).status === 0;
 
-describe.skipIf(!canMount)("a file system that refuses", () => {
+describe.skipIf(!canMount)("file system errors at startup", () => {
   let disk: string;
   const mount = (options: string) => execFileSync("mount", ["-o", options, "none", disk]);
   beforeEach(async () => {
@@ -165,34 +165,34 @@ describe.skipIf(!canMount)("a file system that refuses", () => {
 
   const fill = () =>
     spawnSync("sh", ["-c", `dd if=/dev/zero of=${join(disk, "filler")} bs=1M 2>/dev/null`]);
-  const makeRoom = () => rmSync(join(disk, "filler"));
+  const freeSpace = () => rmSync(join(disk, "filler"));
 
-  test("a full disk, at the first start and at a later one: both may be repeated", async () => {
+  test("a start on a full disk can be retried, for a new and an existing node", async () => {
     fill();
     for (let start = 0; start < 3; start++) {
-      expect(sentenceOf(run({}))).toMatch(/no space left on device.*free some disk space/i);
+      expect(errorLineOf(run({}))).toMatch(/no space left on device.*free some disk space/i);
     }
-    makeRoom();
+    freeSpace();
     await node().start();
     await createTopicWith("one");
     await node().kill();
     fill();
     for (let start = 0; start < 3; start++) {
-      expect(sentenceOf(run({}))).toMatch(/no space left on device.*free some disk space/i);
+      expect(errorLineOf(run({}))).toMatch(/no space left on device.*free some disk space/i);
     }
-    makeRoom();
+    freeSpace();
     await node().start();
     expect(await readAll()).toEqual(["one"]);
     expect(readdirSync(join(disk, "data/__cluster_metadata-0")).join()).not.toMatch(/damaged/);
   });
 
-  test("a disk that may only be read", async () => {
+  test("a start on a read-only disk changes nothing", async () => {
     await node().start();
     await createTopicWith("one");
     await node().stop();
     const before = treeOf(disk);
     mount("remount,ro");
-    expect(sentenceOf(run({}))).toMatch(/read-only file system.*mount/i);
+    expect(errorLineOf(run({}))).toMatch(/read-only file system.*mount/i);
     expect(treeOf(disk)).toBe(before);
     mount("remount,rw");
     await node().start();
@@ -200,9 +200,9 @@ describe.skipIf(!canMount)("a file system that refuses", () => {
   });
 });
 
-// Root may read and write whatever it likes: the server is another user's then.
+// Root bypasses file permissions, so these tests run the server as another user.
 const isRoot = process.getuid?.() === 0;
-const nobody = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"];
+const asOtherUser = ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"];
 
 test.skipIf(!isRoot)("a file of the metadata log that belongs to another user", async () => {
   const own = (user: number, path: string) =>
@@ -216,7 +216,9 @@ test.skipIf(!isRoot)("a file of the metadata log that belongs to another user", 
     own(0, join(metadata, name));
     chmodSync(join(metadata, name), 0o600);
     const before = readdirSync(metadata).join();
-    expect(sentenceOf(run({ by: nobody }))).toMatch(/permission denied.*read and write access/i);
+    expect(errorLineOf(run({ launcher: asOtherUser }))).toMatch(
+      /permission denied.*read and write access/i,
+    );
     expect(readdirSync(metadata).join()).toBe(before);
   }
   own(0, cluster.directory);
@@ -225,7 +227,7 @@ test.skipIf(!isRoot)("a file of the metadata log that belongs to another user", 
 });
 
 test.skipIf(!isRoot)(
-  "what the logs refuse ends the start before the metadata log is touched",
+  "an unusable log directory fails the start before the metadata log is changed",
   async () => {
     await node().start();
     await createTopicWith("one");
@@ -238,26 +240,29 @@ test.skipIf(!isRoot)(
       own(0, join(data(), name));
       chmodSync(join(data(), name), 0o600);
       const before = treeOf(metadata);
-      expect(sentenceOf(run({ by: nobody }))).toMatch(/permission denied.*read and write access/i);
+      expect(errorLineOf(run({ launcher: asOtherUser }))).toMatch(
+        /permission denied.*read and write access/i,
+      );
       expect(treeOf(metadata)).toBe(before);
     }
     own(0, cluster.directory);
     const before = treeOf(metadata);
     const another = ["node.id=7", "controller.quorum.voters=7@127.0.0.1:1"];
-    expect(sentenceOf(run({ overrides: another }))).toContain("belongs to node 1, this is node 7");
+    expect(errorLineOf(run({ overrides: another }))).toContain("belongs to node 1, this is node 7");
     expect(treeOf(metadata)).toBe(before);
     await node().start();
     expect(await readAll()).toEqual(["one"]);
   },
 );
 
-test("too few descriptors", async () => {
+test("a start with too few file descriptors is not mistaken for corruption", async () => {
   await node().start();
   await createTopicWith("one");
   await node().stop();
   for (const descriptors of [24, 28, 30, 32, 34, 36]) {
-    const by = ["sh", "-c", `ulimit -n ${descriptors}; exec "$@"`, "sh"];
-    const { stderr } = run({ by, timeoutMs: 3_000 }); // with enough of them it serves
+    const launcher = ["sh", "-c", `ulimit -n ${descriptors}; exec "$@"`, "sh"];
+    // With enough descriptors the server keeps running.
+    const { stderr } = run({ launcher, timeoutMs: 3_000 });
     expect(stderr).not.toMatch(/damaged|corrupt|cannot vote/);
   }
   await node().start();

@@ -5,7 +5,7 @@ import { ServerError } from "../src/server-error.ts";
 const silent = (): void => undefined;
 const log = { debug: silent, info: silent, warn: silent, error: silent };
 
-/** Runs that end, or begin, like this, one after the other. */
+/** Simulates a sequence of runs, each of which ends or throws as given. */
 async function outcomeOf(...runs: (ServerEnd | Error)[]): Promise<[string | null, number]> {
   let count = 0;
   const run = async (): Promise<ServerEnd> => {
@@ -13,25 +13,29 @@ async function outcomeOf(...runs: (ServerEnd | Error)[]): Promise<[string | null
     if (next instanceof Error) throw next;
     return next;
   };
-  const reason = await runWithRestarts(run, { log, stop: new AbortController().signal, retryMs: 1 });
+  const reason = await runWithRestarts(run, {
+    log,
+    stop: new AbortController().signal,
+    retryMs: 1,
+  });
   return [reason, count];
 }
 
 const stopped: ServerEnd = { kind: "stopped" };
-const restart: ServerEnd = { kind: "restart", reason: "the disk has room again" };
+const restart: ServerEnd = { kind: "restart", reason: "disk space is available again" };
 const full = new ServerError("no space left on device");
 
-test("who starts anew and finds that the room is gone waits for it once more", async () => {
+test("a restart is retried while the disk is full again", async () => {
   expect(await outcomeOf(restart, full, full, restart, stopped)).toEqual([null, 5]);
   expect(await outcomeOf(restart, { kind: "failed", reason: "replaced" })).toEqual(["replaced", 2]);
 });
 
-test("the first start ends with what a person can mend, and a fault of ours ends any", async () => {
+test("a ServerError is fatal in the first start, and any other error is always fatal", async () => {
   await expect(outcomeOf(full, stopped)).rejects.toThrow("no space left");
   await expect(outcomeOf(restart, new TypeError("x"), stopped)).rejects.toThrow("x");
 });
 
-test("a stop ends the wait", async () => {
+test("a stop signal cancels the wait before a retry", async () => {
   const stopping = new AbortController();
   const runs = [restart, full];
   const run = async (): Promise<ServerEnd> => {

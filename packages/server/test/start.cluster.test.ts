@@ -18,8 +18,8 @@ import { Client } from "@sordini/client";
 import { type Cluster, createCluster, freePorts } from "@sordini/testing";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 
-// What a user can do wrong when starting a server, or what a machine can do to one: each is a
-// sentence on stderr and exit code 1, and nothing is lost.
+// These tests cover operator mistakes and system failures at startup. Each must produce one error
+// line on stderr and exit code 1, and must lose no data.
 
 const main = fileURLToPath(import.meta.resolve("@sordini/server/main"));
 let cluster: Cluster;
@@ -30,18 +30,18 @@ beforeEach(async () => {
 afterEach(() => cluster.close());
 
 const node = () => cluster.node(1);
-const folder = () => join(cluster.directory, "node-1");
+const nodeDirectory = () => join(cluster.directory, "node-1");
 
-/** Runs a server over the cluster's configuration until it ends by itself. */
+/** Runs a server with the cluster's configuration until it exits. */
 function run(...overrides: string[]) {
   const options = overrides.flatMap((override) => ["--override", override]);
-  const config = join(folder(), "server.properties");
+  const config = join(nodeDirectory(), "server.properties");
   const ended = spawnSync(process.execPath, [main, "--config", config, ...options], {
     encoding: "utf8",
     timeout: 20_000,
   });
-  const words = ended.stderr.split("\n").filter((line) => line.startsWith("sordini:"));
-  return { code: ended.status, words: words.join("\n") };
+  const errors = ended.stderr.split("\n").filter((line) => line.startsWith("sordini:"));
+  return { code: ended.status, errors: errors.join("\n") };
 }
 
 async function sendOne(value: string): Promise<void> {
@@ -66,26 +66,32 @@ async function createTopic(): Promise<void> {
   await admin.createTopics([{ name: "t", partitions: 1, replicationFactor: 1 }]);
 }
 
-describe("a start is refused with a sentence", () => {
+describe("startup fails with a one-line error", () => {
   test("a configuration that cannot be read", () => {
-    const ended = spawnSync(process.execPath, [main, "--config", join(folder(), "no-such-file")], {
-      encoding: "utf8",
-    });
+    const ended = spawnSync(
+      process.execPath,
+      [main, "--config", join(nodeDirectory(), "no-such-file")],
+      {
+        encoding: "utf8",
+      },
+    );
     expect(ended.status).toBe(1);
-    expect(ended.stderr).toMatch(/cannot read the configuration .*no-such-file: ENOENT/);
+    expect(ended.stderr).toMatch(/Cannot read the configuration file .*no-such-file: ENOENT/);
   });
 
   test("a contradictory configuration", () => {
-    const { code, words } = run("node.id=7");
+    const { code, errors } = run("node.id=7");
     expect(code).toBe(1);
-    expect(words).toContain("allowed: node.id 7 among the voters (1)");
+    expect(errors).toContain("allowed: node.id 7 among the voters (1)");
   });
 
-  test("a link that leads nowhere in place of the log directory", () => {
-    symlinkSync("/nowhere/at/all", join(folder(), "link"));
-    const { code, words } = run(`log.dirs=${join(folder(), "link")}`);
+  test("a broken link as the log directory", () => {
+    symlinkSync("/nowhere/at/all", join(nodeDirectory(), "link"));
+    const { code, errors } = run(`log.dirs=${join(nodeDirectory(), "link")}`);
     expect(code).toBe(1);
-    expect(words).toMatch(/link: leads to \/nowhere\/at\/all, where nothing is; .*another folder$/);
+    expect(errors).toMatch(
+      /link: broken symbolic link to \/nowhere\/at\/all; .*another directory$/,
+    );
   });
 
   test("a port in use", async () => {
@@ -95,72 +101,74 @@ describe("a start is refused with a sentence", () => {
     const { port } = taken.address() as { port: number };
     const [other] = await freePorts(1);
     const listeners = `PLAINTEXT://127.0.0.1:${port},CONTROLLER://127.0.0.1:${other}`;
-    const { code, words } = run(
+    const { code, errors } = run(
       `listeners=${listeners}`,
       `controller.quorum.voters=1@127.0.0.1:${other}`,
     );
     taken.close();
     expect(code).toBe(1);
-    expect(words).toMatch(
-      new RegExp(`cannot listen on PLAINTEXT://127.0.0.1:${port}: .*EADDRINUSE`),
+    expect(errors).toMatch(
+      new RegExp(`Cannot listen on PLAINTEXT://127.0.0.1:${port}: .*EADDRINUSE`),
     );
   });
 
   test.each([
-    ["192.0.2.1", "no interface of this machine has the address 192.0.2.1"],
-    ["nosuch.invalid", "the name nosuch.invalid cannot be resolved here"],
+    ["192.0.2.1", "No interface of this machine has the address 192.0.2.1"],
+    ["nosuch.invalid", "The host name nosuch.invalid cannot be resolved"],
   ])("a listener on %s", async (host, expected) => {
     const [client, controller] = await freePorts(2);
-    const { code, words } = run(
+    const { code, errors } = run(
       `listeners=PLAINTEXT://${host}:${client},CONTROLLER://127.0.0.1:${controller}`,
       `controller.quorum.voters=1@127.0.0.1:${controller}`,
     );
     expect(code).toBe(1);
-    expect(words).toContain(expected);
-    expect(words).not.toContain("another program");
+    expect(errors).toContain(expected);
+    expect(errors).not.toContain("Stop the program");
   });
 
-  test("a folder in place of the configuration", () => {
-    const ended = spawnSync(process.execPath, [main, "--config", folder()], { encoding: "utf8" });
+  test("a directory as the configuration file", () => {
+    const ended = spawnSync(process.execPath, [main, "--config", nodeDirectory()], {
+      encoding: "utf8",
+    });
     expect(ended.stderr).toBe(
-      `sordini: cannot read the configuration ${folder()}: it is a folder: name the file in it\n`,
+      `sordini: Cannot read the configuration file ${nodeDirectory()}: it is a directory\n`,
     );
   });
 
   test("another cluster's directory", async () => {
     await node().start();
     await node().stop();
-    const settings = readFileSync(join(folder(), "server.properties"), "utf8");
+    const settings = readFileSync(join(nodeDirectory(), "server.properties"), "utf8");
     const [, own] = /^sordini.cluster.id=(.*)$/m.exec(settings) ?? [];
-    const { code, words } = run("sordini.cluster.id=AAAAAAAAAAAAAAAAAAAAAA");
+    const { code, errors } = run("sordini.cluster.id=AAAAAAAAAAAAAAAAAAAAAA");
     expect(code).toBe(1);
-    expect(words).toMatch(/AAAAAAAAAAAAAAAAAAAAAA/);
-    expect(words).toContain(`cluster ${own}`);
-    expect(words).toMatch(/data belongs to .*CLUSTER_ID.*log\.dirs/);
-    // A controller that never was a broker, or whose logs' folder is another one.
-    const metadata = join(folder(), "data", "__cluster_metadata-0");
+    expect(errors).toMatch(/AAAAAAAAAAAAAAAAAAAAAA/);
+    expect(errors).toContain(`cluster ${own}`);
+    expect(errors).toMatch(/data belongs to .*CLUSTER_ID.*log\.dirs/);
+    // The metadata log is checked too, even if the log directory is new.
+    const metadata = join(nodeDirectory(), "data", "__cluster_metadata-0");
     const moved = run(
       "sordini.cluster.id=AAAAAAAAAAAAAAAAAAAAAA",
-      `log.dirs=${join(folder(), "other")}`,
+      `log.dirs=${join(nodeDirectory(), "other")}`,
       `metadata.log.dir=${metadata}`,
     );
-    expect(moved.words).toContain(`${metadata}: The metadata log belongs to cluster ${own}`);
-    expect(moved.words).toMatch(/CLUSTER_ID.*metadata\.log\.dir/);
+    expect(moved.errors).toContain(`${metadata}: The metadata log belongs to cluster ${own}`);
+    expect(moved.errors).toMatch(/CLUSTER_ID.*metadata\.log\.dir/);
   });
 
   test("a directory in use by another process", async () => {
     await node().start();
     const [client, controller] = await freePorts(2);
-    const { code, words } = run(
+    const { code, errors } = run(
       `listeners=PLAINTEXT://127.0.0.1:${client},CONTROLLER://127.0.0.1:${controller}`,
       `controller.quorum.voters=1@127.0.0.1:${controller}`,
     );
     expect(code).toBe(1);
-    expect(words).toMatch(/in use|lock/);
+    expect(errors).toMatch(/in use|lock/);
   });
 });
 
-test("who opens the nodes' own listeners to other machines is warned, of each once", async () => {
+test("warns once for each peer listener that other machines can reach", async () => {
   const [client, controller] = await freePorts(2);
   const settings = {
     listeners: `PLAINTEXT://0.0.0.0:${client},CONTROLLER://0.0.0.0:${controller}`,
@@ -169,43 +177,45 @@ test("who opens the nodes' own listeners to other machines is warned, of each on
   };
   await using open = await createCluster({ brokers: 1, settings });
   for (const { nodes } of [cluster, open]) await nodes[0]?.start();
-  const warnings = ({ nodes }: Cluster): string[] =>
-    readFileSync(nodes[0]?.logFile ?? "", "utf8").match(/listener \S+ on .*? to other machines/g) ??
-    [];
+  const warnings = ({ nodes }: Cluster): unknown[] =>
+    readFileSync(nodes[0]?.logFile ?? "", "utf8")
+      .split("\n")
+      .filter((line) => line.includes("is open to the network without authentication"))
+      .map((line) => JSON.parse(line) as unknown);
   expect(warnings(cluster)).toEqual([]);
-  expect(warnings(open)).toEqual([
-    `listener CONTROLLER on 0.0.0.0:${controller} accepts traffic between nodes and is open to ` +
-      "other machines",
+  expect(warnings(open)).toMatchObject([
+    { listener: "CONTROLLER", host: "0.0.0.0", port: controller },
   ]);
 });
 
-describe("who is asked to stop", () => {
-  /** Sends itself the signal while it loads: nothing of the server is there yet. */
+describe("signals", () => {
+  /** A module that signals its own process while the server's code is still loading. */
   const signalled = (signal: string) =>
     "data:text/javascript,import{registerHooks}from'node:module';registerHooks({load(u,c,n){" +
     `if(u.endsWith('/run-server.ts'))process.kill(process.pid,'${signal}');return n(u,c)}})`;
 
-  test.each(["SIGTERM", "SIGINT", "SIGHUP"])("%s before the start has begun", (signal) => {
-    const config = join(folder(), "server.properties");
+  test.each(["SIGTERM", "SIGINT", "SIGHUP"])("%s during loading exits cleanly", (signal) => {
+    const config = join(nodeDirectory(), "server.properties");
     const ended = spawnSync(
       process.execPath,
       ["--import", signalled(signal), main, "--config", config],
       { encoding: "utf8", timeout: 20_000 },
     );
     expect(ended).toMatchObject({ status: 0, signal: null, stdout: "" });
-    expect(readdirSync(folder())).toEqual(["server.properties"]);
+    expect(readdirSync(nodeDirectory())).toEqual(["server.properties"]);
   });
 
-  test("a closed terminal is a reason like any other, and the log says so", async () => {
+  test("SIGHUP shuts the server down and is logged as the reason", async () => {
     await node().start();
     node().signal("SIGHUP");
     await expect.poll(() => node().lastExit, { timeout: 20_000 }).toMatchObject({ code: 0 });
-    const facts = readFileSync(node().logFile, "utf8")
+    const entries = readFileSync(node().logFile, "utf8")
       .trim()
       .split("\n")
       .map((line) => JSON.parse(line) as { msg: string });
-    expect(facts.find(({ msg }) => msg === "stopping")).toMatchObject({ reason: "SIGHUP" });
-    expect(facts.at(-1)).toMatchObject({ msg: "stopped" });
+    const stopping = entries.find(({ msg }) => msg === "Stopping the server");
+    expect(stopping).toMatchObject({ reason: "SIGHUP" });
+    expect(entries.at(-1)).toMatchObject({ msg: "Stopped the server" });
   });
 
   test("SIGUSR1 opens no debugger", async () => {
@@ -217,13 +227,13 @@ describe("who is asked to stop", () => {
   });
 });
 
-test("a damaged metadata log is named, and the node does not lead a shorter past", async () => {
+test("a controller with a corrupt metadata log reports it and does not become the leader", async () => {
   await node().start();
   await createTopic();
   await node().stop();
-  damageRaftLog(join(folder(), "data", "__cluster_metadata-0", "log"));
-  // A lone controller without a vote elects nobody, so this start never gets to serve.
-  const config = join(folder(), "server.properties");
+  corruptRaftLog(join(nodeDirectory(), "data", "__cluster_metadata-0", "log"));
+  // The only controller cannot vote, so no leader is elected and the server never becomes ready.
+  const config = join(nodeDirectory(), "server.properties");
   const ended = spawnSync(process.execPath, [main, "--config", config], {
     encoding: "utf8",
     timeout: 4_000,
@@ -233,18 +243,18 @@ test("a damaged metadata log is named, and the node does not lead a shorter past
   expect(ended.stderr).toContain("cannot vote");
 });
 
-test("a log that was moved to another disk is followed; other links are passed over", async () => {
+test("follows a link to a log on another disk, and ignores broken links", async () => {
   await node().start();
   await createTopic();
   await sendOne("before");
   await node().stop();
-  const data = join(folder(), "data");
+  const data = join(nodeDirectory(), "data");
   const log = readdirSync(data, { withFileTypes: true }).find(
     (entry) => entry.isDirectory() && !entry.name.startsWith("__"),
   );
-  const place = join(data, log?.name ?? "no log");
-  renameSync(place, join(folder(), "moved"));
-  symlinkSync(join(folder(), "moved"), place);
+  const logPath = join(data, log?.name ?? "no log");
+  renameSync(logPath, join(nodeDirectory(), "moved"));
+  symlinkSync(join(nodeDirectory(), "moved"), logPath);
   symlinkSync("/nowhere/at/all", join(data, "nothing-0"));
   symlinkSync("circle-0", join(data, "circle-0"));
   await node().start();
@@ -256,7 +266,7 @@ test("a log that was moved to another disk is followed; other links are passed o
 test("random bytes on each port do no harm", async () => {
   await node().start();
   await createTopic();
-  const settings = readFileSync(join(folder(), "server.properties"), "utf8");
+  const settings = readFileSync(join(nodeDirectory(), "server.properties"), "utf8");
   const listeners = /^listeners=(.*)$/m.exec(settings)?.[1] ?? "";
   const ports = [...listeners.matchAll(/:(\d+)/g)].map((match) => Number(match[1]));
   expect(ports).toHaveLength(2);
@@ -270,7 +280,7 @@ const canMount = spawnSync("sh", [
   'd=$(mktemp -d) && mount -t tmpfs -o size=1m none "$d" && umount "$d" && rmdir "$d"',
 ]).status;
 
-// Where mounting is not allowed, the storage port's faults stand in (packages/storage/test).
+// Where mounting is not allowed, fault injection in packages/storage/test covers this case.
 test.skipIf(canMount !== 0)("a full disk loses nothing that was acknowledged", async () => {
   const disk = mkdtempSync(join(tmpdir(), "sordini-full-disk-"));
   execFileSync("mount", ["-t", "tmpfs", "-o", "size=400m", "none", disk]);
@@ -319,7 +329,7 @@ function fillUp(path: string): void {
 }
 
 /** Flips a byte in the middle of every file of the store that holds data. */
-function damageRaftLog(store: string): void {
+function corruptRaftLog(store: string): void {
   for (const name of readdirSync(store).filter((file) => /\.(log|ldb)$/.test(file))) {
     const path = join(store, name);
     const bytes = readFileSync(path);

@@ -2,8 +2,9 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { expect, test } from "vitest";
 
-// A process that listens for stops and never ends by itself. What is said to be a terminal is told
-// to it: Node cannot open one. It says when a second Ctrl-C counts, and what it outlives.
+// This program handles stop signals and never exits by itself. Node cannot open a terminal, so the
+// arguments list the descriptors that should appear to be one. It prints "stops" once a second
+// Ctrl-C would take effect, and "outlived" for each later signal that it survives.
 const module = import.meta.resolve("../src/stop-signals.ts");
 const program = `
   import { syncBuiltinESMExports } from "node:module";
@@ -24,34 +25,34 @@ const program = `
   console.log("runs");
 `;
 
-/** What the process says to each of these signals, one after the other, once it stops. */
-async function answersTo(
+/** Sends the signals one at a time, and returns the line that the program prints after each. */
+async function outputAfter(
   signals: readonly NodeJS.Signals[],
   terminals: readonly number[],
 ): Promise<string[]> {
   const args = ["--input-type=module", "-e", program, ...terminals.map(String)];
   const child = spawn(process.execPath, args, { stdio: ["ignore", "pipe", "inherit"] });
-  const said: string[] = [];
+  const lines: string[] = [];
   try {
-    const answer = async (): Promise<void> => {
+    const readLine = async (): Promise<void> => {
       const [text] = (await once(child.stdout, "data")) as [Buffer];
-      said.push(String(text).trim());
+      lines.push(String(text).trim());
     };
-    await answer();
+    await readLine();
     for (const signal of signals) {
       child.kill(signal);
-      await answer();
+      await readLine();
     }
-    return said;
+    return lines;
   } finally {
     child.kill("SIGKILL");
   }
 }
 
 test.each([[[0]], [[2]], [[0, 2]]])(
-  "a second Ctrl-C ends it at a terminal: %j",
+  "a second Ctrl-C in a terminal exits immediately: %j",
   async (terminals) => {
-    expect(await answersTo(["SIGINT", "SIGTERM", "SIGINT"], terminals)).toEqual([
+    expect(await outputAfter(["SIGINT", "SIGTERM", "SIGINT"], terminals)).toEqual([
       "runs",
       "stops SIGINT",
       "outlived SIGTERM",
@@ -60,8 +61,8 @@ test.each([[[0]], [[2]], [[0, 2]]])(
   },
 );
 
-test("where there is no terminal, somebody else decides how long it may take", async () => {
-  expect(await answersTo(["SIGINT", "SIGINT", "SIGHUP"], [])).toEqual([
+test("without a terminal, repeated signals do not cut the shutdown short", async () => {
+  expect(await outputAfter(["SIGINT", "SIGINT", "SIGHUP"], [])).toEqual([
     "runs",
     "stops SIGINT",
     "outlived SIGINT",

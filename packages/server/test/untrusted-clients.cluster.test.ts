@@ -9,7 +9,7 @@ import type { Message } from "@sordini/raft";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, test } from "vitest";
 
-// Somebody who gets to the peers' listeners, and lies (docs/adr/0021): with the nodes' own client.
+// An attacker who can reach the peer listeners sends forged messages (docs/adr/0021).
 
 const lines: string[] = [];
 const forgedId = "AAAAAAAAAAAAAAAAAAAAAA";
@@ -28,7 +28,7 @@ afterAll(async () => {
 });
 
 function ignore(): void {
-  // A stranger keeps no log.
+  // The attacker's client does not log.
 }
 
 function setting(nodeId: number, pattern: RegExp): string {
@@ -43,14 +43,14 @@ const controllerAt = (nodeId: number) => ({
   port: Number(setting(nodeId, /^listeners=.*CONTROLLER:\/\/127\.0\.0\.1:(\d+)/m)),
 });
 
-/** Where the brokers listen for each other, as a node says at its start. */
-function ownListenerOf(nodeId: number): { host: string; port: number } {
+/** Returns the address of a broker's replication listener, from its startup log. */
+function replicationEndpointOf(nodeId: number): { host: string; port: number } {
   const log = readFileSync(join(cluster.directory, `node-${nodeId}`, "server.log"), "utf8");
   const port = Number(/"INTER\.BROKER","host":"127\.0\.0\.1","port":(\d+)/.exec(log)?.[1]);
   return { host: "127.0.0.1", port };
 }
 
-function strangerInRaft(nodeId: number): GrpcRaftTransport {
+function forgedRaftTransport(nodeId: number): GrpcRaftTransport {
   return new GrpcRaftTransport({
     clusterId: clusterId(),
     nodeId,
@@ -61,7 +61,7 @@ function strangerInRaft(nodeId: number): GrpcRaftTransport {
   });
 }
 
-async function isWell(): Promise<void> {
+async function expectHealthy(): Promise<void> {
   await using producer = client.producer({ acks: "all" });
   await producer.send("t", { value: "after" });
   const topics = await client.admin().describeTopics(["t"]);
@@ -69,23 +69,23 @@ async function isWell(): Promise<void> {
   expect(cluster.nodes.map((node) => node.isRunning)).toEqual([true, true, true]);
 }
 
-test("garbage between controllers ends its stream, and no process", async () => {
-  const raft = strangerInRaft(2);
+test("a malformed Raft message closes its stream without crashing a process", async () => {
+  const raft = forgedRaftTransport(2);
   for (const to of [1, 3]) raft.send(controllerAt(to), Uint8Array.of(9));
   await expect.poll(() => lines.join("\n")).toContain("it carried a malformed message");
   raft.close();
-  await isWell();
+  await expectHealthy();
 });
 
-test("a leader that nobody elected deletes no topic", async () => {
+test("a forged leader cannot delete a topic", async () => {
   const removed = [{ kind: "topicRemoved", v: 1, topicId: forgedId }];
   const payload = Buffer.from(JSON.stringify(removed));
   const message: Message = {
     ...({ kind: "append", term: 1_000, prev: { index: 0, term: 0 }, commit: 1, round: 0 } as const),
     entries: [{ index: 1, term: 1_000, body: { kind: "records", payload } }],
   };
-  for (const stranger of [9, 1, 2, 3]) {
-    const raft = strangerInRaft(stranger);
+  for (const claimedId of [9, 1, 2, 3]) {
+    const raft = forgedRaftTransport(claimedId);
     for (const to of [1, 2, 3]) {
       const bytes = (directoryId: string | null) =>
         encodeMessage({ to: { nodeId: to, directoryId }, message });
@@ -97,25 +97,33 @@ test("a leader that nobody elected deletes no topic", async () => {
   }
   const { leaderEpoch } = await client.admin().describeQuorum();
   expect(leaderEpoch).toBeLessThan(1_000);
-  await isWell();
+  await expectHealthy();
 });
 
-test("nobody but the nodes is told a directory", async () => {
+test("clients see only a prefix of each directory id", async () => {
   const { voters } = await client.admin().describeQuorum();
   for (const { directoryId } of voters) expect(directoryId).toHaveLength(8);
 });
 
 const wrong: [string, Partial<Registration>][] = [
   ["a broker id below 0", { brokerId: -5 }],
-  ["an incarnation that is no uuid", { incarnationId: "me" }],
-  ["a directory that is no uuid", { directoryIds: ["here"] }],
-  ["a port that is none", { endpoints: [{ listener: "A", host: "b", port: 70_000 }] }],
+  ["an incarnation id that is not a UUID", { incarnationId: "me" }],
+  ["a directory id that is not a UUID", { directoryIds: ["here"] }],
+  ["a port that is out of range", { endpoints: [{ listener: "A", host: "b", port: 70_000 }] }],
 ];
 test.each(wrong)("%s is never registered", async (_, part) => {
   const registration: Registration = {
-     clusterId: clusterId(), brokerId: 7, incarnationId: forgedId, directoryIds: [forgedId],
-     endpoints: [], rack: null, wasCleanShutdown: true, metadataOffset: 0,
-     previousBrokerEpoch: -1, recordedBrokerEpoch: 0, ...part,
+    clusterId: clusterId(),
+    brokerId: 7,
+    incarnationId: forgedId,
+    directoryIds: [forgedId],
+    endpoints: [],
+    rack: null,
+    wasCleanShutdown: true,
+    metadataOffset: 0,
+    previousBrokerEpoch: -1,
+    recordedBrokerEpoch: 0,
+    ...part,
   };
   const peers = createGrpcPeers(clusterId());
   const { leaderId } = await client.admin().describeQuorum();
@@ -124,12 +132,14 @@ test.each(wrong)("%s is never registered", async (_, part) => {
       onRejected: ({ error }) => settle(error),
       onAccepted: () => settle("NONE"),
       onClosed: settle,
-       onSnapshot: ignore, onEntries: ignore, onHeartbeatReply: ignore,
+      onSnapshot: ignore,
+      onEntries: ignore,
+      onHeartbeatReply: ignore,
     });
   });
   peers.close();
   expect(rejected).toBe("INVALID_REQUEST");
-  await isWell();
+  await expectHealthy();
 });
 
 test("a forged broker epoch acknowledges nothing", async () => {
@@ -138,11 +148,11 @@ test("a forged broker epoch acknowledges nothing", async () => {
   const leaderId = partition?.leader ?? -1;
   const peers = createGrpcPeers(clusterId());
   const pushes: ReplicaPush[] = [];
-  const forge = (followerId: number, place: { host: string; port: number }) => {
+  const forge = (followerId: number, endpoint: { host: string; port: number }) => {
     const hello = { clusterId: clusterId(), followerId, brokerEpoch: 1_000, leaderId };
     const closed = Promise.withResolvers<string>();
     const stream = peers.openReplication(
-      place,
+      endpoint,
       { ...hello, directoryIds: [forgedId] },
       { onPushes: (more) => pushes.push(...more), onClosed: closed.resolve },
     );
@@ -157,9 +167,9 @@ test("a forged broker epoch acknowledges nothing", async () => {
   const others = [1, 2, 3].filter((nodeId) => nodeId !== leaderId);
   const clients = { host: "127.0.0.1", port: Number(cluster.bootstrap.split(/[:,]/)[1]) };
   expect(await forge(others[0] ?? -1, clients)).toMatch(/method/i);
-  const answers = others.map((follower) => forge(follower, ownListenerOf(leaderId)));
-  await isWell();
-  expect(await Promise.all(answers)).toEqual([
+  const closeReasons = others.map((follower) => forge(follower, replicationEndpointOf(leaderId)));
+  await expectHealthy();
+  expect(await Promise.all(closeReasons)).toEqual([
     expect.stringContaining("is not registered with broker epoch"),
     expect.stringContaining("is not registered with broker epoch"),
   ]);

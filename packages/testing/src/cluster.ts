@@ -131,7 +131,7 @@ async function configure(directory: string, options: ClusterOptions, cleanup: Ex
 
 /** Reports a mistyped setting, which would otherwise go unnoticed in the log of a test cluster. */
 function warnOfUnknownKey(nodeId: number, line: string): void {
-  const [notice] = /unknown key [^"]+/.exec(line) ?? [];
+  const [notice] = /unknown setting [^"]+/.exec(line) ?? [];
   if (notice !== undefined) process.emitWarning(`node ${nodeId}: ${notice}`, "SordiniWarning");
 }
 

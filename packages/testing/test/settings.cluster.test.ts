@@ -7,5 +7,5 @@ test("warns about a mistyped setting and suggests the correct name", async () =>
   await using _ = await startCluster({ brokers: 1, settings: { "num.partitons": "6" } });
   await expect
     .poll(() => warn.mock.lastCall?.[0])
-    .toBe("node 1: unknown key num.partitons: did you mean num.partitions?");
+    .toMatch(/^node 1: unknown setting num\.partitons \(.+\); did you mean num\.partitions\?$/);
 });

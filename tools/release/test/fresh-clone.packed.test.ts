@@ -33,7 +33,7 @@ test("sources that are started with Node 20 by hand say so in one sentence", () 
   const shell = new UserShell(root, { node: installNode("20", { scratch: scratch.path }) });
   for (const entry of ["packages/cli/bin/sordini.js", "packages/server/bin/server.js"]) {
     const { status, stderr } = shell.run("node", entry);
-    expect(stderr).toMatch(/^sordini: Node 20\S+ cannot run a checkout's sources; .*\n$/);
+    expect(stderr).toMatch(/^sordini: Node 20\S+ cannot run the TypeScript sources\. .*\n$/);
     expect(status).toBe(1);
   }
 });

@@ -49,9 +49,8 @@ export function quorumRecover(context: Context): Command {
       ),
     )
     .action(async (paths: readonly string[], options: Options) => {
-      const { executeRecovery, examineDirectories, findInterrupted, planRecovery, ServerError } = await import(
-        "@sordini/server"
-      );
+      const { executeRecovery, examineDirectories, findInterrupted, planRecovery, ServerError } =
+        await import("@sordini/server");
       try {
         const interrupted = findInterrupted(paths);
         if (interrupted !== null) {
@@ -89,8 +88,8 @@ async function finish(
   moves: RecoveryMoves,
   { context, yes }: { readonly context: Context; readonly yes: boolean },
 ): Promise<void> {
-  const folders = moves.folders.join(", ");
-  await write(context.stdout, `A recovery of ${folders} was interrupted.\n`);
+  const directories = moves.directories.join(", ");
+  await write(context.stdout, `A recovery of ${directories} was interrupted.\n`);
   if (!yes) {
     await write(context.stdout, "\nNothing was changed. Run again with --yes to finish it.\n");
     return;
@@ -100,7 +99,7 @@ async function finish(
     await write(context.stdout, "It had not moved anything yet: run the command again.\n");
     return;
   }
-  const kept = moves.folders.map((folder) => `${folder}/${moves.aside}`);
+  const kept = moves.directories.map((directory) => `${directory}/${moves.backupName}`);
   await write(context.stdout, describeDone(moves, kept));
 }
 
@@ -148,11 +147,8 @@ function describeLosses(plan: RecoveryPlan): string[] {
   ];
 }
 
-function describeDone(
-  { nodeId, folders }: Pick<RecoveryMoves, "nodeId" | "folders"> | RecoveryPlan,
-  kept: readonly string[],
-): string {
-  const others = folders.length - 1;
+function describeDone({ nodeId }: RecoveryMoves | RecoveryPlan, kept: readonly string[]): string {
+  const others = kept.length - 1;
   const lines = [
     "",
     `Done. The old files are in ${kept.join(", ")}.`,

@@ -16,10 +16,15 @@ export class RaftEventLog {
   write(event: RaftEvent): void {
     const log = this.#log;
     if (event.kind === "refused" && !this.#isNew(event)) return;
-    const unexpected = event.kind === "refused" || event.kind === "followerRegressed";
     const { kind, ...facts } = event;
     const fields = "leader" in facts ? { ...facts, leader: facts.leader?.nodeId ?? null } : facts;
-    log[unexpected ? "warn" : "info"](`raft: ${kind}`, fields);
+    if (kind === "refused") {
+      log.warn("Rejected a Raft message", fields);
+    } else if (kind === "followerRegressed") {
+      log.warn("A Raft follower lost entries that it had acknowledged", fields);
+    } else {
+      log.info(`raft: ${kind}`, fields);
+    }
   }
 
   #isNew({ from, reason }: Extract<RaftEvent, { kind: "refused" }>): boolean {

@@ -183,7 +183,9 @@ export class BrokerSession implements SessionHandle {
     const kind = this.#nextStep(broker, heartbeat);
     if (kind !== null) {
       const reply = await this.#host.submit({ kind, brokerId, brokerEpoch });
-      if (isFailure(reply)) this.#host.log.warn(`${kind} failed`, { brokerId, ...reply });
+      if (isFailure(reply)) {
+        this.#host.log.warn("Failed to change a broker's state", { brokerId, change: kind, ...reply });
+      }
     }
     // A fenced broker leads no partitions, so it may shut down immediately.
     return this.#reply(heartbeat.wantsShutdown);

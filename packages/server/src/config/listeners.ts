@@ -66,7 +66,8 @@ export function resolveListeners(configured: ListenerSettings): Listeners {
     host: endpoint.host || "0.0.0.0",
     advertised: advertisementOf(settings, endpoint),
   }));
-  const isControllerListener = ({ name }: Listener): boolean => settings.controllerNames.includes(name);
+  const isControllerListener = ({ name }: Listener): boolean =>
+    settings.controllerNames.includes(name);
   const brokerListeners = listeners.filter((listener) => !isControllerListener(listener));
   return {
     brokerListeners,
@@ -180,7 +181,9 @@ function checkRoles(
   }
   if (!isBroker && brokers !== undefined) {
     const { name } = brokers;
-    refuse(`no listener ${name} without process.roles=broker, unless it is in controller.listener.names`);
+    refuse(
+      `no listener ${name} without process.roles=broker, unless it is in controller.listener.names`,
+    );
   }
   if (!isController && controllers !== undefined) {
     refuse(`no listener ${controllers.name} without process.roles=controller`);
@@ -236,7 +239,10 @@ function replicationListener(
   const choice = names.join(" or ");
   if (names.length === 0) throw new ListenerConflict(key, "an advertised listener");
   if (controllerNames.includes(interBrokerName)) {
-    throw new ListenerConflict(key, `${choice} (a controller listener cannot be used between brokers)`);
+    throw new ListenerConflict(
+      key,
+      `${choice} (a controller listener cannot be used between brokers)`,
+    );
   }
   throw new ListenerConflict(key, `${choice} (it must be an advertised broker listener)`);
 }

@@ -7,7 +7,7 @@ import type { ServerConfig } from "./server-config.ts";
 /** A log line about a setting that is ignored, unknown or adjusted. It does not prevent startup. */
 export interface Notice {
   readonly level: "warn" | "info";
-  readonly logMessage: string;
+  readonly message: string;
 }
 
 const definitionsByName = new Map(
@@ -23,12 +23,12 @@ export function noticesOfKey({ key, source }: Property): Notice[] {
   if (definition !== undefined && definition.isIgnored !== true) return [];
   const patterns = [...refusedKeys.map((rule) => rule.key), ...ignoredKeys];
   if (definition !== undefined || patterns.some((pattern) => pattern.test(key))) {
-    const logMessage = `Ignoring ${key} (${source}), which has no effect in Sordini`;
-    return [{ level: "info", logMessage }];
+    const message = `Ignoring ${key} (${source}), which has no effect in Sordini`;
+    return [{ level: "info", message }];
   }
   const near = equivalentKeys("broker", key) ?? nearestNames(key, [...definitionsByName.keys()]);
   const hint = near.length > 0 ? `; did you mean ${near.join(" or ")}?` : "";
-  return [{ level: "warn", logMessage: `Ignoring unknown setting ${key} (${source})${hint}` }];
+  return [{ level: "warn", message: `Ignoring unknown setting ${key} (${source})${hint}` }];
 }
 
 /** Reports each number that is valid for Kafka but that this server replaces by a nearby one. */
@@ -41,7 +41,9 @@ export function noticesOfAdjusted(given: GivenSettings, config: ServerConfig): N
     if (meansNoLimit || used === Number(given.text(key))) return [];
     const { source, value } = property;
     const setting = `${key}=${value} (${source})`;
-    return [{ level: "warn", logMessage: `Using the nearest supported value ${used} for ${setting}` }];
+    return [
+      { level: "warn", message: `Using the nearest supported value ${used} for ${setting}` },
+    ];
   });
 }
 
@@ -55,7 +57,7 @@ export function noticesOfVoters({ voters, nodeId, controllerListeners }: ServerC
   return [
     {
       level: "warn",
-      logMessage:
+      message:
         `This node does not listen on its port in controller.quorum.voters (${own.port}). ` +
         `Unless that port is forwarded, list one of its listeners: ${listeners.join(", ")}`,
     },

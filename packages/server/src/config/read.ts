@@ -49,7 +49,8 @@ function readText(file: string): string {
     const reason = code === "EISDIR" ? "it is a directory" : message;
     throw new ConfigError(`Cannot read the configuration file ${file}: ${reason}`);
   }
-  if (bytes.includes(0)) throw new ConfigError(`${file} is not a UTF-8 text file. Save it as UTF-8.`);
+  if (bytes.includes(0))
+    throw new ConfigError(`${file} is not a UTF-8 text file. Save it as UTF-8.`);
   // Kafka reads ISO 8859-1, so that is the fallback. TextDecoder removes a byte order mark.
   return isUtf8(bytes) ? new TextDecoder().decode(bytes) : Buffer.from(bytes).toString("latin1");
 }

@@ -46,7 +46,10 @@ export function lockDirectory(lockedPath: string): DirectoryLock | { readonly he
     kernelLock?.release();
   };
   try {
-    fs.writeFileSync(`${directory}/${own}`, `${holderPrefix}process ${process.pid} on ${hostname()}`);
+    fs.writeFileSync(
+      `${directory}/${own}`,
+      `${holderPrefix}process ${process.pid} on ${hostname()}`,
+    );
     const [other] = kernelLock === null ? liveClaims(directory, own) : [];
     if (other !== undefined) {
       giveUp();

@@ -13,7 +13,9 @@ export function createLog(
   { level, nodeId }: { readonly level: string; readonly nodeId: number },
 ): ServerLog {
   const logger = pino({ level, base: { node: nodeId } }, output);
-  output.onLinesDropped((lines) => logger.warn({ lines }, "Dropped log lines that could not be written"));
+  output.onLinesDropped((lines) =>
+    logger.warn({ lines }, "Dropped log lines that could not be written"),
+  );
   return {
     ...sinkOf(logger),
     setLevel: (level) => {

@@ -54,7 +54,8 @@ export async function examineDirectories(paths: readonly string[]): Promise<Lock
     const directories: ExaminedDirectory[] = [];
     for (const path of new Set(paths.map((each) => resolve(each)))) {
       const metadata = await metadataIn(path);
-      for (const directory of new Set([path, metadata])) locks.push(await lockOrThrowInUse(directory));
+      for (const directory of new Set([path, metadata]))
+        locks.push(await lockOrThrowInUse(directory));
       checkNoUnfinishedRecovery(metadata); // The previous holder of the lock may have been interrupted.
       directories.push(await examine(path, metadata));
     }
@@ -145,7 +146,7 @@ function merged(
     heldUpTo: Math.max(...all.map(({ heldUpTo }) => heldUpTo)),
     clusterId: best.clusterId ?? first?.clusterId ?? null,
     directoryId: best.directoryId ?? first?.directoryId ?? null,
-    problems: problems,
+    problems,
   };
 }
 

@@ -10,7 +10,7 @@ import { ServerError } from "../server-error.ts";
 export async function finishInterrupted(moves: RecoveryMoves): Promise<boolean> {
   const locks: FileLock[] = [];
   try {
-    for (const directory of moves.folders) locks.push(await lockOrThrowInUse(directory));
+    for (const directory of moves.directories) locks.push(await lockOrThrowInUse(directory));
     return await finishMoves(moves);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;

@@ -13,20 +13,27 @@ import { ServerError } from "../server-error.ts";
 /** The name of the marker file in a metadata directory. */
 export const recoveryMarker = "recovery-under-way";
 
-/** The moves of a recovery and their progress. The field names are the marker's JSON keys. */
+/** The moves of a recovery and their progress. */
 export interface RecoveryMoves {
   /** The metadata directory that receives the recovered log. */
   readonly chosen: string;
   /** All metadata directories in the recovery, including the chosen one. */
-  readonly folders: readonly string[];
+  readonly directories: readonly string[];
   /** The subdirectory of the chosen directory that holds the complete new metadata log. */
-  readonly made: string;
+  readonly stagingName: string;
   /** The subdirectory of each directory that receives its old metadata log. */
-  readonly aside: string;
+  readonly backupName: string;
   /** The node that owns the chosen directory. */
   readonly nodeId: number;
   /** The old files are moved out first, and then the new files are moved in. */
   readonly step: "out" | "in";
+}
+
+/** The JSON in a marker file. Its keys are part of the on-disk format. */
+interface StoredMarker extends Pick<RecoveryMoves, "chosen" | "nodeId" | "step"> {
+  readonly folders: readonly string[];
+  readonly made: string;
+  readonly aside: string;
 }
 
 /** Whether a file with this name is part of a controller's Raft state. */
@@ -50,10 +57,13 @@ export function findInterrupted(paths: readonly string[]): RecoveryMoves | null 
 }
 
 /** Throws if a directory was moved, or the chosen one was replaced, since the interruption. */
-function refuseIncomplete(candidate: string, { chosen, folders, made, aside }: RecoveryMoves): void {
-  const missing = folders.filter((directory) => !fs.existsSync(directory));
-  const hasMoved = folders.some((directory) => fs.existsSync(join(directory, aside)));
-  const wasReplaced = hasMoved && readMarker(chosen)?.made !== made;
+function refuseIncomplete(
+  candidate: string,
+  { chosen, directories, stagingName, backupName }: RecoveryMoves,
+): void {
+  const missing = directories.filter((directory) => !fs.existsSync(directory));
+  const hasMoved = directories.some((directory) => fs.existsSync(join(directory, backupName)));
+  const wasReplaced = hasMoved && readMarker(chosen)?.stagingName !== stagingName;
   const absent = wasReplaced && missing.length === 0 ? [chosen] : missing;
   if (absent.length === 0) return;
   throw new ServerError(
@@ -73,7 +83,7 @@ export function checkNoUnfinishedRecovery(metadata: string): void {
 
 /** Writes the markers and moves the files. After a FileError, a later run can finish the moves. */
 export async function beginMoves(moves: RecoveryMoves): Promise<void> {
-  const others = moves.folders.filter((directory) => directory !== moves.chosen);
+  const others = moves.directories.filter((directory) => directory !== moves.chosen);
   for (const directory of [...others, moves.chosen]) await writeMarker(directory, moves);
   await finishMoves(moves);
 }
@@ -84,18 +94,18 @@ export async function beginMoves(moves: RecoveryMoves): Promise<void> {
  */
 export async function finishMoves(moves: RecoveryMoves): Promise<boolean> {
   const files = new NodeFiles();
-  const { chosen, folders, made, aside } = moves;
+  const { chosen, directories, stagingName, backupName } = moves;
   const isCommitted = readMarker(chosen) !== null;
   if (isCommitted) {
     if (moves.step === "out") {
-      for (const directory of folders) await moveAll(directory, join(directory, aside));
+      for (const directory of directories) await moveAll(directory, join(directory, backupName));
       await writeMarker(chosen, { ...moves, step: "in" });
     }
-    await moveAll(join(chosen, made), chosen);
+    await moveAll(join(chosen, stagingName), chosen);
   }
   // It is empty by now, or belongs to an uncommitted recovery.
-  await files.remove(join(chosen, made));
-  const others = folders.filter((directory) => directory !== chosen);
+  await files.remove(join(chosen, stagingName));
+  const others = directories.filter((directory) => directory !== chosen);
   for (const directory of [...others, chosen]) {
     await files.remove(join(directory, recoveryMarker));
     await files.syncDirectory(directory);
@@ -106,8 +116,10 @@ export async function finishMoves(moves: RecoveryMoves): Promise<boolean> {
 function readMarker(directory: string): RecoveryMoves | null {
   try {
     const text = fs.readFileSync(join(directory, recoveryMarker), "utf8");
-    const candidate = fs.realpathSync(directory);
-    return withPaths(JSON.parse(text) as RecoveryMoves, (path) => resolve(candidate, path));
+    const { folders, made, aside, ...rest } = JSON.parse(text) as StoredMarker;
+    const moves = { ...rest, directories: folders, stagingName: made, backupName: aside };
+    const base = fs.realpathSync(directory);
+    return withPaths(moves, (path) => resolve(base, path));
   } catch (error) {
     const code = error instanceof Error && "code" in error ? error.code : undefined;
     if (code === "ENOENT" || code === "ENOTDIR") return null;
@@ -116,16 +128,17 @@ function readMarker(directory: string): RecoveryMoves | null {
 }
 
 async function writeMarker(directory: string, moves: RecoveryMoves): Promise<void> {
-  const written = await withFileErrors(directory, async () => {
-    const candidate = fs.realpathSync(directory);
-    return withPaths(moves, (path) => relative(candidate, fs.realpathSync(path)));
+  const { directories, stagingName, backupName, ...rest } = await withFileErrors(directory, async () => {
+    const base = fs.realpathSync(directory);
+    return withPaths(moves, (path) => relative(base, fs.realpathSync(path)));
   });
-  const bytes = new TextEncoder().encode(`${JSON.stringify(written)}\n`);
-  await replaceFile(new NodeFiles(), { directory: directory, name: recoveryMarker, bytes });
+  const stored: StoredMarker = { ...rest, folders: directories, made: stagingName, aside: backupName };
+  const bytes = new TextEncoder().encode(`${JSON.stringify(stored)}\n`);
+  await replaceFile(new NodeFiles(), { directory, name: recoveryMarker, bytes });
 }
 
 function withPaths(moves: RecoveryMoves, change: (path: string) => string): RecoveryMoves {
-  return { ...moves, chosen: change(moves.chosen), folders: moves.folders.map(change) };
+  return { ...moves, chosen: change(moves.chosen), directories: moves.directories.map(change) };
 }
 
 async function moveAll(from: string, to: string): Promise<void> {

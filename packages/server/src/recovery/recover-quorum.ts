@@ -58,7 +58,9 @@ export function planRecovery(
     throw new ServerError("None of the directories contains a cluster id");
   }
   if (another !== undefined) {
-    throw new ServerError(`The directories belong to different clusters: ${[...clusters].join(", ")}`);
+    throw new ServerError(
+      `The directories belong to different clusters: ${[...clusters].join(", ")}`,
+    );
   }
   const recoveredNodeId = chosen.nodeId ?? nodeId;
   if (recoveredNodeId === null) {
@@ -103,7 +105,9 @@ function readMetadataOf({ path, salvaged }: ExaminedDirectory): ReadMetadata {
     return readMetadata(salvaged);
   } catch (error) {
     if (!(error instanceof MalformedError)) throw error;
-    throw new ServerError(`Cannot read the snapshot in ${path}: ${error.message}. Omit this directory.`);
+    throw new ServerError(
+      `Cannot read the snapshot in ${path}: ${error.message}. Omit this directory.`,
+    );
   }
 }
 
@@ -138,14 +142,14 @@ async function writeAndMove(plan: RecoveryPlan): Promise<string[]> {
   const { chosen, directories, clusterId, nodeId, metadata } = plan;
   const files = new NodeFiles();
   const time = new Date().toISOString().replaceAll(/[-:]|\.\d+/g, "");
-  const made = `${chosen.metadata}/recovered-${time}`;
+  const staging = `${chosen.metadata}/recovered-${time}`;
   const terms = directories.map(({ salvaged }) => salvaged.term);
   const indexes = directories.map(({ salvaged }) => salvaged.heldUpTo);
   const brokerEpoch = Math.max(...directories.map((directory) => directory.brokerEpoch));
   const topics = plan.rebuildsTopics ? plan.lostTopics : [];
   for (const directory of directories) await removeUncommitted(directory.metadata);
-  const place = new LevelStoreLocation(join(made, "log"));
-  const raftFiles = new DirectoryRaftFiles(files, made);
+  const place = new LevelStoreLocation(join(staging, "log"));
+  const raftFiles = new DirectoryRaftFiles(files, staging);
   await writeRecovered(
     { location: place, files: raftFiles, crc32c: systemCrc32c, rng: systemRng(), clusterId },
     {
@@ -159,12 +163,16 @@ async function writeAndMove(plan: RecoveryPlan): Promise<string[]> {
       records: recoveredRecords(metadata.image, { brokerEpoch, topics }),
     },
   );
-  const aside = `before-recovery-${time}`;
+  const backupName = `before-recovery-${time}`;
   await beginMoves({
-     chosen: chosen.metadata, folders: directories.map((each) => each.metadata), nodeId,
-     made: basename(made), aside, step: "out",
+    chosen: chosen.metadata,
+    directories: directories.map((each) => each.metadata),
+    nodeId,
+    stagingName: basename(staging),
+    backupName,
+    step: "out",
   });
-  return directories.map((directory) => join(directory.metadata, aside));
+  return directories.map((directory) => join(directory.metadata, backupName));
 }
 
 /**

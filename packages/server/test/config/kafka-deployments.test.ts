@@ -7,7 +7,7 @@ import { loadConfig } from "../../src/config/load.ts";
 import { namesOfThisMachine } from "../../src/config/machine.ts";
 import { parseProperties } from "../../src/config/properties.ts";
 
-// Settings as they appear in Kafka's own files and in public compose files.
+// These tests use settings from Kafka's own files and from public Compose files.
 
 const imageFile = join(import.meta.dirname, "../../../../deploy/server.properties");
 const image = readFileSync(imageFile, "utf8");
@@ -65,7 +65,7 @@ describe("controller.quorum.bootstrap.servers", () => {
   });
 
   test.each(["other:9093", "localhost:9094", "box:9093,other:9093"])(
-    "%s names another node, so this one is no voter",
+    "%s names another node, so this node is not a voter",
     (servers) => expect(votersOf(servers)).toEqual([]),
   );
 
@@ -101,7 +101,7 @@ test("broker.id in the environment replaces the node.id of the image's file", ()
   const { config } = load({ KAFKA_BROKER_ID: "2" });
   expect(config).toMatchObject({ nodeId: 2, voters: [{ nodeId: 2 }] });
   expect([config.settings.get("node.id"), config.settings.get("broker.id")]).toEqual(["2", "2"]);
-  expect(() => load({ KAFKA_BROKER_ID: "2", KAFKA_NODE_ID: "3" })).toThrow("set one of them");
+  expect(() => load({ KAFKA_BROKER_ID: "2", KAFKA_NODE_ID: "3" })).toThrow("Set only one of them");
 });
 
 test.each(["KAFKA_LISTENERS", "KAFKA_ADVERTISED_LISTENERS"])(
@@ -130,20 +130,21 @@ test.each([
   expect(keys.map((key) => config.number(key))).toEqual(expected);
 });
 
-test("a size beyond what is supported acts as the largest one, with a warning", () => {
+test("a size above the supported maximum is reduced to it, with a warning", () => {
   expect(load({ KAFKA_MESSAGE_MAX_BYTES: "104857600" }).notices).toEqual([]);
   const { notices } = load({ KAFKA_MESSAGE_MAX_BYTES: "2147483647" });
-  expect(notices).toEqual([{ level: "warn", text: expect.stringContaining("acts as 134217728") }]);
+  const message = expect.stringContaining("nearest supported value 134217728");
+  expect(notices).toEqual([{ level: "warn", message }]);
 });
 
-test("zookeeper.connect is ignored beside KRaft settings, and refused without them", () => {
+test("zookeeper.connect is ignored with KRaft settings and rejected without them", () => {
   const zookeeper = { KAFKA_ZOOKEEPER_CONNECT: "zookeeper:2181" };
-  expect(() => load(zookeeper)).toThrow("there is no ZooKeeper here");
+  expect(() => load(zookeeper)).toThrow("ZooKeeper is not supported");
   const { notices } = load({ ...zookeeper, KAFKA_PROCESS_ROLES: "broker,controller" });
   expect(notices).toMatchObject([{ level: "info" }]);
 });
 
 test("a value that a config provider would have to fill in is refused", () => {
   const environment = { KAFKA_CONFIG_PROVIDERS: "env", KAFKA_LOG_DIRS: "${env:DATA}" };
-  expect(() => load(environment)).toThrow("config providers are not supported");
+  expect(() => load(environment)).toThrow("Config providers are not supported");
 });

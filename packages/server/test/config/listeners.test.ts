@@ -3,7 +3,7 @@ import { environmentProperties } from "../../src/config/environment.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import type { ServerConfig } from "../../src/config/server-config.ts";
 
-// Settings as the images of Kafka take them: from the environment.
+// These tests pass settings through the environment, as the Kafka images do.
 
 const voters = "1@broker-1:9093";
 const combined = {
@@ -27,7 +27,7 @@ function load(environment: Readonly<Record<string, string>>): ServerConfig {
 }
 
 describe("listeners", () => {
-  test("each is advertised on its own, and one of them is for replication", () => {
+  test("each listener has its own advertised address, and one is used for replication", () => {
     expect(load(twoListeners)).toMatchObject({
       brokerListeners: [
         { name: "INSIDE", host: "0.0.0.0", port: 19092, advertised: { host: "broker-1" } },
@@ -38,7 +38,7 @@ describe("listeners", () => {
     });
   });
 
-  test("who says only where it is found listens there on every interface", () => {
+  test("advertised listeners bind all interfaces if listeners is not set", () => {
     const config = load({ ...broker, KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://broker-4:9092" });
     expect(config.brokerListeners).toEqual([
       {
@@ -50,7 +50,7 @@ describe("listeners", () => {
     ]);
   });
 
-  test("of a controller the voters' list says where it is found", () => {
+  test("the controller listener defaults to the port in the voter list", () => {
     const everywhere = { name: "CONTROLLER", host: "0.0.0.0", port: 9093 };
     const advertised = { KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://broker-1:9092" };
     expect(load({ ...combined, ...advertised })).toMatchObject({
@@ -63,13 +63,13 @@ describe("listeners", () => {
     });
   });
 
-  test("who says nothing listens on the loopback interface", () => {
+  test("a broker without listener settings binds loopback", () => {
     expect(load(broker).brokerListeners).toMatchObject([
       { name: "PLAINTEXT", host: "127.0.0.1", port: 9092, advertised: { host: "127.0.0.1" } },
     ]);
   });
 
-  test("one that is not advertised serves without being told of", () => {
+  test("a listener does not have to be advertised", () => {
     const listeners = "PLAINTEXT://a:1,LOCAL://127.0.0.1:2";
     const config = load({
       ...broker,
@@ -83,7 +83,7 @@ describe("listeners", () => {
     expect(config.internalListener).toMatchObject({ advertised: { host: "a" } });
   });
 
-  test("a controller may have several, and replicates nothing", () => {
+  test("a controller may have several listeners and has no replication listener", () => {
     const config = load({
       ...controller,
       KAFKA_LISTENERS: "CONTROLLER://:9093,CONTROLLER_2://:9094",
@@ -94,7 +94,7 @@ describe("listeners", () => {
     expect(config.replicationListener).toBeNull();
   });
 
-  test("brokers replicate on the one that is named, in any case", () => {
+  test("the inter-broker listener name is case-insensitive", () => {
     const named = { KAFKA_LISTENERS: "OUT://a:1,IN://a:2", KAFKA_INTER_BROKER_LISTENER_NAME: "in" };
     const config = load({ ...broker, ...named });
     expect(config).toMatchObject({ replicationListener: "IN", internalListener: null });
@@ -115,18 +115,18 @@ describe("listeners", () => {
       here,
     ],
     [
-      "advertised as the one on every interface",
+      "advertised with the host of the client listener",
       { KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://broker-4:9092" },
       { host: "0.0.0.0", advertised: { host: "broker-4" } },
     ],
     [
-      "open to controllers elsewhere",
+      "with remote controllers",
       { KAFKA_PROCESS_ROLES: "broker,controller", KAFKA_NODE_ID: "1" },
       { host: "0.0.0.0", advertised: { host: "broker-1" } },
     ],
   ];
   test.each(own)(
-    "where none is named brokers have one of their own: %s",
+    "brokers open a separate replication listener by default: %s",
     (_, environment, found) => {
       const config = load({ ...broker, ...environment });
       expect(config.internalListener).toMatchObject({ port: 0, ...found });
@@ -138,39 +138,42 @@ describe("listeners", () => {
 
   const controllers: [string, Record<string, string>, string][] = [
     ["a quorum on this machine", local, "127.0.0.1"],
-    ["one of others", {}, "0.0.0.0"],
+    ["a remote quorum", {}, "0.0.0.0"],
     [
-      "an address for others",
+      "a remote advertised address",
       { ...local, KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://broker-1:1" },
       "0.0.0.0",
     ],
     [
-      "a listener on every interface by the user's own hand",
+      "an explicit listener on all interfaces",
       { ...local, KAFKA_LISTENERS: "PLAINTEXT://127.0.0.1:1,CONTROLLER://:9093" },
       "0.0.0.0",
     ],
   ];
-  test.each(controllers)("a controller listens where others are: %s", (_, environment, host) => {
-    const config = load({ ...combined, ...environment });
-    expect(config.controllerListeners).toMatchObject([{ name: "CONTROLLER", host, port: 9093 }]);
-  });
+  test.each(controllers)(
+    "the controller's bind address depends on the configured hosts: %s",
+    (_, environment, host) => {
+      const config = load({ ...combined, ...environment });
+      expect(config.controllerListeners).toMatchObject([{ name: "CONTROLLER", host, port: 9093 }]);
+    },
+  );
 });
 
-describe("settings that contradict each other name the one to change", () => {
+describe("the error for conflicting settings names the setting to change", () => {
   const cases: [string, Record<string, string>, string][] = [
     [
-      "an inter-broker listener that is none",
+      "an inter-broker listener that does not exist",
       { ...twoListeners, KAFKA_INTER_BROKER_LISTENER_NAME: "PLAINTEXT" },
       "KAFKA_INTER_BROKER_LISTENER_NAME: inter.broker.listener.name=PLAINTEXT is not valid; " +
-        "allowed: INSIDE or OUTSIDE: a broker's listener that is advertised",
+        "allowed: INSIDE or OUTSIDE (it must be an advertised broker listener)",
     ],
     [
       "an inter-broker listener that is the controller's",
       { ...twoListeners, KAFKA_INTER_BROKER_LISTENER_NAME: "CONTROLLER" },
-      "allowed: INSIDE or OUTSIDE: a controller's listener does not serve brokers",
+      "allowed: INSIDE or OUTSIDE (a controller listener cannot be used between brokers)",
     ],
     [
-      "nobody is told of any listener",
+      "no advertised broker listener",
       {
         ...combined,
         KAFKA_LISTENERS: "IN://a:1,CONTROLLER://a:2",
@@ -179,25 +182,25 @@ describe("settings that contradict each other name the one to change", () => {
       "inter.broker.listener.name is not set; allowed: an advertised listener",
     ],
     [
-      "an advertisement without a listener",
+      "an advertised listener that is not in listeners",
       { ...twoListeners, KAFKA_ADVERTISED_LISTENERS: "INSIDE://b:1,OUTSIDE://b:2,EXTRA://b:3" },
       "allowed: only names of listeners (INSIDE, OUTSIDE, CONTROLLER), found EXTRA",
     ],
     [
-      "an advertisement that leads nowhere",
+      "an advertised host that is not routable",
       { ...broker, KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://0.0.0.0:9092" },
       "advertised.listeners=PLAINTEXT://0.0.0.0:9092 is not valid; " +
-        "allowed: a host that others can reach for PLAINTEXT, found 0.0.0.0",
+        "allowed: a routable host for PLAINTEXT, found 0.0.0.0",
     ],
     [
-      "every interface, and no advertisement",
+      "0.0.0.0 without advertised.listeners",
       { ...broker, KAFKA_LISTENERS: "PLAINTEXT://0.0.0.0:9092" },
-      "allowed: advertised.listeners beside it, with the host under which others find PLAINTEXT",
+      "allowed: 0.0.0.0 only if advertised.listeners gives a routable host for PLAINTEXT",
     ],
     [
       "two listeners on one port",
       { ...broker, KAFKA_LISTENERS: "A://127.0.0.1:1,B://:1" },
-      "allowed: a port of its own for each listener, found 1 for both A and B",
+      "allowed: a different port for each listener, but A and B both use 1",
     ],
     [
       "a listener that the protocol map leaves out",
@@ -205,7 +208,7 @@ describe("settings that contradict each other name the one to change", () => {
       "allowed: OUTSIDE:PLAINTEXT, since listeners has a listener OUTSIDE",
     ],
     [
-      "a protocol that is not there",
+      "an unsupported protocol",
       {
         ...twoListeners,
         KAFKA_LISTENER_SECURITY_PROTOCOL_MAP:
@@ -214,7 +217,7 @@ describe("settings that contradict each other name the one to change", () => {
       "allowed: OUTSIDE:PLAINTEXT, not OUTSIDE:SASL_SSL (TLS and SASL are not supported yet)",
     ],
     [
-      "a protocol that nobody knows",
+      "an unknown protocol",
       { ...broker, KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: "IN:PLAINTEXT,OUT:TLS" },
       'as protocol, found "OUT:TLS"',
     ],
@@ -224,29 +227,29 @@ describe("settings that contradict each other name the one to change", () => {
       "allowed: one protocol for each listener, found two for IN",
     ],
     [
-      "a listener named for a protocol that is not there",
+      "a listener named after an unsupported protocol",
       { ...broker, KAFKA_LISTENERS: "SSL://a:9092" },
       "allowed: no listener SSL: TLS and SASL are not supported yet, use PLAINTEXT",
     ],
     [
-      "a protocol between brokers that is not there",
+      "an unsupported inter-broker protocol",
       { ...broker, KAFKA_SECURITY_INTER_BROKER_PROTOCOL: "SSL" },
       "security.inter.broker.protocol=SSL: TLS and SASL are not supported yet",
     ],
     [
-      "a broker alone with a controller's listener",
+      "a broker-only node with a controller listener",
       { ...broker, KAFKA_LISTENERS: "PLAINTEXT://a:1,CONTROLLER://a:2" },
       "allowed: no listener CONTROLLER without process.roles=controller",
     ],
     [
-      "a controller alone with a listener for clients",
+      "a controller-only node with a client listener",
       { ...controller, KAFKA_LISTENERS: "PLAINTEXT://a:1,CONTROLLER://a:2" },
-      "allowed: no listener PLAINTEXT without process.roles=broker, or controller.listener.names",
+      "allowed: no listener PLAINTEXT without process.roles=broker, unless it is in controller.",
     ],
     [
       "a broker without a listener",
       { ...combined, KAFKA_LISTENERS: "CONTROLLER://a:9093" },
-      "allowed: a listener for the broker, beside CONTROLLER",
+      "allowed: a listener for the broker in addition to CONTROLLER",
     ],
   ];
   test.each(cases)("%s", (_, environment, message) => {

@@ -50,48 +50,50 @@ test.each(["CLUSTER_ID", "KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID"])("%s", (v
   expect(config.clusterId).toBe("4L6g3nShT-eMCtK--X86sw");
 });
 
-test("log4j's root level is the server's", () => {
+test("the log4j root level sets the server's log level", () => {
   const levelOf = (level: string) =>
     load(minimal, { KAFKA_LOG4J_ROOT_LOGLEVEL: level }).config.text("sordini.log.level");
   expect(["TRACE", "warn", "OFF"].map(levelOf)).toEqual(["debug", "warn", "silent"]);
   expect(() => levelOf("LOUD")).toThrow("sordini.log.level=LOUD is not debug or info");
 });
 
-test("a voter entry of this node where it does not listen is warned of", () => {
+test("warns if this node does not listen on its port in the voter list", () => {
   const at = (port: number) => load(`${minimal}controller.quorum.voters=1@127.0.0.1:${port}`);
   expect(at(9093).notices).toEqual([]);
   expect(at(9094).notices).toMatchObject([
-    { level: "warn", text: expect.stringContaining("port 9094, where it does not listen") },
+    { level: "warn", message: expect.stringContaining("in controller.quorum.voters (9094)") },
   ]);
   const forwarded = "advertised.listeners=GRPC://a:1,CONTROLLER://a:9094";
   const { notices } = load(`${minimal}controller.quorum.voters=1@a:9094\n${forwarded}`);
   expect(notices).toEqual([]);
 });
 
-test("unknown keys warn, keys without effect are told once, the rest is silent", () => {
+test("unknown keys are logged as warnings, and ignored keys as info", () => {
   const { notices } = load(`${minimal}num.io.threads=8\nnum.partitons=3`, { KAFKA_HEAP_OPTS: "x" });
   expect(notices).toEqual([
     {
       level: "info",
-      text: "server.properties:6: num.io.threads has no effect in Sordini and is ignored",
+      message: "Ignoring num.io.threads (server.properties:6), which has no effect in Sordini",
     },
     {
       level: "warn",
-      text: "server.properties:7: unknown key num.partitons: did you mean num.partitions?",
+      message:
+        "Ignoring unknown setting num.partitons (server.properties:7); did you mean num.partitions?",
     },
   ]);
 });
 
-test("a topic's key in a server's file leads to the server's", () => {
+test("suggests the broker key for a topic key in the server's file", () => {
   const { notices } = load(`${minimal}retention.ms=1000\nsegment.jitter.ms=1\nsegment.bytes=5`);
-  expect(notices.map(({ text }) => text)).toEqual([
-    "server.properties:6: unknown key retention.ms: did you mean log.retention.ms?",
-    "server.properties:7: unknown key segment.jitter.ms: did you mean log.roll.jitter.ms?",
-    "server.properties:8: unknown key segment.bytes: did you mean log.segment.bytes?",
+  expect(notices.map(({ message }) => message)).toEqual([
+    "Ignoring unknown setting retention.ms (server.properties:6); did you mean log.retention.ms?",
+    "Ignoring unknown setting segment.jitter.ms (server.properties:7); " +
+      "did you mean log.roll.jitter.ms?",
+    "Ignoring unknown setting segment.bytes (server.properties:8); did you mean log.segment.bytes?",
   ]);
 });
 
-describe("a bad value names place, key, value and what is allowed", () => {
+describe("the error for an invalid value names its source, key, value and allowed values", () => {
   const cases: [string, string][] = [
     [
       "num.partitions=zero",
@@ -108,7 +110,7 @@ describe("a bad value names place, key, value and what is allowed", () => {
     ["listeners=GRPC://127.0.0.1:1", "allowed: a listener named CONTROLLER for the controller"],
     ["process.roles=zookeeper", "is not a list of broker and controller"],
     ["listener.security.protocol.map=GRPC:SSL", "TLS and SASL are not supported yet"],
-    // What is also a setting of topics is checked as that, and by what Kafka asks of the broker.
+    // A default for a topic setting must satisfy both the topic's rule and Kafka's broker rule.
     ["log.segment.bytes=524288", "is not an integer >= 1048576"],
     ["log.cleanup.policy=shred", "is not delete or compact or both"],
     ["log.cleaner.io.max.bytes.per.second=fast", "is not a number >= 1"],
@@ -117,7 +119,7 @@ describe("a bad value names place, key, value and what is allowed", () => {
     ["log.retention.hours=0", "is not -1 (no limit) or an integer >= 1"],
     ["log.retention.ms=9223372036854775808", "is not -1 (no limit) or an integer >= 1"],
     ["log.retention.ms=-9223372036854775809", "is not -1 (no limit) or an integer >= 1"],
-    // Kafka's keys in minutes and hours are of its type int.
+    // Kafka's keys in minutes and hours have the type int.
     ["log.retention.hours=0.5", "log.retention.hours=0.5 is not an integer"],
     ["log.retention.hours=0x10", "log.retention.hours=0x10 is not an integer"],
     ["log.retention.minutes=1e3", "log.retention.minutes=1e3 is not an integer"],
@@ -126,9 +128,9 @@ describe("a bad value names place, key, value and what is allowed", () => {
     ["log.roll.hours=-1", "log.roll.hours=-1 is not an integer >= 1"],
     ["log.retention.bytes=9223372036854775808", "at most 9223372036854775807"],
     ["num.partitions=2147483648", "is not an integer from 1 to 100000"],
-    // What contradicts itself.
-    ["broker.id=7", "broker.id=7: node.id=1 (server.properties:3) means the same: set one of them"],
-    // What promises safety and cannot be given.
+    // Synonyms must agree.
+    ["broker.id=7", "broker.id=7 conflicts with its synonym node.id=1 (server.properties:3)"],
+    // Unsupported security settings must not be silently ignored.
     ["allow.everyone.if.no.acl.found=false", "ACLs"],
     ["client.users=alice", "TLS and SASL"],
     ["client.passwords=secret", "TLS and SASL"],
@@ -154,7 +156,7 @@ describe("a bad value names place, key, value and what is allowed", () => {
   });
 });
 
-test("an empty value of what need not be set is none", () => {
+test("an empty value for an optional setting counts as not set", () => {
   const empty = { CLUSTER_ID: "", KAFKA_BROKER_RACK: " ", KAFKA_ADVERTISED_LISTENERS: "" };
   const { config } = load(minimal, empty);
   expect(config).toMatchObject({ clusterId: null, rack: null });
@@ -162,32 +164,32 @@ test("an empty value of what need not be set is none", () => {
   expect(() => load(minimal, { KAFKA_LOG_DIRS: "" })).toThrow("does not specify a directory");
 });
 
-describe("a file that is no UTF-8", () => {
-  const folder = mkdtempSync(join(tmpdir(), "sordini-config-"));
-  afterAll(() => rmSync(folder, { recursive: true }));
+describe("the encoding of the configuration file", () => {
+  const directory = mkdtempSync(join(tmpdir(), "sordini-config-"));
+  afterAll(() => rmSync(directory, { recursive: true }));
 
   function read(bytes: Uint8Array) {
-    const configFile = join(folder, "server.properties");
+    const configFile = join(directory, "server.properties");
     writeFileSync(configFile, bytes);
     return readConfig({ configFile, environment: {}, overrides: [] });
   }
 
-  test("is refused if it is UTF-16", () => {
+  test("UTF-16 is rejected", () => {
     const utf16 = Buffer.from(`\ufeff${minimal}`, "utf16le");
-    expect(() => read(utf16)).toThrow("server.properties is not text in UTF-8");
+    expect(() => read(utf16)).toThrow("server.properties is not a UTF-8 text file");
   });
 
-  test("is read as ISO 8859-1, as Kafka reads it", () => {
+  test("invalid UTF-8 is read as ISO 8859-1, as in Kafka", () => {
     const { config } = read(Buffer.from(`${minimal}broker.rack=Z\u00fcrich`, "latin1"));
     expect(config.rack).toBe("Z\u00fcrich");
   });
 
-  test("a mark at its beginning is no part of the first key", () => {
+  test("a byte order mark is not part of the first key", () => {
     expect(read(Buffer.from(`\ufeff${minimal.trim()}`)).config.nodeId).toBe(1);
   });
 });
 
-describe("what Kafka takes is taken", () => {
+describe("accepts the values that Kafka accepts", () => {
   const numbers: [string, string, number][] = [
     ["log.retention.ms=9223372036854775807", "log.retention.ms", Number.MAX_SAFE_INTEGER],
     ["log.retention.ms=-5", "log.retention.ms", -1],
@@ -212,13 +214,13 @@ describe("what Kafka takes is taken", () => {
     expect(config.boolean("controlled.shutdown.enable")).toBe(true);
   });
 
-  // The first two stand in many compose files; neither decodes to exactly 16 bytes.
+  // The first two appear in many Compose files, and neither decodes to exactly 16 bytes.
   test.each(["MkU3OEVBNTcwNTJENDM2Qk", "abcdefghijklmnopqrstuv", "----------------------"])(
     "cluster id %s",
     (id) => expect(load(minimal, { CLUSTER_ID: id }).config.clusterId).toBe(id),
   );
 
-  test("protocols of listeners that are not there", () => {
+  test("protocol map entries for listeners that do not exist", () => {
     const map =
       "CONTROLLER:PLAINTEXT,GRPC:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL," +
       "SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL";
@@ -226,27 +228,27 @@ describe("what Kafka takes is taken", () => {
     expect(config.brokerListeners.map(({ name }) => name)).toEqual(["GRPC"]);
   });
 
-  test("a default of topics that is no setting of ours is kept for them, and told of", () => {
+  test("a topic default that has no effect is kept and logged", () => {
     const { config, notices } = load(`${minimal}log.segment.delete.delay.ms=5`);
     expect(config.settings.get("log.segment.delete.delay.ms")).toBe("5");
     expect(notices.map(({ level }) => level)).toEqual(["info"]);
   });
 
-  test("keys that promise safety and ask for none", () => {
+  test("security settings whose values turn security off", () => {
     const nothing = "authorizer.class.name=\nsecurity.inter.broker.protocol=PLAINTEXT\n";
     expect(load(`${minimal}${nothing}ssl.client.auth=none\nzookeeper.connect=`).notices).toEqual(
       [6, 7, 8, 9].map((line) => ({
         level: "info",
-        text: expect.stringMatching(`^server.properties:${line}: .* is ignored$`),
+        message: expect.stringMatching(`^Ignoring .*server.properties:${line}.* has no effect`),
       })),
     );
   });
 });
 
-test("a key that stands in the file and in the environment is told of once", () => {
+test("an ignored key in both the file and the environment is logged once", () => {
   const { notices } = load(`${minimal}num.io.threads=8`, { KAFKA_NUM_IO_THREADS: "4" });
-  expect(notices.map(({ text }) => text)).toEqual([
-    "KAFKA_NUM_IO_THREADS: num.io.threads has no effect in Sordini and is ignored",
+  expect(notices.map(({ message }) => message)).toEqual([
+    "Ignoring num.io.threads (KAFKA_NUM_IO_THREADS), which has no effect in Sordini",
   ]);
 });
 

@@ -10,7 +10,7 @@ test("the shares of a process never add up to more than its limit", () => {
   }
 });
 
-test("a small limit still leaves something for each", () => {
+test("a small limit still gives each share its minimum", () => {
   expect(shareDescriptors(64)).toEqual({ limit: 64, openFilesMax: 16, connectionsMax: 16 });
 });
 

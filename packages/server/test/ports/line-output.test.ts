@@ -6,15 +6,15 @@ import { setTimeout } from "node:timers/promises";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { LineOutput } from "../../src/ports/line-output.ts";
 
-let folder: string;
+let directory: string;
 const opened: number[] = [];
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), "sordini-lines-"));
+  directory = mkdtempSync(join(tmpdir(), "sordini-lines-"));
 });
 afterEach(() => {
   for (const descriptor of opened.splice(0)) closeSync(descriptor);
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
 function open(path: string, flags: number): number {
@@ -23,9 +23,9 @@ function open(path: string, flags: number): number {
   return descriptor;
 }
 
-/** A pipe of 64 KiB: [who reads it, who writes it and is made to wait]. */
+/** Creates a 64 KiB pipe and returns its non-blocking read end and blocking write end. */
 function pipe(): [number, number] {
-  const path = join(folder, "pipe");
+  const path = join(directory, "pipe");
   execFileSync("mkfifo", [path]);
   const reader = open(path, constants.O_RDONLY | constants.O_NONBLOCK);
   return [reader, open(path, constants.O_WRONLY)];
@@ -48,7 +48,7 @@ function readAll(reader: number): string {
 
 const line = (index: number): string => `${`line ${index} `.padEnd(1_000, "x")}\n`;
 
-test("a reader who stands still blocks nobody; what does not fit is counted and said", async () => {
+test("a stalled reader does not block writes, and dropped lines are counted", async () => {
   const [reader, descriptor] = pipe();
   const output = new LineOutput({ descriptor, waitingBytesMax: 100_000 });
   const losses: number[] = [];
@@ -69,7 +69,7 @@ test("a reader who stands still blocks nobody; what does not fit is counted and 
   expect(readAll(reader)).toBe("again\n");
 });
 
-test("the last words of who ends wait for a reader, but not for ever", async () => {
+test("flushBeforeExit waits for the reader only briefly", async () => {
   const [reader, descriptor] = pipe();
   const output = new LineOutput({ descriptor });
   for (let index = 0; index < 100; index++) output.write(line(index));
@@ -83,7 +83,7 @@ test("the last words of who ends wait for a reader, but not for ever", async () 
   );
 });
 
-test("a full disk, a reader who is gone and a closed descriptor end nobody", () => {
+test("a full disk, a closed pipe and a closed descriptor do not throw", () => {
   const full = new LineOutput({ descriptor: open("/dev/full", constants.O_WRONLY) });
   for (let index = 0; index < 2_000; index++) full.write(line(index));
   full.flushBeforeExit();
@@ -92,7 +92,7 @@ test("a full disk, a reader who is gone and a closed descriptor end nobody", () 
   closeSync(opened.splice(opened.indexOf(reader), 1)[0] as number);
   for (let index = 0; index < 2_000; index++) left.write(line(index));
   left.flushBeforeExit();
-  const closed = openSync(join(folder, "file"), "w");
+  const closed = openSync(join(directory, "file"), "w");
   closeSync(closed);
   new LineOutput({ descriptor: closed }).write("x\n");
 });

@@ -7,8 +7,8 @@ import { createLog } from "../../src/ports/log.ts";
 
 const settings = { level: "info", nodeId: 1 };
 
-// A device on which every write fails for want of room.
-test.skipIf(!existsSync("/dev/full"))("a log without room ends nobody, and stays small", () => {
+// Every write to /dev/full fails with ENOSPC.
+test.skipIf(!existsSync("/dev/full"))("logging to a full disk uses bounded memory", () => {
   const fd = openSync("/dev/full", "w");
   const log = createLog(new LineOutput({ descriptor: fd }), settings);
   const before = process.memoryUsage().rss;
@@ -18,34 +18,34 @@ test.skipIf(!existsSync("/dev/full"))("a log without room ends nobody, and stays
   closeSync(fd);
 });
 
-test("what was lost is said by the log itself", () => {
-  const folder = mkdtempSync(join(tmpdir(), "sordini-log-"));
-  const file = join(folder, "log");
+test("the log reports how many lines were dropped", () => {
+  const directory = mkdtempSync(join(tmpdir(), "sordini-log-"));
+  const file = join(directory, "log");
   const descriptor = openSync(file, "w");
   const output = new LineOutput({ descriptor, waitingBytesMax: 200 });
   const log = createLog(output, settings);
   log.info("too long", { text: "x".repeat(200) });
   log.info("short");
-  const facts = readFileSync(file, "utf8").trim().split("\n");
-  expect(facts.map((line) => JSON.parse(line) as unknown)).toMatchObject([
+  const entries = readFileSync(file, "utf8").trim().split("\n");
+  expect(entries.map((line) => JSON.parse(line) as unknown)).toMatchObject([
     { msg: "short", node: 1 },
-    { level: 40, msg: "log lines were lost", lines: 1 },
+    { level: 40, msg: "Dropped log lines that could not be written", lines: 1 },
   ]);
   closeSync(descriptor);
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
-test("it says more or less from one moment to the next", () => {
-  const folder = mkdtempSync(join(tmpdir(), "sordini-log-"));
-  const file = join(folder, "log");
+test("the log level can be changed at runtime", () => {
+  const directory = mkdtempSync(join(tmpdir(), "sordini-log-"));
+  const file = join(directory, "log");
   const descriptor = openSync(file, "w");
   const log = createLog(new LineOutput({ descriptor }), settings);
-  log.debug("not told");
+  log.debug("hidden");
   log.setLevel("debug");
-  log.debug("told");
+  log.debug("visible");
   log.setLevel("silent");
-  log.error("not told either");
-  expect(readFileSync(file, "utf8").match(/"msg":"[^"]*"/g)).toEqual(['"msg":"told"']);
+  log.error("also hidden");
+  expect(readFileSync(file, "utf8").match(/"msg":"[^"]*"/g)).toEqual(['"msg":"visible"']);
   closeSync(descriptor);
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });

@@ -8,14 +8,14 @@ import { expandedLengthOf } from "../../src/ports/pattern-length.ts";
 const names = ["flights", "flights.late", "trains"];
 
 test.each([
-  { pattern: "flights", fits: ["flights"] },
-  { pattern: "flights.*", fits: ["flights", "flights.late"] },
-  { pattern: "(?i)TRAINS|ships", fits: ["trains"] },
-  { pattern: "\\x66lights|\\\\p", fits: ["flights"] },
-  { pattern: "", fits: [] },
-])("$pattern is matched as a whole", ({ pattern, fits }) => {
-  expect(matchTopics(pattern, names)).toEqual(fits);
-  expect(matchTopics(pattern, names)).toEqual(fits); // compiled by now
+  { pattern: "flights", matches: ["flights"] },
+  { pattern: "flights.*", matches: ["flights", "flights.late"] },
+  { pattern: "(?i)TRAINS|ships", matches: ["trains"] },
+  { pattern: "\\x66lights|\\\\p", matches: ["flights"] },
+  { pattern: "", matches: [] },
+])("$pattern is matched as a whole", ({ pattern, matches }) => {
+  expect(matchTopics(pattern, names)).toEqual(matches);
+  expect(matchTopics(pattern, names)).toEqual(matches); // This call uses the cache.
 });
 
 test.each([
@@ -31,9 +31,9 @@ test.each([
   "[\\P{Greek}]",
   "(.?){1000}".repeat(99),
 ])("%.20s is refused", (pattern) => {
-  const answer = matchTopics(pattern, names);
-  expect(isFailure(answer) && answer.error).toBe("INVALID_REGULAR_EXPRESSION");
-  expect(isFailure(answer) && answer.message.length).toBeLessThan(2_000);
+  const result = matchTopics(pattern, names);
+  expect(isFailure(result) && result.error).toBe("INVALID_REGULAR_EXPRESSION");
+  expect(isFailure(result) && result.message.length).toBeLessThan(2_000);
 });
 
 test.each([
@@ -50,16 +50,16 @@ test("the expanded length bounds the size of the compiled pattern", () => {
   const syntax = String.raw`( ( ) ) (?: (?i) abc [ ] [^ - \d \] \( [:alpha:] \Q \E | * ? !`;
   const tokens = `${syntax} {30} {2,40} {20,} {0}`;
   const patterns = fc.array(fc.constantFrom(...tokens.split(" ")), { maxLength: 12, size: "max" });
-  const law = fc.property(patterns, (parts) => {
+  const property = fc.property(patterns, (parts) => {
     const pattern = `(${parts.join("")}){9}`;
     if (isFailure(matchTopics(pattern, []))) return;
     const sizeMax = 3 * expandedLengthOf(pattern) + 4;
     expect(RE2JS.compile(pattern).programSize()).toBeLessThanOrEqual(sizeMax);
   });
-  fc.assert(law, { numRuns: 1_000 });
+  fc.assert(property, { numRuns: 1_000 });
 });
 
-test("no pattern takes long", () => {
+test("a pattern that would backtrack exponentially is matched quickly", () => {
   const name = `${"a".repeat(240)}!`;
   const before = performance.now();
   expect(matchTopics("(a+)+(a+)+(a|aa)*", [name])).toEqual([]);

@@ -2,7 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { ShortCalls } from "../../src/ports/short-calls.ts";
 
-test("a burst is made in order, and leaves the event loop its turns", async () => {
+test("a burst runs in order and yields to the event loop", async () => {
   let nowMs = 0;
   const calls = new ShortCalls(() => nowMs);
   const burst = Array.from({ length: 8 }, () => calls.make(() => ++nowMs));
@@ -12,7 +12,7 @@ test("a burst is made in order, and leaves the event loop its turns", async () =
   expect(await Promise.all(burst)).toEqual([1, 2, 3, 4, 5, 6, 7, 8]);
 });
 
-test("a call that is slow, or fails, keeps no other from being made", async () => {
+test("a slow or failing call does not prevent later calls", async () => {
   let nowMs = 0;
   const calls = new ShortCalls(() => (nowMs += 100));
   const fail = () => {

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
-/** Runs where only 64 descriptors may be open: all are taken, then files are asked for. */
+/** This script runs with a limit of 64 descriptors. It uses them all and then opens files. */
 const script = `
 import fs from "node:fs";
 import { NodeFiles } from "@sordini/server/src/files-node.ts";
@@ -26,7 +26,7 @@ console.log(more.length);
 `;
 
 test.runIf(process.platform === "linux")(
-  "files are opened when descriptors have run out: with spares, then once there are some",
+  "when descriptors run out, opens use the spares and then wait for free descriptors",
   () => {
     const directory = mkdtempSync(join(tmpdir(), "sordini-spares-"));
     const source = script.replaceAll("@sordini/server", join(import.meta.dirname, "../.."));

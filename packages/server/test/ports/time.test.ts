@@ -3,8 +3,8 @@ import { systemTimers } from "../../src/ports/time.ts";
 
 afterEach(() => void vi.useRealTimers());
 
-// `log.retention.check.interval.ms` may be Java's Long.MAX_VALUE, which says "never".
-test("a server's timers hold a wait of 40 days, and one for ever", () => {
+// `log.retention.check.interval.ms` may be Java's Long.MAX_VALUE, which means "never".
+test("timers support a delay of 40 days and an unlimited delay", () => {
   vi.useFakeTimers();
   const dayMs = 86_400_000;
   const onTime = vi.fn<() => void>();

@@ -17,7 +17,7 @@ import {
   recoveryMarker,
 } from "../../src/recovery/moves.ts";
 
-// Folders of a recovery, copied or moved in the middle of it, and what it has kept of the old ones.
+// These tests cover directories that are copied or moved during a recovery, and its backups.
 
 let root = "";
 beforeEach(() => {
@@ -28,18 +28,18 @@ afterEach(() => {
   fs.rmSync(root, { recursive: true });
 });
 
-/** A recovery of two nodes' folders in `name`, killed before its `renames`-th file was moved. */
+/** Starts a recovery of two nodes under `name`, and kills it after `renames` files have moved. */
 async function interrupt(name: string, renames: number): Promise<readonly string[]> {
-  const folders = ["one", "two"].map((node) => join(root, name, node, "__cluster_metadata-0"));
-  const [chosen = ""] = folders;
+  const directories = ["one", "two"].map((node) => join(root, name, node, "__cluster_metadata-0"));
+  const [chosen = ""] = directories;
   const contents = [
-    ...folders.map((each) => [each, "old"]),
+    ...directories.map((each) => [each, "old"]),
     [join(chosen, "recovered-now"), "new"],
   ];
-  for (const [folder = "", content = ""] of contents) {
-    fs.mkdirSync(folder, { recursive: true });
+  for (const [directory = "", content = ""] of contents) {
+    fs.mkdirSync(directory, { recursive: true });
     for (const slot of ["raft-state-0", "raft-state-1"]) {
-      fs.writeFileSync(join(folder, slot), content);
+      fs.writeFileSync(join(directory, slot), content);
     }
   }
   let left = renames;
@@ -47,45 +47,51 @@ async function interrupt(name: string, renames: number): Promise<readonly string
     if (!at.to.endsWith(recoveryMarker) && left-- <= 0) throw new Error("killed");
     fs.renameSync(at.from, at.to);
   });
-  const rest = { aside: "before-recovery-now", made: "recovered-now", nodeId: 1 };
-  const begun = beginMoves({ ...rest, chosen, folders, step: "out" });
+  const rest = { backupName: "before-recovery-now", stagingName: "recovered-now", nodeId: 1 };
+  const begun = beginMoves({ ...rest, chosen, directories, step: "out" });
   await expect(begun).rejects.toThrow("killed");
   vi.restoreAllMocks();
-  return folders;
+  return directories;
 }
 
-/** Names and contents. */
-function treeOf(folder: string): string[] {
-  const entries = fs.readdirSync(folder, { recursive: true, withFileTypes: true });
+/** Returns the path and content of every file under the directory. */
+function treeOf(directory: string): string[] {
+  const entries = fs.readdirSync(directory, { recursive: true, withFileTypes: true });
   const paths = entries.filter((entry) => entry.isFile()).map((e) => join(e.parentPath, e.name));
   return paths.map((path) => `${path} ${fs.readFileSync(path, "utf8")}`).toSorted();
 }
 
-test.each([1, 2, 3, 5])("a copy is finished where it lies: killed at %i", async (renames) => {
-  await interrupt("original", renames);
-  fs.cpSync(join(root, "original"), join(root, "copy"), { recursive: true });
-  const before = treeOf(join(root, "original"));
+test.each([1, 2, 3, 5])(
+  "finishing a copy does not change the original: killed at %i",
+  async (renames) => {
+    await interrupt("original", renames);
+    fs.cpSync(join(root, "original"), join(root, "copy"), { recursive: true });
+    const before = treeOf(join(root, "original"));
 
-  const found = findInterrupted([join(root, "copy", "two")]);
-  expect(found !== null && (await finishMoves(found))).toBe(true);
-  expect(treeOf(join(root, "original"))).toEqual(before);
-  const [one = "", two = ""] = ["one", "two"].map((n) => join(root, "copy", n));
-  expect(fs.readFileSync(join(one, "__cluster_metadata-0", "raft-state-0"), "utf8")).toBe("new");
-  expect(fs.readdirSync(join(two, "__cluster_metadata-0")).filter(isRaftFile)).toEqual([]);
-  expect(findInterrupted([one, two])).toBeNull();
-});
+    const found = findInterrupted([join(root, "copy", "two")]);
+    expect(found !== null && (await finishMoves(found))).toBe(true);
+    expect(treeOf(join(root, "original"))).toEqual(before);
+    const [one = "", two = ""] = ["one", "two"].map((n) => join(root, "copy", n));
+    expect(fs.readFileSync(join(one, "__cluster_metadata-0", "raft-state-0"), "utf8")).toBe("new");
+    expect(fs.readdirSync(join(two, "__cluster_metadata-0")).filter(isRaftFile)).toEqual([]);
+    expect(findInterrupted([one, two])).toBeNull();
+  },
+);
 
 test.each([
   ["was moved away", (chosen: string) => fs.renameSync(chosen, `${chosen}-moved`)],
-  ["is another one now", (chosen: string) => fs.rmSync(join(chosen, recoveryMarker))],
-])("nothing is finished nor forgotten where the chosen folder %s", async (_, change) => {
-  const [chosen = "", other = ""] = await interrupt("original", 3);
-  change(chosen);
-  expect(() => findInterrupted([other])).toThrow(/side by side again/);
-  expect(fs.existsSync(join(other, recoveryMarker))).toBe(true);
-});
+  ["was replaced", (chosen: string) => fs.rmSync(join(chosen, recoveryMarker))],
+])(
+  "the recovery is neither finished nor discarded if the chosen directory %s",
+  async (_, change) => {
+    const [chosen = "", other = ""] = await interrupt("original", 3);
+    change(chosen);
+    expect(() => findInterrupted([other])).toThrow(/Restore the directories to their original/);
+    expect(fs.existsSync(join(other, recoveryMarker))).toBe(true);
+  },
+);
 
-test("what an earlier recovery has put aside is looked into", async () => {
+test("the backup of an earlier recovery is examined too", async () => {
   const metadata = join(root, "__cluster_metadata-0");
   const kept = join(metadata, "before-recovery-now");
   fs.mkdirSync(kept, { recursive: true });
@@ -106,7 +112,7 @@ test("what an earlier recovery has put aside is looked into", async () => {
   for (const path of [root, metadata]) {
     const locked = await examineDirectories([path]);
     await locked.release();
-    expect(locked.folders[0]?.salvaged).toMatchObject({
+    expect(locked.directories[0]?.salvaged).toMatchObject({
       clusterId: "cluster",
       last: { index: 7, term: 3 },
       problems: expect.arrayContaining(["read from before-recovery-now"]),

@@ -13,7 +13,7 @@ import {
   checkNoUnfinishedRecovery,
 } from "../../src/recovery/moves.ts";
 
-// A recovery that is killed at its first operation on the disks, its second, and so on.
+// This test kills a recovery at each of its file operations, one after another.
 
 const roots: string[] = [];
 afterEach(() => {
@@ -21,41 +21,43 @@ afterEach(() => {
   for (const root of roots.splice(0)) fs.rmSync(root, { recursive: true });
 });
 
-/** Three metadata folders with a Raft log each, and a new one in the first of them. */
-function threeFolders(): RecoveryMoves {
+/** Creates three metadata directories with an old Raft log each, and a new log in the first. */
+function threeDirectories(): RecoveryMoves {
   const root = fs.mkdtempSync(join(tmpdir(), "sordini-moves-"));
   roots.push(root);
-  const folders = ["one", "two", "three"].map((name) => join(root, name, "__cluster_metadata-0"));
-  for (const folder of folders) raftLogIn(folder, "old");
-  const [chosen = ""] = folders;
+  const directories = ["one", "two", "three"].map((name) => join(root, name, "__cluster_metadata-0"));
+  for (const directory of directories) raftLogIn(directory, "old");
+  const [chosen = ""] = directories;
   raftLogIn(join(chosen, "recovered-now"), "new");
-  const rest = { aside: "before-recovery-now", made: "recovered-now", nodeId: 1 };
-  return { ...rest, chosen, folders, step: "out" };
+  const rest = { backupName: "before-recovery-now", stagingName: "recovered-now", nodeId: 1 };
+  return { ...rest, chosen, directories, step: "out" };
 }
 
-function raftLogIn(folder: string, content: string): void {
-  fs.mkdirSync(join(folder, "log"), { recursive: true });
+function raftLogIn(directory: string, content: string): void {
+  fs.mkdirSync(join(directory, "log"), { recursive: true });
   for (const name of ["raft-state-0", "raft-state-1", "log/CURRENT"]) {
-    fs.writeFileSync(join(folder, name), content);
+    fs.writeFileSync(join(directory, name), content);
   }
 }
 
-/** Of which log the folder holds all files: "old", "new", "none", or "a mix". */
-function logIn(folder: string): string {
-  const names = fs.existsSync(folder) ? fs.readdirSync(folder).filter(isRaftFile) : [];
+/** Returns which complete log the directory holds: "old", "new", "none" or "a mix". */
+function logIn(directory: string): string {
+  const names = fs.existsSync(directory) ? fs.readdirSync(directory).filter(isRaftFile) : [];
   if (names.length === 0) return "none";
-  const files = ["raft-state-0", "raft-state-1", "log/CURRENT"].map((name) => join(folder, name));
+  const files = ["raft-state-0", "raft-state-1", "log/CURRENT"].map((name) =>
+    join(directory, name),
+  );
   const found = new Set(files.map((file) => fs.existsSync(file) && fs.readFileSync(file, "utf8")));
   return found.size === 1 ? String([...found][0]) : "a mix";
 }
 
-const state = ({ folders, aside }: RecoveryMoves): string[] =>
-  folders.map((folder) => `${logIn(folder)}/${logIn(join(folder, aside))}`);
+const state = ({ directories, backupName }: RecoveryMoves): string[] =>
+  directories.map((directory) => `${logIn(directory)}/${logIn(join(directory, backupName))}`);
 
 const untouched = ["old/none", "old/none", "old/none"];
 const recovered = ["new/old", "none/old", "none/old"];
 
-/** From the `survived`-th operation on, none happens any more. */
+/** Makes every file operation fail after the first `survived` operations. */
 function killAt(survived: number): void {
   let left = survived;
   for (const name of ["open", "makeDirectory", "rename", "remove", "syncDirectory"] as const) {
@@ -68,40 +70,40 @@ function killAt(survived: number): void {
   }
 }
 
-test("wherever it is killed, nothing has happened or the next one finishes it", async () => {
+test("a killed recovery either changes nothing or is finished by the next run", async () => {
   const outcomes = new Set<string>();
   for (let survived = 0, isOver = false; !isOver; survived++) {
-    const moves = threeFolders();
+    const moves = threeDirectories();
     killAt(survived);
     isOver = await beginMoves(moves).then(
       () => true,
       () => false,
     );
     vi.restoreAllMocks();
-    const found = findInterrupted(moves.folders);
+    const found = findInterrupted(moves.directories);
     if (found === null) {
-      outcomes.add(`no mark, ${state(moves).join()}`);
+      outcomes.add(`no marker, ${state(moves).join()}`);
       continue;
     }
-    assert(!isOver, "a mark is left");
-    expect(() => moves.folders.forEach(checkNoUnfinishedRecovery)).toThrow(/finish it with/);
-    // The one who finishes it may be killed in turn.
+    assert(!isOver, "a completed recovery must remove its markers");
+    expect(() => moves.directories.forEach(checkNoUnfinishedRecovery)).toThrow(/Finish it with/);
+    // The run that finishes the recovery may be killed too.
     killAt(3);
     await finishMoves(found).catch(() => undefined);
     vi.restoreAllMocks();
-    const again = findInterrupted([moves.folders[2] as string, ...moves.folders]);
-    const isDecided = again === null || (await finishMoves(again));
+    const again = findInterrupted([moves.directories[2] as string, ...moves.directories]);
+    const isCommitted = again === null || (await finishMoves(again));
     expect(state(moves)).toEqual(
-      isDecided && state(moves)[0] !== "old/none" ? recovered : untouched,
+      isCommitted && state(moves)[0] !== "old/none" ? recovered : untouched,
     );
     outcomes.add(`finished, ${state(moves)[0]}`);
-    for (const folder of moves.folders) checkNoUnfinishedRecovery(folder);
-    expect(fs.readdirSync(moves.chosen).map((name) => basename(name))).not.toContain(moves.made);
+    for (const directory of moves.directories) checkNoUnfinishedRecovery(directory);
+    expect(fs.readdirSync(moves.chosen).map((name) => basename(name))).not.toContain(moves.stagingName);
   }
   expect([...outcomes].toSorted()).toEqual([
     "finished, new/old",
     "finished, old/none",
-    `no mark, ${recovered.join()}`,
-    `no mark, ${untouched.join()}`,
+    `no marker, ${recovered.join()}`,
+    `no marker, ${untouched.join()}`,
   ]);
 });

@@ -13,7 +13,7 @@ import { type ExaminedDirectory, examineDirectories } from "../../src/recovery/e
 import { executeRecovery, planRecovery } from "../../src/recovery/recover-quorum.ts";
 import { ServerError } from "../../src/server-error.ts";
 
-// What a recovery refuses, and what it finds of one that came to nothing.
+// These tests cover the validation of a recovery's input and the cleanup of abandoned recoveries.
 
 let root = "";
 beforeEach(() => {
@@ -24,14 +24,14 @@ afterEach(() => {
   fs.rmSync(root, { recursive: true });
 });
 
-/** A metadata folder that goes as far as `index`, in the term 3 unless another one is given. */
-async function metadataFolder(name: string, index: number, term = 3): Promise<string> {
-  const folder = join(root, name);
-  fs.mkdirSync(folder);
+/** Creates a metadata directory whose log ends at the given index and term. */
+async function metadataDirectory(name: string, index: number, term = 3): Promise<string> {
+  const directory = join(root, name);
+  fs.mkdirSync(directory);
   await writeRecovered(
     {
-      location: new LevelStoreLocation(join(folder, "log")),
-      files: new DirectoryRaftFiles(new NodeFiles(), folder),
+      location: new LevelStoreLocation(join(directory, "log")),
+      files: new DirectoryRaftFiles(new NodeFiles(), directory),
       crc32c: systemCrc32c,
       rng: systemRng(),
       clusterId: "cluster",
@@ -42,12 +42,12 @@ async function metadataFolder(name: string, index: number, term = 3): Promise<st
       records: recoveredRecords(emptyImage, { brokerEpoch: 0, topics: [] }),
     },
   );
-  return folder;
+  return directory;
 }
 
 const choices = { nodeId: 1, rebuildsTopics: false, names: new Map<string, string>() };
 
-/** What is wrong, when a person can mend it. */
+/** Returns the message of the ServerError that examining the paths throws. */
 async function refusalOf(paths: readonly string[]): Promise<string> {
   try {
     await (await examineDirectories(paths)).release();
@@ -58,73 +58,73 @@ async function refusalOf(paths: readonly string[]): Promise<string> {
   return "nothing";
 }
 
-test("what the file system refuses is said in a sentence, with what to do", async () => {
-  const folder = await metadataFolder("one", 7);
+test("file system errors are reported with advice", async () => {
+  const directory = await metadataDirectory("one", 7);
   const file = join(root, "file");
   fs.writeFileSync(file, "");
   expect(await refusalOf([file])).toMatch(/^\S+file: .*expected a directory but found a file/);
-  expect(await refusalOf([join(root, "none")])).toMatch(/holds no metadata log: name/);
+  expect(await refusalOf([join(root, "none")])).toMatch(/contains no metadata log\. Specify/);
   vi.stubEnv("TMPDIR", join(root, "nowhere"));
-  expect(await refusalOf([folder])).toMatch(/nowhere.*is missing.*check the path/);
+  expect(await refusalOf([directory])).toMatch(/nowhere.*is missing.*check the path/);
   vi.unstubAllEnvs();
-  fs.rmSync(join(folder, ".lock"));
-  fs.mkdirSync(join(folder, ".lock"));
-  expect(await refusalOf([folder])).toMatch(/\.lock is no lock of ours.*move it away/);
+  fs.rmSync(join(directory, ".lock"));
+  fs.mkdirSync(join(directory, ".lock"));
+  expect(await refusalOf([directory])).toMatch(/\.lock is not a Sordini lock file.*Move it away/);
 });
 
-test("what an undecided one has made is removed by the next", async () => {
-  const folder = await metadataFolder("one", 7);
-  const other = await metadataFolder("two", 5);
-  const leftovers = [folder, other].map((each) => join(each, "recovered-20260101T000000Z"));
+test("a recovery removes the output of an earlier, uncommitted one", async () => {
+  const directory = await metadataDirectory("one", 7);
+  const other = await metadataDirectory("two", 5);
+  const leftovers = [directory, other].map((each) => join(each, "recovered-20260101T000000Z"));
   for (const leftover of leftovers) fs.mkdirSync(leftover);
-  const locked = await examineDirectories([folder, other]);
-  await executeRecovery(planRecovery(locked.folders, choices));
+  const locked = await examineDirectories([directory, other]);
+  await executeRecovery(planRecovery(locked.directories, choices));
   await locked.release();
   expect(leftovers.filter((each) => fs.existsSync(each))).toEqual([]);
 });
 
-// What a majority had in a later term replaced whatever a longer log held in an earlier one.
-test("a later term counts for more than a longer log, and in one term the longer log", async () => {
+// Entries committed in a later term replace a longer log's entries from an earlier term.
+test("chooses the highest term, and then the longest log", async () => {
   const paths = [
-    await metadataFolder("long", 900, 3),
-    await metadataFolder("later", 5, 4),
-    await metadataFolder("later-and-shorter", 4, 4),
+    await metadataDirectory("long", 900, 3),
+    await metadataDirectory("later", 5, 4),
+    await metadataDirectory("later-and-shorter", 4, 4),
   ];
   for (const order of [paths, paths.toReversed()]) {
     const locked = await examineDirectories(order);
     await locked.release();
-    expect(planRecovery(locked.folders, choices).chosen.metadata).toBe(join(root, "later"));
+    expect(planRecovery(locked.directories, choices).chosen.metadata).toBe(join(root, "later"));
   }
 });
 
-/** As found, but for what its snapshot holds. */
-function withSnapshot(folder: ExaminedDirectory, json: string): ExaminedDirectory {
-  return { ...folder, salvaged: { ...folder.salvaged, snapshotPayload: utf8Encode(json) } };
+/** Returns the directory with a different snapshot payload. */
+function withSnapshot(directory: ExaminedDirectory, json: string): ExaminedDirectory {
+  return { ...directory, salvaged: { ...directory.salvaged, snapshotPayload: utf8Encode(json) } };
 }
 
-test("what a newer version wrote is not given up, in no folder", async () => {
-  const paths = [await metadataFolder("one", 7), await metadataFolder("two", 5)];
+test("refuses to discard records of a newer version in any directory", async () => {
+  const paths = [await metadataDirectory("one", 7), await metadataDirectory("two", 5)];
   const locked = await examineDirectories(paths);
   await locked.release();
-  const [one, two] = locked.folders as [ExaminedDirectory, ExaminedDirectory];
+  const [one, two] = locked.directories as [ExaminedDirectory, ExaminedDirectory];
   const newer = withSnapshot(two, '[{"kind":"quota","v":1}]');
   expect(() => planRecovery([one, newer], choices)).toThrow(
-    /^\S+two: .*was written by a newer Sordini.*that version's command/,
+    /^\S+two: .*was written by a newer Sordini.*run the recovery with that version/,
   );
   const foreign = withSnapshot(one, "no batch");
   expect(() => planRecovery([foreign, two], choices)).toThrow(
-    /^\S+one: its snapshot cannot be read: .*not valid JSON.*leave it out/,
+    /^Cannot read the snapshot in \S+one: .*not valid JSON.*Omit this directory/,
   );
   expect(planRecovery([withSnapshot(two, "no batch"), one], choices).chosen).toBe(one);
 });
 
-test("where no metadata are left, the log directory says which cluster it belongs to", async () => {
+test("takes the cluster id from the log directory if the metadata is lost", async () => {
   const properties = "version=1\ncluster.id=ours\nnode.id=2\ndirectory.id=4zCVxssY5hoELdZ4h0ZW3g\n";
   fs.writeFileSync(join(root, "meta.properties"), properties);
   fs.mkdirSync(join(root, "__cluster_metadata-0"));
-  const locked = await examineDirectories([root, await metadataFolder("foreign", 7)]);
+  const locked = await examineDirectories([root, await metadataDirectory("foreign", 7)]);
   await locked.release();
-  const plan = planRecovery(locked.folders.slice(0, 1), choices);
+  const plan = planRecovery(locked.directories.slice(0, 1), choices);
   expect(plan).toMatchObject({ clusterId: "ours", nodeId: 2 });
-  expect(() => planRecovery(locked.folders, choices)).toThrow("different clusters: ours, cluster");
+  expect(() => planRecovery(locked.directories, choices)).toThrow("different clusters: ours, cluster");
 });

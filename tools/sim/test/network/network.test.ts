@@ -223,7 +223,7 @@ describe("a blocked direction", () => {
 
 describe("a process that ends", () => {
   test("is noticed immediately after a kill, and may lose its last messages", async () => {
-    const flushBeforeExit = new Set<string>();
+    const receivedTexts = new Set<string>();
     for (const seed of seeds) {
       const pair = new Pair(seed);
       const connection = pair.connect();
@@ -235,9 +235,9 @@ describe("a process that ends", () => {
       await pair.forMs(100);
       expect(pair.received.server).toEqual([]);
       expect(pair.broken).toEqual(["client: reset by peer"]);
-      flushBeforeExit.add(pair.received.client.join(" "));
+      receivedTexts.add(pair.received.client.join(" "));
     }
-    expect([...flushBeforeExit].toSorted()).toEqual(["", "last words"]);
+    expect([...receivedTexts].toSorted()).toEqual(["", "last words"]);
   });
 
   test("is only noticed after a timeout if the machine lost power", async () => {
