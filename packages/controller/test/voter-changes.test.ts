@@ -60,7 +60,7 @@ describe("voter changes (I10)", () => {
     await world.time.runUntil(() => lost.controller.image.configs.size > 0);
     expect(await describeQuorum(world)).toEqual({ voters: [1, 2, 3], observers: [lost.id] });
     await world.time.runFor(300); // Wait until the old directory no longer counts as caught up.
-    const refusals = lost.logLines.filter((line) => line.startsWith("raft: refused"));
+    const refusals = lost.logLines.filter((line) => line.startsWith("Rejected a Raft message"));
     expect(refusals.length).toBeLessThan(3); // Repeated refusals of heartbeats are not logged.
     expect(await remove(world, old)).not.toHaveProperty("error");
     const changed = await add(world, fresh);

@@ -188,9 +188,7 @@ function makeDirectorySync(path: string): void {
     if (found?.isDirectory() === true) return;
     if (found !== undefined) throw new FileError("ENOTDIR", `${path}: not a directory`);
     if (codeOf(error) === "EEXIST") {
-      throw new FileError(
-        "ENOENT", `${path}: broken symbolic link to ${fs.readlinkSync(path)}`
-      );
+      throw new FileError("ENOENT", `${path}: broken symbolic link to ${fs.readlinkSync(path)}`);
     }
     const parent = dirname(path);
     if (codeOf(error) !== "ENOENT" || fs.existsSync(parent)) throw error;
@@ -209,8 +207,7 @@ async function openFile(path: string, flags: number): Promise<number> {
     const found = fs.fstatSync(descriptor);
     if (found.isFile()) return descriptor;
     if (found.isDirectory()) throw new FileError("EISDIR", `${path}: is a directory`);
-    throw new FileError("NOT_A_FILE", `${path}: not a regular file or directory`
-    );
+    throw new FileError("NOT_A_FILE", `${path}: not a regular file or directory`);
   } catch (error) {
     fs.closeSync(descriptor);
     throw error;

@@ -227,7 +227,7 @@ describe("signals", () => {
   });
 });
 
-test("a controller with a corrupt metadata log reports it and does not become the leader", async () => {
+test("a controller reports a corrupt metadata log and does not become the leader", async () => {
   await node().start();
   await createTopic();
   await node().stop();

@@ -184,7 +184,11 @@ export class BrokerSession implements SessionHandle {
     if (kind !== null) {
       const reply = await this.#host.submit({ kind, brokerId, brokerEpoch });
       if (isFailure(reply)) {
-        this.#host.log.warn("Failed to change a broker's state", { brokerId, change: kind, ...reply });
+        this.#host.log.warn("Failed to change a broker's state", {
+          brokerId,
+          change: kind,
+          ...reply,
+        });
       }
     }
     // A fenced broker leads no partitions, so it may shut down immediately.

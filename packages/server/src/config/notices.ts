@@ -41,9 +41,7 @@ export function noticesOfAdjusted(given: GivenSettings, config: ServerConfig): N
     if (meansNoLimit || used === Number(given.text(key))) return [];
     const { source, value } = property;
     const setting = `${key}=${value} (${source})`;
-    return [
-      { level: "warn", message: `Using the nearest supported value ${used} for ${setting}` },
-    ];
+    return [{ level: "warn", message: `Using the nearest supported value ${used} for ${setting}` }];
   });
 }
 

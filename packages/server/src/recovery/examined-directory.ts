@@ -56,7 +56,7 @@ export async function examineDirectories(paths: readonly string[]): Promise<Lock
       const metadata = await metadataIn(path);
       for (const directory of new Set([path, metadata]))
         locks.push(await lockOrThrowInUse(directory));
-      checkNoUnfinishedRecovery(metadata); // The previous holder of the lock may have been interrupted.
+      checkNoUnfinishedRecovery(metadata); // The previous lock holder may have crashed.
       directories.push(await examine(path, metadata));
     }
     return { directories, release };

@@ -128,11 +128,19 @@ function readMarker(directory: string): RecoveryMoves | null {
 }
 
 async function writeMarker(directory: string, moves: RecoveryMoves): Promise<void> {
-  const { directories, stagingName, backupName, ...rest } = await withFileErrors(directory, async () => {
-    const base = fs.realpathSync(directory);
-    return withPaths(moves, (path) => relative(base, fs.realpathSync(path)));
-  });
-  const stored: StoredMarker = { ...rest, folders: directories, made: stagingName, aside: backupName };
+  const { directories, stagingName, backupName, ...rest } = await withFileErrors(
+    directory,
+    async () => {
+      const base = fs.realpathSync(directory);
+      return withPaths(moves, (path) => relative(base, fs.realpathSync(path)));
+    },
+  );
+  const stored: StoredMarker = {
+    ...rest,
+    folders: directories,
+    made: stagingName,
+    aside: backupName,
+  };
   const bytes = new TextEncoder().encode(`${JSON.stringify(stored)}\n`);
   await replaceFile(new NodeFiles(), { directory, name: recoveryMarker, bytes });
 }

@@ -78,7 +78,8 @@ test("unknown keys are logged as warnings, and ignored keys as info", () => {
     {
       level: "warn",
       message:
-        "Ignoring unknown setting num.partitons (server.properties:7); did you mean num.partitions?",
+        "Ignoring unknown setting num.partitons (server.properties:7); " +
+        "did you mean num.partitions?",
     },
   ]);
 });

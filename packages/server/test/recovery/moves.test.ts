@@ -25,7 +25,9 @@ afterEach(() => {
 function threeDirectories(): RecoveryMoves {
   const root = fs.mkdtempSync(join(tmpdir(), "sordini-moves-"));
   roots.push(root);
-  const directories = ["one", "two", "three"].map((name) => join(root, name, "__cluster_metadata-0"));
+  const directories = ["one", "two", "three"].map((name) =>
+    join(root, name, "__cluster_metadata-0"),
+  );
   for (const directory of directories) raftLogIn(directory, "old");
   const [chosen = ""] = directories;
   raftLogIn(join(chosen, "recovered-now"), "new");
@@ -98,7 +100,9 @@ test("a killed recovery either changes nothing or is finished by the next run", 
     );
     outcomes.add(`finished, ${state(moves)[0]}`);
     for (const directory of moves.directories) checkNoUnfinishedRecovery(directory);
-    expect(fs.readdirSync(moves.chosen).map((name) => basename(name))).not.toContain(moves.stagingName);
+    expect(fs.readdirSync(moves.chosen).map((name) => basename(name))).not.toContain(
+      moves.stagingName,
+    );
   }
   expect([...outcomes].toSorted()).toEqual([
     "finished, new/old",

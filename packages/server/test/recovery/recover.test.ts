@@ -9,7 +9,10 @@ import { NodeFiles } from "../../src/files-node.ts";
 import { LevelStoreLocation } from "../../src/level-store.ts";
 import { systemCrc32c } from "../../src/ports/crc.ts";
 import { systemRng } from "../../src/ports/random.ts";
-import { type ExaminedDirectory, examineDirectories } from "../../src/recovery/examined-directory.ts";
+import {
+  type ExaminedDirectory,
+  examineDirectories,
+} from "../../src/recovery/examined-directory.ts";
 import { executeRecovery, planRecovery } from "../../src/recovery/recover-quorum.ts";
 import { ServerError } from "../../src/server-error.ts";
 
@@ -126,5 +129,7 @@ test("takes the cluster id from the log directory if the metadata is lost", asyn
   await locked.release();
   const plan = planRecovery(locked.directories.slice(0, 1), choices);
   expect(plan).toMatchObject({ clusterId: "ours", nodeId: 2 });
-  expect(() => planRecovery(locked.directories, choices)).toThrow("different clusters: ours, cluster");
+  expect(() => planRecovery(locked.directories, choices)).toThrow(
+    "different clusters: ours, cluster",
+  );
 });
