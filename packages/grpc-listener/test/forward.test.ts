@@ -214,9 +214,9 @@ test("a command from another cluster is refused before it is planned", async () 
   expect(received).toBeUndefined();
 });
 
-test("a controller without Forward yields an error after which the broker may retry", async () => {
+test("a controller that predates Forward yields UNSUPPORTED_VERSION", async () => {
   const { response } = await forward(finalize, {}, { isOlder: true });
-  expect(response).toMatchObject({ error: "BROKER_NOT_AVAILABLE" });
+  expect(response).toMatchObject({ error: "UNSUPPORTED_VERSION" });
 });
 
 test("a request that cannot be encoded is a bug, so it rejects", async () => {

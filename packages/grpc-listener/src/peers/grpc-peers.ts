@@ -109,11 +109,12 @@ function toRedirect(error: unknown): Redirect {
   };
 }
 
-const olderController = "The controller runs an older version; finish the upgrade and retry";
+const olderController =
+  "The active controller runs an older version than this broker; finish the upgrade and retry";
 
-/** BROKER_NOT_AVAILABLE says that the command did not run, so the broker may send it again. */
+/** BROKER_NOT_AVAILABLE means that the command did not run, so the broker may send it again. */
 const transportErrors: Partial<Record<CallErrorKind, ErrorName>> = {
   timedOut: "REQUEST_TIMED_OUT",
   unreachable: "BROKER_NOT_AVAILABLE",
-  unknownMethod: "BROKER_NOT_AVAILABLE",
+  unknownMethod: "UNSUPPORTED_VERSION",
 };

@@ -2,7 +2,7 @@
 // stops at a kind of metadata record that it does not know: so old nodes that stay up and in sync
 // are the proof that none was written too early.
 
-import { SordiniError } from "@sordini/client";
+import { Client, SordiniError } from "@sordini/client";
 import type { NodeProcess } from "@sordini/testing";
 import { emptyHistory } from "../groups/events.ts";
 import { Group } from "../groups/group.ts";
@@ -104,7 +104,9 @@ async function roll(parts: Roll): Promise<void> {
 const refusals: ReadonlySet<string> = new Set(["INVALID_UPDATE_VERSION", "UNSUPPORTED_VERSION"]);
 
 /** While a node is old, this is refused or changes nothing. */
-async function finalizeTooEarly({ client, view }: Roll): Promise<void> {
+async function finalizeTooEarly(parts: Roll): Promise<void> {
+  const { view } = parts;
+  await using client = await clientAtController(parts);
   try {
     await client.admin().finalizeMetadataVersion();
   } catch (error) {
@@ -113,12 +115,14 @@ async function finalizeTooEarly({ client, view }: Roll): Promise<void> {
   }
 }
 
-async function upgrade(node: NodeProcess, { client, nemesis, view }: Roll): Promise<void> {
+async function upgrade(node: NodeProcess, parts: Roll): Promise<void> {
+  const { nemesis, view } = parts;
   const code = await node.stop();
   if (code !== 0) throw new Error(`node ${node.nodeId} stopped with ${code}, see ${node.logFile}`);
   await node.start();
   nemesis.checkAlive();
   await nemesis.heal();
+  await using client = await clientAtController(parts);
   // Or the new version would only follow until the next node stops.
   await client.admin().electLeaders();
   const { leaderId } = await client.admin().describeQuorum();
@@ -131,4 +135,14 @@ async function carryLoad({ load, nemesis, options }: Roll): Promise<void> {
     nemesis.checkAlive();
     return load.acknowledged >= goal;
   });
+}
+
+/**
+ * Connects to the broker on the active controller's node. Only that broker is certain to run the
+ * controller's version, which forwarding an admin command requires (docs/adr/0034).
+ */
+async function clientAtController({ client, cluster }: Stage): Promise<Client> {
+  const { leaderId } = await client.admin().describeQuorum();
+  const index = cluster.nodes.findIndex(({ nodeId }) => nodeId === leaderId);
+  return new Client({ bootstrap: cluster.bootstrap.split(",")[index] ?? cluster.bootstrap });
 }
