@@ -75,7 +75,10 @@ export function encodeState(state: StoreState, crc32c: Crc32c): Uint8Array {
   return bytes;
 }
 
-/** Decodes a state and ignores any padding after it. Throws MalformedError. */
+/**
+ * Decodes a state and ignores any padding after it. Throws MalformedError if it is corrupt. An
+ * intact state of another format version throws a plain Error, so that it is never repaired.
+ */
 export function decodeState(bytes: Uint8Array, crc32c: Crc32c): StoreState {
   const reader = new ByteReader(bytes);
   const crc = reader.uint32();
@@ -84,7 +87,12 @@ export function decodeState(bytes: Uint8Array, crc32c: Crc32c): StoreState {
   if (crc !== crc32c(bytes.subarray(crcBytes, length))) throw new MalformedError("wrong checksum");
   if (reader.uint32() !== magic) throw new MalformedError("not a Raft state");
   const found = reader.int16();
-  if (found !== version) throw new MalformedError(`Raft state of unknown version ${found}`);
+  if (found !== version) {
+    throw new Error(
+      `The Raft state has format version ${found}, but this version of Sordini reads only ` +
+        `${version}. Start the version of Sordini that wrote it.`,
+    );
+  }
   const generation = reader.int64();
   const clusterId = readText(reader);
   const directoryId = readText(reader);

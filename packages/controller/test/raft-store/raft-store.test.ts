@@ -1,4 +1,4 @@
-import { crc32c, isFailure, Prng, utf8Decode, utf8Encode } from "@sordini/base";
+import { crc32c, isFailure, Prng, utf8Decode, utf8Encode, viewOf } from "@sordini/base";
 import { assert, asyncProperty, integer, nat } from "fast-check";
 import { MemoryFiles, MemoryKeyValueStoreLocation } from "@sordini/storage/testing";
 import { describe, expect, inject, test, vi } from "vitest";
@@ -54,6 +54,20 @@ describe("an intact store", () => {
     expect(opened.recovered.hardState).toEqual({ term: 2, vote: self });
     expect(opened.recovered.terms).toEqual([{ epoch: 2, start: 1 }]);
     expect(logOf(opened)).toBe(textOf(1, 10, 2));
+  });
+
+  test("of a newer format version is refused and left unchanged", async () => {
+    const { location } = newDisk();
+    const files = new MemoryRaftFiles(new Prng(1));
+    await tenEntries({ location, files });
+    for (const slot of files.durable.values()) {
+      const view = viewOf(slot);
+      view.setInt16(10, 2); // The version follows the checksum, the length and the magic number.
+      view.setUint32(0, crc32c(slot.subarray(4, view.getInt16(4))));
+    }
+    const before = structuredClone(files.durable);
+    await expect(openDisk({ location, files })).rejects.toThrow("has format version 2");
+    expect(files.durable).toEqual(before);
   });
 
   test("closes only after a snapshot write in progress has finished", async () => {
