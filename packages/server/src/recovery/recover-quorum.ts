@@ -148,10 +148,10 @@ async function writeAndMove(plan: RecoveryPlan): Promise<string[]> {
   const brokerEpoch = Math.max(...directories.map((directory) => directory.brokerEpoch));
   const topics = plan.rebuildsTopics ? plan.lostTopics : [];
   for (const directory of directories) await removeUncommitted(directory.metadata);
-  const place = new LevelStoreLocation(join(staging, "log"));
+  const location = new LevelStoreLocation(join(staging, "log"));
   const raftFiles = new DirectoryRaftFiles(files, staging);
   await writeRecovered(
-    { location: place, files: raftFiles, crc32c: systemCrc32c, rng: systemRng(), clusterId },
+    { location, files: raftFiles, crc32c: systemCrc32c, rng: systemRng(), clusterId },
     {
       nodeId,
       // Brokers identify entries by index, so the recovered entries must be above any they have
