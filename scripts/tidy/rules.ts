@@ -31,6 +31,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   replication: { purity: "pure", imports: ["base"] },
   coordinators: { purity: "pure", imports: ["base", "metadata", "wire"] },
   storage: { purity: "ported", imports: ["base", "records"] },
+  "storage-testing": { purity: "ported", imports: ["base", "storage"] },
   pipeline: { purity: "ported", imports: ["base"] },
   controller: {
     purity: "ported",
@@ -61,6 +62,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
     purity: "edge",
     imports: [
       ...cores,
+      "storage-testing",
       "coordinators",
       "compression",
       "controller",
@@ -92,15 +94,7 @@ export const directoryCyclesAllowed: readonly string[] = ["chaos"];
  * directories in lower layers.
  */
 export const directoryLayers: Readonly<Record<string, readonly (readonly string[])[]>> = {
-  storage: [
-    ["directory"],
-    ["recovery", "repair"],
-    ["log"],
-    ["cleaning"],
-    ["journal"],
-    ["contract", "memory"],
-    ["ports"],
-  ],
+  storage: [["directory"], ["recovery", "repair"], ["log"], ["cleaning"], ["journal"], ["ports"]],
   broker: [
     ["requests", "maintenance"],
     ["produce", "fetch", "replicate", "groups"],
@@ -121,6 +115,9 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
 
 /** An example may import only what users can install. */
 export const exampleImports: readonly string[] = ["client"];
+
+/** Any test may use the in-memory implementations of the storage ports. */
+export const testImports: readonly string[] = ["storage-testing"];
 
 /** Tests of edge packages and examples may also start a cluster and check its history. */
 export const edgeTestImports: readonly string[] = ["testing", "sim", "client"];

@@ -14,7 +14,7 @@ import {
   type PartitionLog,
   type StoragePorts,
 } from "@sordini/storage";
-import { MemoryFiles } from "@sordini/storage/testing";
+import { MemoryFiles } from "@sordini/storage-testing";
 import { Broker } from "../src/broker.ts";
 import { logConfigOf } from "../src/maintenance/replica-logs.ts";
 import { callerAt, TestClient } from "./client.ts";

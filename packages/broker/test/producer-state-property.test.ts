@@ -7,7 +7,7 @@ import {
   openLogDirectory,
   type PartitionLog,
 } from "@sordini/storage";
-import { MemoryFiles } from "@sordini/storage/testing";
+import { MemoryFiles } from "@sordini/storage-testing";
 import * as fc from "fast-check";
 import { expect, inject, test } from "vitest";
 import { loggedBatchOf } from "../src/replicas/producer-replay.ts";

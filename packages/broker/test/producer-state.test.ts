@@ -2,7 +2,7 @@ import { crc32c } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import { BatchBuilder, stampBatch } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
-import type { MemoryFiles } from "@sordini/storage/testing";
+import type { MemoryFiles } from "@sordini/storage-testing";
 import { describe, expect, test, vi } from "vitest";
 import { pushedSnapshotBytesMax } from "../src/limits.ts";
 import { type Replay, replayProducers } from "../src/replicas/producer-replay.ts";

@@ -1,7 +1,7 @@
 import { crc32c, isFailure, Prng, randomUuid } from "@sordini/base";
 import { emptyImage, topicConfig } from "@sordini/metadata";
 import { openLogDirectory, type PartitionLog } from "@sordini/storage";
-import { MemoryFiles } from "@sordini/storage/testing";
+import { MemoryFiles } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { logConfigOf, ReplicaLogs } from "../src/maintenance/replica-logs.ts";
 import { batchOf } from "./client.ts";

@@ -1,4 +1,4 @@
-import type { MemoryFiles } from "@sordini/storage/testing";
+import type { MemoryFiles } from "@sordini/storage-testing";
 import { describe, expect, test } from "vitest";
 import type { Partition } from "../src/replicas/partition.ts";
 import { TestCluster } from "./cluster.ts";

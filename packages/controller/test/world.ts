@@ -8,7 +8,7 @@ import {
   Prng,
 } from "@sordini/base";
 import type { Message, Peer, RaftOptions } from "@sordini/raft";
-import { MemoryKeyValueStoreLocation } from "@sordini/storage/testing";
+import { MemoryKeyValueStoreLocation } from "@sordini/storage-testing";
 import { type ControllerConfig, defaultControllerConfig } from "../src/config.ts";
 import { Controller } from "../src/controller.ts";
 import { decodeMessage } from "../src/raft-node/raft-codec.ts";

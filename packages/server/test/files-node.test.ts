@@ -4,7 +4,7 @@ import fs from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
 import type { File } from "@sordini/storage";
-import { runRandomFileOperations, filesContractTests, MemoryFiles } from "@sordini/storage/testing";
+import { runRandomFileOperations, filesContractTests, MemoryFiles } from "@sordini/storage-testing";
 import { assert as check, asyncProperty, integer, nat } from "fast-check";
 import { afterAll, describe, expect, test } from "vitest";
 import { NodeFiles } from "../src/files-node.ts";

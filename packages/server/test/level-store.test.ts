@@ -21,7 +21,7 @@ import {
   type KeyValueCandidate,
   runRandomKeyValueOperations,
   keyValueStoreContractTests,
-} from "@sordini/storage/testing";
+} from "@sordini/storage-testing";
 import { assert as check, asyncProperty, integer, nat } from "fast-check";
 import { Level } from "level";
 import { afterEach, beforeEach, describe, expect, inject, test, vi } from "vitest";

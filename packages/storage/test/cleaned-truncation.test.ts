@@ -1,6 +1,6 @@
+import { MemoryFiles } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import type { PartitionLog } from "../src/index.ts";
-import { MemoryFiles } from "../src/testing.ts";
 import { appendKeyed, cleaningUpTo, compaction, recordsIn } from "./cleaning-world.ts";
 import { config, createLog, logId, memoryFiles, openOn, TestClock } from "./world.ts";
 

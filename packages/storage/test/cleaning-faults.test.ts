@@ -1,8 +1,8 @@
 import { Prng } from "@sordini/base";
+import type { MemoryFiles } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { DirectoryOfflineError } from "../src/errors.ts";
 import { FileError, LogCorruptError, type PartitionLog } from "../src/index.ts";
-import type { MemoryFiles } from "../src/testing.ts";
 import {
   appendKeyed,
   cleaningUpTo,

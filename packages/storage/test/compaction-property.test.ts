@@ -1,7 +1,7 @@
+import { MemoryFiles } from "@sordini/storage-testing";
 import * as fc from "fast-check";
 import { expect, inject, test } from "vitest";
 import type { PartitionLog } from "../src/index.ts";
-import { MemoryFiles } from "../src/testing.ts";
 import {
   appendKeyed,
   cleaningUpTo,

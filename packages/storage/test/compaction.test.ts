@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
+import type { MemoryFiles } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { FileError, type PartitionLog } from "../src/index.ts";
-import type { MemoryFiles } from "../src/testing.ts";
 import {
   appendKeyed,
   cleaningUpTo,

@@ -1,4 +1,4 @@
-import { MemoryFiles } from "../src/testing.ts";
+import { MemoryFiles } from "@sordini/storage-testing";
 import { directory, logId } from "./world.ts";
 
 /** The first segment of the first log. */

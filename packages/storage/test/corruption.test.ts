@@ -11,9 +11,9 @@ import {
   recordCountAtByte,
   stampBatch,
 } from "@sordini/records";
+import { MemoryFiles } from "@sordini/storage-testing";
 import { describe, expect, test } from "vitest";
 import { LogCorruptError, type PartitionLog } from "../src/index.ts";
-import { MemoryFiles } from "../src/testing.ts";
 import { path, oneSegment, withFileChanged } from "./corruption-world.ts";
 import {
   appendMany,

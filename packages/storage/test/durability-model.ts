@@ -1,6 +1,6 @@
 import { assert, type EpochStart, type Offset, Prng, randomBelow } from "@sordini/base";
+import type { MemoryFiles } from "@sordini/storage-testing";
 import type { LogConfig, PartitionLog, StorageLimits } from "../src/index.ts";
-import type { MemoryFiles } from "../src/testing.ts";
 import { cleaningUpTo, compaction, type FoundRecord, recordsOf } from "./cleaning-world.ts";
 import {
   batchAt,

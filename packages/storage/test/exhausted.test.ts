@@ -1,7 +1,7 @@
 import { isFailure, Prng } from "@sordini/base";
+import { type FileOperation, MemoryFiles } from "@sordini/storage-testing";
 import { describe, expect, test } from "vitest";
 import { FileError, LogCorruptError, type PartitionLog, withFile } from "../src/index.ts";
-import { type FileOperation, MemoryFiles } from "../src/testing.ts";
 import {
   appendMany,
   config,

@@ -1,7 +1,7 @@
 import { isFailure } from "@sordini/base";
+import { MemoryFiles } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { openLogDirectory } from "../src/index.ts";
-import { MemoryFiles } from "../src/testing.ts";
 import { clusterId, config, directory, openOn, optionsOn } from "./world.ts";
 
 const kafkaDirectories: readonly (readonly [string, readonly string[]])[] = [

@@ -1,9 +1,11 @@
 import { Prng } from "@sordini/base";
+import {
+  keyValueStoreContractTests,
+  runRandomKeyValueOperations,
+  MemoryKeyValueStoreLocation,
+} from "@sordini/storage-testing";
 import { asyncProperty, assert as check, integer, nat } from "fast-check";
 import { describe, expect, test } from "vitest";
-import { keyValueStoreContractTests } from "../src/contract/key-value-contract.ts";
-import { runRandomKeyValueOperations } from "../src/contract/random-key-value.ts";
-import { MemoryKeyValueStoreLocation } from "../src/memory/memory-key-value.ts";
 import { type KeyValueStore, KeyValueStoreError } from "../src/ports/key-value.ts";
 
 const key = (n: number) => Uint8Array.of(n);

@@ -1,7 +1,7 @@
 import { setImmediate as nextTick } from "node:timers/promises";
+import { type FileOperation, MemoryFiles } from "@sordini/storage-testing";
 import { beforeAll, describe, expect, test } from "vitest";
 import { FileError, type PartitionLog, storageErrorOr } from "../src/index.ts";
-import { type FileOperation, MemoryFiles } from "../src/testing.ts";
 import {
   appendKeyed,
   cleaningUpTo,

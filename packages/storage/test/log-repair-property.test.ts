@@ -1,8 +1,8 @@
 import { isFailure, Prng } from "@sordini/base";
 import { batchOverheadBytes, batchSizeAt, iterateBatches } from "@sordini/records";
+import { MemoryFiles } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { FileError, type PartitionLog } from "../src/index.ts";
-import { MemoryFiles } from "../src/testing.ts";
 import { appendMany, createLog, directory, logId, openOn, readAll, TestClock } from "./world.ts";
 
 // Kills a repair at each of its file operations in turn. An operator who then follows the error's

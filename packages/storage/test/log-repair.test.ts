@@ -1,8 +1,8 @@
 import { isFailure, Prng } from "@sordini/base";
 import { baseOffsetAt, batchSizeAt, iterateBatches } from "@sordini/records";
+import { MemoryFiles } from "@sordini/storage-testing";
 import { describe, expect, test } from "vitest";
 import type { LogDirectory, PartitionLog, RepairReport } from "../src/index.ts";
-import { MemoryFiles } from "../src/testing.ts";
 import {
   appendMany,
   createLog,

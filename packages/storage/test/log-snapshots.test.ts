@@ -1,7 +1,7 @@
 import { Prng, utf8Decode, utf8Encode } from "@sordini/base";
+import type { MemoryFiles } from "@sordini/storage-testing";
 import { describe, expect, test } from "vitest";
 import type { PartitionLog } from "../src/index.ts";
-import type { MemoryFiles } from "../src/testing.ts";
 import { appendMany, createLog, logId, memoryFiles, openOn, readAll } from "./world.ts";
 
 const valueBytes = 100_000;

@@ -1,8 +1,8 @@
 import { Prng } from "@sordini/base";
 import { crcAtByte } from "@sordini/records";
+import { MemoryFiles } from "@sordini/storage-testing";
 import { describe, expect, test } from "vitest";
 import { type PartitionLog } from "../src/index.ts";
-import { MemoryFiles } from "../src/testing.ts";
 import { path, oneSegment, withFileChanged } from "./corruption-world.ts";
 import {
   appendMany,

@@ -1,6 +1,6 @@
+import type { MemoryFiles } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { concurrentLogJobsMax } from "../src/limits.ts";
-import type { MemoryFiles } from "../src/testing.ts";
 import { appendMany, createLog, logId, memoryFiles, openOn, tinyLimits } from "./world.ts";
 
 // Disk work must be proportional to what has changed, and not to the number of logs.

@@ -1,7 +1,7 @@
 import { Prng } from "@sordini/base";
+import { filesContractTests, MemoryFiles } from "@sordini/storage-testing";
 import { describe, expect, test } from "vitest";
 import { type File, FileError, readWhole, replaceFile, withFile } from "../src/index.ts";
-import { filesContractTests, MemoryFiles } from "../src/testing.ts";
 
 async function emptyDirectory(): Promise<{ files: MemoryFiles; directory: string }> {
   const files = new MemoryFiles();

@@ -1,9 +1,9 @@
 import { isFailure } from "@sordini/base";
 import { baseOffsetAt, batchSizeAt, nextOffsetAt } from "@sordini/records";
+import { MemoryFiles } from "@sordini/storage-testing";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { PartitionLog, RepairReport } from "../src/index.ts";
-import { MemoryFiles } from "../src/testing.ts";
 import {
   batchAt,
   concatenated,

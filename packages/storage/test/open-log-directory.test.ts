@@ -1,4 +1,5 @@
 import { ByteWriter, crc32c, isFailure, Prng, utf8Decode, utf8Encode } from "@sordini/base";
+import type { MemoryFiles } from "@sordini/storage-testing";
 import { describe, expect, test } from "vitest";
 import {
   FileError,
@@ -8,7 +9,6 @@ import {
   checkLogDirectory,
 } from "../src/index.ts";
 import { dumpLogFile } from "../src/repair/log-dump.ts";
-import type { MemoryFiles } from "../src/testing.ts";
 import {
   appendMany,
   clusterId,

@@ -1,8 +1,8 @@
 import { assert as check, Prng, randomBelow } from "@sordini/base";
+import { MemoryFiles } from "@sordini/storage-testing";
 import { assert, asyncProperty, integer, nat } from "fast-check";
 import { inject, test } from "vitest";
 import { type File, readWhole } from "../src/index.ts";
-import { MemoryFiles } from "../src/testing.ts";
 
 const names = ["a", "b", "c"];
 const sizeMax = 1_600;

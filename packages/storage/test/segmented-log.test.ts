@@ -1,6 +1,6 @@
+import { MemoryFiles } from "@sordini/storage-testing";
 import { describe, expect, test } from "vitest";
 import type { PartitionLog, ReadResult } from "../src/index.ts";
-import { MemoryFiles } from "../src/testing.ts";
 import {
   appendMany,
   batchAt,

@@ -1,6 +1,6 @@
 import { Prng } from "@sordini/base";
+import type { MemoryFiles } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
-import type { MemoryFiles } from "../src/testing.ts";
 import {
   appendMany,
   batchAt,

@@ -9,6 +9,7 @@ import {
   noDecompression,
   stampBatch,
 } from "@sordini/records";
+import { MemoryFiles } from "@sordini/storage-testing";
 import { expect } from "vitest";
 import {
   type RecordSet,
@@ -24,7 +25,6 @@ import {
   type StorageLimits,
   type StoragePorts,
 } from "../src/index.ts";
-import { MemoryFiles } from "../src/testing.ts";
 
 export const directory = "/data";
 export const clusterId = "WW5Yn0CuTfGkTVYnAAAAAA";

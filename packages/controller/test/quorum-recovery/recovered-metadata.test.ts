@@ -6,7 +6,7 @@ import {
   encodeRecords,
   NewerRecordError,
 } from "@sordini/metadata";
-import { MemoryKeyValueStoreLocation } from "@sordini/storage/testing";
+import { MemoryKeyValueStoreLocation } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import { readMetadata, recoveredRecords } from "../../src/quorum-recovery/recovered-metadata.ts";
 import { salvageState } from "../../src/quorum-recovery/salvaged-state.ts";

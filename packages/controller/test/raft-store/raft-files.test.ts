@@ -1,5 +1,5 @@
 import { Prng } from "@sordini/base";
-import { MemoryFiles } from "@sordini/storage/testing";
+import { MemoryFiles } from "@sordini/storage-testing";
 import { describe, expect, test } from "vitest";
 import { DirectoryRaftFiles } from "../../src/raft-store/raft-files.ts";
 

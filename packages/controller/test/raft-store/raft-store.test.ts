@@ -1,6 +1,6 @@
 import { crc32c, isFailure, Prng, utf8Decode, utf8Encode, viewOf } from "@sordini/base";
 import { assert, asyncProperty, integer, nat } from "fast-check";
-import { MemoryFiles, MemoryKeyValueStoreLocation } from "@sordini/storage/testing";
+import { MemoryFiles, MemoryKeyValueStoreLocation } from "@sordini/storage-testing";
 import { describe, expect, inject, test, vi } from "vitest";
 import { entryKey, stateKey } from "../../src/raft-store/keys.ts";
 import { type OpenedRaftStore, openRaftStore } from "../../src/raft-store/open.ts";

@@ -1,6 +1,6 @@
 import { crc32c, isFailure, Prng } from "@sordini/base";
 import { type KeyValueStoreErrorCode, KeyValueStoreError } from "@sordini/storage";
-import { MemoryKeyValueStoreLocation } from "@sordini/storage/testing";
+import { MemoryKeyValueStoreLocation } from "@sordini/storage-testing";
 import { describe, expect, test } from "vitest";
 import { type OpenedRaftStore, openRaftStore } from "../../src/raft-store/open.ts";
 import { MemoryRaftFiles } from "../memory-raft-files.ts";

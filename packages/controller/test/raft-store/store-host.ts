@@ -1,7 +1,7 @@
 import { assert, crc32c, isFailure, Prng, type Rng, utf8Decode, utf8Encode } from "@sordini/base";
 import type { Entry, Persist } from "@sordini/raft";
 import type { KeyValueStoreLocation } from "@sordini/storage";
-import { MemoryKeyValueStoreLocation } from "@sordini/storage/testing";
+import { MemoryKeyValueStoreLocation } from "@sordini/storage-testing";
 import { type OpenedRaftStore, openRaftStore } from "../../src/raft-store/open.ts";
 import { MemoryRaftFiles } from "../memory-raft-files.ts";
 

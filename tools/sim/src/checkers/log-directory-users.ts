@@ -1,4 +1,4 @@
-import type { FileOperation } from "@sordini/storage/testing";
+import type { FileOperation } from "@sordini/storage-testing";
 import { InvariantViolation } from "./cluster-view.ts";
 
 /** A log's directory, followed by the suffix with which it is quarantined or deleted, if any. */

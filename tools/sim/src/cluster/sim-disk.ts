@@ -9,7 +9,7 @@ import {
   type FileOperation,
   MemoryFiles,
   MemoryKeyValueStoreLocation,
-} from "@sordini/storage/testing";
+} from "@sordini/storage-testing";
 import type { Chance } from "../chance.ts";
 import { LogDirectoryUsers } from "../checkers/log-directory-users.ts";
 import type { SimProcess } from "../world/sim-process.ts";

@@ -1,11 +1,7 @@
 import { type Millis, shuffled } from "@sordini/base";
 import { defaultLimits, type PartitionLog, storageErrorOr } from "@sordini/storage";
-import {
-  type FileOperation,
-  readCheckpoint,
-  type ScannedGroup,
-  scanJournal,
-} from "@sordini/storage/testing";
+import type { FileOperation } from "@sordini/storage-testing";
+import { readCheckpoint, type ScannedGroup, scanJournal } from "@sordini/storage/journal-readers";
 import type { Chance } from "../chance.ts";
 import { logDirectory, type SimNode } from "../cluster/sim-node.ts";
 import type { Fault } from "./fault.ts";

@@ -1,5 +1,5 @@
 import { Prng, randomBelow } from "@sordini/base";
-import { type File, FileError, type Files, type OpenMode, readWhole } from "../ports/files.ts";
+import { type File, FileError, type Files, type OpenMode, readWhole } from "@sordini/storage";
 
 /** An implementation of `Files` under test. */
 export interface FilesCandidate {

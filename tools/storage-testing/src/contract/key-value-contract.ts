@@ -7,7 +7,7 @@ import {
   KeyValueStoreError,
   type KeyValueStoreErrorCode,
   type KeyValueStoreLocation,
-} from "../ports/key-value.ts";
+} from "@sordini/storage";
 
 /** One contract test. `run` receives an empty location and rejects if the contract is violated. */
 export interface KeyValueContractTest {

@@ -7,7 +7,7 @@ import {
   type KeyValueStore,
   KeyValueStoreError,
   type KeyValueStoreLocation,
-} from "../ports/key-value.ts";
+} from "@sordini/storage";
 
 export interface MemoryKeyValueOptions {
   /** Decides how many of the in-flight batches survive a crash. */

@@ -8,7 +8,7 @@ import {
   type Files,
   type LockRefusal,
   type OpenMode,
-} from "../ports/files.ts";
+} from "@sordini/storage";
 import { MemoryDirectory, type MemoryNode } from "./memory-directory.ts";
 import { MemoryInode } from "./memory-inode.ts";
 

@@ -5,7 +5,7 @@ import {
   type KeyValueOperation,
   type KeyValueStore,
   type KeyValueStoreLocation,
-} from "../ports/key-value.ts";
+} from "@sordini/storage";
 import type { RandomTestOptions } from "./random-files.ts";
 
 /** An implementation of the key-value port under test. */

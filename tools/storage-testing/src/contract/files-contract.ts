@@ -1,5 +1,5 @@
 import { assert } from "@sordini/base";
-import { FileError, type Files, readWhole, replaceFile, withFile } from "../ports/files.ts";
+import { FileError, type Files, readWhole, replaceFile, withFile } from "@sordini/storage";
 
 /** One contract test. `run` rejects if the implementation violates the contract. */
 export interface ContractTest {
