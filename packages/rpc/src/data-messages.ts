@@ -2,9 +2,9 @@ import { sordini } from "./messages.ts";
 import { decodeAs } from "./complete.ts";
 import { GatheredMessage } from "./gathered.ts";
 
-// The three messages that carry record batches. Outside this package their `bytes` field is `runs`,
-// a list of buffers. They are gathered into the frame when the message is sent. A received message
-// has one buffer, which is a view of the frame.
+// The three messages that carry record batches. Outside this package their `bytes` field is the
+// list `recordSets`. Its buffers are gathered into the frame when the message is sent. A received
+// message has one buffer, which is a view of the frame.
 
 const client = sordini.client.v1;
 const peer = sordini.peer.v1;
@@ -20,7 +20,7 @@ export interface ProducePartitionMessage {
   readonly topicId: string;
   readonly partition: number;
   readonly leaderEpoch: number;
-  readonly runs: readonly Uint8Array[];
+  readonly recordSets: readonly Uint8Array[];
 }
 
 export interface ConsumeResponseMessage {
@@ -36,7 +36,7 @@ export interface ConsumedPartitionMessage {
   readonly highWatermark: number;
   readonly logStartOffset: number;
   readonly currentLeader: CurrentLeaderMessage | null;
-  readonly runs: readonly Uint8Array[];
+  readonly recordSets: readonly Uint8Array[];
 }
 
 export interface CurrentLeaderMessage {
@@ -64,7 +64,7 @@ export interface ReplicaPushMessage {
   readonly probeId: number;
   readonly tombstoneRemovalEndOffset: number;
   readonly cleaningTargetOffset: number;
-  readonly runs: readonly Uint8Array[];
+  readonly recordSets: readonly Uint8Array[];
 }
 
 export interface LogSnapshotMessage {
@@ -79,9 +79,9 @@ export function encodeProduceRequest(message: ProduceRequestMessage): GatheredMe
     prefix: client.ProduceRequest.encode({ requestId, acks, timeoutMs }).finish(),
     fieldNumber: 4,
     bytesFieldNumber: 4,
-    fields: message.partitions.map(({ topicId, partition, leaderEpoch, runs }) => ({
+    fields: message.partitions.map(({ topicId, partition, leaderEpoch, recordSets }) => ({
       head: client.ProducePartition.encode({ topicId, partition, leaderEpoch }).finish(),
-      runs,
+      recordSets,
     })),
   });
 }
@@ -96,7 +96,7 @@ export function decodeProduceRequest(bytes: Uint8Array): ProduceRequestMessage {
       topicId: partition.topicId,
       partition: partition.partition,
       leaderEpoch: partition.leaderEpoch,
-      runs: runsOf(partition.batches),
+      recordSets: recordSetsOf(partition.batches),
     })),
   };
 }
@@ -106,9 +106,9 @@ export function encodeConsumeResponse(message: ConsumeResponseMessage): Gathered
     prefix: nothing,
     fieldNumber: 1,
     bytesFieldNumber: 15,
-    fields: message.partitions.map(({ runs, ...rest }) => ({
+    fields: message.partitions.map(({ recordSets, ...rest }) => ({
       head: client.ConsumedPartition.encode(rest).finish(),
-      runs,
+      recordSets,
     })),
   });
 }
@@ -125,7 +125,7 @@ export function decodeConsumeResponse(bytes: Uint8Array): ConsumeResponseMessage
       highWatermark: partition.highWatermark,
       logStartOffset: partition.logStartOffset,
       currentLeader: partition.currentLeader,
-      runs: runsOf(partition.batches),
+      recordSets: recordSetsOf(partition.batches),
     })),
   };
 }
@@ -135,9 +135,9 @@ export function encodeReplicateResponse(message: ReplicateResponseMessage): Gath
     prefix: nothing,
     fieldNumber: 1,
     bytesFieldNumber: 15,
-    fields: message.pushes.map(({ runs, ...rest }) => ({
+    fields: message.pushes.map(({ recordSets, ...rest }) => ({
       head: peer.ReplicaPush.encode(rest).finish(),
-      runs,
+      recordSets,
     })),
   });
 }
@@ -159,13 +159,13 @@ export function decodeReplicateResponse(bytes: Uint8Array): ReplicateResponseMes
       probeId: push.probeId,
       tombstoneRemovalEndOffset: push.tombstoneRemovalEndOffset,
       cleaningTargetOffset: push.cleaningTargetOffset,
-      runs: runsOf(push.batches),
+      recordSets: recordSetsOf(push.batches),
     })),
   };
 }
 
 const nothing = new Uint8Array(0);
 
-function runsOf(batches: Uint8Array): readonly Uint8Array[] {
+function recordSetsOf(batches: Uint8Array): readonly Uint8Array[] {
   return batches.length === 0 ? [] : [batches];
 }

@@ -2,10 +2,10 @@
 // are copied once instead of twice (docs/non-obvious.md). grpc-js reads only the length of a
 // serialized message and calls its `copy`; test/gathered.test.ts fails if a new version needs more.
 
-/** One length-delimited field whose value is `head` followed by a bytes field made of `runs`. */
+/** One length-delimited field. Its value is `head`, then a bytes field made of `recordSets`. */
 export interface GatheredField {
   readonly head: Uint8Array;
-  readonly runs: readonly Uint8Array[];
+  readonly recordSets: readonly Uint8Array[];
 }
 
 export interface GatheredShape {
@@ -40,12 +40,12 @@ export class GatheredMessage {
     return this.length;
   }
 
-  #addField(shape: GatheredShape, { head, runs }: GatheredField): void {
-    const payloadBytes = runs.reduce((sum, chunk) => sum + chunk.length, 0);
+  #addField(shape: GatheredShape, { head, recordSets }: GatheredField): void {
+    const payloadBytes = recordSets.reduce((sum, chunk) => sum + chunk.length, 0);
     const payloadHead =
       payloadBytes === 0 ? empty : fieldHead(shape.bytesFieldNumber, payloadBytes);
     const fieldBytes = head.length + payloadHead.length + payloadBytes;
-    this.#parts.push(fieldHead(shape.fieldNumber, fieldBytes), head, payloadHead, ...runs);
+    this.#parts.push(fieldHead(shape.fieldNumber, fieldBytes), head, payloadHead, ...recordSets);
   }
 }
 

@@ -11,15 +11,15 @@ import {
 } from "../src/index.ts";
 import { encodeProduceRequest, encodeReplicateResponse } from "../src/data-messages.ts";
 
-const runs = [Uint8Array.of(1, 2, 3), new Uint8Array(300).fill(7)];
-const joined = Uint8Array.from([...(runs[0] ?? []), ...(runs[1] ?? [])]);
+const recordSets = [Uint8Array.of(1, 2, 3), new Uint8Array(300).fill(7)];
+const joined = Uint8Array.from([...(recordSets[0] ?? []), ...(recordSets[1] ?? [])]);
 const request: ProduceRequestMessage = {
   requestId: 7,
   acks: -1,
   timeoutMs: 1000,
   partitions: [
-    { topicId: "A".repeat(22), partition: 0, leaderEpoch: 3, runs },
-    { topicId: "A".repeat(22), partition: 1, leaderEpoch: -1, runs: [] },
+    { topicId: "A".repeat(22), partition: 0, leaderEpoch: 3, recordSets },
+    { topicId: "A".repeat(22), partition: 1, leaderEpoch: -1, recordSets: [] },
   ],
 };
 
@@ -53,14 +53,14 @@ test("a gathered push keeps its small fields", () => {
     baseOffset: 2 ** 33,
     probeId: 2 ** 34,
     producers: { endOffset: 2 ** 33, epoch: 8, content: Buffer.of(1, 2) },
-    runs,
+    recordSets,
   };
   const bytes = bytesOf(encodeReplicateResponse({ pushes: [push] }));
   expect(replicationService.replicate.responseDeserialize(Buffer.from(bytes)).pushes[0]).toEqual({
     ...push,
     diverging: expect.objectContaining(push.diverging),
     producers: expect.objectContaining(push.producers),
-    runs: [Buffer.from(joined)],
+    recordSets: [Buffer.from(joined)],
   });
 });
 
@@ -72,7 +72,7 @@ beforeAll(async () => {
     produce: (stream) => {
       stream.on("data", (message) => {
         const [first] = message.partitions;
-        const bytes = first?.runs[0]?.length ?? -1;
+        const bytes = first?.recordSets[0]?.length ?? -1;
         stream.write({ creditBytes: bytes, results: [] });
       });
       stream.on("end", () => stream.end());
@@ -81,7 +81,7 @@ beforeAll(async () => {
       stream.on("data", () => {
         const rest = { errorCode: 0, errorMessage: "", highWatermark: 1, logStartOffset: 0 };
         const partition = { topicId: "C".repeat(22), partition: 0, assignmentId: 1 };
-        stream.write({ partitions: [{ ...partition, ...rest, currentLeader: null, runs }] });
+        stream.write({ partitions: [{ ...partition, ...rest, currentLeader: null, recordSets }] });
       });
       stream.on("end", () => stream.end());
     },
@@ -115,7 +115,7 @@ test("grpc-js sends gathered messages from client and from server", async () => 
 
   const consume = openStream(client, clientService.consume);
   const got = new Promise<Uint8Array>((resolve) =>
-    consume.once("data", (m) => resolve(m.partitions[0]?.runs[0] ?? new Uint8Array(0))),
+    consume.once("data", (m) => resolve(m.partitions[0]?.recordSets[0] ?? new Uint8Array(0))),
   );
   consume.write({ creditBytes: 1 });
   expect(Uint8Array.from(await got)).toEqual(joined);

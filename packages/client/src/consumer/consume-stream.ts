@@ -137,8 +137,8 @@ export class ConsumeStream {
   }
 }
 
-function bytesOf({ runs }: ConsumedPartitionMessage): number {
-  return runs.reduce((sum, batches) => sum + batches.length, 0);
+function bytesOf({ recordSets }: ConsumedPartitionMessage): number {
+  return recordSets.reduce((sum, batches) => sum + batches.length, 0);
 }
 
 interface TopicIdPartition {

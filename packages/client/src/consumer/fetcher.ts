@@ -164,7 +164,7 @@ export class Fetcher {
       return;
     }
     partition.recovered();
-    const bytes = message.runs[0];
+    const bytes = message.recordSets[0];
     if (bytes === undefined) return;
     partition.isAtStart = false;
     const { decompressedBytesMax } = this.#options.settings;

@@ -92,7 +92,7 @@ export class ProduceStream {
         topicId: topic.topicId,
         partition: recordSet.queue.topicPartition.partition,
         leaderEpoch: leader.epoch,
-        runs: recordSet.batches.map(({ bytes }) => bytes as Uint8Array),
+        recordSets: recordSet.batches.map(({ bytes }) => bytes as Uint8Array),
       })),
     });
   }

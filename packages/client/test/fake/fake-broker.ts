@@ -140,7 +140,8 @@ export class FakeBroker {
   }
 
   async #onProduce(stream: ProduceStream, request: ProduceRequestMessage): Promise<void> {
-    for (const { runs } of request.partitions) this.#unansweredBytes += runs[0]?.length ?? 0;
+    for (const { recordSets } of request.partitions)
+      this.#unansweredBytes += recordSets[0]?.length ?? 0;
     const { unansweredBytesMax } = this.#cluster;
     this.#cluster.unansweredBytesMax = Math.max(unansweredBytesMax, this.#unansweredBytes);
     const requestNumber = ++this.requestCount;
@@ -170,8 +171,8 @@ export class FakeBroker {
       verdict,
     }: { partition: ProducePartitionMessage; verdict: ProduceVerdict },
   ): void {
-    const { topicId, partition, runs } = requested;
-    const bytes = runs[0] ?? new Uint8Array(0);
+    const { topicId, partition, recordSets } = requested;
+    const bytes = recordSets[0] ?? new Uint8Array(0);
     if (verdict === "ignore") return;
     this.#unansweredBytes -= bytes.length;
     if (verdict === "drop") return this.drop(stream);

@@ -86,7 +86,7 @@ export class FakeConsumeStream {
         highWatermark: log?.logEnd ?? -1,
         logStartOffset: log?.logStart ?? -1,
         currentLeader: null,
-        runs: [batch.bytes],
+        recordSets: [batch.bytes],
       });
     }
   }
@@ -104,7 +104,7 @@ export class FakeConsumeStream {
       logStartOffset: -1,
       currentLeader:
         error === "NOT_LEADER_OR_FOLLOWER" ? this.#broker.currentLeader(topicId, partition) : null,
-      runs: [],
+      recordSets: [],
     });
   }
 

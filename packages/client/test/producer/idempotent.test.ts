@@ -168,7 +168,10 @@ describe("pipelined requests", () => {
     await sendEach(producer, ["first"]);
     const seen: number[] = [];
     cluster.onProduce = async ({ partition }): Promise<ProduceVerdict> => {
-      const { baseSequence, producerEpoch } = readBatchHeader(partition.runs[0] as Uint8Array, 0);
+      const { baseSequence, producerEpoch } = readBatchHeader(
+        partition.recordSets[0] as Uint8Array,
+        0,
+      );
       if (producerEpoch === 0) seen.push(baseSequence);
       if (producerEpoch === 0 && baseSequence === 3) return { error: "MESSAGE_TOO_LARGE" };
       await new Promise((resolve) => setTimeout(resolve, 20)); // The rejection arrives first.

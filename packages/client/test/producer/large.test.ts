@@ -54,7 +54,7 @@ test("a record above 128 MiB is rejected without being sent", async () => {
 test("a rejected 30 MiB batch is split, and only the oversized record fails", async () => {
   await using w = await setUp();
   w.cluster.onProduce = ({ partition }) =>
-    (partition.runs[0]?.length ?? 0) > 300_000 ? { error: "MESSAGE_TOO_LARGE" } : "append";
+    (partition.recordSets[0]?.length ?? 0) > 300_000 ? { error: "MESSAGE_TOO_LARGE" } : "append";
   const producer = w.client.producer({
     batchBytes: 60 * mib,
     requestBytes: 60 * mib,

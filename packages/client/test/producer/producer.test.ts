@@ -240,7 +240,7 @@ describe("delivery failures", () => {
   test("a rejected batch does not fail other batches", async () => {
     await using w = await setUp({ batchBytes: 500 });
     w.cluster.onProduce = ({ partition }) =>
-      (partition.runs[0]?.length ?? 0) > 2_000 ? { error: "MESSAGE_TOO_LARGE" } : "append";
+      (partition.recordSets[0]?.length ?? 0) > 2_000 ? { error: "MESSAGE_TOO_LARGE" } : "append";
     const sent = ["a", "b".repeat(2_500), "c"].map((value) => w.producer.send("t", { value }));
     const outcomes = await Promise.allSettled(sent);
     expect(outcomes.map(({ status }) => status)).toEqual(["fulfilled", "rejected", "fulfilled"]);
@@ -254,7 +254,7 @@ describe("delivery failures", () => {
   test("a batch above the topic's limit is halved until it fits", async () => {
     await using w = await setUp({ batchBytes: 100_000 });
     w.cluster.onProduce = ({ partition }) =>
-      (partition.runs[0]?.length ?? 0) > 1_000 ? { error: "MESSAGE_TOO_LARGE" } : "append";
+      (partition.recordSets[0]?.length ?? 0) > 1_000 ? { error: "MESSAGE_TOO_LARGE" } : "append";
     const values = numbers(40).map((value) => value.padStart(100, "0"));
     const results = await w.producer.sendMany(
       "t",

@@ -54,7 +54,7 @@ export function openReplication(
 }
 
 function toPush(push: ReplicaPushMessage): ReplicaPush {
-  const { topicId, partition, leaderEpoch, attachId, highWatermark, baseOffset, runs } = push;
+  const { topicId, partition, leaderEpoch, attachId, highWatermark, baseOffset, recordSets } = push;
   const { diverging, errorCode, logStartOffset, producers } = push;
   const error = errorName(errorCode);
   if (error === "OFFSET_OUT_OF_RANGE") quantity(logStartOffset, "log_start_offset");
@@ -81,6 +81,6 @@ function toPush(push: ReplicaPushMessage): ReplicaPush {
       epoch: offsetOrNone(producers.epoch, "producers.epoch"),
       content: producers.content,
     },
-    recordSets: runs,
+    recordSets,
   };
 }

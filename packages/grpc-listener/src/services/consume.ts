@@ -166,7 +166,7 @@ function checkCapacity(cursor: ClientCursor<Assigned>): string | null {
 
 function toFailed(assigned: Assigned, failure: FailedFields): ConsumedPartitionMessage {
   const { topicId, partition, assignmentId } = assigned;
-  const noRecords = { highWatermark: -1, logStartOffset: -1, runs: [] };
+  const noRecords = { highWatermark: -1, logStartOffset: -1, recordSets: [] };
   return { topicId, partition, assignmentId, ...failure, ...noRecords };
 }
 
@@ -180,6 +180,6 @@ function toConsumed(assigned: Assigned, fetched: FetchedPartition): ConsumedPart
     ...success,
     highWatermark,
     logStartOffset: logStart,
-    runs: recordSets,
+    recordSets,
   };
 }

@@ -76,7 +76,7 @@ export class ProduceSession {
   #onRequest(message: ProduceRequestMessage): void {
     if (!this.#open) return;
     const { requestId, acks, timeoutMs, partitions } = message;
-    const bytes = partitions.reduce((sum, { runs }) => sum + (runs[0]?.length ?? 0), 0);
+    const bytes = partitions.reduce((sum, { recordSets }) => sum + (recordSets[0]?.length ?? 0), 0);
     // A single large batch may exceed the window, so only the earlier requests count.
     if (this.#unacknowledgedBytes >= 2 * produceWindowBytesMax) {
       this.#refuse(`More than ${2 * produceWindowBytesMax} bytes of batches are unacknowledged`);
@@ -97,8 +97,8 @@ export class ProduceSession {
       if (remaining === 0) this.#onCompleted(bytes);
       this.#flushSoon();
     };
-    const appends = partitions.map(({ topicId, partition, leaderEpoch, runs }) => {
-      return { topicId, partition, leaderEpoch, batches: runs[0] ?? noBytes };
+    const appends = partitions.map(({ topicId, partition, leaderEpoch, recordSets }) => {
+      return { topicId, partition, leaderEpoch, batches: recordSets[0] ?? noBytes };
     });
     const context = { caller: this.#caller, timeoutMs };
     void this.#context.broker.produce({ acks, partitions: appends, onResult }, context);

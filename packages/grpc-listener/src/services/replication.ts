@@ -138,6 +138,6 @@ function toMessage(push: ReplicaPush): ReplicaPushMessage {
     baseOffset: push.baseOffset,
     producers: producers && { ...producers, endOffset: producers.end },
     probeId: push.probeId ?? 0,
-    runs: push.recordSets,
+    recordSets: push.recordSets,
   };
 }

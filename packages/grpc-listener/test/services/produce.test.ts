@@ -66,8 +66,8 @@ class Client {
   }
 
   send(partitionCount: number, bytes = 0): void {
-    const runs = [new Uint8Array(bytes)];
-    const partition = { topicId: "t", partition: 0, leaderEpoch: -1, runs };
+    const recordSets = [new Uint8Array(bytes)];
+    const partition = { topicId: "t", partition: 0, leaderEpoch: -1, recordSets };
     const partitions = Array.from({ length: partitionCount }, () => partition);
     this.#receive({ requestId: 1, acks: 1, timeoutMs: 0, partitions });
   }

@@ -120,10 +120,10 @@ test("members leave one at a time before v3, and also by instance id since v3", 
   const groupId = "leaving";
   const { memberId } = await joinAlone(groupId);
   const one = (id: string) => broker.send(apis.leaveGroup, 2, { groupId, memberId: id });
-  expect(nameOf((await one("nobody")).errorCode)).toBe("UNKNOWN_MEMBER_ID");
+  expect(nameOf((await one("unknown")).errorCode)).toBe("UNKNOWN_MEMBER_ID");
   expect(nameOf((await one(memberId)).errorCode)).toBe("NONE");
   await join({ groupId, groupInstanceId: "static" });
-  const members = ["static", "nobody"].map((groupInstanceId) => ({
+  const members = ["static", "unknown"].map((groupInstanceId) => ({
     memberId: "",
     groupInstanceId,
   }));
@@ -178,12 +178,12 @@ test("an unknown topic id fails the partitions of that topic", async () => {
 test("fetching an offset that was never committed is not an error", async () => {
   const noOffset = { committedOffset: -1, committedLeaderEpoch: -1, metadata: "", errorCode: 0 };
   const topics = [{ name: topic, partitionIndexes: [0] }];
-  const fetched = await broker.send(apis.offsetFetch, 5, { groupId: "of nobody", topics });
+  const fetched = await broker.send(apis.offsetFetch, 5, { groupId: "missing", topics });
   expect(fetched).toMatchObject({ errorCode: 0, topics: [{ partitions: [noOffset] }] });
 });
 
 test("a commit from a non-member is refused with an error that its version knows", async () => {
-  const nonMember = { groupId: "of nobody", memberId: "me", generation: 3 };
+  const nonMember = { groupId: "missing", memberId: "me", generation: 3 };
   expect(await commit(8, nonMember)).toBe("ILLEGAL_GENERATION");
   expect(await commit(9, nonMember)).toBe("GROUP_ID_NOT_FOUND");
   const member = await joinAlone("with a member");
@@ -221,7 +221,7 @@ test("groups are filtered by state and type, and described by their protocol", a
   expect(await list([], [])).toEqual(expect.arrayContaining(["assigned", "classic"]));
 
   const describe = async (version: number) => {
-    const groups = ["classic", "assigned", "of nobody"];
+    const groups = ["classic", "assigned", "missing"];
     const described = await broker.send(apis.describeGroups, version, { groups });
     return described.groups.map((group) => [nameOf(group.errorCode), group.groupState]);
   };

@@ -103,14 +103,14 @@ test("each topic of a request is validated, created or deleted on its own", asyn
   expect(errorName(again.topics[0]?.errorCode ?? 0)).toBe("TOPIC_ALREADY_EXISTS");
 
   const topicId = created.topics[0]?.topicId ?? zeroUuid;
-  const nobody = { topicId: zeroUuid };
+  const noId = { topicId: zeroUuid };
   const deleted = await broker.send(apis.deleteTopics, 6, {
-    topics: [{ name: "new", topicId }, { topicId }, { ...nobody, name: "nobody" }, nobody],
+    topics: [{ name: "new", topicId }, { topicId }, { ...noId, name: "unknown" }, noId],
     timeoutMs: 5000,
   });
   const outcomes = deleted.responses.map(({ name, errorCode }) => [name, errorName(errorCode)]);
   expect(outcomes).toEqual([
-    ["nobody", "UNKNOWN_TOPIC_OR_PARTITION"],
+    ["unknown", "UNKNOWN_TOPIC_OR_PARTITION"],
     ["new", "NONE"],
     ["new", "INVALID_REQUEST"],
     [null, "INVALID_REQUEST"],

@@ -35,8 +35,8 @@ const inTopic = { name: "plain", topic: "plain" };
 const offset = { partition: 0, partitionIndex: 0, index: 0 };
 
 const settings = { resourceType: 2, resourceName: "plain" };
-const group = { groupId: "group", memberId: "nobody", generationId: 1 };
-const voter = { clusterId: "of somebody else", voterId: 7, voterDirectoryId: zeroUuid };
+const group = { groupId: "group", memberId: "unknown", generationId: 1 };
+const voter = { clusterId: "other-cluster", voterId: 7, voterDirectoryId: zeroUuid };
 
 type Requests = Readonly<Record<number, () => object>>;
 
@@ -64,11 +64,11 @@ const groupRequests: Requests = {
     protocols: [{ name: "range", metadata: new Uint8Array(0) }],
   }),
   12: () => group,
-  13: () => ({ ...group, members: [{ memberId: "nobody" }] }),
+  13: () => ({ ...group, members: [{ memberId: "unknown" }] }),
   14: () => ({ ...group, protocolType: "consumer", protocolName: "range", assignments: [] }),
   15: () => ({ groups: ["group"] }),
   16: () => ({ statesFilter: [], typesFilter: [] }),
-  42: () => ({ groupsNames: ["of nobody"] }),
+  42: () => ({ groupsNames: ["missing"] }),
   47: () => ({ groupId: "group", topics: [{ ...inTopic, partitions: [offset] }] }),
   68: () => ({
     groupId: "assigned",
@@ -110,7 +110,7 @@ const requests: Requests = {
     topics: [{ name: "new", numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }],
     validateOnly: true,
   }),
-  20: () => ({ topicNames: ["nobody"], topics: [{ name: "nobody" }], timeoutMs: 1000 }),
+  20: () => ({ topicNames: ["unknown"], topics: [{ name: "unknown" }], timeoutMs: 1000 }),
   21: () => ({ topics: [{ ...inTopic, partitions: [{ ...offset, offset: 0 }] }], timeoutMs: 1000 }),
   22: () => ({ transactionalId: null, transactionTimeoutMs: 0 }),
   23: () => ({ topics: [{ ...inTopic, partitions: [{ ...offset, leaderEpoch: 0 }] }] }),

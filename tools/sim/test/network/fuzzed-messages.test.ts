@@ -130,7 +130,7 @@ const partitionFields = {
   leaderEpoch: small32,
 };
 
-const runs = { numRuns: 60 };
+const recordSets = { numRuns: 60 };
 
 /** Generates sequences of random bytes and encoded messages. */
 function streams(method: Method, message: fc.Arbitrary<unknown>): fc.Arbitrary<Uint8Array[]> {
@@ -165,7 +165,7 @@ describe("no stream input crashes a node", () => {
     const target = { node: 101, service: raftService, handlers };
     await fc.assert(
       fc.asyncProperty(sent, (messages) => serve(target, "deliver", messages)),
-      runs,
+      recordSets,
     );
     const first = { clusterId: small.cluster.clusterId, fromNodeId: 102, toNodeId: 101 };
     const validHello = { ...first, fromDirectoryId: "A".repeat(22) };
@@ -206,7 +206,7 @@ describe("no stream input crashes a node", () => {
     const target = { node, service: controllerService, handlers };
     await fc.assert(
       fc.asyncProperty(sent, (messages) => serve(target, "session", messages)),
-      runs,
+      recordSets,
     );
   });
 
@@ -240,17 +240,20 @@ describe("no stream input crashes a node", () => {
     const at = { node: 1, service: replicationService, handlers };
     await fc.assert(
       fc.asyncProperty(sent, (messages) => serve(at, "replicate", messages)),
-      runs,
+      recordSets,
     );
   });
 
   test("from producers", async () => {
-    const anywhere = fc.record({ ...partitionFields, runs: fc.array(bytes, { maxLength: 1 }) });
+    const anywhere = fc.record({
+      ...partitionFields,
+      recordSets: fc.array(bytes, { maxLength: 1 }),
+    });
     // A valid topic and partition let the request reach the validation of its batches.
     const validPartition = { topicId: fc.constant(null).map(topic), partition: fc.constant(0) };
     const batches = fc.array(fc.oneof(fuzzedRecords, fuzzedBatch), { minLength: 1, maxLength: 3 });
-    const runs = batches.map((each) => [Uint8Array.from(Buffer.concat(each))]);
-    const existing = fc.record({ ...validPartition, leaderEpoch: fc.constant(-1), runs });
+    const recordSets = batches.map((each) => [Uint8Array.from(Buffer.concat(each))]);
+    const existing = fc.record({ ...validPartition, leaderEpoch: fc.constant(-1), recordSets });
     const partition = fc.oneof(anywhere, existing, existing);
     const message = fc.record({
       requestId: fc.nat(9),
@@ -278,7 +281,7 @@ describe("no stream input crashes a node", () => {
     const sent = streams(clientService.consume, message);
     await fc.assert(
       fc.asyncProperty(sent, (messages) => serve(client(), "consume", messages)),
-      runs,
+      recordSets,
     );
   });
 });

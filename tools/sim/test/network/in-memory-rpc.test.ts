@@ -50,7 +50,7 @@ function consume({ connection }: World) {
 function consumed(partition: number) {
   const identity = { topicId: "T", partition, assignmentId: 1, errorCode: 0, errorMessage: "" };
   const offsets = { highWatermark: 0, logStartOffset: 0, currentLeader: null };
-  return { partitions: [{ ...identity, ...offsets, runs: [] }] };
+  return { partitions: [{ ...identity, ...offsets, recordSets: [] }] };
 }
 
 describe("a unary call", () => {

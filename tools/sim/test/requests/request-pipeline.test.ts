@@ -99,7 +99,7 @@ const grpcCases: Record<keyof typeof grpcMethods, [(id: string) => object, reado
       requestId: 1,
       acks: -1,
       timeoutMs: 1_000,
-      partitions: partitionOf(id).map((each) => ({ ...each, runs: [oneBatch()] })),
+      partitions: partitionOf(id).map((each) => ({ ...each, recordSets: [oneBatch()] })),
     }),
     topicDenied,
   ],
