@@ -1,6 +1,7 @@
-// What can be checked of README and docs/ without a cluster. See scripts/docs/README.md.
+// Checks the documentation as far as possible without a cluster. See scripts/docs/README.md.
 
-import { existsSync, readFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { existsSync, globSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, posix } from "node:path";
 import { describe, expect, test, vi } from "vitest";
@@ -21,8 +22,8 @@ const userPages = pages.filter(isForUsers);
 const sitePaths = userPages.map(({ path }) => path).filter((path) => path !== "README.md");
 const read = (path: string): string => readFileSync(join(root, path), "utf8");
 
-test("links lead to files and headings that exist, and those of the site stay in it", () => {
-  const leadsSomewhere = (from: string, link: string): boolean => {
+test("every link has a target, and the site links to no other repository files", () => {
+  const hasTarget = (from: string, link: string): boolean => {
     const [file = "", anchor] = link.split("#");
     const target = file === "" ? from : posix.join(posix.dirname(from), file);
     const isInSite = sitePaths.includes(target) || target.startsWith("docs/images/");
@@ -32,7 +33,7 @@ test("links lead to files and headings that exist, and those of the site stay in
   };
   const broken = pages.flatMap(({ path, links }) =>
     links
-      .filter((link) => !/^https?:/.test(link) && !leadsSomewhere(path, link))
+      .filter((link) => !/^https?:/.test(link) && !hasTarget(path, link))
       .map((link) => `${path}: ${link}`),
   );
   expect(broken).toEqual([]);
@@ -67,6 +68,21 @@ test("commands, options, scripts and paths that are mentioned in the text exist"
   expect(unknown).toEqual([]);
 });
 
+test("source files that the contributor documentation mentions exist", () => {
+  const documents = ["docs/non-obvious.md", "docs/adr/*.md", "{packages,tools}/*/README.md"];
+  const list = ["ls-files", "--cached", "--others", "--exclude-standard"];
+  const files = execFileSync("git", list, { cwd: root, encoding: "utf8" }).split("\n");
+  // A mention needs a directory, because a bare file name may be an example. It may leave out the
+  // leading directories.
+  const sourcePath = /^[\w-]+(?:\/[\w.-]+)+\.(?:ts|js|proto|txt|md)$/;
+  const exists = (path: string): boolean => files.some((file) => `/${file}`.endsWith(`/${path}`));
+  const missing = globSync(documents, { cwd: root }).flatMap((document) =>
+    readPage(document)
+      .inlineCode.filter((text) => sourcePath.test(text) && !exists(text))
+      .map((path) => `${document}: ${path}`),
+  );
+  expect(missing).toEqual([]);
+});
 describe("docs/operations/log-messages.md", () => {
   const sources = serverSources();
 
@@ -107,7 +123,7 @@ describe("code blocks", () => {
     [["sh background\nfalse", "text\nready"], 'did not print "ready"'],
   ])("%j fails: %s", async (blocks, message) => {
     const page = parsePage("a.md", blocks.map((block) => `~~~${block}\n~~~\n`).join(""));
-    const options = { folder: tmpdir(), environment: process.env, timeoutMs: 30_000 };
+    const options = { directory: tmpdir(), environment: process.env, timeoutMs: 30_000 };
     await using terminal = new Terminal(options);
     await expect(async () => {
       for (const step of walkthroughsOf([page])[0]?.steps ?? []) await terminal.run(step);

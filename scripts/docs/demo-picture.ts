@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { root } from "./pages.ts";
 
-/** In pixels. */
+/** The size of one character, in pixels. */
 const cell = { width: 7.9, height: 18 };
 const margin = 20;
 
@@ -20,12 +20,12 @@ writeFileSync(
   `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" viewBox="0 0 ${width} ${height}">
 <style>text { font: 13px ui-monospace, Menlo, Consolas, monospace; white-space: pre }</style>
 <rect width="100%" height="100%" rx="10" fill="#0f172a"/>
-${lines.map(drawn).join("\n")}
+${lines.map(drawLine).join("\n")}
 </svg>
 `,
 );
 
-function drawn(line: string, index: number): string {
+function drawLine(line: string, index: number): string {
   const text = line.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
   const y = margin + (index + 0.75) * cell.height;
   return `<text x="${margin}" y="${y}" fill="${colorOf(line)}">${text}</text>`;

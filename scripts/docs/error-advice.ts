@@ -7,7 +7,7 @@ const grantPermission =
 const handled = "Nothing: clients handle it.";
 const internal = "Nothing: the cluster handles it internally.";
 const rejoins = "The client rejoins. If it repeats, look for slow or blocking handlers.";
-const correct = "Fix the problem that the message describes.";
+const fixProblem = "Fix the problem that the message describes.";
 
 /** The meaning of each error code and what to do about it. A missing code is a type error. */
 export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> = {
@@ -125,12 +125,12 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "A manual assignment has unknown, repeated or missing brokers.",
     "Correct it, or let the cluster place the replicas.",
   ],
-  INVALID_CONFIG: ["A setting or option is unknown, or has an illegal value.", correct],
+  INVALID_CONFIG: ["A setting or option is unknown, or has an illegal value.", fixProblem],
   NOT_CONTROLLER: [
     "No active controller was reached.",
     "If it persists, check that a majority of controllers is running.",
   ],
-  INVALID_REQUEST: ["The request is malformed or contradicts itself.", correct],
+  INVALID_REQUEST: ["The request is malformed or contradicts itself.", fixProblem],
   TOPIC_DELETION_DISABLED: [
     "The cluster does not allow topics to be deleted.",
     "Set `delete.topic.enable=true` on the controllers and restart them.",

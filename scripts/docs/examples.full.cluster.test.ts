@@ -1,4 +1,4 @@
-// The code blocks that need only Node and bash. `npm run docs:examples` runs the others, too.
+// Runs the code blocks that need only Node and bash. `npm run docs:examples` runs all of them.
 
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
@@ -20,7 +20,7 @@ const quick = walkthroughs
     steps: steps.filter((step) => step.kind === "file" || step.needs === null),
   }))
   .filter(({ steps }) => steps.some(({ kind }) => kind === "command"))
-  .toSorted((a, b) => b.steps.length - a.steps.length); // the others run beside the longest
+  .toSorted((a, b) => b.steps.length - a.steps.length); // The longest one starts first.
 const sharedPort = await findPorts();
 
 beforeAll(async () => {
@@ -28,24 +28,24 @@ beforeAll(async () => {
   return () => cluster.close();
 });
 
-test.concurrent.each(quick)("$name does what it says", async ({ steps }) => {
+test.concurrent.each(quick)("the examples of $name work", async ({ steps }) => {
   await follow(steps, { sharedPort, timeoutMs: 60_000 });
 });
 
 test("the TypeScript examples pass the strict compiler", () => {
-  const folder = mkdtempSync(join(tmpdir(), "sordini-docs-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  symlinkSync(join(root, "node_modules"), join(folder, "node_modules"));
-  writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
+  const directory = mkdtempSync(join(tmpdir(), "sordini-docs-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  symlinkSync(join(root, "node_modules"), join(directory, "node_modules"));
+  writeFileSync(join(directory, "package.json"), '{ "type": "module" }');
   const config = { extends: join(root, "tsconfig.base.json") };
-  writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(config));
+  writeFileSync(join(directory, "tsconfig.json"), JSON.stringify(config));
   for (const { name, steps } of walkthroughs) {
-    mkdirSync(join(folder, name), { recursive: true });
+    mkdirSync(join(directory, name), { recursive: true });
     for (const step of steps) {
-      if (step.kind === "file") writeFileSync(join(folder, name, step.name), step.text);
+      if (step.kind === "file") writeFileSync(join(directory, name, step.name), step.text);
     }
   }
   const tsc = join(root, "node_modules", ".bin", "tsc");
-  const { status, stdout } = spawnSync(tsc, { cwd: folder, encoding: "utf8" });
+  const { status, stdout } = spawnSync(tsc, { cwd: directory, encoding: "utf8" });
   expect({ status, stdout }).toEqual({ status: 0, stdout: "" });
 });

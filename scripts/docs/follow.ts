@@ -1,4 +1,4 @@
-// Follows a walkthrough in a temporary folder, against real processes.
+// Runs a walkthrough in a temporary directory, against real processes.
 
 import { execFileSync } from "node:child_process";
 import * as fs from "node:fs";
@@ -10,18 +10,18 @@ import { Terminal } from "./terminal.ts";
 import type { Step } from "./walkthrough.ts";
 
 export interface FollowOptions {
-  /** First port of the three-node cluster that serves pages which do not start their own. */
+  /** The first port of the cluster that is shared by pages that do not start their own. */
   readonly sharedPort: number;
-  /** For one step. */
+  /** The timeout of each step. */
   readonly timeoutMs: number;
 }
 
-/** The values of `needs=` among the steps. */
+/** Returns the distinct `needs=` values of the steps. */
 export function needsOf(steps: readonly Step[]): string[] {
   return [...new Set(steps.flatMap((step) => (step.kind === "file" ? [] : (step.needs ?? []))))];
 }
 
-/** Throws at the first step that does not do what its page says. Leaves nothing behind. */
+/** Runs the steps and cleans up afterwards. Throws at the first step that fails. */
 export async function follow(steps: readonly Step[], options: FollowOptions): Promise<void> {
   const needs = needsOf(steps);
   const hasCluster = steps.some(({ text }) => /sordini (dev|server)\b|docker compose/.test(text));
@@ -29,22 +29,24 @@ export async function follow(steps: readonly Step[], options: FollowOptions): Pr
 
   await using cleanup = new AsyncDisposableStack();
   const home = fs.mkdtempSync(join(tmpdir(), "sordini-docs-"));
-  // Not rmSync, which stops where a file vanishes: a killed `sordini dev` has its data removed too.
+  // A killed `sordini dev` has its data removed concurrently, and rmSync stops if a file vanishes.
   cleanup.defer(() => fs.promises.rm(home, { recursive: true, force: true, maxRetries: 5 }));
-  const folder = join(home, "sordini");
+  const directory = join(home, "sordini");
   const environment = environmentOf(home, port);
-  fs.mkdirSync(folder);
-  if (needs.length > 0) copyCheckout(folder);
-  else fs.writeFileSync(join(folder, "package.json"), '{ "type": "module" }');
-  // Never a link where npm runs: it would write through it, into this checkout.
+  fs.mkdirSync(directory);
+  if (needs.length > 0) copyCheckout(directory);
+  else fs.writeFileSync(join(directory, "package.json"), '{ "type": "module" }');
+  // If npm runs, node_modules must not be a link, or npm would modify this checkout through it.
   if (!needs.includes("install")) {
-    fs.symlinkSync(join(root, "node_modules"), join(folder, "node_modules"));
+    fs.symlinkSync(join(root, "node_modules"), join(directory, "node_modules"));
   } else if (!steps[0]?.text.includes("npm ci")) {
-    execFileSync("npm", ["ci"], { cwd: folder, env: environment, stdio: "pipe" });
+    execFileSync("npm", ["ci"], { cwd: directory, env: environment, stdio: "pipe" });
   }
-  if (needs.includes("docker")) cleanup.defer(isolateCompose(folder, port));
+  if (needs.includes("docker")) cleanup.defer(isolateCompose(directory, port));
 
-  const terminal = cleanup.use(new Terminal({ folder, environment, timeoutMs: options.timeoutMs }));
+  const terminal = cleanup.use(
+    new Terminal({ directory, environment, timeoutMs: options.timeoutMs }),
+  );
   for (const step of steps) {
     const text = withPorts(step.text, port);
     if (step.kind === "file") await terminal.run({ ...step, text });
@@ -53,7 +55,7 @@ export async function follow(steps: readonly Step[], options: FollowOptions): Pr
 }
 
 function environmentOf(home: string, port: number): NodeJS.ProcessEnv {
-  // The real npx downloads what it does not find, and our names on the registry are not ours.
+  // The real npx downloads missing packages, and we do not own our package names on the registry.
   const bin = join(home, "bin");
   fs.mkdirSync(bin);
   fs.writeFileSync(join(bin, "npx"), '#!/bin/sh\nexec ./node_modules/.bin/"$@"\n', { mode: 0o755 });
@@ -68,21 +70,21 @@ function environmentOf(home: string, port: number): NodeJS.ProcessEnv {
   };
 }
 
-/** What a fresh clone would have, with the changes that are not committed yet. */
-function copyCheckout(folder: string): void {
+/** Copies the files that a fresh clone would have, including uncommitted changes. */
+function copyCheckout(directory: string): void {
   const list = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
   for (const path of execFileSync("git", list, { cwd: root, encoding: "utf8" }).split("\0")) {
     const source = join(root, path);
-    if (path !== "" && fs.existsSync(source)) fs.cpSync(source, join(folder, path));
+    if (path !== "" && fs.existsSync(source)) fs.cpSync(source, join(directory, path));
   }
 }
 
 /**
- * Gives the copy's compose file a project, an image and ports of its own: `down --volumes` on a
- * page must not reach the cluster of whoever runs the test. Returns what removes them again.
+ * Gives the copied compose file its own project name, image and ports, so that a page's `down
+ * --volumes` cannot delete the developer's own cluster. Returns a cleanup function.
  */
-function isolateCompose(folder: string, port: number): () => void {
-  const file = join(folder, "docker-compose.yml");
+function isolateCompose(directory: string, port: number): () => void {
+  const file = join(directory, "docker-compose.yml");
   const name = `sordini-docs-${process.pid}-${port}`;
   const text = withPorts(fs.readFileSync(file, "utf8"), port);
   fs.writeFileSync(file, text.replaceAll(/^(name| +image): .*$/gm, `$1: ${name}`));

@@ -1,4 +1,4 @@
-// Part of `npm run gen`; scripts/docs.test.ts fails when these pages are out of date.
+// `npm run gen` runs this script. scripts/docs.test.ts fails if these pages are out of date.
 
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-// What the generated pages are written with.
+// Markdown helpers for the generated pages.
 
 export function generatedNote(source: string): string {
   return `<!-- Generated from ${source} by \`npm run gen\`; do not edit. -->\n`;
@@ -8,7 +8,7 @@ export function code(text: string): string {
   return text === "" ? "" : `\`${text}\``;
 }
 
-/** Plain text, in which only backticks are markup. */
+/** Escapes Markdown syntax in `text`, except inside backticks. */
 export function prose(text: string): string {
   return text.replaceAll(/`[^`]*`|[<*\\]/g, (found) => (found.length > 1 ? found : `\\${found}`));
 }

@@ -1,4 +1,4 @@
-// The Markdown of README and docs/ as values: code blocks, links and anchors.
+// Parses the README and the pages in docs/ into code blocks, links and anchors.
 
 import { globSync, readFileSync } from "node:fs";
 import { join, matchesGlob, posix } from "node:path";
@@ -9,12 +9,12 @@ import { visit } from "unist-util-visit";
 
 export const root = join(import.meta.dirname, "..", "..");
 
-/** Globs below docs/ of what is written for contributors, and is no part of the site. */
+/** The pages for contributors, which are not part of the site. The globs are relative to docs/. */
 export const contributorPages = ["adr/**", "invariants.md", "known-bugs.md", "non-obvious.md"];
 
 export interface Block {
-  /** `docs/index.md:12` */
-  readonly place: string;
+  /** The file and line, such as `docs/index.md:12`. */
+  readonly location: string;
   readonly language: string;
   /** The words after the language: `background` has the value "", `needs=python` has "python". */
   readonly tags: ReadonlyMap<string, string>;
@@ -22,7 +22,7 @@ export interface Block {
 }
 
 export interface Page {
-  /** From the repository's root. */
+  /** The path relative to the repository's root. */
   readonly path: string;
   readonly text: string;
   readonly blocks: readonly Block[];
@@ -34,7 +34,7 @@ export interface Page {
   readonly continues: string | null;
 }
 
-/** README.md and everything in docs/, sorted by path. */
+/** Returns README.md and all pages in docs/, sorted by path. */
 export function readPages(): Page[] {
   return globSync(["README.md", "docs/**/*.md"], { cwd: root }).toSorted().map(readPage);
 }
@@ -56,7 +56,7 @@ export function parsePage(path: string, text: string): Page {
     if (node.type !== "code") return;
     const words = (node.meta ?? "").matchAll(/([^\s=]+)=?(\S*)/g);
     blocks.push({
-      place: `${path}:${node.position?.start.line}`,
+      location: `${path}:${node.position?.start.line}`,
       language: node.lang ?? "",
       tags: new Map([...words].map(([, name = "", value = ""]) => [name, value])),
       text: node.value,

@@ -1,19 +1,21 @@
-// Pages name the ports that a reader has. A test must not use these: they may be a real cluster's.
+// Tests replace the ports in the documentation, because a real cluster may be using them.
 
 import { randomInt } from "node:crypto";
 import { createServer } from "node:net";
 
-/** Clients' ports of `sordini dev` first; then controllers, replication, and docker-compose.yml. */
+/**
+ * The client ports of `sordini dev` come first, then the controller, replication and Compose ports.
+ */
 const documented = [
   9092, 9093, 9094, 9192, 9193, 9194, 9195, 9196, 9292, 9293, 9294, 29092, 39092, 49092,
 ];
 
-/** Below the ports that kernels hand out, so that none is taken while a page restarts its node. */
+/** This is below the ephemeral range, so the kernel cannot reuse a port while its node restarts. */
 const range = { from: 10_000, to: 29_000 };
 
 let nextPort = randomInt(range.from, (range.from + range.to) / 2);
 
-/** The first of as many consecutive free ports as the pages name. */
+/** Finds one consecutive free port for each documented port, and returns the first. */
 export async function findPorts(): Promise<number> {
   while (nextPort < range.to) {
     const first = nextPort;
@@ -31,7 +33,7 @@ function isFree(port: number): Promise<boolean> {
   });
 }
 
-/** `text` with the ports from `first` on in place of the documented ones. */
+/** Replaces the documented ports in `text` with consecutive ports that start at `first`. */
 export function withPorts(text: string, first: number): string {
   return text
     .replaceAll(/(?<=(?:127\.0\.0\.1|localhost):)\d+/g, (port) => {

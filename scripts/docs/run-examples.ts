@@ -1,5 +1,5 @@
-// `npm run docs:examples [-- PART-OF-A-PATH...]`: every code block of README and docs, including
-// those that install packages, run Python or start containers. `npm run compat` ends with this.
+// `npm run docs:examples [-- PART-OF-A-PATH...]` runs every code block of the README and docs/,
+// including those that need the npm registry, Python or Docker. `npm run compat` also runs it.
 
 import { spawnSync } from "node:child_process";
 import { startCluster } from "@sordini/testing";
@@ -12,7 +12,7 @@ const all = walkthroughsOf(readPages());
 const parts = process.argv.slice(2);
 const chosen = all.filter(({ name }) => parts.length === 0 || parts.some((p) => name.includes(p)));
 if (chosen.length === 0) {
-  console.error(`Name a part of one of these:\n${all.map(({ name }) => name).join("\n")}`);
+  console.error(`No page matches. The pages are:\n${all.map(({ name }) => name).join("\n")}`);
   process.exit(2);
 }
 

@@ -1,4 +1,4 @@
-/** The site's navigation: by section, each page's title and its path below docs/. */
+/** The site's navigation. Each section maps page titles to paths relative to docs/. */
 export const sections: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   "Get started": {
     Overview: "index",

@@ -7,17 +7,17 @@ import { stripVTControlCharacters } from "node:util";
 import { missingLine, type Step } from "./walkthrough.ts";
 
 export interface TerminalOptions {
-  readonly folder: string;
+  readonly directory: string;
   readonly environment: NodeJS.ProcessEnv;
-  /** For one step. */
+  /** The timeout of each step. */
   readonly timeoutMs: number;
 }
 
 const pollMs = 10;
 
 /**
- * One bash for a whole walkthrough, so that `cd`, variables and jobs carry over from block to block
- * as they do for a reader. The first command that fails ends it.
+ * Runs a whole walkthrough in one bash process, so that the working directory, variables and jobs
+ * carry over between blocks, as they do for a reader. The shell exits when a command fails.
  */
 export class Terminal implements AsyncDisposable {
   readonly #scratch = mkdtempSync(join(tmpdir(), "sordini-terminal-"));
@@ -26,23 +26,23 @@ export class Terminal implements AsyncDisposable {
   readonly #timeoutMs: number;
   #stepCount = 0;
 
-  constructor({ folder, environment, timeoutMs }: TerminalOptions) {
+  constructor({ directory, environment, timeoutMs }: TerminalOptions) {
     this.#timeoutMs = timeoutMs;
     this.#shell = spawn("bash", ["-e", "-o", "pipefail"], {
-      cwd: folder,
+      cwd: directory,
       env: environment,
       detached: true,
       stdio: ["pipe", "ignore", "ignore"],
     });
     this.#closed = new Promise((resolve) => this.#shell.once("close", resolve));
-    // However the shell ends, also because the test process died, its process group goes with it.
+    // The shell kills its process group whenever it exits, even if the test process has died.
     this.#shell.stdin?.write("trap 'kill -KILL 0' EXIT\n");
   }
 
-  /** Throws, with what was printed, when the step fails, prints something else, or times out. */
+  /** Runs a step. Throws with its output if it fails, times out or omits an expected line. */
   async run(step: Step): Promise<void> {
     const file = join(this.#scratch, String(this.#stepCount++));
-    // `bash -e` overlooks a failure to the left of `&&`, but not one to the left of `;`.
+    // `bash -e` ignores a failure to the left of `&&`, but not one to the left of `;`.
     const text = step.kind === "file" ? step.text : step.text.replaceAll(" && ", "; ");
     writeFileSync(file, `${text}\n`);
     writeFileSync(`${file}.out`, "");
@@ -58,7 +58,7 @@ export class Terminal implements AsyncDisposable {
       const isDone = existsSync(`${file}.done`);
       const printed = stripVTControlCharacters(readFileSync(`${file}.out`, "utf8"));
       const missing = missingLine(output, printed);
-      const failure = (what: string) => new Error(`${step.place}: ${what}. Output:\n${printed}`);
+      const failure = (what: string) => new Error(`${step.location}: ${what}. Output:\n${printed}`);
       if (missing === undefined && (isDone || background)) return;
       if (isDone) throw failure(`did not print "${missing}"`);
       if (this.#hasEnded()) throw failure("a command failed");

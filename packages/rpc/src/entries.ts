@@ -1,7 +1,7 @@
 import protobuf from "protobufjs/minimal.js";
 
 // Limits the lengths of the lists in a message before it is decoded. Decoding can turn one megabyte
-// state half a million objects, so a first pass reads only the tags and stops at the first entry
+// into half a million objects, so a first pass reads only the tags and stops at the first entry
 // over the limit.
 
 /** The limits by field number. Nested messages in fields without a limit are not scanned. */
