@@ -5,7 +5,7 @@ import type { Kill, Nemesis } from "./nemesis.ts";
 import type { ChaosOptions } from "./options.ts";
 import { type ChaosReport, reportOf } from "./report.ts";
 
-/** Kills nodes under load, one at a time. Throws when the cluster does not even start. */
+/** Kills nodes under load, one at a time. Throws if the cluster does not start. */
 export function runChaos(options: ChaosOptions, view: LiveView): Promise<ChaosReport> {
   const kills: Kill[] = [];
   return runUnderLoad(
@@ -22,13 +22,13 @@ export function runChaos(options: ChaosOptions, view: LiveView): Promise<ChaosRe
 interface Strikes {
   readonly nemesis: Nemesis;
   readonly options: ChaosOptions;
-  /** Filled as the kills are survived. */
+  /** Each kill is appended once the cluster has recovered from it. */
   readonly kills: Kill[];
   readonly view: LiveView;
 }
 
 async function strikeAll({ nemesis, options, kills, view }: Strikes): Promise<void> {
-  await nemesis.heal(); // from the start on, every replica is in sync when a node dies
+  await nemesis.heal(); // Every replica must be in sync before the first kill too.
   while (kills.length < options.kills) {
     view.show(() => [`      kill ${kills.length + 1} of ${options.kills} ...`]);
     const kill = await nemesis.strike(options.target);
@@ -42,7 +42,7 @@ function describeKill(count: number, { nodeIds, affected, failoverMs, rejoinMs }
   const which = affected.length === 1 ? "partition" : "partitions";
   return (
     `${String(count).padStart(4)}. kill -9 ${nodeNames(nodeIds)}: ` +
-    `records again after ${failover} on ${which} ${affected.join(",")}, ` +
-    `all in sync ${rejoin} after the restart`
+    `writes resumed on ${which} ${affected.join(",")} after ${failover}, ` +
+    `all replicas were in sync ${rejoin} after the restart`
   );
 }

@@ -4,16 +4,16 @@ import { type Delivery, Recovery } from "./recovery.ts";
 import type { RunClock } from "./run-clock.ts";
 
 export interface LoadOptions {
-  /** Of the client library that is on trial. */
+  /** Creates a producer of the client library under test. */
   readonly openGenerator: OpenGenerator;
-  /** One producer, with connections of its own, for each bootstrap string. */
+  /** One producer is created for each bootstrap string, with its own connections. */
   readonly bootstraps: readonly string[];
   readonly topic: string;
   readonly partitions: number;
   readonly recordsPerSecond: number;
   readonly history: HistoryFile;
   readonly clock: RunClock;
-  /** Told of every acknowledgement. */
+  /** Called for every acknowledged record. */
   readonly onDelivery?: (delivery: Delivery) => void;
 }
 
@@ -21,8 +21,9 @@ const tickMs = 5;
 const firstRecordMsMax = 30_000;
 
 /**
- * Uniquely named records under acks=all, at a steady rate that does not wait for acknowledgements,
- * to all partitions in turn. Every send, acknowledgement and failure goes to the history.
+ * Produces uniquely numbered records with acks=all, round-robin over all partitions. The rate is
+ * fixed and does not depend on acknowledgements. Every send, acknowledgement and failure is written
+ * to the history.
  */
 export class ClusterLoad implements AsyncDisposable {
   readonly #options: LoadOptions;
@@ -57,17 +58,17 @@ export class ClusterLoad implements AsyncDisposable {
     return this.#acknowledged;
   }
 
-  /** Records whose delivery was given up. */
+  /** The number of records that the producers failed to deliver. */
   get failed(): number {
     return this.#failed;
   }
 
-  /** The reason of the last failure; empty when there was none. */
+  /** The message of the last failure, or an empty string if there was none. */
   get lastFailure(): string {
     return this.#lastFailure;
   }
 
-  /** Resolves to the time of the first acknowledgement; rejects when none comes. */
+  /** Starts producing, and returns the time of the first acknowledgement. Rejects on a timeout. */
   async start(): Promise<number> {
     const { clock } = this.#options;
     const first = this.recoveryOf([0]);
@@ -78,10 +79,10 @@ export class ClusterLoad implements AsyncDisposable {
     this.forget(first);
     if (waitedMs !== null) return first.sinceMs + waitedMs;
     const why = this.#lastFailure === "" ? "" : `: ${this.#lastFailure}`;
-    throw new Error(`no record was acknowledged within ${firstRecordMsMax} ms${why}`);
+    throw new Error(`No record was acknowledged within ${firstRecordMsMax} ms${why}`);
   }
 
-  /** Sends no more; resolves once everything sent is acknowledged or failed. */
+  /** Stops producing, and waits until every record has been acknowledged or has failed. */
   async stop(): Promise<void> {
     clearInterval(this.#timer);
     await Promise.all(this.#generators.map((generator) => generator.flush()));
@@ -96,14 +97,14 @@ export class ClusterLoad implements AsyncDisposable {
     await Promise.all(this.#generators.map((generator) => generator.close()));
   }
 
-  /** To be called at the moment of a fault: tells when `partitions` take records again. */
+  /** Starts measuring how long `partitions` take to accept writes. Call it when a fault begins. */
   recoveryOf(partitions: Iterable<number>): Recovery {
     const recovery = new Recovery(partitions, this.#options.clock.now());
     this.#recoveries.add(recovery);
     return recovery;
   }
 
-  /** Ends the interest in a recovery. */
+  /** Stops reporting deliveries to `recovery`. */
   forget(recovery: Recovery): void {
     this.#recoveries.delete(recovery);
   }
@@ -113,7 +114,7 @@ export class ClusterLoad implements AsyncDisposable {
     const nowMs = clock.now();
     const earned = ((nowMs - this.#lastTickMs) / 1000) * recordsPerSecond;
     this.#lastTickMs = nowMs;
-    // A second's worth at most, so that a long blockade does not end in a flood.
+    // The credit is capped at one second of records, so that a long stall does not end in a burst.
     this.#credit = Math.min(this.#credit + earned, Math.max(1, recordsPerSecond));
     while (this.#credit >= 1 && !this.#isBlocked) {
       this.#credit--;
@@ -144,7 +145,7 @@ export class ClusterLoad implements AsyncDisposable {
       this.#isBlocked = false;
     };
     generator.ready().then(resume, (error: Error) => {
-      // Offered again at the next tick: how long a cluster may be away is not the load's to judge.
+      // The next tick retries the record. The caller decides how long an outage may last.
       this.#lastFailure = error.message;
       resume();
     });

@@ -1,7 +1,7 @@
 import type { Admin, PartitionDescription } from "@sordini/client";
 import { until } from "./waiting.ts";
 
-/** What the cluster says about one topic and itself: whom to kill, and when it is whole again. */
+/** Queries the state of the cluster and of one topic, to choose victims and to await recovery. */
 export class ClusterView {
   readonly #admin: Admin;
   readonly #topic: string;
@@ -20,7 +20,7 @@ export class ClusterView {
     return (await this.#admin.describeQuorum()).leaderId;
   }
 
-  /** Resolves once no broker is fenced and every replica is in sync; throws after `maxMs`. */
+  /** Waits until no broker is fenced and every replica is in sync. Throws after `maxMs`. */
   async untilWhole(maxMs: number): Promise<void> {
     await until({ what: "every replica is in sync", maxMs }, async () => {
       const { brokers } = await this.#admin.describeCluster();

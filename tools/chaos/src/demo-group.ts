@@ -7,7 +7,7 @@ import { findCoordinator } from "./groups/offsets-log.ts";
 import { type LiveView, progressBar } from "./live-view.ts";
 
 export interface DemoGroupReport extends GroupVerdict {
-  /** From the kill of a consumer until another one owns its partition. */
+  /** The time from killing a consumer until another consumer owns its partition. */
   readonly takeoverMs: number;
 }
 
@@ -16,23 +16,24 @@ export interface DemoGroupParts {
   readonly client: Client;
   readonly view: LiveView;
   readonly partitions: number;
-  /** Flights in the topic. */
+  /** The number of flights in the topic. */
   readonly total: number;
 }
 
-/** Of each consumer: slow enough to watch. */
+/** Limits each consumer, so that the demo is slow enough to watch. */
 const recordsPerSecondMax = 1500;
 const redrawMs = 100;
 
 /**
- * The demo's second act: three consumer processes share the flights. One is killed, another one
- * added, then the broker that coordinates them is killed. Throws when the group does not recover.
+ * Runs the second part of the demo, in which three consumer processes read the flights as a group.
+ * It kills one consumer, adds another, and then kills the group coordinator. Throws if the group
+ * does not recover.
  */
 export async function runGroupAct(parts: DemoGroupParts): Promise<DemoGroupReport> {
   const { cluster, client, view, partitions, total } = parts;
   await using group = new Group(client, {
-    ...{ bootstrap: cluster.bootstrap, topic: flightsTopic.name, group: "demo" },
-    ...{ partitions, recordsPerSecondMax },
+     bootstrap: cluster.bootstrap, topic: flightsTopic.name, group: "demo",
+     partitions, recordsPerSecondMax,
   });
   const lines = () => [
     "",
@@ -49,27 +50,27 @@ export async function runGroupAct(parts: DemoGroupParts): Promise<DemoGroupRepor
   }
 }
 
-/** Resolves to the takeover in milliseconds. */
+/** Injects the faults, and returns the takeover time in milliseconds. */
 async function play(group: Group, { cluster, client, view, total }: DemoGroupParts) {
   const add = () => group.add("sordini", "consumer");
   const untilShare = (share: number) =>
     group.until(`${share * total} flights are processed`, () => group.processed >= share * total);
   const [victim] = [add(), add(), add()];
   await group.untilBalanced();
-  view.tell("a group of three consumer processes reads the flights, a partition each");
+  view.tell("\nReading the flights again with a consumer group of three processes");
 
   await untilShare(0.4);
-  view.tell(`${group.processed} processed: kill -9 ${victim.name}`);
+  view.tell(`  kill -9 ${victim.name} after ${group.processed} flights`);
   const crash = { kind: "crash", lineup: "sordini", victim: victim.name } as const;
   const takeoverMs = await group.step(crash, () => victim.kill().then(() => group.untilBalanced()));
-  view.tell(`another consumer has its partition, ${takeoverMs} ms later`);
+  view.tell(`  Another consumer took over its partition after ${takeoverMs} ms`);
   const { name } = add();
   await group.untilBalanced();
-  view.tell(`${name} joins and gets a partition`);
+  view.tell(`  ${name} joined the group and was assigned a partition`);
 
   await untilShare(0.6);
   const node = cluster.node(await findCoordinator(client));
-  view.tell(`${group.processed} processed: kill -9 node ${node.nodeId}, the group's coordinator`);
+  view.tell(`  kill -9 node ${node.nodeId}, the group coordinator, after ${group.processed} flights`);
   const failover = { kind: "broker", lineup: "sordini", victim: null } as const;
   await group.step(failover, () => node.kill().then(() => group.finish()));
   return takeoverMs;

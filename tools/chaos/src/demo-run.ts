@@ -18,12 +18,12 @@ import { until } from "./waiting.ts";
 
 export interface DemoReport extends Figures {
   readonly flights: number;
-  /** The kill to the next acknowledged flight, as each client library had it. */
+  /** For each client library, the time from the kill to the next acknowledged flight. */
   readonly failovers: readonly { readonly client: string; readonly ms: number }[];
-  /** Records whose key or fields are not those of the flight that was sent. */
+  /** The number of records whose key or fields differ from the flight that was sent. */
   readonly different: number;
   readonly group: DemoGroupReport;
-  /** Sentences; empty when all is well. */
+  /** One message for each violated guarantee. Empty if the demo passed. */
   readonly violations: readonly string[];
 }
 
@@ -32,19 +32,20 @@ const partitions = 3;
 const flightsPerSecond = 8000;
 const failoverMsMax = 30_000;
 const rejoinMsMax = 30_000;
-/** How long the killed node stays away once its partition has moved on. */
+/** How long the killed node stays down after its partition has failed over. */
 const downMs = 300;
 
-/** Each sends its half of the flights, and loses a leader meanwhile. */
+/** Each client produces half of the flights, and a leader is killed while it does. */
 const senders = [
-  { client: "our SDK", open: openSordini },
+  { client: "the Sordini SDK", open: openSordini },
   { client: "kafkajs", open: openKafkaJs },
 ] as const;
 
 /**
- * The promise in half a minute: 20,000 real flights into three processes, half of them by our SDK
- * and half by kafkajs, `kill -9` of a leader under each, and every record compared. Then a consumer
- * group reads them (demo-group.ts). Throws when the cluster does not start or recover.
+ * Runs the demo. It produces 20,000 real flights to a three-node cluster, half with the Sordini SDK
+ * and half with kafkajs, and kills a partition leader during each half. It then compares every
+ * record with what was sent, and reads the topic again with a consumer group (demo-group.ts).
+ * Throws if the cluster does not start or does not recover.
  */
 export async function runDemo(view: LiveView): Promise<DemoReport> {
   const flights = loadFlights();
@@ -56,6 +57,7 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
   const admin = client.admin();
   const { name } = flightsTopic;
   await admin.createTopics([{ name, partitions, replicationFactor: brokers }]);
+  view.tell(`Started ${brokers} nodes and created topic "${name}" with ${partitions} partitions`);
 
   const clusterView = new ClusterView(admin, name);
   const producers: FlightProducer[] = [];
@@ -65,7 +67,7 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
   try {
     for (const [index, sender] of senders.entries()) {
       const generator = sender.open({
-        ...{ bootstrap: cluster.bootstrap, clientId: "demo", topic: name, partitions },
+         bootstrap: cluster.bootstrap, clientId: "demo", topic: name, partitions,
       });
       const share = shareOf(index, flights.length);
       const producer = new FlightProducer({ generator, flights, share, flightsPerSecond, clock });
@@ -78,17 +80,17 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
   } finally {
     screen.stop();
   }
-  view.tell(`all ${flights.length} flights sent, reading them back`);
+  view.tell(`\nReading all ${flights.length} flights back and comparing them with what was sent`);
   const { reads, different } = await readBack(client, flights);
   const verdict = checkHistory([...producers.flatMap(({ history }) => history), ...reads]);
   const { acknowledged, lost, reordered, duplicated, read } = verdict;
   const group = await runGroupAct({ cluster, client, view, partitions, total: flights.length });
   const times = failovers.map(({ ms }) => ms);
   return {
-    ...{ acknowledged, read, lost, reordered, duplicated, kills: failovers.length },
-    ...{ startMs: Math.round(producers[0]?.firstAcknowledgedMs ?? 0), failovers },
-    ...{ failoverP50Ms: Math.min(...times), failoverP99Ms: Math.max(...times) },
-    ...{ flights: flights.length, different: different.length, group },
+     acknowledged, read, lost, reordered, duplicated, kills: failovers.length,
+     startMs: Math.round(producers[0]?.firstAcknowledgedMs ?? 0), failovers,
+     failoverP50Ms: Math.min(...times), failoverP99Ms: Math.max(...times),
+     flights: flights.length, different: different.length, group,
     violations: [
       ...producers.flatMap(({ failures }) => failures),
       ...verdict.violations.map(({ checker, text }) => `${checker}: ${text}`),
@@ -99,7 +101,7 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
 }
 
 function shareOf(index: number, total: number): Share {
-  const bound = (place: number): number => Math.floor((total * place) / senders.length);
+  const bound = (sender: number): number => Math.floor((total * sender) / senders.length);
   return { from: bound(index), to: bound(index + 1) };
 }
 
@@ -111,16 +113,12 @@ interface Stage {
   readonly clock: RunClock;
 }
 
-/** Sends all flights of a producer; half-way a leader dies. Resolves to the failover in ms. */
+/** Produces one share of the flights and kills a leader halfway. Returns the failover in ms. */
 async function sendThroughAKill(stage: Stage, { client }: { client: string }): Promise<number> {
   const { producer, view } = stage;
+  view.tell(`\nProducing ${producer.total} flights with ${client} (acks=all)`);
   const sending = producer.sendAll();
-  sending.catch(() => undefined); // what went wrong is thrown where it is awaited
-  await untilAcknowledged(producer, 1);
-  const firstMs = Math.round(producer.firstAcknowledgedMs ?? 0);
-  view.tell(
-    `${client} sends ${producer.total} flights, the first is acknowledged at ${firstMs} ms`,
-  );
+  sending.catch(() => undefined); // The `await` below rethrows any error.
   await untilAcknowledged(producer, producer.total / 2);
   const failoverMs = await killLeader(stage);
   await sending;
@@ -134,33 +132,33 @@ async function untilAcknowledged(producer: FlightProducer, count: number): Promi
   );
 }
 
-/** Resolves to the milliseconds in which its partition took no record; the node is back then. */
+/** Kills and restarts a leader. Returns how long its partition rejected writes, in ms. */
 async function killLeader({ cluster, clusterView, producer, view, clock }: Stage) {
-  const led = (await clusterView.partitions()).find(({ leader }) => leader !== null);
-  if (led?.leader === undefined || led.leader === null)
-    throw new Error("no partition has a leader");
-  const node = cluster.node(led.leader);
-  const who = `${nodeNames([node.nodeId])} (pid ${node.pid}), leader of flights-${led.partition}`;
-  const recovery = producer.recoveryOf(led.partition);
+  const target = (await clusterView.partitions()).find(({ leader }) => leader !== null);
+  if (target === undefined || target.leader === null) throw new Error("No partition has a leader");
+  const node = cluster.node(target.leader);
+  const name = `flights-${target.partition}`;
+  const victim = `${nodeNames([node.nodeId])} (pid ${node.pid}), the leader of ${name}`;
+  const recovery = producer.recoveryOf(target.partition);
   await node.kill();
-  view.tell(`${producer.acknowledged} acknowledged: kill -9 ${who}`);
+  view.tell(`  kill -9 ${victim}, after ${producer.acknowledged} flights`);
   const failoverMs = await recovery.within(failoverMsMax);
   if (failoverMs === null) {
-    throw new Error(`flights-${led.partition} took no record within ${failoverMsMax} ms`);
+    throw new Error(`Partition ${name} accepted no writes within ${failoverMsMax} ms of the kill`);
   }
-  view.tell(`flights-${led.partition} takes flights again, ${Math.round(failoverMs)} ms later`);
+  view.tell(`  Writes to ${name} resumed after ${Math.round(failoverMs)} ms`);
   await sleep(downMs);
   const startedMs = clock.now();
   await node.start();
   view.tell(
-    `node ${node.nodeId} is back, ${Math.round(clock.now() - startedMs)} ms after its start`,
+    `  Node ${node.nodeId} restarted in ${Math.round(clock.now() - startedMs)} ms`,
   );
   return Math.round(failoverMs);
 }
 
 interface ReadBack {
   readonly reads: readonly HistoryEvent[];
-  /** A sentence for each record that is not the flight whose index it bears. */
+  /** One message for each record that differs from the flight named in its header. */
   readonly different: readonly string[];
 }
 
@@ -174,7 +172,7 @@ async function readBack(client: Client, flights: readonly Flight[]): Promise<Rea
       reads.push({ kind: "read", atMs: 0, reader: "demo", partition, offset, name });
       const flight = flights[name];
       if (flight !== undefined && isFlight(flight, key, value)) continue;
-      different.push(`flights-${partition} ${offset} is not flight ${name} as it was sent`);
+      different.push(`Offset ${offset} of flights-${partition} differs from flight ${name}`);
     }
   }
   return { reads, different };

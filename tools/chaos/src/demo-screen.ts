@@ -7,17 +7,17 @@ import { type LiveView, progressBar } from "./live-view.ts";
 export interface DemoScreenParts {
   readonly cluster: Cluster;
   readonly clusterView: ClusterView;
-  /** More may come. */
+  /** The caller appends producers while the screen is running. */
   readonly producers: readonly FlightProducer[];
   readonly view: LiveView;
-  /** Flights that will be sent. */
+  /** The total number of flights to produce. */
   readonly total: number;
 }
 
 const redrawMs = 100;
 const askMs = 100;
 
-/** What is worth watching: progress, nodes and leaders as they change. */
+/** Draws the demo's live status: the progress, the state of the nodes, and the leaders. */
 export class DemoScreen {
   readonly #parts: DemoScreenParts;
   #partitions: readonly PartitionDescription[] = [];
@@ -63,7 +63,9 @@ export class DemoScreen {
       const before = this.#partitions.find((each) => each.partition === partition);
       if (before === undefined || before.leaderEpoch >= leaderEpoch || leader === null) continue;
       if (before.leader === leader) continue;
-      this.#parts.view.tell(`flights-${partition}: node ${before.leader} -> node ${leader} leads`);
+      this.#parts.view.tell(
+        `  The leader of flights-${partition} moved from node ${before.leader} to node ${leader}`,
+      );
     }
     this.#partitions = partitions;
   }
@@ -74,7 +76,7 @@ export class DemoScreen {
     const nodes = cluster.nodes.map((node) => `${node.nodeId} ${node.isRunning ? "up" : "DOWN"}`);
     const leaders = this.#partitions.map(
       ({ partition, leader, isr }) =>
-        `flights-${partition}: ${leader ?? "none"} of ${isr.join(",")}`,
+        `flights-${partition}: ${leader ?? "none"} (ISR ${isr.join(",")})`,
     );
     return [
       "",

@@ -1,20 +1,20 @@
-// `npm run demo`: three processes, 20,000 flights, two client libraries, `kill -9`, nothing lost.
+// The entry point of `npm run demo`.
 
 import { parseArgs } from "node:util";
 import { type DemoReport, runDemo } from "./demo-run.ts";
 import { rowsOfVerdict } from "./groups/groups-report.ts";
 import { LiveView } from "./live-view.ts";
 
-const help = `Sends 20,000 flights to three processes, half of them by our SDK and half
-by kafkajs, kills a leader under each, and compares them all. Then a group of three
-consumers reads them, while one of these and their coordinator are killed.
+const help = `Produces 20,000 flights to a three-node cluster, half with the Sordini SDK and
+half with kafkajs, and kills a partition leader during each half. Then checks every record, and
+reads the topic with a consumer group while a consumer and the group coordinator are killed.
 
 Usage: npm run demo [-- --json]
 
-  --json      the last line of stdout is one JSON object with all figures
-  -h, --help  print this
+  --json      Print the results as one JSON object on the last line of stdout
+  -h, --help  Print this help
 
-Exits with 0 when every flight was read back as it was sent, with 1 when not.
+Exits with 0 if every flight was read back unchanged, and with 1 otherwise.
 `;
 
 const sentencesMax = 20;
@@ -55,20 +55,21 @@ function describe(report: DemoReport): string {
   const isWell = violations.length === 0;
   return [
     "",
+    "Results",
     row("acknowledged", `${report.acknowledged} of ${report.flights} flights`),
     row("read", report.read),
     row("lost", report.lost),
     row("reordered", report.reordered),
     row("duplicated", String(report.duplicated)),
-    row("different", report.different),
-    row("start", `${report.startMs} ms`),
+    row("corrupted", report.different),
+    row("startup", `${report.startMs} ms until the first acknowledgement`),
     ...report.failovers.map(({ client, ms }) => row("failover", `${ms} ms with ${client}`)),
     ...rowsOfVerdict(report.group).map(([name, value]) => row(name, value)),
     row("takeover", `${report.group.takeoverMs} ms`),
     "",
     isWell
-      ? "Every flight is there, field by field, and the group has processed it."
-      : "Promises were broken:",
+      ? "Passed: every flight was stored exactly once, unchanged and in order, and was consumed."
+      : "Failed: these guarantees were violated:",
     ...violations.slice(0, sentencesMax).map((text) => `  ${text}`),
     ...(violations.length > sentencesMax ? [`  and ${violations.length - sentencesMax} more`] : []),
   ].join("\n");

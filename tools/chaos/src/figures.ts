@@ -1,21 +1,21 @@
-/** The figures that every run reports, demo or chaos. */
+/** The metrics that the demo and the chaos runs have in common. */
 export interface Figures {
   readonly acknowledged: number;
-  /** Different records read. */
+  /** The number of distinct records that were read. */
   readonly read: number;
   readonly lost: number;
   readonly reordered: number;
-  /** Places of a record beyond its first: retries after lost answers. */
+  /** The number of extra copies of records, which retries after lost responses can cause. */
   readonly duplicated: number;
   readonly kills: number;
-  /** Spawn of the first process to the first acks=all acknowledgement. */
+  /** The time from spawning the first process to the first acks=all acknowledgement. */
   readonly startMs: number;
-  /** Kill to the next acknowledged record; null without a kill. */
+  /** The time from a kill to the next acknowledged record, or null if nothing was killed. */
   readonly failoverP50Ms: number | null;
   readonly failoverP99Ms: number | null;
 }
 
-/** The smallest value that `share` of all are not above (nearest rank); null without values. */
+/** Returns the nearest-rank percentile for `share` (0 to 1), or null if `values` is empty. */
 export function percentile(values: readonly number[], share: number): number | null {
   const sorted = values.toSorted((a, b) => a - b);
   const value = sorted[Math.max(0, Math.ceil(share * sorted.length) - 1)];

@@ -5,7 +5,7 @@ import type { Generator } from "./generators/generator.ts";
 import { Recovery } from "./recovery.ts";
 import type { RunClock } from "./run-clock.ts";
 
-/** Names each record, so that a retry can be told from another flight with the same facts. */
+/** The header with the flight's index, which tells a duplicate from an identical flight. */
 export const indexHeader = "flight";
 
 /** Flights [from, to) of the data set. */
@@ -23,10 +23,10 @@ export interface FlightProducerOptions {
 }
 
 const tickMs = 10;
-/** The others wait for the fault: so some are left for it, however late it comes. */
+/** The producer pauses at this fraction until the kill, so that some flights always follow it. */
 const shareBeforeFaultMax = 3 / 4;
 
-/** Sends its share of the flights in order at a steady pace, and keeps a history of it. */
+/** Produces a range of the flights in order at a fixed rate, and records a history. */
 export class FlightProducer {
   readonly history: HistoryEvent[] = [];
   readonly #options: FlightProducerOptions;
@@ -48,23 +48,23 @@ export class FlightProducer {
     return this.#acknowledged;
   }
 
-  /** Flights that it has to send. */
+  /** The number of flights that this producer has to send. */
   get total(): number {
     const { from, to } = this.#options.share;
     return to - from;
   }
 
-  /** By the run's clock. */
+  /** The time of the first acknowledgement on the run's clock. */
   get firstAcknowledgedMs(): number | null {
     return this.#firstAcknowledgedMs;
   }
 
-  /** One sentence for each flight that was given up. */
+  /** One message for each flight that could not be delivered. */
   get failures(): readonly string[] {
     return this.#failures;
   }
 
-  /** Resolves once all are handed over and acknowledged or failed. */
+  /** Sends all flights, and waits until each has been acknowledged or has failed. */
   async sendAll(): Promise<void> {
     const { generator, flightsPerSecond, clock } = this.#options;
     const { total } = this;
@@ -80,13 +80,13 @@ export class FlightProducer {
     await generator.flush();
   }
 
-  /** To be called at the moment of the fault: tells when `partition` takes flights again. */
+  /** Starts measuring how long `partition` takes to accept writes. Call it at the kill. */
   recoveryOf(partition: number): Recovery {
     this.#recovery = new Recovery([partition], this.#options.clock.now());
     return this.#recovery;
   }
 
-  /** False when the producer has no space at the moment. */
+  /** Enqueues the next flight. Returns false if the producer's buffer is full. */
   #sendNext(): boolean {
     const { generator, flights, share, clock } = this.#options;
     const name = share.from + this.#sent;

@@ -5,15 +5,15 @@ import { type HistoryEvent, HistoryVerifier, type Verdict, UsageError } from "@s
 const bufferedCharactersMax = 64 * 1024;
 
 /**
- * Keeps what a run did and saw, one JSON object a line. Written synchronously in blocks: the memory
- * it takes is bounded whatever the rate, and a crash of the run loses at most one block.
+ * Writes the history of a run as JSON lines. Blocks are written synchronously, so memory use is
+ * bounded at any rate, and a crash loses at most one block.
  */
 export class HistoryFile {
   readonly path: string;
   readonly #file: number;
   #block = "";
 
-  /** Throws when `path` cannot be created; an older file there is replaced. */
+  /** Creates or overwrites the file. Throws if that fails. */
   constructor(path: string) {
     this.path = path;
     this.#file = openSync(path, "w");
@@ -35,7 +35,7 @@ export class HistoryFile {
   }
 }
 
-/** Throws UsageError when `path` cannot be written. */
+/** Creates the history file. Throws UsageError if `path` is not writable. */
 export function openHistory(path: string): HistoryFile {
   try {
     return new HistoryFile(path);
@@ -45,7 +45,7 @@ export function openHistory(path: string): HistoryFile {
   }
 }
 
-/** Runs every checker over a kept history. */
+/** Runs every checker on a history file. */
 export async function judgeFile(path: string): Promise<Verdict> {
   const judging = new HistoryVerifier();
   for await (const line of createInterface({ input: createReadStream(path) })) {

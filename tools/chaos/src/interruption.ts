@@ -3,8 +3,8 @@ export interface Closeable {
 }
 
 /**
- * Ends the processes of a cluster when this one is asked to end, so that none is left behind.
- * Disposal gives the signals back.
+ * Closes the cluster on SIGINT or SIGTERM, so that no child process is left behind. Disposing of
+ * the result removes the signal handlers.
  */
 export function closeOnInterrupt(cluster: Closeable): Disposable {
   const signals = ["SIGINT", "SIGTERM"] as const;

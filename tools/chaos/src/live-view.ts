@@ -1,4 +1,4 @@
-/** Where a run tells what happens; a part of `process.stdout`. */
+/** The subset of `process.stdout` that a run writes to. */
 export interface Screen {
   readonly isTTY?: boolean;
   readonly columns?: number;
@@ -8,8 +8,8 @@ export interface Screen {
 const refreshMs = 100;
 
 /**
- * Lines that stay, and on a terminal a few live ones below them that are drawn over. Where the
- * output is no terminal only the lines that stay are written.
+ * Prints log lines and, on a terminal, a few status lines below them that are redrawn in place. If
+ * the output is not a terminal, only the log lines are printed.
  */
 export class LiveView {
   readonly #screen: Screen;
@@ -20,24 +20,24 @@ export class LiveView {
     this.#screen = screen;
   }
 
-  /** A line that stays. */
+  /** Prints a permanent log line. */
   tell(text: string): void {
     this.clear();
     this.#screen.write(`${text}\n`);
   }
 
-  /** Draws the live lines anew. Call it at will: it asks for them a few times a second. */
+  /** Redraws the status lines. Redraws are rate-limited, so this may be called often. */
   show(lines: () => readonly string[]): void {
     if (this.#screen.isTTY !== true || performance.now() < this.#nextMs) return;
     this.clear();
-    const width = (this.#screen.columns || 80) - 1; // some terminals claim to have no columns
+    const width = (this.#screen.columns || 80) - 1; // Some terminals report 0 columns.
     const drawn = lines().map((line) => `${line.slice(0, width)}\n`);
     this.#screen.write(drawn.join(""));
     this.#liveCount = drawn.length;
     this.#nextMs = performance.now() + refreshMs;
   }
 
-  /** Removes the live lines. */
+  /** Erases the status lines. */
   clear(): void {
     if (this.#liveCount > 0) this.#screen.write(`\x1b[${this.#liveCount}A\x1b[J`);
     this.#liveCount = 0;

@@ -18,21 +18,21 @@ import { rotations } from "./rotations.ts";
 import { RunClock } from "./run-clock.ts";
 import { reasonOf } from "./waiting.ts";
 
-/** What is done to a cluster under load, and how that is reported. */
+/** Defines the faults to inject into a cluster under load, and the report to build. */
 export interface Trial<Report> {
   readonly options: CommonOptions;
   readonly partitions: number;
   readonly settings?: Readonly<Record<string, string>>;
-  /** The server's entry file that the nodes start with. Default: this checkout's. */
+  /** The server entry point that the nodes first start with. Defaults to this checkout's. */
   readonly firstProgram?: string;
-  /** In the place of the producers that `options` name. */
+  /** Overrides the client library that `options` selects. */
   readonly openGenerator?: OpenGenerator | undefined;
-  /** Rejects when it cannot go on; everything is read and judged all the same. */
+  /** Injects the faults. If it rejects, the records are still read back and checked. */
   disturb(stage: Stage): Promise<void>;
   report(outcome: LoadOutcome, verdict: Verdict): Report;
 }
 
-/** A running cluster whose topic is written to and read. */
+/** A running cluster with a topic that is being produced to and consumed. */
 export interface Stage {
   readonly cluster: Cluster;
   readonly client: Client;
@@ -40,11 +40,11 @@ export interface Stage {
   readonly load: ClusterLoad;
   readonly nemesis: Nemesis;
   readonly chance: Chance;
-  /** For files that outlive the run. */
+  /** The directory for files that are kept after the run. */
   readonly folder: string;
 }
 
-/** What a run brought, as far as it came. */
+/** The results of a run, which may have ended early. */
 export interface LoadOutcome {
   readonly startMs: number;
   readonly durationMs: number;
@@ -53,9 +53,9 @@ export interface LoadOutcome {
   readonly lastFailure: string;
   readonly tailRestarts: number;
   readonly historyPath: string;
-  /** Why the faults ended early; null when they did not. */
+  /** The error that ended fault injection early, or null. */
   readonly stoppedBy: string | null;
-  /** Why not everything could be read; null when it could. */
+  /** The error that prevented reading all records back, or null. */
   readonly unreadBecause: string | null;
 }
 
@@ -64,8 +64,9 @@ const topic = "chaos";
 const producers = 3;
 
 /**
- * Disturbs a cluster of three under load, heals it, reads everything and judges the run. The
- * cluster's folder stays when promises were broken. Throws when the cluster does not even start.
+ * Injects faults into a three-node cluster under load, heals it, reads all records back and checks
+ * the history. The cluster's directory is kept if there are violations. Throws if the cluster does
+ * not start.
  */
 export async function runUnderLoad<Report extends { readonly violations: readonly string[] }>(
   trial: Trial<Report>,
@@ -75,7 +76,7 @@ export async function runUnderLoad<Report extends { readonly violations: readonl
   const folder = mkdtempSync(join(tmpdir(), "sordini-chaos-"));
   const history = openHistory(options.historyPath ?? join(folder, "history.jsonl"));
   const dataDirectory = join(folder, "cluster");
-  view.tell(`seed ${options.seed}, history in ${history.path}`);
+  view.tell(`Seed ${options.seed}; writing the history to ${history.path}`);
   await using cluster = await createCluster({
     brokers,
     dataDirectory,
@@ -86,7 +87,7 @@ export async function runUnderLoad<Report extends { readonly violations: readonl
   history.close();
   const report = trial.report(outcome, await judgeFile(history.path));
   await cluster.close();
-  if (report.violations.length > 0) view.tell(`data and logs are kept in ${dataDirectory}`);
+  if (report.violations.length > 0) view.tell(`Data and logs are kept in ${dataDirectory}`);
   else rmSync(dataDirectory, { recursive: true });
   return report;
 }
@@ -114,23 +115,23 @@ async function disturb(trial: Trial<unknown>, run: Run): Promise<LoadOutcome> {
   const openGenerator = trial.openGenerator ?? generators[options.client];
   await using load = new ClusterLoad({ ...where, openGenerator, bootstraps, recordsPerSecond });
   const startMs = Math.round(await load.start());
-  view.tell(`${brokers} processes, first acks=all acknowledgement after ${startMs} ms`);
+  view.tell(`Started ${brokers} nodes; the first record was acknowledged after ${startMs} ms`);
   const tail = new TailReader({ ...where, name: "tail", bootstrap: cluster.bootstrap });
   tail.start();
 
   const chance = new Chance(options.seed);
   const nemesis = new Nemesis({
-    ...{ cluster, load, history, clock },
+     cluster, load, history, clock,
     view: new ClusterView(admin, topic),
     chance,
   });
   const stage = { cluster, client, topic, load, nemesis, chance, folder };
   const stoppedBy = await reasonOf(() => trial.disturb(stage));
-  // Whatever happened, the cluster gets its chance to heal, and everything is read.
+  // Even after an error, the run heals the cluster and reads all records back.
   const unreadBecause = await reasonOf(async () => {
     await load.stop();
     await nemesis.heal();
-    view.tell(`reading ${load.acknowledged} acknowledged records`);
+    view.tell(`Reading back ${load.acknowledged} acknowledged records`);
     for (const [index, bootstrap] of bootstraps.entries()) {
       await readEverything({ ...where, bootstrap, name: `reader-${index + 1}` });
     }

@@ -1,4 +1,4 @@
-// `npm run chaos`: real processes, hurt under load; see options.ts for what it takes.
+// The entry point of `npm run chaos`. See options.ts for the command line.
 
 import { runChaos } from "./chaos-run.ts";
 import { describeGroupsReport } from "./groups/groups-report.ts";

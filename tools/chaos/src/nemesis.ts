@@ -19,16 +19,16 @@ export interface NemesisParts {
   readonly clock: RunClock;
 }
 
-/** What one kill did. */
+/** The measurements for one kill. */
 export interface Kill {
   readonly nodeIds: readonly number[];
-  /** Partitions that the killed nodes led; those that they followed where they led none. */
+  /** The partitions that the killed nodes led or, if they led none, those that they followed. */
   readonly affected: readonly number[];
-  /** Records acknowledged since the kill before this one, or since the load began. */
+  /** The number of records acknowledged since the previous kill, or since the load began. */
   readonly acknowledgedBefore: number;
-  /** Kill to the next acknowledged record, on the affected partition where it took longest. */
+  /** The time from the kill to the next acknowledged record on the slowest affected partition. */
   readonly failoverMs: number;
-  /** Start of the killed processes to full ISRs. */
+  /** The time from restarting the killed nodes until all ISRs are full. */
   readonly rejoinMs: number;
 }
 
@@ -38,12 +38,13 @@ const downMsMax = 500;
 const pauseMs = { min: 100, max: 500 } as const;
 
 /**
- * Kills and restarts nodes (F1), one fault at a time: the next waits until the killed node is back
- * and the ISRs are full again, since two faults at once may lawfully stop a cluster of three.
+ * Kills and restarts nodes one at a time (F1). "Nemesis" is Jepsen's term for a fault injector.
+ * Each kill waits until the ISRs are full again, because a three-node cluster is allowed to become
+ * unavailable under two simultaneous faults.
  */
 export class Nemesis {
   readonly #parts: NemesisParts;
-  /** Killed and not started again. */
+  /** The nodes that were killed and have not been restarted. */
   readonly #down = new Set<number>();
   #acknowledgedAtLastKill = 0;
 
@@ -51,7 +52,7 @@ export class Nemesis {
     this.#parts = parts;
   }
 
-  /** One kill and everything up to the cluster's full recovery; throws when that does not come. */
+  /** Kills the target, restarts it and waits for full recovery. Throws on a timeout. */
   async strike(target: Target | { readonly nodeId: number }): Promise<Kill> {
     const { load, view, chance } = this.#parts;
     await sleep(chance.between(pauseMs.min, pauseMs.max));
@@ -67,7 +68,7 @@ export class Nemesis {
     const recovery = load.recoveryOf(affected);
     try {
       await this.#kill(nodeIds);
-      // Without any node left there is nothing to fail over to before the restart.
+      // If all nodes are down, no failover is possible before the restart.
       if (target !== "all") {
         await this.#recovered(recovery, nodeIds);
         await sleep(chance.between(0, downMsMax));
@@ -76,14 +77,14 @@ export class Nemesis {
       const failoverMs = await this.#recovered(recovery, nodeIds);
       return { nodeIds, affected, acknowledgedBefore, failoverMs, rejoinMs };
     } catch (error) {
-      this.checkAlive(); // a crash explains more than what did not happen because of it
+      this.checkAlive(); // A crash is reported in preference to the timeout that it caused.
       throw error;
     } finally {
       load.forget(recovery);
     }
   }
 
-  /** Starts whatever is down; resolves once every replica is in sync. */
+  /** Starts every node that is down, and waits until all replicas are in sync. */
   async heal(): Promise<void> {
     const down = this.#parts.cluster.nodes.filter((node) => !node.isRunning);
     if (down.length > 0) await this.#rejoin(down.map(({ nodeId }) => nodeId));
@@ -105,7 +106,7 @@ export class Nemesis {
         return [await view.activeController()];
       case "leader": {
         const { partition, leader } = chance.pick(partitions);
-        if (leader === null) throw new Error(`partition ${partition} has no leader`);
+        if (leader === null) throw new Error(`Partition ${partition} has no leader`);
         return [leader];
       }
       case "follower": {
@@ -120,7 +121,7 @@ export class Nemesis {
     if (failoverMs !== null) return failoverMs;
     const { lastFailure } = this.#parts.load;
     throw new Error(
-      `partitions ${recovery.waiting.join(",")} took no record within ${failoverMsMax} ms ` +
+      `Partitions ${recovery.waiting.join(",")} accepted no writes within ${failoverMsMax} ms ` +
         `after ${nodeNames(nodeIds)} was killed${lastFailure === "" ? "" : ` (${lastFailure})`}`,
     );
   }
@@ -130,7 +131,7 @@ export class Nemesis {
     await Promise.all(nodeIds.map((nodeId) => this.#parts.cluster.node(nodeId).kill()));
   }
 
-  /** Resolves to the milliseconds from the start of the processes to full ISRs. */
+  /** Restarts the nodes, and returns the milliseconds until all ISRs are full. */
   async #rejoin(nodeIds: readonly number[]): Promise<number> {
     const { clock, view, cluster } = this.#parts;
     const startedMs = clock.now();
@@ -141,14 +142,14 @@ export class Nemesis {
     return clock.now() - startedMs;
   }
 
-  /** Throws when a process has ended unasked: that is a fault of its own, and none of ours. */
+  /** Throws if a node has exited without being killed by the nemesis. */
   checkAlive(): void {
     const { nodes } = this.#parts.cluster;
     const dead = nodes.filter((node) => !node.isRunning && !this.#down.has(node.nodeId));
     const [first] = dead;
     if (first === undefined) return;
     const who = nodeNames(dead.map(({ nodeId }) => nodeId));
-    throw new Error(`${who} ended without being killed, see ${first.logFile}`);
+    throw new Error(`Unexpected exit of ${who}; see ${first.logFile}`);
   }
 
   #note(what: string): void {

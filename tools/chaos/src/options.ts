@@ -5,16 +5,16 @@ import { type GeneratorName, generatorNames, generators } from "./generators/cat
 import { type MemberClient, memberClients } from "./groups/members/catalogue.ts";
 
 export const targets = ["leader", "follower", "controller", "random", "all"] as const;
-/** Which node a kill hits; `all` takes the whole cluster at once. */
+/** Selects the node to kill. `all` kills every node at the same time. */
 export type Target = (typeof targets)[number];
 
 export interface CommonOptions {
-  /** Whose producers send the records. */
+  /** The client library that produces the records. */
   readonly client: GeneratorName;
   readonly recordsPerSecond: number;
   readonly seed: number;
   readonly durability: "fsync" | "page-cache";
-  /** Null: in a folder of the run. */
+  /** If null, the history is written to the run's directory. */
   readonly historyPath: string | null;
 }
 
@@ -23,24 +23,24 @@ export interface ChaosOptions extends CommonOptions {
   readonly target: Target;
 }
 
-/** A run by the clock, with faults that overlap. */
+/** The options of a timed run, in which faults may overlap. */
 export interface TimedOptions extends CommonOptions {
   readonly minutes: number;
-  /** Names of the catalogue; none: a healthy cluster is watched. */
+  /** The names of the faults to inject. If empty, the run only observes a healthy cluster. */
   readonly faults: readonly string[];
-  /** Null: in a folder of the run. */
+  /** If null, the report is written to the run's directory. */
   readonly reportPath: string | null;
 }
 
 /** A run in which a consumer group reads the records. */
 export interface GroupsOptions extends CommonOptions {
   readonly minutes: number;
-  /** The clients of which the group consists, one lineup after the other. */
+  /** The lineups, in run order. A lineup is the set of client libraries that form the group. */
   readonly lineups: readonly (readonly MemberClient[])[];
 }
 
 export interface UpgradeOptions extends CommonOptions {
-  /** A git ref: the version that the cluster starts with. */
+  /** The git ref of the version that the cluster starts with. */
   readonly from: string;
 }
 
@@ -53,48 +53,48 @@ export type ChaosCommand = (
   | { readonly mode: "timed"; readonly options: TimedOptions }
 ) & { readonly json: boolean; readonly help: boolean };
 
-export const help = `Hurts a real cluster under load, and proves that nothing was lost.
+export const help = `Injects faults into a real cluster under load, and checks that no record is lost.
 
 Usage: npm run chaos -- --minutes M [--faults LIST] [options]
-       npm run chaos -- --kills N [--target WHOM] [options]
+       npm run chaos -- --kills N [--target ROLE] [options]
        npm run chaos -- --workload groups [--minutes M] [--members LIST] [options]
        npm run chaos -- --upgrade-from REF [options]
 
-By the clock, with faults that overlap:
-  --minutes M       how long; 0.5 is half a minute
-  --faults LIST     separated by commas, "all" or "none"; default kill,pause,partition
+Timed run with overlapping faults:
+  --minutes M       Duration in minutes; fractions are allowed
+  --faults LIST     Comma-separated faults, "all" or "none" (default: kill,pause,partition)
 ${faultKinds.map(({ name, what }) => `                    ${name.padEnd(16)} ${what}`).join("\n")}
-  --report FILE     the timeline as an HTML page; default: in the folder of the run
+  --report FILE     Where to write the HTML report (default: the run's directory)
 
-Kill by kill, each with its full recovery:
-  --kills N         how many kills (SIGKILL) and restarts; default 10
-  --target WHOM     leader      of a partition chosen at random
-                    follower    in the ISR of a partition chosen at random
-                    controller  the active one
+One kill at a time, with full recovery after each:
+  --kills N         Number of times to SIGKILL and restart a node (default: 10)
+  --target ROLE     leader      the leader of a random partition
+                    follower    an in-sync follower of a random partition
+                    controller  the active controller
                     random      any node (default)
-                    all         the whole cluster at once
+                    all         all nodes at the same time
 
-A group of 6 consumer processes on 12 partitions; members, coordinators and brokers are hurt:
+Consumer group of 6 processes on 12 partitions, with member, coordinator and broker faults:
   --workload groups
-  --minutes M       how long; default 10
-  --members LIST    lineups that replace each other, separated by commas; + mixes clients in one:
-                    ${memberClients.join(", ")}
-                    default ${defaultMembers}
+  --minutes M       Duration in minutes (default: 10)
+  --members LIST    Comma-separated lineups that run in sequence; join clients with + to mix them
+                    Clients: ${memberClients.join(", ")}
+                    Default: ${defaultMembers}
 
-A rolling upgrade to this checkout, node by node:
-  --upgrade-from REF  the commit, tag or branch that the cluster starts with
+Rolling upgrade to this checkout:
+  --upgrade-from REF  The commit, tag or branch that the cluster starts with
 
-Options of all:
-  --client NAME     whose producers send: ${generatorNames.join(", ")}; default sordini
-  --rate R          records sent a second, acks=all; default 1000
-  --seed S          makes the same choices again; default: chosen, and printed
-  --page-cache      sordini.log.durability=page-cache; default fsync
-  --history FILE    keep every send, acknowledgement, failure, read and fault there
-  --json            the last line of stdout is one JSON object with all figures
-  -h, --help        print this
+Common options:
+  --client NAME     Producer library: ${generatorNames.join(", ")} (default: sordini)
+  --rate R          Records per second, sent with acks=all (default: 1000)
+  --seed S          Seed for all random choices (default: random; the seed is printed)
+  --page-cache      Use sordini.log.durability=page-cache instead of fsync
+  --history FILE    Where to record every send, acknowledgement, failure, read and fault
+  --json            Print the results as one JSON object on the last line of stdout
+  -h, --help        Print this help
 
-Exits with 0 when every acknowledged record was read again in order, with 1 when not, when there was
-no progress or a fault did not happen, and with 2 for a wrong option.
+Exits with 0 if every acknowledged record was read back in order. Exits with 1 if a check failed,
+the cluster made no progress or a fault had no effect, and with 2 if an option is invalid.
 
 Examples:
   npm run chaos -- --minutes 20 --seed 1
@@ -106,7 +106,7 @@ Examples:
   npm run chaos -- --upgrade-from HEAD~20
 `;
 
-/** Throws UsageError. */
+/** Parses the command line. Throws UsageError if it is invalid. */
 export function parseChaosCommand(args: readonly string[]): ChaosCommand {
   const values = parse(args);
   const seed = Math.floor(Math.random() * 2 ** 32);
@@ -121,17 +121,17 @@ export function parseChaosCommand(args: readonly string[]): ChaosCommand {
   if (values.workload !== undefined) {
     return { mode: "groups", options: { ...common, ...groupsOptions(values) }, ...flags };
   }
-  refuse(values, { names: ["members"], reason: "belongs to --workload groups" });
+  refuse(values, { names: ["members"], reason: "requires --workload groups" });
   if (values["upgrade-from"] !== undefined) {
     const names = [...faultOptions, "minutes"] as const;
-    refuse(values, { names, reason: "does not go together with --upgrade-from" });
+    refuse(values, { names, reason: "cannot be combined with --upgrade-from" });
     return { mode: "upgrade", options: { ...common, from: values["upgrade-from"] }, ...flags };
   }
   if (values.minutes === undefined) {
-    refuse(values, { names: ["faults", "report"], reason: "belongs to --minutes" });
+    refuse(values, { names: ["faults", "report"], reason: "requires --minutes" });
     return { mode: "kills", options: { ...common, ...killOptions(values) }, ...flags };
   }
-  refuse(values, { names: ["kills", "target"], reason: "does not go together with --minutes" });
+  refuse(values, { names: ["kills", "target"], reason: "cannot be combined with --minutes" });
   const options = {
     minutes: parseMinutes(values.minutes),
     faults: parseFaults(values.faults ?? "kill,pause,partition"),
@@ -185,14 +185,14 @@ function groupsOptions(values: Values): Pick<GroupsOptions, "minutes" | "lineups
   const { workload, minutes = "10", members = defaultMembers } = values;
   if (workload !== "groups") throw new UsageError(`--workload ${workload}: expected groups`);
   const names = [...faultOptions, "upgrade-from"] as const;
-  refuse(values, { names, reason: "does not go together with --workload groups" });
+  refuse(values, { names, reason: "cannot be combined with --workload groups" });
   const lineups = members.split(",").map((lineup) => lineup.split("+").map(parseMemberClient));
   for (const index of lineups.keys()) {
     const together = lineups.slice(index, index + 2).flat();
     if (!together.includes("kafkajs") || !together.includes("confluent-kafka")) continue;
     throw new UsageError(
       `--members ${members}: kafkajs and confluent-kafka have no assignor in common; ` +
-        "take confluent-kafka-848, or put another lineup between them",
+        "use confluent-kafka-848, or put another lineup between them",
     );
   }
   return { minutes: parseMinutes(minutes), lineups };
@@ -201,7 +201,7 @@ function groupsOptions(values: Values): Pick<GroupsOptions, "minutes" | "lineups
 function parseMemberClient(text: string): MemberClient {
   const client = memberClients.find((name) => name === text);
   if (client !== undefined) return client;
-  throw new UsageError(`--members: there is no "${text}", only ${memberClients.join(", ")}`);
+  throw new UsageError(`--members: unknown client "${text}"; expected ${memberClients.join(", ")}`);
 }
 
 function parseClient(text: string): GeneratorName {
@@ -216,7 +216,7 @@ function parseFaults(text: string): readonly string[] {
   const unknown = names.find((name) => !faultNames.includes(name));
   if (unknown === undefined) return names;
   const allowed = [...faultNames, "all", "none"].join(", ");
-  throw new UsageError(`--faults ${text}: there is no "${unknown}", only ${allowed}`);
+  throw new UsageError(`--faults ${text}: unknown fault "${unknown}"; expected ${allowed}`);
 }
 
 function isTarget(text: string): text is Target {

@@ -16,7 +16,7 @@ export interface ReaderOptions {
 
 type Batch = ConsumedBatch<ConsumedRecord<Uint8Array, string>>;
 
-/** Reads all partitions from their start to where they end now. */
+/** Reads all partitions from their start to their current end, and records what it reads. */
 export async function readEverything(options: ReaderOptions): Promise<void> {
   await using client = new Client({ bootstrap: options.bootstrap, clientId: options.name });
   const consumer = client.consumer({ from: "earliest", stopAtEnd: true });
@@ -29,8 +29,8 @@ export async function readEverything(options: ReaderOptions): Promise<void> {
 const pauseAfterErrorMs = 200;
 
 /**
- * Reads along while nodes are killed: what it is given then, the readers at the end must be given
- * again, at the same offsets (I24). Where reading fails it goes on from the same position.
+ * Consumes the topic while faults are injected. The final readers must find every record that this
+ * reader saw, at the same offset (I24). After an error it resumes from the same position.
  */
 export class TailReader {
   readonly #options: ReaderOptions;
@@ -45,7 +45,7 @@ export class TailReader {
     this.#next = Array.from({ length: options.partitions }, () => 0);
   }
 
-  /** How often reading failed and began anew. */
+  /** The number of times that the reader restarted after an error. */
   get restarts(): number {
     return this.#restarts;
   }
@@ -69,7 +69,7 @@ export class TailReader {
         await this.#read(this.#consumer);
       } catch (error) {
         this.#restarts++;
-        const what = `${name} begins anew: ${(error as Error).message}`;
+        const what = `${name} restarts: ${(error as Error).message}`;
         history.write({ kind: "fault", atMs: clock.now(), what });
         await sleep(pauseAfterErrorMs);
       }

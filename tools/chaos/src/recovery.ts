@@ -1,4 +1,4 @@
-/** A record that was acknowledged, and when it was handed to its producer. */
+/** An acknowledged record, with the time at which it was passed to the producer. */
 export interface Delivery {
   readonly partition: number;
   readonly sentAtMs: number;
@@ -6,9 +6,9 @@ export interface Delivery {
 }
 
 /**
- * Waits, after a fault, until each affected partition takes records again. Only a record that was
- * handed over after the fault counts: the acknowledgement of an earlier one may have been on its
- * way when the process died, and would make every failover look instant.
+ * Measures how long the affected partitions take to accept writes after a fault. Only records sent
+ * after the fault count. The acknowledgement of an earlier record may already have been in flight,
+ * and would make the failover look instantaneous.
  */
 export class Recovery {
   /** When the fault happened. */
@@ -27,7 +27,7 @@ export class Recovery {
     if (this.#waiting.size === 0) this.#done.resolve(acknowledgedAtMs - this.sinceMs);
   }
 
-  /** Milliseconds from the fault until all affected partitions took one; null after `maxMs`. */
+  /** Returns the ms from the fault until all partitions accepted a write, or null after `maxMs`. */
   async within(maxMs: number): Promise<number | null> {
     const late = Promise.withResolvers<null>();
     const timer = setTimeout(() => late.resolve(null), maxMs);
@@ -36,7 +36,7 @@ export class Recovery {
     return result;
   }
 
-  /** Partitions that have not taken a record yet. */
+  /** The partitions that have not accepted a write yet. */
   get waiting(): readonly number[] {
     return [...this.#waiting].sort((a, b) => a - b);
   }

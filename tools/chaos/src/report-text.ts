@@ -2,19 +2,19 @@ import type { Verdict } from "@sordini/sim";
 import type { Figures } from "./figures.ts";
 import type { LoadOutcome } from "./load-run.ts";
 
-/** What the reports of all runs say. */
+/** The fields that the reports of all runs share. */
 export interface LoadReport extends Omit<Figures, "kills" | "failoverP50Ms" | "failoverP99Ms"> {
   readonly sent: number;
-  /** Records whose delivery was given up; they may or may not be there. */
+  /** The number of records whose delivery failed. They may or may not have been stored. */
   readonly failed: number;
-  /** Sentences; empty when all is well. */
+  /** One message per violation. Empty if all checks passed. */
   readonly violations: readonly string[];
 }
 
-/** Of runs that measure failovers. */
+/** The report of a run that measures failovers. */
 export interface CommonReport extends LoadReport, Figures {}
 
-/** For a run in which a majority is always up, so that no send may fail. */
+/** Builds the report of a run that always keeps a majority up, so a failed send is a violation. */
 export function loadReportOf(outcome: LoadOutcome, verdict: Verdict): LoadReport {
   const { sent, failed, lastFailure, startMs } = outcome;
   const { acknowledged, read, lost, reordered, duplicated } = verdict;
@@ -25,7 +25,7 @@ export function loadReportOf(outcome: LoadOutcome, verdict: Verdict): LoadReport
 
 export type Row = readonly [name: string, value: string];
 
-/** A report for people: what all runs count, the rows of this kind of run, and the verdict. */
+/** Formats a report for the terminal: the common rows, then `rows`, then the verdict. */
 export function describeRun(report: LoadReport, rows: readonly Row[]): string {
   const { violations } = report;
   const failed = report.failed === 0 ? "" : `, ${report.failed} failed`;
@@ -40,23 +40,23 @@ export function describeRun(report: LoadReport, rows: readonly Row[]): string {
     "",
     ...[...common, ...rows].map(([name, value]) => `  ${name.padEnd(16)}${value}`),
     "",
-    violations.length === 0 ? "Every promise was kept." : "Promises were broken:",
+    violations.length === 0 ? "All checks passed." : "Checks failed:",
     ...violations.map((text) => `  ${text}`),
   ].join("\n");
 }
 
-/** A run that did not come to its end proves nothing. */
+/** Returns violations for a run that did not finish, because such a run proves nothing. */
 export function violationsOfEnd(outcome: {
-  /** Why the faults ended early; null when they did not. */
+  /** The error that ended fault injection early, or null. */
   readonly stoppedBy: string | null;
-  /** Why not everything could be read; null when it could. */
+  /** The error that prevented reading all records back, or null. */
   readonly unreadBecause: string | null;
 }): string[] {
   const { stoppedBy, unreadBecause } = outcome;
   const violations: string[] = [];
   if (stoppedBy !== null) violations.push(`the run ended early: ${stoppedBy}`);
   if (unreadBecause !== null) {
-    violations.push(`not everything could be read, so losses are not proven: ${unreadBecause}`);
+    violations.push(`the final read failed, so records reported as lost may exist: ${unreadBecause}`);
   }
   return violations;
 }
@@ -69,6 +69,6 @@ export function violationsOfHistory({
   const texts = violations.map(({ checker, text }) => `${checker}: ${text}`);
   const more = violationCount - violations.length;
   if (more > 0) texts.push(`and ${more} more`);
-  if (acknowledged === 0) texts.push("nothing was acknowledged at all");
+  if (acknowledged === 0) texts.push("no record was acknowledged");
   return texts;
 }

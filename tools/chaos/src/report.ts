@@ -14,10 +14,10 @@ export interface ChaosReport extends CommonReport {
   readonly target: ChaosOptions["target"];
   readonly seed: number;
   readonly durability: ChaosOptions["durability"];
-  /** Start of the killed processes to full ISRs. */
+  /** The time from restarting the killed nodes until all ISRs are full. */
   readonly rejoinP50Ms: number | null;
   readonly rejoinP99Ms: number | null;
-  /** How often the reader that reads along had to begin anew. */
+  /** The number of times that the tail reader restarted after an error. */
   readonly tailRestarts: number;
   readonly durationMs: number;
   readonly historyPath: string;
@@ -34,7 +34,7 @@ export function reportOf(outcome: ChaosOutcome, verdict: Verdict): ChaosReport {
   const failovers = kills.map(({ failoverMs }) => failoverMs);
   const rejoins = kills.map(({ rejoinMs }) => rejoinMs);
   return {
-    ...{ acknowledged, read, lost, reordered, duplicated, kills: kills.length, startMs },
+     acknowledged, read, lost, reordered, duplicated, kills: kills.length, startMs,
     failoverP50Ms: percentile(failovers, 0.5),
     failoverP99Ms: percentile(failovers, 0.99),
     rejoinP50Ms: percentile(rejoins, 0.5),
@@ -42,29 +42,29 @@ export function reportOf(outcome: ChaosOutcome, verdict: Verdict): ChaosReport {
     target: options.target,
     seed: options.seed,
     durability: options.durability,
-    ...{ sent, failed, tailRestarts, durationMs, historyPath },
+     sent, failed, tailRestarts, durationMs, historyPath,
     violations: [...violationsOfRun(outcome), ...violationsOfHistory(verdict)],
   };
 }
 
-/** A run that did not do what it was to do proves nothing. */
+/** Returns violations for a run that did not do its job, because such a run proves nothing. */
 function violationsOfRun(outcome: ChaosOutcome): string[] {
   const { options, kills, failed, lastFailure } = outcome;
   const violations = violationsOfEnd(outcome);
   if (kills.length < options.kills) {
-    violations.push(`${kills.length} of ${options.kills} kills were injected and survived`);
+    violations.push(`only ${kills.length} of ${options.kills} kills were completed`);
   }
   for (const [index, { acknowledgedBefore }] of kills.entries()) {
     if (acknowledgedBefore > 0) continue;
     violations.push(`no progress: nothing was acknowledged before kill ${index + 1}`);
   }
   if (options.target === "controller" && failed > 0) {
-    violations.push(`${failed} sends failed, though only controllers died: ${lastFailure}`);
+    violations.push(`${failed} sends failed although only controllers were killed: ${lastFailure}`);
   }
   return violations;
 }
 
-/** The report for people. */
+/** Formats the report for the terminal. */
 export function describeReport(report: ChaosReport): string {
   const ms = (p50: number | null, p99: number | null): string =>
     p50 === null ? "-" : `p50 ${p50} ms, p99 ${p99} ms`;

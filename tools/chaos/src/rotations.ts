@@ -1,4 +1,4 @@
-/** `count` bootstrap strings over the same addresses, each with another one first. */
+/** Returns `count` rotations of a bootstrap list, so that clients start at different brokers. */
 export function rotations(bootstrap: string, count: number): string[] {
   const addresses = bootstrap.split(",");
   return Array.from({ length: count }, (_, index) => {

@@ -1,4 +1,4 @@
-/** Milliseconds since it was made, to a tenth: what the lines of a history need. */
+/** Measures the time since the start of a run, in milliseconds rounded to one decimal. */
 export class RunClock {
   readonly #beganMs = performance.now();
 

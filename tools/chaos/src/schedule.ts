@@ -1,19 +1,19 @@
 import { Chance } from "@sordini/sim";
 import type { FaultKind } from "./faults/fault.ts";
 
-/** One fault of an episode, before anybody knows whom it will hit. */
+/** One fault of an episode, before its victims are chosen. */
 export interface PlannedFault {
   readonly kind: FaultKind;
-  /** From the beginning of the episode. */
+  /** The delay from the start of the episode. */
   readonly afterMs: number;
   readonly holdMs: number;
-  /** For the choice of victims. */
+  /** The seed for choosing the victims. */
   readonly seed: number;
 }
 
-/** Faults that overlap; the cluster heals before the next episode. */
+/** A set of overlapping faults. The cluster recovers fully before the next episode. */
 export interface Episode {
-  /** Healthy time before it. */
+  /** The fault-free time before the episode. */
   readonly calmMs: number;
   readonly faults: readonly PlannedFault[];
 }
@@ -24,9 +24,9 @@ const faultsMax = 3;
 const nodeFaultsMax = 2;
 
 /**
- * Which faults come when, without end. The same seed and kinds give the same schedule, whatever the
- * cluster does. Each kind comes first in an episode once before any does again; every other episode
- * has company for it (rules learned, 1: single faults find little).
+ * Yields an endless schedule of episodes, which depends only on the seed and the fault kinds. Each
+ * kind starts an episode once before any kind repeats. Half of the episodes add further faults,
+ * because single faults find few bugs.
  */
 export function* schedule(seed: number, kinds: readonly FaultKind[]): Generator<Episode, never> {
   const chance = new Chance(seed);
@@ -60,7 +60,7 @@ function withCompany(first: FaultKind, { kinds, chance }: Choice): FaultKind[] {
   return together;
 }
 
-/** Whether `kind` can be added: no node is taken hold of twice, and one is left. */
+/** Returns true if `kind` can be added without targeting a node twice or using up all nodes. */
 function combines(together: readonly FaultKind[], kind: FaultKind): boolean {
   if (together.includes(kind)) return false;
   if (kind.reach === "links") return true;
@@ -69,7 +69,7 @@ function combines(together: readonly FaultKind[], kind: FaultKind): boolean {
   return onNodes.length < nodeFaultsMax && onNodes.every(({ reach }) => reach === "node");
 }
 
-/** Short ones as often as long ones: evenly over the orders of magnitude. */
+/** Draws a duration log-uniformly, so that short faults are as common as long ones. */
 function drawHold({ holdMs: { min, max } }: FaultKind, chance: Chance): number {
   if (min === 0) return max === 0 ? 0 : chance.between(min, max);
   return Math.round(min * (max / min) ** chance.within(0, 1));

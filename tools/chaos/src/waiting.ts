@@ -4,14 +4,14 @@ import { SordiniError } from "@sordini/client";
 const pollMs = 25;
 
 export interface Wait {
-  /** What is waited for, for the message: "node 2 is in every ISR". */
+  /** The condition, for the timeout message. An example is "node 2 is in every ISR". */
   readonly what: string;
   readonly maxMs: number;
 }
 
 /**
- * Polls until `holds`. Errors that may pass, as they do while a cluster fails over, are waited out.
- * Throws after `maxMs`, with the last of them.
+ * Polls until `holds` returns true, ignoring retriable errors such as those of a failover. Throws
+ * after `maxMs`, with the last such error in the message.
  */
 export async function until(wait: Wait, holds: () => Promise<boolean>): Promise<void> {
   const deadlineMs = performance.now() + wait.maxMs;
@@ -26,10 +26,10 @@ export async function until(wait: Wait, holds: () => Promise<boolean>): Promise<
     await sleep(pollMs);
   }
   const reason = last === undefined ? "" : `; the last error was: ${last.message}`;
-  throw new Error(`after ${wait.maxMs} ms it is still not so that ${wait.what}${reason}`);
+  throw new Error(`Timed out after ${wait.maxMs} ms waiting until ${wait.what}${reason}`);
 }
 
-/** Why `work` did not come to its end; null when it did. */
+/** Runs `work`, and returns its error message, or null if it succeeded. */
 export async function reasonOf(work: () => Promise<void>): Promise<string | null> {
   try {
     await work();

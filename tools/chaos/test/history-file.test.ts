@@ -20,7 +20,7 @@ test("what was written is judged, block after block", async () => {
   history.close();
   expect(readFileSync(history.path, "utf8").split("\n")).toHaveLength(3 * records + 1);
   expect(await judgeFile(history.path)).toMatchObject({
-    ...{ acknowledged: records, read: records - 1, lost: 1 },
+     acknowledged: records, read: records - 1, lost: 1,
     violations: [{ text: "record 17 was acknowledged at 0/17 and was never read" }],
   });
 });

@@ -9,16 +9,15 @@ function parse(line: string) {
 
 test("defaults of a run kill by kill", () => {
   expect(parse("")).toMatchObject({
-    ...{ mode: "kills", json: false, help: false },
+     mode: "kills", json: false, help: false,
     options: {
-      ...{
+      
         kills: 10,
         target: "random",
         recordsPerSecond: 1000,
         durability: "fsync",
         client: "sordini",
-      },
-      ...{ historyPath: null, seed: expect.any(Number) },
+       historyPath: null, seed: expect.any(Number),
     },
   });
 });
@@ -26,16 +25,15 @@ test("defaults of a run kill by kill", () => {
 test("everything given", () => {
   const line = "--kills 3 --target all --rate 50 --seed 0 --page-cache --history h.jsonl --json";
   expect(parse(line)).toEqual({
-    ...{ mode: "kills", json: true, help: false },
+     mode: "kills", json: true, help: false,
     options: {
-      ...{
+      
         kills: 3,
         target: "all",
         recordsPerSecond: 50,
         seed: 0,
         durability: "page-cache",
         client: "sordini",
-      },
       historyPath: "h.jsonl",
     },
   });
@@ -45,8 +43,8 @@ test("defaults of a run by the clock", () => {
   expect(parse("--minutes 20")).toMatchObject({
     mode: "timed",
     options: {
-      ...{ minutes: 20, faults: ["kill", "pause", "partition"], recordsPerSecond: 1000 },
-      ...{ durability: "fsync", client: "sordini", historyPath: null, reportPath: null },
+       minutes: 20, faults: ["kill", "pause", "partition"], recordsPerSecond: 1000,
+       durability: "fsync", client: "sordini", historyPath: null, reportPath: null,
     },
   });
 });

@@ -5,23 +5,22 @@ import type { Kill } from "../src/nemesis.ts";
 import { type ChaosOutcome, describeReport, reportOf } from "../src/report.ts";
 
 const kill: Kill = {
-  ...{ nodeIds: [1], affected: [0], acknowledgedBefore: 5, failoverMs: 120.4, rejoinMs: 400 },
+   nodeIds: [1], affected: [0], acknowledgedBefore: 5, failoverMs: 120.4, rejoinMs: 400,
 };
 
 const goodRun: ChaosOutcome = {
   options: {
-    ...{
+    
       kills: 1,
       target: "controller",
       recordsPerSecond: 10,
       seed: 1,
       durability: "fsync",
       client: "sordini",
-    },
     historyPath: null,
   },
-  ...{ kills: [kill], startMs: 300, durationMs: 9, sent: 1, failed: 0, lastFailure: "" },
-  ...{ tailRestarts: 0, historyPath: "h.jsonl", stoppedBy: null, unreadBecause: null },
+   kills: [kill], startMs: 300, durationMs: 9, sent: 1, failed: 0, lastFailure: "",
+   tailRestarts: 0, historyPath: "h.jsonl", stoppedBy: null, unreadBecause: null,
 };
 
 const goodHistory = checkHistory([
@@ -37,8 +36,8 @@ function violations(changes: Partial<ChaosOutcome>): readonly string[] {
 test("a good run", () => {
   const report = reportOf(goodRun, goodHistory);
   expect(report).toMatchObject({
-    ...{ acknowledged: 1, read: 1, lost: 0, reordered: 0, duplicated: 0, kills: 1 },
-    ...{ startMs: 300, failoverP50Ms: 120, failoverP99Ms: 120, violations: [] },
+     acknowledged: 1, read: 1, lost: 0, reordered: 0, duplicated: 0, kills: 1,
+     startMs: 300, failoverP50Ms: 120, failoverP99Ms: 120, violations: [],
   });
   expect(describeReport(report)).toContain("Every promise was kept.");
 });

@@ -6,26 +6,27 @@ import { promisify } from "node:util";
 
 const run = promisify(execFile);
 
-/** A node's journal takes 256 MiB of it; the image is sparse, so an empty disk costs nothing. */
+/** The size of each disk. The journal uses 256 MiB. The image is sparse, so free space is free. */
 const sizeBytes = 1 << 30;
 /**
- * What nobody synced is lost for certain: metadata leaves the page cache rarely by itself, and a
- * file that replaces another one is not synced out of kindness.
+ * These options make the loss of unsynced data reliable. `commit=600` stops ext4 from writing back
+ * metadata every few seconds, and `noauto_da_alloc` stops it from implicitly syncing a file that
+ * replaces another.
  */
 const mountOptions = "commit=600,noauto_da_alloc";
 const copyAttemptsMax = 5;
 const fillerName = "filler";
 const markText = "written just before the power was lost";
 
-/** What a power loss did to two marks that were written just before it. */
+/** What a power loss did to the two marker files that were written just before it. */
 export interface PowerLoss {
-  /** A file that was not synced has lost its content: the page cache is really gone. */
+  /** True if the unsynced file lost its content, which proves that the page cache was dropped. */
   readonly lostUnsynced: boolean;
-  /** A file that was synced is still there. */
+  /** True if the synced file survived. */
   readonly keptSynced: boolean;
 }
 
-/** A disk of one node: an ext4 file system of its own in an image file. */
+/** The disk of one node: an ext4 file system in an image file, mounted through a loop device. */
 export class LoopDisk {
   readonly mountPoint: string;
   #image: string;
@@ -37,7 +38,7 @@ export class LoopDisk {
     this.mountPoint = mountPoint;
   }
 
-  /** Makes the file system and mounts it. Throws where that is not allowed. */
+  /** Creates and mounts the file system. Throws if the process lacks the privileges. */
   async create(): Promise<void> {
     await writeFile(this.#image, "");
     await truncate(this.#image, sizeBytes);
@@ -46,11 +47,11 @@ export class LoopDisk {
     await this.#mount();
   }
 
-  /** Leaves no byte free; resolves to the bytes that it took. */
+  /** Fills the disk completely, and returns the size of the filler file in bytes. */
   async fill(): Promise<number> {
     const path = join(this.mountPoint, fillerName);
     const { bavail, bsize } = await statfs(this.mountPoint);
-    // Reserved, not written. The rest is found by writing until the disk says no.
+    // `fallocate` reserves most of the space quickly. Writes then use up the rest until ENOSPC.
     await run("fallocate", ["-l", String(Math.max(bsize, (bavail - 64) * bsize)), path]);
     const file = await open(path, "a");
     try {
@@ -67,7 +68,7 @@ export class LoopDisk {
     await rm(join(this.mountPoint, fillerName), { force: true });
   }
 
-  /** To be called just before the processes are killed whose machine loses power. */
+  /** Writes one synced and one unsynced marker file. Call it just before killing the node. */
   async mark(): Promise<void> {
     const { synced: syncedPath, unsynced } = this.#marks;
     const synced = await open(syncedPath, "w");
@@ -81,8 +82,8 @@ export class LoopDisk {
   }
 
   /**
-   * What a power loss leaves (F14): the image as it is, copied before the file system can write
-   * what it still has in memory, takes the place of the disk. No process may have files open there.
+   * Simulates a power loss (F14). Copies the image before the file system can write back its dirty
+   * pages, and mounts the copy instead of the original. No process may have files open on the disk.
    */
   async losePower(): Promise<PowerLoss> {
     const marks = this.#marks;
@@ -102,7 +103,7 @@ export class LoopDisk {
     return loss;
   }
 
-  /** New names for each power loss, so that no older mark is taken for it. */
+  /** The marker paths differ for each power loss, so that an old marker is never misread. */
   get #marks(): { readonly synced: string; readonly unsynced: string } {
     const path = (name: string): string => join(this.mountPoint, `${name}.${this.#generation}`);
     return { synced: path("synced"), unsynced: path("unsynced") };
@@ -127,7 +128,7 @@ export class LoopDisk {
     }
   }
 
-  /** The kernel may write back a page at any time: a copy during which it did is thrown away. */
+  /** Copies the image. The kernel may write back pages at any time; if it did, this retries. */
   async #copyAtRest(copy: string): Promise<void> {
     for (let attempt = 0; attempt < copyAttemptsMax; attempt++) {
       const before = this.#writesUntilNow();
@@ -144,7 +145,7 @@ export class LoopDisk {
   }
 }
 
-/** Why disks of their own are not possible here; null when they are. Tries it in `folder`. */
+/** Tries to mount a loop disk in `directory`. Returns why that failed, or null on success. */
 export async function whyNoLoopDisks(folder: string): Promise<string | null> {
   const place = join(folder, "trial");
   const disk = new LoopDisk({ image: `${place}.img`, mountPoint: place });
@@ -154,7 +155,7 @@ export async function whyNoLoopDisks(folder: string): Promise<string | null> {
     return null;
   } catch (error) {
     const [line] = (error as Error).message.trim().split("\n").slice(-1);
-    return `a loop device cannot be mounted here: ${line}`;
+    return `cannot mount a loop device: ${line}`;
   } finally {
     await rm(`${place}.img`, { force: true });
     await rm(place, { recursive: true, force: true });

@@ -32,9 +32,9 @@ export const faultKinds: readonly FaultKind[] = [
 
 export const faultNames: readonly string[] = faultKinds.map(({ name }) => name);
 
-/** Throws for a name that is none: options are checked before. */
+/** Returns the fault with this name. Throws if there is none; option parsing rules that out. */
 export function faultKind(name: string): FaultKind {
   const found = faultKinds.find((kind) => kind.name === name);
-  if (found === undefined) throw new Error(`there is no fault named ${name}`);
+  if (found === undefined) throw new Error(`Unknown fault "${name}"`);
   return found;
 }

@@ -17,18 +17,18 @@ import { affectedBy, pickVictim } from "./victims.ts";
 
 const metadataFolder = "__cluster_metadata-0";
 
-/** What is done to one file of a stopped node. */
+/** The kinds of corruption that can be applied to one file of a stopped node. */
 const injuries = ["segment bit", "segment tail", "index", "metadata bit"] as const;
 type Injury = (typeof injuries)[number];
 
 /**
- * F15: files of one stopped node are damaged, as many as one replica may lose: the others have it
- * all. Vote and identity of a controller are spared, since a voter without them has to be replaced
- * by an operator (I13, I14).
+ * Corrupts one file of a stopped node (F15). The other replicas still have all the data. The fault
+ * never touches a controller's vote or identity, because an operator has to replace a voter that
+ * has lost them (I13, I14).
  */
 export const damage: FaultKind = {
   name: "damage",
-  what: "a file of one stopped node damaged: segment, index or metadata log",
+  what: "corrupt a segment, an index or the metadata log of a stopped node",
   reach: "node",
   holdMs: { min: 200, max: 3000 },
   needs: [],
@@ -40,7 +40,7 @@ export const damage: FaultKind = {
       .map(({ partition }) => partition);
     let done: string | null = null;
     return {
-      text: `damaged files on node ${nodeId} (${as})`,
+      text: `corrupt a file on node ${nodeId} (${as})`,
       nodeIds: [nodeId],
       affected: affectedBy([nodeId], stage.partitions),
       async inject() {
@@ -49,7 +49,7 @@ export const damage: FaultKind = {
       },
       async heal() {
         await startNode(node);
-        if (done === null) throw new FaultMissed(`node ${nodeId} had no file to damage`);
+        if (done === null) throw new FaultMissed(`node ${nodeId} had no file to corrupt`);
         return done;
       },
     };
@@ -59,13 +59,13 @@ export const damage: FaultKind = {
 export interface Patient {
   readonly dataDirectory: string;
   /**
-   * Partitions that the node leads when all is well. Only their bits are flipped, since rot is
-   * found where it is read, and the readers at the end read from leaders.
+   * The partitions for which this node is the preferred leader. Bits are flipped only in these,
+   * because corruption is detected on read, and the final readers fetch from leaders.
    */
   readonly preferred: readonly number[];
 }
 
-/** Returns what was done; null when there was nothing to damage. Exported for its test. */
+/** Corrupts one file and returns a description, or null if there is no suitable file. */
 export function injure(patient: Patient, chance: Chance): string | null {
   const { dataDirectory } = patient;
   const possible = injuries
@@ -83,7 +83,7 @@ export function injure(patient: Patient, chance: Chance): string | null {
     case "segment tail": {
       const keptBytes = chance.between(0, sizeBytes - 1);
       truncateSync(path, keptBytes);
-      return `${name} cut from ${sizeBytes} to ${keptBytes} bytes`;
+      return `${name} truncated from ${sizeBytes} to ${keptBytes} bytes`;
     }
     case "segment bit":
     case "metadata bit": {

@@ -7,58 +7,59 @@ import type { LoopDisk } from "../disks/loop-disk.ts";
 import type { Network } from "../network/network.ts";
 
 /**
- * What a fault takes hold of, and so how it combines: `node` with one on another node and with any
- * on links, `cluster` with those on links only.
+ * What a fault acts on, which decides what it may overlap with. A `node` fault may overlap with a
+ * fault on another node. Any fault may overlap with `links` faults.
  */
 export type Reach = "node" | "cluster" | "links";
 
 /**
- * What a fault needs: a disk of its own for each node (root and loop devices); Linux's /proc, which
- * says whose a connection is and whether a process stands still; or the durability that promises to
- * survive it.
+ * What a fault requires:
+ * - `disks`: a separate disk for each node, which needs root and loop devices.
+ * - `procfs`: Linux's /proc, which shows the owner of a connection and the state of a process.
+ * - `fsync`: fsync durability, because page-cache durability does not survive the fault.
  */
 export type Need = "disks" | "procfs" | "fsync";
 
-/** One way to hurt a cluster. */
+/** A kind of fault that can be injected into a cluster. */
 export interface FaultKind {
   readonly name: string;
-  /** For --help and the report. */
+  /** A description for --help and the report. */
   readonly what: string;
   readonly reach: Reach;
-  /** How long one lasts. */
+  /** The range of the fault's duration. */
   readonly holdMs: { readonly min: number; readonly max: number };
   readonly needs: readonly Need[];
-  /** Chooses whom to hurt; harms nobody yet. The same dice choose the same. */
+  /** Chooses the victims without injecting anything yet. The same seed makes the same choice. */
   aim(stage: Stage, chance: Chance): Shot;
 }
 
-/** The cluster as it was when the faults of an episode were aimed. */
+/** The state of the cluster at the start of an episode. */
 export interface Stage {
   readonly cluster: Cluster;
   readonly network: Network;
-  /** By node id; empty unless a fault of the run needs them. */
+  /** The disks by node id. Empty unless a fault of this run needs them. */
   readonly disks: ReadonlyMap<number, LoopDisk>;
   readonly view: ClusterView;
   readonly partitions: readonly PartitionDescription[];
   readonly controllerId: number;
-  /** Nodes that no other fault of the episode has taken hold of. */
+  /** The nodes that no other fault of the episode targets. */
   readonly freeNodeIds: readonly number[];
 }
 
-/** A fault with its victims. */
+/** A fault whose victims have been chosen. */
 export interface Shot {
-  /** "kill -9 node 2, a leader". */
+  /** A description such as "kill -9 node 2 (a leader)". */
   readonly text: string;
-  /** Nodes that it takes hold of; none for faults on links. */
+  /** The nodes that the fault targets. Empty for faults on links. */
   readonly nodeIds: readonly number[];
-  /** Partitions that may have to do without records for a while. */
+  /** The partitions that may be unavailable for a while. */
   readonly affected: readonly number[];
   inject(): Promise<void>;
-  /** Undoes it; resolves to the proof that it had really happened. Throws FaultMissed. */
+  /** Undoes the fault, and returns evidence that it took effect. Throws FaultMissed if not. */
   heal(): Promise<string>;
 }
 
-/** The fault did not happen: a run that counts it would prove nothing. */
+/** Thrown when a fault had no effect. A run that counted such a fault would prove nothing. */
 export class FaultMissed extends Error {
   override readonly name = "FaultMissed";
 }
@@ -67,8 +68,9 @@ const biteMsMax = 10_000;
 const lookMs = 20;
 
 /**
- * A fault on links hurts only whom it meets: it stays until `amount` has grown, 10 s at most.
- * Resolves to the growth, 0 when there was none.
+ * Waits up to 10 s for the counter `amount` to exceed `before`, and returns the increase (0 on a
+ * timeout). A fault on a link has no effect until traffic crosses that link, so it must stay in
+ * place until then.
  */
 export async function untilItBites(before: number, amount: () => number): Promise<number> {
   const deadlineMs = performance.now() + biteMsMax;
@@ -78,11 +80,11 @@ export async function untilItBites(before: number, amount: () => number): Promis
 
 const startMsMax = 60_000;
 
-/** Starts a node and waits until it serves; throws when that takes too long. */
+/** Starts a node and waits until it is serving. Throws on a timeout. */
 export async function startNode(node: NodeProcess): Promise<void> {
   const { promise: late, reject } = Promise.withResolvers<never>();
   const timer = setTimeout(() => {
-    reject(new Error(`node ${node.nodeId} does not serve ${startMsMax} ms after its start`));
+    reject(new Error(`Node ${node.nodeId} did not start serving within ${startMsMax} ms`));
   }, startMsMax);
   try {
     await Promise.race([node.start(), late]);

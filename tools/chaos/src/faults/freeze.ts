@@ -3,7 +3,7 @@ import type { NodeProcess } from "@sordini/testing";
 import { FaultMissed } from "./fault.ts";
 import { nodeNames } from "./victims.ts";
 
-/** Stops processes without ending them, and proves by their state that they stood still. */
+/** Pauses processes with SIGSTOP, and checks their state to prove that they were paused. */
 export class Freeze {
   readonly #nodes: readonly NodeProcess[];
 
@@ -15,19 +15,19 @@ export class Freeze {
     for (const node of this.#nodes) node.signal("SIGSTOP");
   }
 
-  /** Resolves to the proof; throws FaultMissed when one of them ran on. */
+  /** Resumes the processes and returns the evidence. Throws FaultMissed if one was not paused. */
   async end(): Promise<string> {
     const states = await Promise.all(this.#nodes.map(stateOf));
     for (const node of this.#nodes) node.signal("SIGCONT");
     if (states.some((state) => state !== "T")) {
       const who = nodeNames(this.#nodes.map(({ nodeId }) => nodeId));
-      throw new FaultMissed(`${who} did not stand still: process state ${states.join(", ")}`);
+      throw new FaultMissed(`${who} did not pause: process state ${states.join(", ")}`);
     }
     return `process state ${states.join(", ")} until SIGCONT`;
   }
 }
 
-/** One letter, as ps shows it: T is stopped. Linux only. */
+/** Returns the one-letter process state that `ps` shows; T means stopped. Linux only. */
 async function stateOf(node: NodeProcess): Promise<string> {
   if (node.pid === undefined) return "ended";
   const text = await readFile(`/proc/${node.pid}/stat`, "latin1");

@@ -5,13 +5,13 @@ import { FaultMissed, startNode } from "./fault.ts";
 import { affectedBy, pickVictim } from "./victims.ts";
 
 /**
- * F11: no byte is free on a node's disk. The log directory takes nothing any more from the first
- * write that fails on (I26). With room again the node starts anew by itself (docs/adr/0018);
- * healing restarts the process all the same, so that a run does not wait for that.
+ * Fills a node's disk (F11). The log directory rejects all writes after the first failed one (I26).
+ * The node would restart by itself once space is free (docs/adr/0018), but `heal` restarts the
+ * process so that the run does not have to wait.
  */
 export const fullDisk: FaultKind = {
   name: "full-disk",
-  what: "no space left on the disk of one node",
+  what: "fill the disk of one node",
   reach: "node",
   holdMs: { min: 3000, max: 10_000 },
   needs: ["disks"],
@@ -26,7 +26,7 @@ export const fullDisk: FaultKind = {
       nodeIds: [nodeId],
       affected: affectedBy([nodeId], stage.partitions),
       async inject() {
-        if (disk === undefined) throw new FaultMissed(`node ${nodeId} has no disk of its own`);
+        if (disk === undefined) throw new FaultMissed(`node ${nodeId} has no separate disk`);
         logStart = statSync(node.logFile).size;
         filledBytes = await disk.fill();
       },
@@ -35,14 +35,14 @@ export const fullDisk: FaultKind = {
         await disk?.free();
         await node.stop();
         await startNode(node);
-        if (words === undefined) throw new FaultMissed(`node ${nodeId} did not notice`);
-        return `${filledBytes} bytes taken; node ${nodeId} said: ${words}`;
+        if (words === undefined) throw new FaultMissed(`node ${nodeId} did not log ENOSPC`);
+        return `filled ${filledBytes} bytes; node ${nodeId} logged: ${words}`;
       },
     };
   },
 };
 
-/** The first line of the node's log, behind a position, that speaks of a full disk. */
+/** Returns the first log line after byte position `from` that mentions a full disk. */
 function complaintOf({ logFile }: NodeProcess, from: number): string | undefined {
   const lines = readFileSync(logFile).subarray(from).toString().split("\n");
   return lines.find((line) => /ENOSPC|no space/i.test(line))?.slice(0, 300);

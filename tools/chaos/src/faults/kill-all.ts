@@ -1,10 +1,10 @@
 import type { FaultKind } from "./fault.ts";
 import { FaultMissed, startNode } from "./fault.ts";
 
-/** F1 for everybody at once: the page cache survives, everything in memory is gone. */
+/** Kills all nodes at the same time (F1). Process memory is lost, but the page cache survives. */
 export const killAll: FaultKind = {
   name: "kill-all",
-  what: "SIGKILL of the whole cluster at once",
+  what: "SIGKILL all nodes at the same time",
   reach: "cluster",
   holdMs: { min: 100, max: 2000 },
   needs: [],
@@ -12,7 +12,7 @@ export const killAll: FaultKind = {
     const { nodes } = cluster;
     let killed: (number | undefined)[] = [];
     return {
-      text: "kill -9 of every node",
+      text: "kill -9 all nodes",
       nodeIds: nodes.map(({ nodeId }) => nodeId),
       affected: partitions.map(({ partition }) => partition),
       async inject() {
@@ -20,9 +20,9 @@ export const killAll: FaultKind = {
         await Promise.all(nodes.map((node) => node.kill()));
       },
       async heal() {
-        if (killed.includes(undefined)) throw new FaultMissed("a node was down already");
+        if (killed.includes(undefined)) throw new FaultMissed("a node was already down");
         await Promise.all(nodes.map(startNode));
-        return `processes ${killed.join(", ")} ended`;
+        return `processes ${killed.join(", ")} exited`;
       },
     };
   },

@@ -2,10 +2,10 @@ import type { FaultKind } from "./fault.ts";
 import { FaultMissed, startNode } from "./fault.ts";
 import { affectedBy, pickVictim } from "./victims.ts";
 
-/** F1: a process dies without a last word and comes back later. */
+/** Kills one node with SIGKILL and restarts it later (F1). */
 export const kill: FaultKind = {
   name: "kill",
-  what: "SIGKILL of a leader, a follower, the controller or any node",
+  what: "SIGKILL a leader, a follower, the controller or any node",
   reach: "node",
   holdMs: { min: 200, max: 6000 },
   needs: [],
@@ -22,9 +22,9 @@ export const kill: FaultKind = {
         await node.kill();
       },
       async heal() {
-        if (killed === undefined) throw new FaultMissed(`node ${nodeId} was down already`);
+        if (killed === undefined) throw new FaultMissed(`node ${nodeId} was already down`);
         await startNode(node);
-        return `process ${killed} ended, ${node.pid} took its place`;
+        return `process ${killed} exited and was replaced by ${node.pid}`;
       },
     };
   },

@@ -1,11 +1,11 @@
 import { slowLinks } from "./slow-links.ts";
 
-/** F7: every byte takes longer, up to 200 ms a direction. */
+/** Adds up to 200 ms of latency in each direction (F7). */
 export const latency = slowLinks({
   name: "latency",
-  what: "links between nodes delayed by 10 to 200 ms a direction",
+  what: "add 10 to 200 ms of latency to links between nodes",
   draw(chance) {
     const delayMs = chance.between(10, 200);
-    return { weather: { delayMs }, text: `${delayMs} ms more a direction` };
+    return { weather: { delayMs }, text: `${delayMs} ms of extra latency` };
   },
 });

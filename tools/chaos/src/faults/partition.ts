@@ -5,15 +5,15 @@ import { FaultMissed, untilItBites } from "./fault.ts";
 import { affectedBy, pickVictim } from "./victims.ts";
 import { allWays, type ChosenWays } from "./ways.ts";
 
-const shapes = ["isolated", "mute", "deaf", "pair", "one way", "all apart"] as const;
+const shapes = ["isolated", "outbound", "inbound", "pair", "one way", "all links"] as const;
 
 /**
- * F5 and F6: ways are cut in one direction or in both. Between a pair only, every node still sees
- * the third one: a leader may lose a follower and keep its controller, or the other way round.
+ * Blocks links in one or both directions (F5, F6). When only a pair of nodes is separated, both
+ * still reach the third, so a leader may lose a follower but keep its controller, or vice versa.
  */
 export const partition: FaultKind = {
   name: "partition",
-  what: "links between nodes cut, one way or both, around one node, a pair or all",
+  what: "block links, one way or both, for a node, a pair or all nodes",
   reach: "links",
   holdMs: { min: 500, max: 15_000 },
   needs: ["procfs"],
@@ -37,8 +37,8 @@ export const partition: FaultKind = {
       async heal() {
         const count = await untilItBites(before, held);
         for (const way of ways) network.link(way).set({});
-        if (count === 0) throw new FaultMissed(`nothing was held back: ${text}`);
-        return `${count} bytes and connections were held back`;
+        if (count === 0) throw new FaultMissed(`no traffic was blocked: ${text}`);
+        return `${count} bytes and connections were blocked`;
       },
     };
   },
@@ -59,21 +59,21 @@ function pickCut(stage: Stage, { nodeId, chance }: Centre): ChosenWays {
   const back: Way = { from: other, to: nodeId };
   switch (chance.pick(shapes)) {
     case "isolated":
-      return { ways: [...outward, ...inward], text: `cut node ${nodeId} off` };
-    case "mute":
-      return { ways: outward, text: `cut every way from node ${nodeId}` };
-    case "deaf":
-      return { ways: inward, text: `cut every way to node ${nodeId}` };
+      return { ways: [...outward, ...inward], text: `isolate node ${nodeId}` };
+    case "outbound":
+      return { ways: outward, text: `block all traffic from node ${nodeId}` };
+    case "inbound":
+      return { ways: inward, text: `block all traffic to node ${nodeId}` };
     case "pair":
-      return { ways: [there, back], text: `cut nodes ${nodeId} and ${other} apart` };
+      return { ways: [there, back], text: `block traffic between nodes ${nodeId} and ${other}` };
     case "one way":
-      return { ways: [there], text: `cut the way from node ${nodeId} to node ${other}` };
-    case "all apart":
-      return { ways: all, text: "cut all nodes apart" };
+      return { ways: [there], text: `block traffic from node ${nodeId} to node ${other}` };
+    case "all links":
+      return { ways: all, text: "isolate every node" };
   }
 }
 
-/** Nodes that no other fault has silenced: a cut between the dead would hold nothing back. */
+/** Returns the nodes that no other fault targets. Stopped nodes send no traffic to block. */
 function aliveNodeIds({ freeNodeIds, cluster }: Stage): readonly number[] {
   return freeNodeIds.length > 0 ? freeNodeIds : cluster.nodes.map(({ nodeId }) => nodeId);
 }

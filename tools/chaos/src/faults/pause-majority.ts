@@ -2,10 +2,13 @@ import type { FaultKind } from "./fault.ts";
 import { Freeze } from "./freeze.ts";
 import { nodeNames } from "./victims.ts";
 
-/** F2 for a majority: nobody may act alone meanwhile, and all leases are over when they wake. */
+/**
+ * Pauses a majority of the nodes (F2). The remaining node must not make progress alone, and all
+ * leases may have expired by the time the others resume.
+ */
 export const pauseMajority: FaultKind = {
   name: "pause-majority",
-  what: "SIGSTOP of a majority at once for 0.1 to 20 s",
+  what: "SIGSTOP a majority of the nodes for 0.1 to 20 s",
   reach: "cluster",
   holdMs: { min: 100, max: 20_000 },
   needs: ["procfs"],

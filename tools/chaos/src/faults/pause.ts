@@ -2,10 +2,10 @@ import type { FaultKind } from "./fault.ts";
 import { Freeze } from "./freeze.ts";
 import { affectedBy, pickVictim } from "./victims.ts";
 
-/** F2: a process stands still and goes on as if nothing had happened (B4: with stale beliefs). */
+/** Pauses one node (F2). It resumes with stale state and does not know that it was paused (B4). */
 export const pause: FaultKind = {
   name: "pause",
-  what: "SIGSTOP of one node for 0.1 to 20 s",
+  what: "SIGSTOP one node for 0.1 to 20 s",
   reach: "node",
   holdMs: { min: 100, max: 20_000 },
   needs: ["procfs"],

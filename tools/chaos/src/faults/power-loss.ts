@@ -1,17 +1,17 @@
 import type { FaultKind } from "./fault.ts";
 import { FaultMissed, startNode } from "./fault.ts";
 
-/** F14: the whole cluster loses power: what nobody synced is gone, on every node at once. */
+/** Simulates a power loss on all nodes at the same time, which discards unsynced data (F14). */
 export const powerLoss: FaultKind = {
   name: "power-loss",
-  what: "every machine loses power: unsynced bytes are gone",
+  what: "discard the unsynced data of all nodes, as a power loss does",
   reach: "cluster",
   holdMs: { min: 0, max: 1000 },
   needs: ["disks", "fsync"],
   aim({ cluster, disks, partitions }) {
     const { nodes } = cluster;
     return {
-      text: "power loss of every machine",
+      text: "power loss on all nodes",
       nodeIds: nodes.map(({ nodeId }) => nodeId),
       affected: partitions.map(({ partition }) => partition),
       async inject() {
@@ -21,14 +21,14 @@ export const powerLoss: FaultKind = {
       async heal() {
         const losses = await Promise.all([...disks.values()].map((disk) => disk.losePower()));
         await Promise.all(nodes.map(startNode));
-        if (losses.length < nodes.length) throw new FaultMissed("a node has no disk of its own");
+        if (losses.length < nodes.length) throw new FaultMissed("a node has no separate disk");
         if (losses.some(({ lostUnsynced }) => !lostUnsynced)) {
-          throw new FaultMissed("an unsynced file outlived the power loss");
+          throw new FaultMissed("an unsynced file survived the power loss");
         }
         if (losses.some(({ keptSynced }) => !keptSynced)) {
-          throw new FaultMissed("a synced file did not outlive the power loss");
+          throw new FaultMissed("a synced file did not survive the power loss");
         }
-        return "unsynced files lost their content, synced ones kept it";
+        return "unsynced files lost their content, and synced files kept it";
       },
     };
   },

@@ -4,10 +4,10 @@ import { pickWays } from "./ways.ts";
 
 const pauseMs = { min: 50, max: 1000 } as const;
 
-/** F9: connections are reset again and again; what was on its way is lost. */
+/** Resets connections repeatedly, which discards the bytes in flight (F9). */
 export const reset: FaultKind = {
   name: "reset",
-  what: "connections between nodes reset, again and again",
+  what: "reset connections between nodes repeatedly",
   reach: "links",
   holdMs: { min: 1000, max: 10_000 },
   needs: ["procfs"],
@@ -22,7 +22,7 @@ export const reset: FaultKind = {
       timer = setTimeout(strike, chance.between(pauseMs.min, pauseMs.max));
     };
     return {
-      text: `resets ${text}`,
+      text: `reset connections ${text}`,
       nodeIds: [],
       affected: stage.partitions.map(({ partition }) => partition),
       inject: () => Promise.resolve(strike()),

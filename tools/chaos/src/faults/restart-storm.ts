@@ -5,10 +5,10 @@ import { affectedBy, pickVictim } from "./victims.ts";
 
 const upMs = { min: 50, max: 1500 } as const;
 
-/** F1 again and again on one node: also in the middle of its recovery. */
+/** Kills and restarts one node repeatedly (F1), including in the middle of its recovery. */
 export const restartStorm: FaultKind = {
   name: "restart-storm",
-  what: "one node killed and started again and again, also before it serves",
+  what: "kill and restart one node repeatedly, even during its startup",
   reach: "node",
   holdMs: { min: 3000, max: 8000 },
   needs: [],
@@ -24,7 +24,7 @@ export const restartStorm: FaultKind = {
         await node.kill();
         kills++;
         if (isOver) return;
-        // It may be killed before it serves, which is what is wanted here.
+        // The start fails if the node is killed before it is serving, which is intended.
         node.start().catch(() => undefined);
         await sleep(ms);
       }
@@ -42,7 +42,7 @@ export const restartStorm: FaultKind = {
         await storm;
         await node.kill();
         await startNode(node);
-        if (kills < 2) throw new FaultMissed(`node ${nodeId} was killed ${kills} times only`);
+        if (kills < 2) throw new FaultMissed(`node ${nodeId} was killed only ${kills} times`);
         return `killed ${kills} times`;
       },
     };

@@ -3,10 +3,10 @@ import { FaultMissed, startNode } from "./fault.ts";
 
 const wholeMsMax = 60_000;
 
-/** F3: each node is stopped cleanly, started, and waited for: what an upgrade does. */
+/** Restarts the nodes cleanly one at a time, as an upgrade does, awaiting full ISRs (F3). */
 export const rollingRestart: FaultKind = {
   name: "rolling-restart",
-  what: "SIGTERM and a new start, one node after the other",
+  what: "SIGTERM and restart the nodes one at a time",
   reach: "cluster",
   holdMs: { min: 0, max: 0 },
   needs: [],
@@ -26,13 +26,13 @@ export const rollingRestart: FaultKind = {
       affected: partitions.map(({ partition }) => partition),
       inject() {
         rolling = roll();
-        rolling.catch(() => undefined); // thrown where it is awaited
+        rolling.catch(() => undefined); // `heal` rethrows any error.
         return Promise.resolve();
       },
       async heal() {
         await rolling;
         if (codes.every((code) => code === 0)) return `exit codes ${codes.join(", ")}`;
-        throw new FaultMissed(`not all stops were clean: exit codes ${codes.join(", ")}`);
+        throw new FaultMissed(`a node did not stop cleanly: exit codes ${codes.join(", ")}`);
       },
     };
   },

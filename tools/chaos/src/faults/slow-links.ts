@@ -10,11 +10,11 @@ export interface SlowLinks {
   draw(chance: Chance): { readonly weather: Partial<LinkWeather>; readonly text: string };
 }
 
-/** A fault that lets everything pass, only later. */
+/** Creates a fault that delays traffic but drops none. */
 export function slowLinks(options: SlowLinks): FaultKind {
   const { name, what } = options;
   return {
-    ...{ name, what, reach: "links", needs: ["procfs"] },
+     name, what, reach: "links", needs: ["procfs"],
     holdMs: { min: 1000, max: 15_000 },
     aim(stage, chance) {
       const { ways, text: where } = pickWays(stage, chance);
@@ -34,7 +34,7 @@ export function slowLinks(options: SlowLinks): FaultKind {
           const bytes = await untilItBites(before, delayed);
           for (const way of ways) network.link(way).set({});
           if (bytes === 0) throw new FaultMissed(`nothing was delayed: ${how} ${where}`);
-          return `${bytes} bytes came later`;
+          return `${bytes} bytes were delayed`;
         },
       };
     },

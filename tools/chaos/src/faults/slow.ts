@@ -1,9 +1,9 @@
 import { slowLinks } from "./slow-links.ts";
 
-/** F7: a narrow link: what is replicated queues up behind what is before it. */
+/** Limits the bandwidth of links, so that replication traffic queues up (F7). */
 export const slow = slowLinks({
   name: "slow",
-  what: "links between nodes narrowed to 16 to 256 KiB/s",
+  what: "limit links between nodes to 16 to 256 KiB/s",
   draw(chance) {
     const kibibytes = chance.between(16, 256);
     return { weather: { bytesPerSecond: kibibytes * 1024 }, text: `${kibibytes} KiB/s` };

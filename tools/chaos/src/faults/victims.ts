@@ -6,11 +6,11 @@ const roles = ["leader", "follower", "controller", "random"] as const;
 
 export interface Victim {
   readonly nodeId: number;
-  /** Why this one: "a leader". */
+  /** The role for which the node was chosen, such as "a leader". */
   readonly as: string;
 }
 
-/** One free node, chosen for the role that it has at the moment. */
+/** Picks a random role, and then a node in that role that no other fault targets. */
 export function pickVictim(stage: Stage, chance: Chance): Victim {
   const role = chance.pick(roles);
   const { leader, isr } = chance.pick(stage.partitions);
@@ -20,12 +20,12 @@ export function pickVictim(stage: Stage, chance: Chance): Victim {
     controller: [stage.controllerId],
     random: [],
   }[role].filter((nodeId) => stage.freeNodeIds.includes(nodeId));
-  // Another fault may have the only node of that role already.
+  // Another fault may already target the only node in that role.
   if (candidates.length === 0) return { nodeId: chance.pick(stage.freeNodeIds), as: "any" };
   return { nodeId: chance.pick(candidates), as: role === "controller" ? role : `a ${role}` };
 }
 
-/** Partitions that `nodeIds` led; those that they followed where they led none. */
+/** Returns the partitions that `nodeIds` lead or, if they lead none, those that they follow. */
 export function affectedBy(
   nodeIds: readonly number[],
   partitions: readonly PartitionDescription[],
@@ -35,7 +35,7 @@ export function affectedBy(
   return (led.length > 0 ? led : held).map(({ partition }) => partition);
 }
 
-/** "node 2", "nodes 1, 2 and 3". */
+/** Formats node ids as "node 2" or "nodes 1, 2 and 3". */
 export function nodeNames(nodeIds: readonly number[]): string {
   if (nodeIds.length === 1) return `node ${nodeIds[0]}`;
   return `nodes ${nodeIds.slice(0, -1).join(", ")} and ${nodeIds.at(-1)}`;

@@ -2,7 +2,7 @@ import type { Chance } from "@sordini/sim";
 import type { Way } from "../network/network.ts";
 import type { Stage } from "./fault.ts";
 
-/** Every way between two of the nodes. */
+/** Returns every ordered pair of distinct nodes. */
 export function allWays(stage: Stage): Way[] {
   const nodeIds = stage.cluster.nodes.map(({ nodeId }) => nodeId);
   return nodeIds.flatMap((from) => nodeIds.filter((to) => to !== from).map((to) => ({ from, to })));
@@ -10,11 +10,11 @@ export function allWays(stage: Stage): Way[] {
 
 export interface ChosenWays {
   readonly ways: readonly Way[];
-  /** "between all nodes", "to and from node 2". */
+  /** A description such as "between all nodes" or "to and from node 2". */
   readonly text: string;
 }
 
-/** All ways, or those of one node. */
+/** Picks either all links, or the links to and from one node. */
 export function pickWays(stage: Stage, chance: Chance): ChosenWays {
   const ways = allWays(stage);
   if (chance.between(0, 1) === 0) return { ways, text: "between all nodes" };

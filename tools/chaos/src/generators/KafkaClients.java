@@ -8,7 +8,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Sends what it is told, one JSON object a line, and prints what became of each record. */
+/** Reads records from stdin as JSON lines, produces them, and prints the result of each. */
 public class KafkaClients {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -19,26 +19,26 @@ public class KafkaClients {
         var topic = arguments[2];
         var strings = new StringSerializer();
         try (var producer = new KafkaProducer<>(properties, strings, strings)) {
-            tell(Map.of("ready", "kafka-clients"));
+            print(Map.of("ready", "kafka-clients"));
             var lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
             for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-                var asked = JSON.readTree(line);
-                var id = asked.get("id").asLong();
-                var partition = asked.hasNonNull("partition") ? asked.get("partition").asInt() : null;
+                var input = JSON.readTree(line);
+                var id = input.get("id").asLong();
+                var partition = input.hasNonNull("partition") ? input.get("partition").asInt() : null;
                 var record = new ProducerRecord<>(
-                        topic, partition, asked.get("key").asText(), asked.get("value").asText());
-                asked.path("headers").properties().forEach(header -> record.headers().add(
+                        topic, partition, input.get("key").asText(), input.get("value").asText());
+                input.path("headers").properties().forEach(header -> record.headers().add(
                         header.getKey(), header.getValue().asText().getBytes(StandardCharsets.UTF_8)));
-                producer.send(record, (place, error) -> tell(error == null
-                        ? Map.of("id", id, "partition", place.partition(), "offset", place.offset())
+                producer.send(record, (metadata, error) -> print(error == null
+                        ? Map.of("id", id, "partition", metadata.partition(), "offset", metadata.offset())
                         : Map.of("id", id, "error", error.toString())));
             }
         }
     }
 
-    private static synchronized void tell(Map<String, ?> what) {
+    private static synchronized void print(Map<String, ?> fields) {
         try {
-            System.out.println(JSON.writeValueAsString(what));
+            System.out.println(JSON.writeValueAsString(fields));
         } catch (java.io.IOException error) {
             throw new java.io.UncheckedIOException(error);
         }

@@ -8,9 +8,8 @@ const { PYTHON: python = "python3", KAFKA_LIBS: libraries = "" } = process.env;
 const programOf = (file: string): string => join(import.meta.dirname, file);
 
 /**
- * The client libraries that can send a run's records, by the name of `--client`, each with its
- * defaults. `$PYTHON` has to find the package confluent-kafka; `$KAFKA_LIBS` is the folder with
- * Kafka's jars.
+ * The client libraries that `--client` can select. Each runs with its default settings. `$PYTHON`
+ * must be able to import confluent-kafka, and `$KAFKA_LIBS` is the directory with Kafka's jars.
  */
 export const generators = {
   sordini: openSordini,

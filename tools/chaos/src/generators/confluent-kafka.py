@@ -1,4 +1,4 @@
-"""Sends what it is told, one JSON object a line, and prints what became of each record."""
+"""Reads records from stdin as JSON lines, produces them, and prints the result of each."""
 
 import json
 import sys
@@ -12,36 +12,36 @@ producer = Producer(
 )
 
 
-def tell(**what):
-    sys.stdout.write(json.dumps(what) + "\n")
+def emit(**fields):
+    sys.stdout.write(json.dumps(fields) + "\n")
 
 
-def serve():
+def poll_forever():
     while True:
         producer.poll(0.1)
 
 
 def on_delivery(number):
-    def tell_about(error, message):
+    def report_delivery(error, message):
         if error is None:
-            tell(id=number, partition=message.partition(), offset=message.offset())
+            emit(id=number, partition=message.partition(), offset=message.offset())
         else:
-            tell(id=number, error=error.str())
+            emit(id=number, error=error.str())
 
-    return tell_about
+    return report_delivery
 
 
-threading.Thread(target=serve, daemon=True).start()
-tell(ready=version()[0])
+threading.Thread(target=poll_forever, daemon=True).start()
+emit(ready=version()[0])
 for line in sys.stdin:
     record = json.loads(line)
-    place = {} if record.get("partition") is None else {"partition": record["partition"]}
+    partition_argument = {} if record.get("partition") is None else {"partition": record["partition"]}
     producer.produce(
         topic,
         key=record["key"],
         value=record["value"],
         headers=record.get("headers"),
         on_delivery=on_delivery(record["id"]),
-        **place,
+        **partition_argument,
     )
 producer.flush()

@@ -1,19 +1,19 @@
-/** A record as every client library can send it. */
+/** A record in a form that every client library can send. */
 export interface GeneratedRecord {
   readonly key: string;
   readonly value: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Default: what the library's own rule makes of the key. */
+  /** By default, the library's partitioner chooses the partition from the key. */
   readonly partition?: number;
 }
 
-/** Where a record was stored; `offset` is -1 for one that failed. */
+/** Where a record was stored. `offset` is -1 if the delivery failed. */
 export interface Place {
   readonly partition: number;
   readonly offset: number;
 }
 
-/** Called once a record; `error` is null when it was acknowledged by all in-sync replicas. */
+/** Called once per record. `error` is null if all in-sync replicas acknowledged the record. */
 export type OnDelivery = (error: Error | null, place: Place) => void;
 
 export interface GeneratorOptions {
@@ -24,19 +24,19 @@ export interface GeneratorOptions {
 }
 
 /**
- * The producer of some client library, as a run uses it: idempotent, acks=all, one topic. So the
- * same load, and the same judge, serve every library.
+ * A load generator: an idempotent acks=all producer for one topic. This interface lets every client
+ * library run under the same load and the same checkers.
  */
 export interface Generator {
-  /** The exception: an SDK from before idempotent producers, whose retries may be stored twice. */
+  /** True for an old SDK without idempotence, whose retries may be stored twice. */
   readonly mayDuplicate?: boolean;
-  /** Resolves once there is space for records. Rejects while no broker answers. */
+  /** Resolves once the buffer has space for records. Rejects if no broker is reachable. */
   ready(): Promise<void>;
-  /** Never waits. False: there is no space, and nothing was taken. */
+  /** Enqueues a record without waiting. Returns false, and drops it, if the buffer is full. */
   enqueue(record: GeneratedRecord, onDelivery: OnDelivery): boolean;
-  /** Resolves once everything taken is acknowledged or failed. */
+  /** Waits until every enqueued record has been acknowledged or has failed. */
   flush(): Promise<void>;
-  /** Gives up what is not acknowledged. */
+  /** Closes the producer and abandons unacknowledged records. */
   close(): Promise<void>;
 }
 

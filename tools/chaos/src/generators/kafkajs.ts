@@ -11,18 +11,17 @@ interface Sent {
 }
 
 /**
- * kafkajs, idempotent, by Kafka's protocol, with its defaults for retries.
+ * Creates an idempotent kafkajs producer with the default retry settings. It works around two
+ * kafkajs bugs:
+ * - Each `send` call covers only one partition. If a call covers several and a broker dies, kafkajs
+ *   drops that broker's partitions when their new leader has already responded for others, and
+ *   still resolves (`responsePerBroker` in `sendMessages.js`, 2.2.4).
+ * - Calls for a partition never overlap. When a request fails, kafkajs reuses its sequence numbers
+ *   for the next call, although the first records may have been stored. The broker then returns
+ *   OUT_OF_ORDER_SEQUENCE_NUMBER, which kafkajs does not retry.
  *
- * A call of its `send` names one partition only. Of a call that names several, it forgets those of
- * a broker that died when their new leader has already answered for others, and resolves all the
- * same (`sendMessages.js`, `responsePerBroker`, 2.2.4).
- *
- * Calls that overlap may be refused with OUT_OF_ORDER_SEQUENCE_NUMBER, which it does not retry:
- * when a request fails it takes its sequence numbers back, and the next call in line gives them to
- * other records, while the first ones may be stored.
- *
- * Newer versions of Node warn of a negative timeout, which is its own (`requestQueue`): our scripts
- * start Node without that warning.
+ * The `requestQueue` of kafkajs also sets a negative timeout, which newer versions of Node warn
+ * about. The npm scripts disable that warning.
  */
 export function openKafkaJs(options: GeneratorOptions): Generator {
   return new KafkaJsGenerator(options);
@@ -36,10 +35,10 @@ class KafkaJsGenerator implements Generator {
 
   constructor({ bootstrap, clientId, topic, partitions }: GeneratorOptions) {
     const kafka = new Kafka({
-      ...{ clientId, brokers: bootstrap.split(","), logLevel: logLevel.NOTHING },
+       clientId, brokers: bootstrap.split(","), logLevel: logLevel.NOTHING,
     });
     const producer = kafka.producer({
-      ...{ idempotent: true, createPartitioner: Partitioners.DefaultPartitioner },
+       idempotent: true, createPartitioner: Partitioners.DefaultPartitioner,
     });
     this.#producer = producer;
     this.#lanes = Array.from({ length: partitions }, (_, partition) => {
@@ -72,13 +71,13 @@ class KafkaJsGenerator implements Generator {
   }
 }
 
-/** The records of one partition: one call at a time, so that they keep their order. */
+/** Sends the records of one partition with one call at a time, which preserves their order. */
 class Lane {
   readonly partition: number;
   readonly #producer: Producer;
   readonly #topic: string;
   readonly #waiting: Sent[] = [];
-  /** Settles when nothing waits any more. */
+  /** Settles when the queue is empty. */
   #sending: Promise<void> | undefined;
 
   constructor(producer: Producer, topic: string, partition: number) {
@@ -103,7 +102,7 @@ class Lane {
   }
 
   async #sendAll(): Promise<void> {
-    await nextTurn(); // so that what is taken in one turn is one batch
+    await nextTurn(); // Records that are enqueued in the same tick go into one batch.
     while (this.#waiting.length > 0) await this.#send(this.#waiting.splice(0, batchMax));
     this.#sending = undefined;
   }
@@ -114,7 +113,7 @@ class Lane {
       const messages = batch.map(({ message }) => message);
       const [stored] = await this.#producer.send({ topic: this.#topic, messages });
       const first = Number(stored?.baseOffset ?? -1);
-      if (first < 0) throw new Error(`kafkajs tells no offset for partition ${partition}`);
+      if (first < 0) throw new Error(`kafkajs returned no offset for partition ${partition}`);
       for (const [index, { onDelivery }] of batch.entries()) {
         onDelivery(null, { partition, offset: first + index });
       }

@@ -4,15 +4,16 @@ import type { GeneratedRecord, Generator, GeneratorOptions, OnDelivery } from ".
 
 const underWayMax = 50_000;
 
-/** What the program prints: `ready`, or what became of one record. */
+/** A line of the child's output: either `ready`, or the delivery result of one record. */
 type Line =
   | { readonly ready: string }
   | { readonly id: number; readonly partition: number; readonly offset: number }
   | { readonly id: number; readonly error: string };
 
 /**
- * A library of another language: a process that is told one record a line, and says one line for
- * each of them. `command` is followed by bootstrap, client id and topic.
+ * Runs a client library of another language in a child process. The child reads one record per line
+ * and prints one result per line. The bootstrap servers, the client id and the topic are appended
+ * to `command` as arguments.
  */
 export function openPiped(command: readonly string[], options: GeneratorOptions): Generator {
   return new PipedGenerator(command, options);
@@ -23,20 +24,20 @@ class PipedGenerator implements Generator {
   readonly #underWay = new Map<number, OnDelivery>();
   readonly #started = Promise.withResolvers<void>();
   readonly #ended = Promise.withResolvers<void>();
-  /** Called once nothing, or less than the most, is under way. */
+  /** Each waiter is resolved once at most `countMax` records are in flight. */
   readonly #waiters = new Set<{ readonly countMax: number; readonly resolve: () => void }>();
   #next = 0;
-  #words = "";
+  #args = "";
 
   constructor(command: readonly string[], { bootstrap, clientId, topic }: GeneratorOptions) {
-    const [program = "", ...words] = command;
-    this.#process = spawn(program, [...words, bootstrap, clientId, topic]);
-    this.#started.promise.catch(() => undefined); // told to whoever calls `ready`
+    const [program = "", ...args] = command;
+    this.#process = spawn(program, [...args, bootstrap, clientId, topic]);
+    this.#started.promise.catch(() => undefined); // `ready` rethrows the error.
     this.#process.on("error", (error) => this.#end(`${program}: ${error.message}`));
-    this.#process.on("close", () => this.#end(`${command.join(" ")} ended: ${this.#words}`));
-    this.#process.stdin?.on("error", () => undefined); // its end is told by "close"
+    this.#process.on("close", () => this.#end(`${command.join(" ")} ended: ${this.#args}`));
+    this.#process.stdin?.on("error", () => undefined); // The "close" handler reports the exit.
     this.#process.stderr?.on("data", (data) => {
-      this.#words = `${this.#words}${data}`.slice(-2000);
+      this.#args = `${this.#args}${data}`.slice(-2000);
     });
     const lines = createInterface({ input: this.#process.stdout as NodeJS.ReadableStream });
     lines.on("line", (line) => this.#hear(JSON.parse(line) as Line));

@@ -1,12 +1,12 @@
 import { Client } from "@sordini/client";
 import type { Generator, GeneratorOptions } from "./generator.ts";
 
-/** Longer than any outage that a run may survive: what fails was refused, or lost its cluster. */
+/** This exceeds every injected outage, so a failed send means a rejection or a stuck cluster. */
 const deliveryTimeoutMs = 60_000;
 const bufferBytes = 8 * 1024 * 1024;
 const closeTimeoutMs = 1000;
 
-/** Our own SDK, over gRPC; `Sdk` may be the `Client` of another version. */
+/** Creates a producer of the Sordini SDK (gRPC). `Sdk` may be the `Client` of another version. */
 export function openSordini(
   { bootstrap, clientId, topic }: GeneratorOptions,
   Sdk = Client,

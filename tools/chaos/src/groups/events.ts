@@ -1,19 +1,19 @@
-// The history of one consumer group on one topic. Times are milliseconds since 1970, the one clock
-// that members in several processes and languages share with the brokers.
+// The history of one consumer group on one topic. Times are Unix milliseconds, because the wall
+// clock is the only clock that the brokers and all member processes share.
 
-/** What a member's process prints, one JSON object a line, before it acts on it. */
+/** An event that a member process prints as a JSON line before it acts on the event. */
 export type MemberReport =
   /** `epoch` is the generation of a classic group, or the member epoch (KIP-848). */
   | { readonly kind: "assigned"; readonly partitions: readonly number[]; readonly epoch: number }
-  /** It has stopped reading these partitions: they were revoked, or lost. */
+  /** The member has stopped reading these partitions, because they were revoked or lost. */
   | { readonly kind: "released"; readonly partitions: readonly number[] }
   | { readonly kind: "processed"; readonly partition: number; readonly offsets: readonly number[] }
-  /** The coordinator has told it that this offset is committed. */
+  /** The coordinator has confirmed that this offset is committed. */
   | { readonly kind: "committed"; readonly partition: number; readonly offset: number }
-  /** An error that its library expects programs to live with. */
+  /** A non-fatal error of the client library. */
   | { readonly kind: "error"; readonly message: string };
 
-/** What the run does to a member. */
+/** A fault that the run injected into a member. */
 export interface MemberFault {
   readonly kind: "killed" | "paused" | "resumed";
 }
@@ -28,13 +28,13 @@ export interface Step {
   readonly kind: "calm" | "join" | "leave" | "crash" | "pause" | "resume" | "broker";
   /** The client libraries in the group. */
   readonly lineup: string;
-  /** The member to which it was done, if any. */
+  /** The member that the step targeted, if any. */
   readonly victim: string | null;
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-/** An offset commit as it stands in `__consumer_offsets`. */
+/** An offset commit as stored in `__consumer_offsets`. */
 export interface StoredCommit {
   readonly atMs: number;
   readonly partition: number;
@@ -42,12 +42,12 @@ export interface StoredCommit {
 }
 
 export interface GroupHistory {
-  /** In order of time. */
+  /** The events in time order. */
   readonly events: readonly MemberEvent[];
   readonly steps: readonly Step[];
-  /** In the order of the log. */
+  /** The commits in log order. */
   readonly commits: readonly StoredCommit[];
-  /** The end offset of each partition; all begin at 0. */
+  /** The end offset of each partition. All partitions start at offset 0. */
   readonly ends: readonly number[];
 }
 

@@ -10,23 +10,24 @@ import { findCoordinator, offsetsTopic } from "./offsets-log.ts";
 
 export interface GroupNemesisParts extends Stage {
   readonly group: Group;
-  /** Members are of these clients in turn. */
+  /** The client libraries, which are assigned to the members round-robin. */
   readonly lineup: readonly MemberClient[];
   readonly view: LiveView;
 }
 
-/** Resolves when the group has got over it. */
+/** Injects a fault, and resolves when the group has recovered from it. */
 type GroupFault = () => Promise<void>;
 
 const groupSize = 6;
 const calmMs = 2_000;
 const rejoinMsMax = 60_000;
-/** A node dies at most 500 ms into its strike: a member's fault comes before or after that. */
+/** A node is killed within 500 ms, so a member's fault may come before or after the kill. */
 const overlapMsMax = 1_000;
 
 /**
- * Hurts a group and its brokers, one step at a time: the next begins when the group is stable
- * again, so that each figure belongs to one fault. Whatever waits throws when that does not come.
+ * Injects faults into a group and its brokers. Each step begins only when the group is stable
+ * again, so that every measurement belongs to one fault. A step throws if the group does not
+ * stabilize.
  */
 export class GroupNemesis {
   readonly #parts: GroupNemesisParts;
@@ -35,7 +36,7 @@ export class GroupNemesis {
     this.#parts = parts;
   }
 
-  /** Replaces the members while the group reads, which may change its protocol (KIP-848). */
+  /** Replaces all members while the group is consuming, which may change its protocol (KIP-848). */
   async takeOver(): Promise<void> {
     const { group, lineup, view } = this.#parts;
     view.tell(`${groupSize} members of ${lineup.join(", ")}`);
@@ -46,12 +47,12 @@ export class GroupNemesis {
     await group.untilStable();
   }
 
-  /** Every fault once and crashes three times, in an order by the dice; then again, for ever. */
+  /** Yields faults forever. Each shuffled round has three crashes and one of every other fault. */
   *faults(): Generator<GroupFault> {
     const crash = () => this.#crash();
     for (;;) {
       const deck = [
-        ...[crash, crash, crash],
+        crash, crash, crash,
         () => this.#step("calm", null, () => sleep(calmMs)),
         () => this.#pause(),
         () => this.#growAndShrink(),
@@ -69,7 +70,7 @@ export class GroupNemesis {
     await this.#join(victim.client);
   }
 
-  /** For longer than its session: it wakes up with partitions that others have by then. */
+  /** Pauses a member past its session timeout, so it resumes with partitions that others own. */
   async #pause(): Promise<void> {
     const victim = this.#victim();
     await this.#step("pause", victim, async () => victim.pause());
@@ -91,7 +92,10 @@ export class GroupNemesis {
     return this.#step("broker", null, () => this.#strike(chance.pick(cluster.nodes).nodeId));
   }
 
-  /** With a victim, in the middle of a rebalance: it crashes or leaves, and another one joins. */
+  /**
+   * Kills the coordinator. If `victim` is given, the kill happens during a rebalance: the victim
+   * crashes or leaves, and another member joins.
+   */
   async #killCoordinator(victim: MemberProcess | null): Promise<void> {
     const { client, chance, group } = this.#parts;
     const nodeId = await findCoordinator(client);
@@ -111,7 +115,8 @@ export class GroupNemesis {
     view.tell(`  kill -9 node ${nodeId}${role}`);
     await nemesis.strike({ nodeId });
     await new ClusterView(client.admin(), offsetsTopic).untilWhole(rejoinMsMax);
-    // Or one node would soon lead everything. It also moves a coordinator that is alive.
+    // Without preferred leader elections, one node would soon lead every partition. They also test
+    // moving the coordinator away from a live broker.
     await client.admin().electLeaders();
   }
 

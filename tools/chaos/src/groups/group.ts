@@ -11,10 +11,10 @@ export interface GroupOptions extends Omit<MemberOptions, keyof typeof memberTim
   readonly partitions: number;
 }
 
-/** Several sessions, and the retries of every library. */
+/** This is long enough for several session timeouts and for the retries of every library. */
 const waitMsMax = 90_000;
 
-/** A consumer group of real processes, and its history. Disposal kills them. */
+/** A consumer group of real processes, with its history. Disposing of it kills the processes. */
 export class Group implements AsyncDisposable {
   readonly #client: Client;
   readonly #options: GroupOptions;
@@ -22,10 +22,10 @@ export class Group implements AsyncDisposable {
   readonly #events: MemberEvent[] = [];
   readonly #steps: Step[] = [];
   readonly #owners = new Owners();
-  /** By partition: the offset after the highest one processed. */
+  /** For each partition, the offset after the highest processed one. */
   readonly #next: number[];
   readonly #committed = new Map<number, number>();
-  /** A paused member would not notice that the run was interrupted. */
+  /** Kills the members on exit, because a paused member would not notice that the run has ended. */
   readonly #onExit = (): void => void this[Symbol.asyncDispose]();
 
   constructor(client: Client, options: GroupOptions) {
@@ -39,18 +39,18 @@ export class Group implements AsyncDisposable {
     return this.#members.filter(({ isRunning }) => isRunning);
   }
 
-  /** Records that the group has got past. */
+  /** The number of records that the group has processed, not counting repeats. */
   get processed(): number {
     return this.#next.reduce((sum, offset) => sum + offset, 0);
   }
 
-  /** Who owns what, for people. */
+  /** The current assignment, formatted for display. */
   get assignment(): string {
     const shareOf = (name: string) => this.#owners.partitionsOf(name).join(",") || "none";
     return this.running.map(({ name }) => `${name}: ${shareOf(name)}`).join("    ");
   }
 
-  /** Starts a member; its name is `label` and a number. */
+  /** Starts a member, whose name is `label` followed by a number. */
   add(client: MemberClient, label: string = client): MemberProcess {
     const member = new MemberProcess({
       name: `${label}-${this.#members.length + 1}`,
@@ -62,7 +62,7 @@ export class Group implements AsyncDisposable {
     return member;
   }
 
-  /** Runs `work` as one step of the history; resolves to the milliseconds that it took. */
+  /** Runs `work` as one step of the history, and returns its duration in milliseconds. */
   async step(step: Omit<Step, "fromMs" | "toMs">, work: () => Promise<unknown>): Promise<number> {
     const fromMs = Date.now();
     try {
@@ -73,14 +73,14 @@ export class Group implements AsyncDisposable {
     }
   }
 
-  /** Until each partition has one running owner, and the members have even shares. */
+  /** Waits until each partition has one running owner and the assignment is even. */
   untilBalanced(): Promise<void> {
     return this.until("the group is balanced", () => this.#isBalanced());
   }
 
   /**
-   * Until it is balanced, and has committed past where the partitions ended by then. A member may
-   * read without a coordinator: only a commit shows that it has found one.
+   * Waits until the group is balanced and has committed past the current end offsets. A member can
+   * fetch without a coordinator, so only a commit proves that it has found one.
    */
   async untilStable(): Promise<void> {
     await this.untilBalanced();
@@ -89,7 +89,7 @@ export class Group implements AsyncDisposable {
     await this.until("every partition is committed", () => this.#isBalanced() && isAhead());
   }
 
-  /** Throws after a while, and as soon as a member has failed. */
+  /** Waits until `holds` returns true. Throws on a timeout, or as soon as a member fails. */
   async until(what: string, holds: () => boolean): Promise<void> {
     try {
       await until({ what, maxMs: waitMsMax }, async () => {
@@ -101,14 +101,14 @@ export class Group implements AsyncDisposable {
     }
   }
 
-  /** Once nothing more is written: the members read to the end and leave. */
+  /** Lets the members read to the end and leave. Call it after the producers have stopped. */
   async finish(): Promise<void> {
     const total = (await this.#ends()).reduce((sum, end) => sum + end, 0);
-    await this.until("everything is processed", () => this.processed >= total);
+    await this.until("every record is processed", () => this.processed >= total);
     await Promise.all(this.running.map((member) => member.leave()));
   }
 
-  /** Kills the members that are left, so that nothing happens after the log is read. */
+  /** Returns the history. It first kills all members, so that no commit follows the log read. */
   async history(): Promise<GroupHistory> {
     await this[Symbol.asyncDispose]();
     return {

@@ -5,12 +5,12 @@ import { consumerProtocolTimes, memberTimes } from "./members/options.ts";
 import { type Timings, timingsOf } from "./timings.ts";
 
 export interface GroupsReport extends LoadReport, GroupVerdict {
-  /** How many there were of each kind. */
+  /** The number of steps of each kind. */
   readonly steps: Readonly<Record<string, number>>;
   readonly timings: readonly Timings[];
 }
 
-/** Judges a group's history, and adds that to the report on its topic. */
+/** Checks a group's history, and merges the result into the report for its topic. */
 export function groupsReportOf(load: LoadReport, history: GroupHistory): GroupsReport {
   const verdict = judgeGroup(history);
   const byKind = [...Map.groupBy(history.steps, ({ kind }) => kind)];
@@ -23,7 +23,7 @@ export function groupsReportOf(load: LoadReport, history: GroupHistory): GroupsR
   };
 }
 
-/** The report for people. */
+/** Formats the report for the terminal. */
 export function describeGroupsReport(report: GroupsReport): string {
   const [classic, consumer] = [memberTimes, consumerProtocolTimes].map(
     (times) => `${times.sessionTimeoutMs} ms (heartbeat ${times.heartbeatIntervalMs} ms)`,
@@ -37,22 +37,22 @@ export function describeGroupsReport(report: GroupsReport): string {
   ]);
 }
 
-/** What every run with a group prints of it. */
+/** Returns the report rows that every run with a consumer group prints. */
 export function rowsOfVerdict(verdict: GroupVerdict): readonly Row[] {
   const { processed, skipped, repeated, commits, regressions } = verdict;
   return [
-    ["processed", `${processed} by the group: ${skipped} skipped, ${repeated} twice`],
-    ["commits", `${commits}, of which ${regressions} went back`],
+    ["${processed} by the consumer group (${skipped} skipped, ${repeated} redelivered)", `${processed} by the group: ${skipped} skipped, ${repeated} twice`],
+    ["${commits} (${regressions} moved an offset backwards)", `${commits}, of which ${regressions} went back`],
   ];
 }
 
 function rowsOfTimings(timings: Timings): readonly Row[] {
   const { lineup, crashes, takeoverP50Ms: p50, takeoverP99Ms: p99 } = timings;
   const ms = (value: number | null): string => (value === null ? "-" : `${value} ms`);
-  const gaps = `longest gap ${ms(timings.gapMsMax)} (when calm ${ms(timings.calmGapMsMax)})`;
+  const gaps = `longest gap ${ms(timings.gapMsMax)} (${ms(timings.calmGapMsMax)} without faults)`;
   return [
     ["members", lineup],
     ["  takeover", `p50 ${ms(p50)}, p99 ${ms(p99)}, crashes: ${crashes}`],
-    ["  undisturbed", `stopped for ${ms(timings.stoppedMsMax)} at most, ${gaps}`],
+    ["  other members", `stopped for at most ${ms(timings.stoppedMsMax)}, ${gaps}`],
   ];
 }

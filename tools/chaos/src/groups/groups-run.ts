@@ -18,13 +18,15 @@ const partitions = 12;
 const settings = {
   "group.consumer.session.timeout.ms": String(consumerProtocolTimes.sessionTimeoutMs),
   "group.consumer.heartbeat.interval.ms": String(consumerProtocolTimes.heartbeatIntervalMs),
-  "auto.leader.rebalance.enable": "false", // a coordinator moves only in the steps that say so
-  "log.cleaner.enable": "false", // the judges read every commit
+  // The coordinator must move only in steps that intend it.
+  "auto.leader.rebalance.enable": "false",
+  "log.cleaner.enable": "false", // The checkers need every commit.
 };
 
 /**
- * One group reads a topic under load while its members, their coordinator and other brokers are
- * hurt. Each lineup of clients has an equal share of the time. Throws when no cluster starts.
+ * Runs a consumer group under load while injecting faults into its members, its coordinator and
+ * other brokers. Each lineup of clients gets an equal share of the time. Throws if the cluster does
+ * not start.
  */
 export function runGroups(options: GroupsOptions, view: LiveView): Promise<GroupsReport> {
   checkInstalled(options.lineups.flat());
@@ -34,7 +36,7 @@ export function runGroups(options: GroupsOptions, view: LiveView): Promise<Group
     const { bootstrap } = cluster;
     await using group = new Group(client, { bootstrap, topic, partitions, group: "chaos" });
     const stoppedBy = await reasonOf(() => hurt({ ...stage, group, view }, options));
-    // What happened until then is judged all the same, and may say why.
+    // The history of an aborted run is checked too, because it may explain the failure.
     const unreadBecause = await reasonOf(async () => {
       history = await group.history();
       await pipeline(linesOf(history), createWriteStream(join(folder, "group.jsonl")));
@@ -44,7 +46,7 @@ export function runGroups(options: GroupsOptions, view: LiveView): Promise<Group
   };
   return runUnderLoad(
     {
-      ...{ options, partitions, settings, disturb },
+       options, partitions, settings, disturb,
       report: (outcome, verdict) => groupsReportOf(loadReportOf(outcome, verdict), history),
     },
     view,
@@ -68,7 +70,7 @@ async function hurt(
   await parts.group.finish();
 }
 
-/** Steps, what members did and what was stored, in order of time. */
+/** Yields the steps, member events and stored commits as JSON lines in time order. */
 function* linesOf({ steps, events, commits }: GroupHistory): Generator<string> {
   const all = [
     ...steps.map((step) => ({ ...step, atMs: step.fromMs })),

@@ -1,20 +1,20 @@
-// The promises of a consumer group, judged from what its members saw and its coordinators stored.
-// Each judge yields a sentence for each violation.
+// Checks the guarantees of a consumer group against what its members reported and what its
+// coordinators stored. Each checker yields one message per violation.
 
 import { violationsMax } from "@sordini/sim";
 import type { GroupHistory, MemberEvent } from "./events.ts";
 import { Owners } from "./owners.ts";
 
 export interface GroupVerdict {
-  /** Different records that some member processed. */
+  /** The number of distinct records that were processed. */
   readonly processed: number;
-  /** How often a record was processed again, which at-least-once delivery allows. */
+  /** The number of redeliveries, which at-least-once delivery allows. */
   readonly repeated: number;
   readonly skipped: number;
   readonly commits: number;
-  /** Commits below the one before them. */
+  /** The number of commits with a lower offset than the previous commit. */
   readonly regressions: number;
-  /** Sentences; empty when all is well. */
+  /** One message per violation. Empty if all checks passed. */
   readonly violations: readonly string[];
 }
 
@@ -26,7 +26,7 @@ const judges: Readonly<Record<string, readonly Judge[]>> = {
   OffsetsNeverRegress: [commitsAscend, acknowledgedCommitsAreStored, ownersResumeAtCommits],
 };
 
-/** Runs every judge (I39, I41) over the history of a group that has read its topic to the end. */
+/** Runs every checker on the history of a group that has read its whole topic (I39, I41). */
 export function judgeGroup(history: GroupHistory): GroupVerdict {
   const violations = Object.entries(judges).flatMap(([promise, ofPromise]) =>
     ofPromise
@@ -58,8 +58,8 @@ function* oneOwnerPerEpoch(history: GroupHistory): Generator<string> {
 }
 
 /**
- * Only a member whose session may have expired can lose a partition without knowing it: one that is
- * paused, or looks for its coordinator after a broker died.
+ * A partition must be revoked before it is reassigned. The exception is an owner whose session may
+ * have expired, because it was paused or was rediscovering its coordinator after a broker died.
  */
 function* revokedBeforeAssigned({ events, steps }: GroupHistory): Generator<string> {
   const owners = new Owners();
@@ -75,7 +75,7 @@ function* revokedBeforeAssigned({ events, steps }: GroupHistory): Generator<stri
     for (const partition of partitions) {
       for (const other of owners.membersOf(partition)) {
         if (other === member || mayHaveExpired(other, atMs)) continue;
-        yield `${member} got partition ${partition} at ${atMs}, while ${other} still had it`;
+        yield `${member} was assigned partition ${partition} at ${atMs} while ${other} owned it`;
       }
     }
   }
@@ -84,7 +84,7 @@ function* revokedBeforeAssigned({ events, steps }: GroupHistory): Generator<stri
 function* onlyOwnersProcess({ events }: GroupHistory): Generator<string> {
   const owners = new Owners();
   for (const event of events) {
-    // A signal takes a moment: what a member does after `killed` it still does as an owner.
+    // A signal is not instantaneous, so a member still counts as the owner after `killed`.
     if (event.kind !== "killed") owners.see(event);
     if (event.kind !== "processed") continue;
     const { member, partition, atMs } = event;
@@ -93,7 +93,7 @@ function* onlyOwnersProcess({ events }: GroupHistory): Generator<string> {
   }
 }
 
-/** A gap counts also where a later owner happens to fill it. */
+/** A gap is a violation even if a later owner happens to fill it. */
 function* noGaps(history: GroupHistory): Generator<string> {
   const next = history.ends.map(() => 0);
   for (const { member, partition, offsets } of ofKind(history, "processed")) {
@@ -105,11 +105,11 @@ function* noGaps(history: GroupHistory): Generator<string> {
   }
   for (const [partition, end] of history.ends.entries()) {
     if (next[partition] === end) continue;
-    yield `partition ${partition} ends at ${end}, and was processed up to ${next[partition]}`;
+    yield `partition ${partition} ends at ${end} but was processed up to ${next[partition]}`;
   }
 }
 
-/** A commit that runs ahead skips records only if its member dies just then: it counts anyway. */
+/** A premature commit is a violation, although it skips records only if the member then dies. */
 function* onlyProcessedIsCommitted(history: GroupHistory): Generator<string> {
   const times = firstProcessed(history);
   for (const { partition, offset, atMs } of history.commits) {
@@ -135,7 +135,7 @@ function* acknowledgedCommitsAreStored(history: GroupHistory): Generator<string>
   }
 }
 
-/** The log may be right, and a new coordinator still answer with an older offset. */
+/** Detects a new coordinator that returns a stale offset although the log is correct. */
 function* ownersResumeAtCommits({ events }: GroupHistory): Generator<string> {
   const committed = new Map<number, number>();
   const floors = new Map<string, number>();
@@ -156,7 +156,7 @@ function* ownersResumeAtCommits({ events }: GroupHistory): Generator<string> {
   }
 }
 
-/** By partition and offset: when each record was first processed. */
+/** Returns the time at which each record was first processed, by partition and offset. */
 function firstProcessed(history: GroupHistory): readonly ReadonlyMap<number, number>[] {
   const times = history.ends.map(() => new Map<number, number>());
   for (const { partition, offsets, atMs } of ofKind(history, "processed").toReversed()) {

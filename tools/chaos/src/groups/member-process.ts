@@ -14,7 +14,7 @@ export interface MemberProcessOptions {
   readonly onEvent: (event: MemberEvent) => void;
 }
 
-/** One consumer in a process of its own, which starts at once. */
+/** One consumer in its own process. The constructor spawns the process. */
 export class MemberProcess {
   readonly name: string;
   readonly client: MemberClient;
@@ -28,37 +28,37 @@ export class MemberProcess {
     this.name = name;
     this.client = client;
     this.#onEvent = onEvent;
-    const [program = "", ...words] = memberCommands[client];
-    const child = spawn(program, [...words, JSON.stringify(options)]);
+    const [program = "", ...args] = memberCommands[client];
+    const child = spawn(program, [...args, JSON.stringify(options)]);
     this.#child = child;
     let stderr = "";
     child.stderr.on("data", (data) => (stderr = `${stderr}${data}`.slice(-stderrMax)));
     child.on("error", (error) => (stderr += error.message));
     child.stdin.on("error", (error) => (stderr += error.message));
     createInterface({ input: child.stdout }).on("line", (line) => {
-      if (this.#state === "killed" && !line.endsWith("}")) return; // cut off by the kill
+      if (this.#state === "killed" && !line.endsWith("}")) return; // The kill truncated this line.
       onEvent({ ...(JSON.parse(line) as MemberEvent), member: name });
     });
     this.#ended = new Promise((resolve) => {
       child.once("close", (code, signal) => {
         const isExpected = this.#state === "killed" || (this.#state === "leaving" && code === 0);
-        if (!isExpected) this.#failure = new Error(`${name} ended (${code ?? signal}): ${stderr}`);
+        if (!isExpected) this.#failure = new Error(`${name} exited (${code ?? signal}): ${stderr}`);
         resolve();
       });
     });
   }
 
-  /** Neither paused nor told to end. */
+  /** True unless the member is paused, leaving or killed. */
   get isRunning(): boolean {
     return this.#state === "running";
   }
 
-  /** Throws when the process has ended unasked, or with an error. */
+  /** Throws if the process exited unexpectedly or with an error. */
   check(): void {
     if (this.#failure !== null) throw this.#failure;
   }
 
-  /** SIGKILL; resolves once the process is gone. */
+  /** Sends SIGKILL, and waits for the process to exit. */
   kill(): Promise<void> {
     this.#state = "killed";
     this.#signal("SIGKILL", "killed");
@@ -75,7 +75,7 @@ export class MemberProcess {
     this.#signal("SIGCONT", "resumed");
   }
 
-  /** Lets it commit and leave its group. Rejects when it fails, or hangs for a minute. */
+  /** Makes the member commit and leave the group. Rejects if it fails or hangs for a minute. */
   async leave(): Promise<void> {
     this.#state = "leaving";
     this.#child.stdin.end();

@@ -1,6 +1,6 @@
 import type { MemberEvent } from "./events.ts";
 
-/** Which members believe that they own a partition. Belief counts: they read while it lasts. */
+/** Tracks which partitions each member considers its own, since those are the ones it reads. */
 export class Owners {
   readonly #byMember = new Map<string, Set<number>>();
 

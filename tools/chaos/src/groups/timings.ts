@@ -1,33 +1,33 @@
-// What a change of membership costs. Steps in which a broker dies are left out: there the time is
-// that of the failover.
+// Measures the cost of membership changes. Steps that kill a broker are excluded, because their
+// duration is dominated by the failover.
 
 import { percentile } from "../figures.ts";
 import type { GroupHistory, MemberEvent, Step } from "./events.ts";
 import { Owners } from "./owners.ts";
 
-/** Null: no step gave that figure. */
+/** The measurements for one lineup. A value is null if no step measured it. */
 export interface Timings {
   readonly lineup: string;
   readonly crashes: number;
-  /** From SIGKILL until others have processed a record of each of the victim's partitions. */
+  /** The time from SIGKILL until other members are processing all of the victim's partitions. */
   readonly takeoverP50Ms: number | null;
   readonly takeoverP99Ms: number | null;
-  /** The longest that a member had to give up a partition which it owned before and after. */
+  /** The longest time for which a rebalance revoked a partition that kept its owner. */
   readonly stoppedMsMax: number | null;
-  /** The longest time without a record of such a partition, for whatever reason. */
+  /** The longest gap between records of a partition that kept its owner. */
   readonly gapMsMax: number | null;
-  /** The same while nothing happened: what the load and the machine account for. */
+  /** The longest gap in steps without a fault, as a baseline for this load and machine. */
   readonly calmGapMsMax: number | null;
 }
 
 interface StepTimings extends Step {
   readonly takeoverMs: number;
-  /** One for each partition that stayed with its owner. */
+  /** One value for each partition that kept its owner. */
   readonly stoppedMs: readonly number[];
   readonly gapMs: readonly number[];
 }
 
-/** One entry for each lineup, in the order of the run. */
+/** Returns the measurements for each lineup, in run order. */
 export function timingsOf(history: GroupHistory): readonly Timings[] {
   const measured = [...measureSteps(history)].filter(({ kind }) => kind !== "broker");
   return [...Map.groupBy(measured, ({ lineup }) => lineup)].map(([lineup, steps]) => {
@@ -82,7 +82,7 @@ function processingTimes(events: readonly MemberEvent[], partition: number): rea
     .map(({ atMs }) => atMs);
 }
 
-/** From the first release of a partition to its last assignment; 0 when it was never released. */
+/** Returns the time from a partition's first release to its last assignment, or 0 if none. */
 function timeWithout(
   events: readonly MemberEvent[],
   { member, partition }: { readonly member: string; readonly partition: number },

@@ -1,10 +1,10 @@
-/** What a link does to the bytes that pass it, as long as it is not changed. */
+/** The network conditions on a link. */
 export interface LinkWeather {
-  /** Nothing passes; what is on its way waits, as TCP's retransmissions do, until the cut ends. */
+  /** If true, nothing is delivered. Bytes wait until the link is unblocked, as with TCP retries. */
   readonly isCut: boolean;
-  /** Added to the way of every byte. */
+  /** The latency that is added to every byte. */
   readonly delayMs: number;
-  /** Infinity: as fast as the machine. */
+  /** The bandwidth. Infinity means unlimited. */
   readonly bytesPerSecond: number;
 }
 
@@ -14,19 +14,19 @@ export const fairWeather: LinkWeather = {
   bytesPerSecond: Number.POSITIVE_INFINITY,
 };
 
-/** What a link has done since it was made: the proof that a fault really happened. */
+/** Cumulative counters of a link, which prove that a fault took effect. */
 export interface LinkTraffic {
-  /** Bytes that had to wait because of a cut. */
+  /** The bytes that were held back because the link was blocked. */
   readonly heldBytes: number;
-  /** Connections that were opened while the link was cut, and had to wait. */
+  /** The connections that were opened while the link was blocked. */
   readonly heldConnections: number;
-  /** Bytes that a delay or a narrow link made wait. */
+  /** The bytes that were delayed by latency or a bandwidth limit. */
   readonly delayedBytes: number;
-  /** Connections that were reset on purpose. */
+  /** The connections that were reset by a fault. */
   readonly resets: number;
 }
 
-/** The way from one node to another: one direction of every connection between the two. */
+/** A one-way link between two nodes. It carries one direction of all their connections. */
 export class Link {
   readonly #changed = new Set<() => void>();
   readonly #resets = new Set<() => void>();
@@ -41,19 +41,19 @@ export class Link {
     return { ...this.#traffic };
   }
 
-  /** What is not named becomes fair again. */
+  /** Replaces the conditions. Omitted fields return to normal. */
   set(weather: Partial<LinkWeather>): void {
     this.#weather = { ...fairWeather, ...weather };
     for (const listener of [...this.#changed]) listener();
   }
 
-  /** Resets every connection that has a direction here; what was on its way is lost. */
+  /** Resets every connection that uses this link, which discards the bytes in flight. */
   reset(): void {
     this.#traffic.resets += this.#resets.size;
     for (const listener of [...this.#resets]) listener();
   }
 
-  /** Calls `listener` after each change of weather, until the returned function is called. */
+  /** Calls `listener` whenever the conditions change. Returns a function that unsubscribes. */
   onChange(listener: () => void): () => void {
     this.#changed.add(listener);
     return () => this.#changed.delete(listener);
@@ -64,7 +64,7 @@ export class Link {
     return () => this.#resets.delete(listener);
   }
 
-  /** To be called by what carries the bytes. */
+  /** Adds `amount` to a traffic counter. */
   count(kind: keyof LinkTraffic, amount: number): void {
     this.#traffic[kind] += amount;
   }

@@ -4,30 +4,31 @@ import { Link, type LinkTraffic } from "./link.ts";
 import { ProxyDoor, type Route } from "./proxy-door.ts";
 import { socketOwner } from "./socket-owner.ts";
 
-/** Whoever is no node: the load, the readers and the nemesis of the run itself. */
+/** The pseudo node id of every process that is not a node: producers, readers and the nemesis. */
 export const clients = 0;
 
-/** One way between two nodes. */
+/** An ordered pair of nodes, which identifies a link. */
 export interface Way {
   readonly from: number;
   readonly to: number;
 }
 
 /**
- * The network of a cluster on one machine: a proxy before each listener, and for each ordered pair
- * of nodes a link whose weather can be changed. Clients pass through the same proxies, by links of
- * their own that no fault touches: a node that its peers cannot reach still serves clients, the
- * harder case for "nothing acknowledged is lost".
+ * The network of a cluster on one machine. It has a proxy in front of each listener, and a link
+ * with adjustable conditions for each ordered pair of nodes.
+ *
+ * Clients use the same proxies, but faults never affect their links. A node that is isolated from
+ * its peers therefore still serves clients, which is the harder case for durability.
  */
 export class Network {
   readonly #links = new Map<string, Link>();
   #cluster: Cluster | null = null;
 
-  /** For `createCluster`. */
+  /** Creates the proxy for one listener. Pass this function to `createCluster`. */
   readonly door = (place: ProxiedListener): ListenerProxy =>
     new ProxyDoor({ ...place, routeOf: (socket) => this.#routeOf(socket, place.nodeId) });
 
-  /** To be called before the nodes start. */
+  /** Attaches the network to a cluster. Call it before the nodes start. */
   serve(cluster: Cluster): void {
     this.#cluster = cluster;
   }
@@ -39,12 +40,12 @@ export class Network {
     return link;
   }
 
-  /** Fair weather everywhere. */
+  /** Restores normal conditions on all links. */
   heal(): void {
     for (const link of this.#links.values()) link.set({});
   }
 
-  /** What the links of these ways have done until now, together. */
+  /** Returns the sum of the traffic counters of the given links. */
   trafficOf(ways: readonly Way[]): LinkTraffic {
     const sum = { heldBytes: 0, heldConnections: 0, delayedBytes: 0, resets: 0 };
     for (const way of ways) {

@@ -1,7 +1,7 @@
 import type { Socket } from "node:net";
 import type { Link } from "./link.ts";
 
-/** Above this a pipe reads no more: its sender's buffers fill up, as they would on a network. */
+/** A pipe stops reading above this size, so that the sender sees backpressure as on a network. */
 const heldBytesMax = 256 * 1024;
 
 type Ending = "end" | "reset";
@@ -18,15 +18,15 @@ export interface PipeEnds {
 }
 
 /**
- * One direction of one connection, under the weather of its link. An end of the connection travels
- * like the bytes before it: who is cut off does not learn that the other side has died.
+ * Forwards one direction of a connection under the conditions of its link. FIN and RST are queued
+ * like data, so an isolated node does not learn that its peer has died.
  */
 export class Pipe {
   readonly #ends: PipeEnds;
   readonly #parcels: Parcel[] = [];
   #forgetLink: () => void = () => undefined;
   #heldBytes = 0;
-  /** When the last parcel has left the narrowest place of the link. */
+  /** The time at which the bandwidth limit lets the last queued chunk leave. */
   #departedMs = 0;
   #timer: NodeJS.Timeout | undefined;
   #isFull = false;
@@ -36,7 +36,7 @@ export class Pipe {
     this.#ends = ends;
   }
 
-  /** Carries bytes from now on, until the receiving socket has closed. */
+  /** Forwards bytes until the receiving socket closes. */
   start(): void {
     const { from, to, link } = this.#ends;
     this.#forgetLink = link.onChange(() => this.#deliver());
@@ -46,7 +46,7 @@ export class Pipe {
       hasEnded = true;
       this.#take("end", 0);
     });
-    // A socket that closes after its orderly end has nothing more to say.
+    // A close that follows an orderly FIN is not a reset.
     from.once("close", (hadError) => {
       if (hadError || !hasEnded) this.#take("reset", 0);
     });
@@ -111,7 +111,7 @@ export class Pipe {
   }
 }
 
-/** Libuv does not reset a socket while its end is being sent: it would stay open, nobody's. */
+/** Resets a socket. If it is sending a FIN, libuv would leave it open, so it is destroyed. */
 export function resetSocket(socket: Socket): void {
   if (socket.writableEnded) socket.destroy();
   else socket.resetAndDestroy();

@@ -3,20 +3,20 @@ import type { ListenerProxy, ProxiedListener } from "@sordini/testing";
 import type { Link } from "./link.ts";
 import { Pipe, resetSocket } from "./pipe.ts";
 
-/** The two directions of a connection between a source and the node behind a door. */
+/** The two links that a connection through the proxy uses. */
 export interface Route {
   readonly there: Link;
   readonly back: Link;
 }
 
 export interface ProxyDoorOptions extends ProxiedListener {
-  /** Who opened this connection, and the weather on its way; null when it has ended already. */
+  /** Returns the links of a connection, based on who opened it, or null if it has closed. */
   readonly routeOf: (socket: Socket) => Promise<Route | null>;
 }
 
 const host = "127.0.0.1";
 
-/** A TCP proxy before one listener of one node; one connection through it for each to it. */
+/** A TCP proxy in front of one listener. It opens one upstream connection per client connection. */
 export class ProxyDoor implements ListenerProxy {
   readonly #options: ProxyDoorOptions;
   #server: Server | null = null;
@@ -38,14 +38,14 @@ export class ProxyDoor implements ListenerProxy {
     });
   }
 
-  /** Connections stay as long as both of their sides do. */
+  /** Stops listening. Existing connections stay open. */
   close(): void {
     this.#server?.close();
     this.#server = null;
   }
 
   async #welcome(outside: Socket): Promise<void> {
-    outside.on("error", () => undefined); // its "close" follows, and says enough
+    outside.on("error", () => undefined); // The "close" event that follows handles the error.
     const route = await this.#options.routeOf(outside);
     if (route === null || outside.destroyed) {
       outside.destroy();
@@ -53,7 +53,7 @@ export class ProxyDoor implements ListenerProxy {
     }
     if (!(await untilOpen(route, outside))) return;
     const inside = connect({
-      ...{ host, port: this.#options.targetPort, allowHalfOpen: true, noDelay: true },
+       host, port: this.#options.targetPort, allowHalfOpen: true, noDelay: true,
     });
     const forget = [route.there, route.back].map((link) =>
       link.onReset(() => {
@@ -62,7 +62,7 @@ export class ProxyDoor implements ListenerProxy {
       }),
     );
     inside.on("error", () => undefined);
-    // A refused connection ends here too: its "close" resets the other side.
+    // If the node refuses the connection, its "close" event resets the client's side.
     new Pipe({ from: outside, to: inside, link: route.there }).start();
     new Pipe({ from: inside, to: outside, link: route.back }).start();
     for (const socket of [outside, inside]) {
@@ -74,8 +74,8 @@ export class ProxyDoor implements ListenerProxy {
 }
 
 /**
- * A handshake needs both ways, so a new connection waits until neither is cut. False when the
- * source gave up before.
+ * Waits until neither link is blocked, because a TCP handshake needs both directions. Returns false
+ * if the client disconnects first.
  */
 async function untilOpen({ there, back }: Route, outside: Socket): Promise<boolean> {
   const isOpen = (): boolean => !there.weather.isCut && !back.weather.isCut;

@@ -1,21 +1,23 @@
 import { readdir, readFile, readlink } from "node:fs/promises";
 
-// Who is at the other end of a connection on this machine? Linux tells: /proc/net/tcp names the
-// inode of the socket, and /proc/PID/fd the sockets of a process. A proxy needs it because brokers
-// are told one address for each other, whoever asks, and a cut between two nodes must not touch a
-// third. Giving each source addresses of its own would do for controllers only.
+// Finds the process at the other end of a local connection. On Linux, /proc/net/tcp gives the
+// socket's inode, and /proc/PID/fd lists the sockets of a process.
+//
+// The proxy needs this because a broker advertises the same address to all its peers, and blocking
+// the link between two nodes must not affect a third. A separate address per source would work only
+// for controllers.
 
 const stateEstablished = "01";
 
 export interface ConnectionPorts {
-  /** Of the side whose owner is wanted. */
+  /** The port of the socket whose owner is being looked up. */
   readonly localPort: number;
   readonly remotePort: number;
 }
 
 /**
- * The one of `processIds` that holds the socket of an IPv4 loopback connection; undefined when none
- * does, also when the connection has ended meanwhile.
+ * Returns the process among `processIds` that owns the socket of an IPv4 loopback connection.
+ * Returns undefined if none does, or if the connection has closed.
  */
 export async function socketOwner(
   ports: ConnectionPorts,
@@ -29,7 +31,7 @@ export async function socketOwner(
   return undefined;
 }
 
-/** Finds a connection in the text of /proc/net/tcp. */
+/** Returns the inode of an established connection, given the text of /proc/net/tcp. */
 export function socketInode(table: string, ports: ConnectionPorts): string | undefined {
   const local = `:${hexPort(ports.localPort)}`;
   const remote = `:${hexPort(ports.remotePort)}`;
@@ -53,11 +55,11 @@ async function holdsSocket(processId: number, inode: string): Promise<boolean> {
     const targets = await Promise.all(names.map((name) => linkTarget(`${folder}/${name}`)));
     return targets.includes(`socket:[${inode}]`);
   } catch {
-    return false; // the process has ended, and so have its connections
+    return false; // The process has exited, so it has no sockets.
   }
 }
 
-/** Empty when the file was closed meanwhile. */
+/** Returns the target of a symbolic link, or an empty string if the file has been closed. */
 async function linkTarget(path: string): Promise<string> {
   try {
     return await readlink(path);

@@ -5,7 +5,7 @@ import type { TimeAxis } from "./time-axis.ts";
 const rowHeight = 22;
 const barHeight = 14;
 
-/** One row for each kind of fault, one bar for each fault; the paler tail is the recovery. */
+/** Draws one row per kind of fault and one bar per fault. A paler bar shows the recovery time. */
 export function faultChart(axis: TimeAxis, episodes: readonly EpisodeOutcome[]): string {
   const spans = episodes.flatMap(({ faults }) => faults);
   const kinds = [...new Set(spans.map(({ kind }) => kind))].toSorted();
@@ -27,9 +27,9 @@ function bar(axis: TimeAxis, { span, y }: Row): string {
   const { text, fromMs, toMs, recoveryMs, proof, happened } = span;
   const at = { y, height: barHeight, rx: 3 };
   const recovered = fromMs + recoveryMs;
-  const words =
+  const details =
     `${text}\n${seconds(fromMs)} to ${seconds(toMs)}\n` +
-    `records again after ${Math.round(recoveryMs)} ms\n${proof}`;
+    `writes resumed after ${Math.round(recoveryMs)} ms\n${proof}`;
   const tail = element("rect", {
     class: "recovery",
     ...at,
@@ -37,7 +37,7 @@ function bar(axis: TimeAxis, { span, y }: Row): string {
   });
   const className = happened ? "fault" : "fault missed";
   const body = element("rect", { class: className, ...at, ...axis.span({ fromMs, toMs }) });
-  return element("g", {}, tooltip(words) + body + tail);
+  return element("g", {}, tooltip(details) + body + tail);
 }
 
 function seconds(ms: number): string {

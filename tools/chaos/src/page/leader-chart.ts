@@ -11,7 +11,7 @@ export interface Leaders {
   readonly endMs: number;
 }
 
-/** One row for each partition and one for the controller, coloured by the node that leads. */
+/** Draws one row per partition and one for the controller, coloured by the leader's node. */
 export function leaderChart(axis: TimeAxis, { partitions, controllers, endMs }: Leaders): string {
   const rows = [
     { name: "controller", reigns: controllers },
@@ -24,7 +24,7 @@ export function leaderChart(axis: TimeAxis, { partitions, controllers, endMs }: 
     const bands = reigns.map((reign, nth) => {
       const toMs = reigns[nth + 1]?.fromMs ?? endMs;
       const { nodeId, epoch, fromMs } = reign;
-      const who = nodeId === null ? "nobody" : `node ${nodeId}`;
+      const who = nodeId === null ? "no leader" : `node ${nodeId}`;
       const className = nodeId === null ? "leaderless" : `node-${nodeId}`;
       const at = { y, height: bandHeight, ...axis.span({ fromMs, toMs }) };
       return element(
@@ -35,5 +35,5 @@ export function leaderChart(axis: TimeAxis, { partitions, controllers, endMs }: 
     });
     return axis.name(name, y + bandHeight - 2) + bands.join("");
   });
-  return axis.chart("Who leads", rows.length * rowHeight, content.join(""));
+  return axis.chart("Leaders", rows.length * rowHeight, content.join(""));
 }

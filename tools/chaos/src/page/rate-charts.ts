@@ -4,7 +4,7 @@ import type { TimeAxis } from "./time-axis.ts";
 
 const height = 120;
 
-/** Records acknowledged in each second. */
+/** Draws the number of records acknowledged in each second. */
 export function rateChart(axis: TimeAxis, seconds: readonly RateSecond[]): string {
   const most = Math.max(1, ...seconds.map(({ acknowledged }) => acknowledged));
   const y = (count: number): number => height - (count / most) * (height - 6);
@@ -20,12 +20,12 @@ export function rateChart(axis: TimeAxis, seconds: readonly RateSecond[]): strin
     marks.push(axis.name(tenth(count), y(count) + 4), level(axis, y(count)));
   }
   const area = element("polygon", { class: "rate", points });
-  return axis.chart("Acknowledged records a second", height, marks.join("") + area);
+  return axis.chart("Acknowledged records per second", height, marks.join("") + area);
 }
 
 const decades = [1, 10, 100, 1000, 10_000, 100_000];
 
-/** From handing over to acknowledgement, the middle and the slowest hundredth of each second. */
+/** Draws the p50 and p99 latency from send to acknowledgement for each second. */
 export function latencyChart(axis: TimeAxis, seconds: readonly RateSecond[]): string {
   const slowest = Math.max(10, ...seconds.map(({ p99Ms }) => p99Ms ?? 0));
   const top = decades.find((decade) => decade >= slowest) ?? slowest;
@@ -46,7 +46,7 @@ interface LineOptions {
   readonly y: (ms: number) => number;
 }
 
-/** A second without acknowledgements is a gap in the line. */
+/** Returns the SVG path of one line. A second without acknowledgements leaves a gap. */
 function pathOf(seconds: readonly RateSecond[], { name, axis, y }: LineOptions): string {
   let verb = "M";
   const parts: string[] = [];

@@ -8,7 +8,7 @@ import { element, escaped } from "./svg.ts";
 import { type Cell, table } from "./table.ts";
 import { type Stretch, TimeAxis } from "./time-axis.ts";
 
-/** A run for people: one HTML file without a script, with its charts as inline SVG. */
+/** Renders the report as one HTML page with inline SVG charts and no scripts. */
 export function reportPage(report: TimedReport, outcome: TimedOutcome): string {
   const title = `Chaos run, seed ${report.seed}`;
   const body = [
@@ -42,10 +42,10 @@ function summary(report: TimedReport): string {
 
 function verdict({ violations }: TimedReport): string {
   if (violations.length === 0) {
-    return element("div", { class: "verdict kept" }, "✓ Every promise was kept.");
+    return element("div", { class: "verdict kept" }, "✓ All checks passed.");
   }
   const items = violations.map((text) => element("li", {}, escaped(text)));
-  const heading = element("div", { class: "verdict broken" }, "✗ Promises were broken:");
+  const heading = element("div", { class: "verdict broken" }, "✗ Checks failed:");
   return heading + element("ul", {}, items.join(""));
 }
 
@@ -59,8 +59,8 @@ function cards(report: TimedReport): string {
     ["episodes", report.episodes],
     ["leader changes", report.leaderChanges],
     ["false failovers", report.falseFailovers],
-    ["calm", `${Math.round(report.calmMs / 1000)} s`],
-    ["bytes equal on replicas", report.comparedBytes],
+    ["time without faults", `${Math.round(report.calmMs / 1000)} s`],
+    ["identical replica bytes", report.comparedBytes],
   ];
   const drawn = figures.map(([name, value]) =>
     element("div", { class: "card" }, element("b", {}, spaced(value)) + element("span", {}, name)),
@@ -79,7 +79,7 @@ function timeline({ durationMs }: TimedReport, outcome: TimedOutcome): string {
       ["--one", "node 1"],
       ["--two", "node 2"],
       ["--three", "node 3"],
-      ["--none", "nobody"],
+      ["--none", "no leader"],
     ]),
     rateChart(axis, seconds),
     latencyChart(axis, seconds),
@@ -90,7 +90,7 @@ function timeline({ durationMs }: TimedReport, outcome: TimedOutcome): string {
   ].join("\n");
 }
 
-/** From the first fault of an episode to its last healing. */
+/** Returns the interval from an episode's first fault until its last fault was healed. */
 function stretchOf({ faults }: EpisodeOutcome): Stretch {
   return {
     fromMs: Math.min(...faults.map(({ fromMs }) => fromMs)),
@@ -107,40 +107,40 @@ function key(entries: readonly (readonly [variable: string, name: string])[]): s
 
 function recoveryTable({ recovery }: TimedReport): string {
   const columns = [
-    ...["fault", "count", "since fault p50", "p99"],
-    ...["since healing p50", "p99"],
+    "fault", "count", "since fault p50", "p99",
+    "since healing p50", "p99",
   ];
   const rows = Object.entries(recovery).map(([label, figures]): Cell[] => [
-    ...[label, figures.count, ms(figures.sinceFaultP50Ms), ms(figures.sinceFaultP99Ms)],
-    ...[ms(figures.sinceHealP50Ms), ms(figures.sinceHealP99Ms)],
+    label, figures.count, ms(figures.sinceFaultP50Ms), ms(figures.sinceFaultP99Ms),
+    ms(figures.sinceHealP50Ms), ms(figures.sinceHealP99Ms),
   ]);
-  return table("Recovery: until the next acknowledged record", columns, rows);
+  return table("Recovery time until the next acknowledged record", columns, rows);
 }
 
 function faultTable({ episodes }: TimedOutcome): string {
   const rows = episodes.flatMap(({ faults }, index) =>
     faults.map((span): Cell[] => [
-      ...[index + 1, `${(span.fromMs / 1000).toFixed(1)} s`, span.text],
-      ...[ms(span.toMs - span.fromMs), ms(span.recoveryMs), span.proof],
+      index + 1, `${(span.fromMs / 1000).toFixed(1)} s`, span.text,
+      ms(span.toMs - span.fromMs), ms(span.recoveryMs), span.proof,
     ]),
   );
-  const columns = ["episode", "at", "fault", "lasted", "records again after", "proof"];
+  const columns = ["episode", "at", "fault", "duration", "writes resumed after", "evidence"];
   return table("Faults", columns, rows);
 }
 
 function calmTable({ calmChanges }: TimedOutcome): string {
   const rows = calmChanges.map(({ atMs, what, isFailover }): Cell[] => [
-    ...[`${(atMs / 1000).toFixed(1)} s`, what],
+    `${(atMs / 1000).toFixed(1)} s`, what,
     isFailover ? "false failover" : "return to the preferred replica",
   ]);
-  return table("Changes of leaders while calm", ["at", "what", "kind"], rows);
+  return table("Leader changes without a fault", ["at", "what", "kind"], rows);
 }
 
 function ms(value: number | null): string {
   return value === null ? "–" : `${spaced(Math.round(value))} ms`;
 }
 
-/** Digits in groups of three, with narrow spaces. */
+/** Formats a number with a narrow space between groups of three digits. */
 function spaced(value: number | string): string {
   return String(value).replace(/\B(?=(\d{3})+$)/g, "\u202f");
 }

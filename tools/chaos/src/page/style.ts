@@ -1,4 +1,4 @@
-/** Light and dark by the reader's own setting; colours that colour-blind readers can tell apart. */
+/** The report's CSS. It follows the system's dark mode and uses colour-blind-safe colours. */
 export const style = `
 :root {
   color-scheme: light dark;
@@ -32,7 +32,7 @@ figure { margin: 14px 0; padding: 14px 16px 8px; background: var(--card);
   border: 1px solid var(--line); border-radius: 10px; }
 figcaption { margin-bottom: 8px; font-weight: 600; font-size: 14px; }
 svg { display: block; width: 100%; height: auto; }
-.hurt { fill: var(--fault); fill-opacity: 0.06; }
+.episode { fill: var(--fault); fill-opacity: 0.06; }
 .grid { stroke: var(--line); stroke-width: 1; }
 .name, .tick { fill: var(--faint); font: 11px system-ui, sans-serif; }
 .fault { fill: var(--fault); } .recovery { fill: var(--tail); }

@@ -2,7 +2,7 @@ import { element, escaped } from "./svg.ts";
 
 export type Cell = string | number;
 
-/** A titled table; nothing at all without rows. Cells with figures stand to the right. */
+/** Renders a titled table with right-aligned numbers, or nothing if there are no rows. */
 export function table(
   title: string,
   columns: readonly string[],

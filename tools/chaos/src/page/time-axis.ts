@@ -1,11 +1,11 @@
 import { element, niceStep, tenth } from "./svg.ts";
 
-/** Left of it stand the names of the rows. */
+/** The width of the left margin, which holds the row labels. */
 const left = 128;
 const width = 1080;
 const right = 12;
 
-/** A stretch of time, in milliseconds of the run. */
+/** A time interval, in milliseconds since the start of the run. */
 export interface Stretch {
   readonly fromMs: number;
   readonly toMs: number;
@@ -13,7 +13,7 @@ export interface Stretch {
 
 export interface TimeAxisOptions {
   readonly endMs: number;
-  /** Shaded in every chart, so that cause and effect are seen above each other. */
+  /** The intervals to shade in every chart, so that faults line up with their effects. */
   readonly shaded: readonly Stretch[];
 }
 
@@ -37,17 +37,17 @@ export class TimeAxis {
     return left + (Math.min(Math.max(ms, 0), this.#endMs) / this.#endMs) * (this.end - left);
   }
 
-  /** The span of a bar; so short ones can still be seen. */
+  /** Returns the position and width of a bar. A minimum width keeps short bars visible. */
   span({ fromMs, toMs }: Stretch): { readonly x: number; readonly width: number } {
     return { x: this.x(fromMs), width: Math.max(2, this.x(toMs) - this.x(fromMs)) };
   }
 
-  /** A row's name, left of the chart. */
+  /** Renders a row label in the left margin. */
   name(text: string, y: number): string {
     return element("text", { class: "name", x: left - 10, y, "text-anchor": "end" }, text);
   }
 
-  /** A whole chart with room for its axis. */
+  /** Renders a complete chart, including its time axis. */
   chart(title: string, height: number, content: string): string {
     const viewBox = `0 -4 ${width} ${height + 26}`;
     const svg = element(
@@ -58,11 +58,11 @@ export class TimeAxis {
     return element("figure", {}, element("figcaption", {}, title) + svg);
   }
 
-  /** Shades and lines through the whole height of a chart, and below it the seconds. */
+  /** Renders the shaded intervals, the vertical grid lines and the time labels. */
   #grid(height: number): string {
     const step = niceStep(this.#endMs / 1000, 10);
     const parts = this.#shaded.map((stretch) =>
-      element("rect", { class: "hurt", y: 0, height, ...this.span(stretch) }),
+      element("rect", { class: "episode", y: 0, height, ...this.span(stretch) }),
     );
     for (let second = 0; second * 1000 <= this.#endMs; second += step) {
       const x = this.x(second * 1000);

@@ -4,17 +4,17 @@ import { join } from "node:path";
 const blockBytes = 1 << 20;
 
 export interface Convergence {
-  /** Partitions that were compared. */
+  /** The number of partitions that were compared. */
   readonly partitions: number;
   readonly bytes: number;
-  /** A sentence for each replica that differs from the first one. */
+  /** One message for each replica that differs from the first replica. */
   readonly differences: readonly string[];
 }
 
 /**
- * Compares the logs of stopped nodes byte by byte (I20). After a rest with full in-sync sets
- * nothing is above the high watermark, so the logs must be the same to their last byte; where they
- * are cut into segments is each replica's own matter.
+ * Compares the logs of stopped nodes byte by byte (I20). Once the load has stopped and the ISRs are
+ * full, nothing is above the high watermark, so the logs must be identical. Segment boundaries may
+ * differ between replicas.
  */
 export function compareReplicas(dataDirectories: readonly string[]): Convergence {
   const names = new Set(dataDirectories.flatMap(partitionFolders));
@@ -25,7 +25,7 @@ export function compareReplicas(dataDirectories: readonly string[]): Convergence
     for (const other of others) {
       const { equalBytes, isEqual } = compareLogs(first, other);
       bytes += equalBytes;
-      if (!isEqual) differences.push(`${first} and ${other} differ from byte ${equalBytes} on`);
+      if (!isEqual) differences.push(`${first} and ${other} first differ at byte ${equalBytes}`);
     }
   }
   return { partitions: names.size, bytes, differences };
@@ -61,7 +61,7 @@ function equalLength(a: Uint8Array, b: Uint8Array): number {
   return end;
 }
 
-/** A log's segments as one row of blocks, all of one size but the last. No folder: no blocks. */
+/** Yields a log's concatenated segments in fixed-size blocks. A missing log yields nothing. */
 function* blocksOf(folder: string): Generator<Uint8Array, undefined, undefined> {
   let block = new Uint8Array(blockBytes);
   let filled = 0;
@@ -84,7 +84,7 @@ function* blocksOf(folder: string): Generator<Uint8Array, undefined, undefined> 
   if (filled > 0) yield block.subarray(0, filled);
 }
 
-/** Named by their base offset, so sorted by name is sorted by offset. */
+/** Returns the segment paths in offset order, which is also the order of their names. */
 function segmentsOf(folder: string): string[] {
   try {
     const names = readdirSync(folder).filter((name) => name.endsWith(".log"));

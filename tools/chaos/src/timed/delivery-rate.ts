@@ -1,15 +1,15 @@
 import { percentile } from "../figures.ts";
 import type { Delivery } from "../recovery.ts";
 
-/** One second of a run, by the time of the acknowledgements. */
+/** The statistics of the records that were acknowledged in one second. */
 export interface RateSecond {
   readonly acknowledged: number;
-  /** From handing over to acknowledgement; null in a second without any. */
+  /** The latency from send to acknowledgement, or null if nothing was acknowledged. */
   readonly p50Ms: number | null;
   readonly p99Ms: number | null;
 }
 
-/** What was acknowledged when, and how long it took: a few numbers for each second of the run. */
+/** Aggregates throughput and latency for each second of a run. */
 export class DeliveryRate {
   readonly #closed: RateSecond[] = [];
   #latencies: number[] = [];
@@ -19,7 +19,7 @@ export class DeliveryRate {
     this.#latencies.push(acknowledgedAtMs - sentAtMs);
   }
 
-  /** One for each second until `nowMs`. */
+  /** Returns one entry for each second up to `nowMs`. */
   secondsUntil(nowMs: number): readonly RateSecond[] {
     this.#closeBefore(Math.ceil(nowMs / 1000));
     return this.#closed;

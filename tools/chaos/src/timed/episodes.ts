@@ -28,11 +28,11 @@ export interface FaultSpan {
   readonly text: string;
   readonly fromMs: number;
   readonly toMs: number;
-  /** How it is known that it really happened. */
+  /** The evidence that the fault took effect. */
   readonly proof: string;
-  /** False when it did not happen after all; `proof` says why. */
+  /** False if the fault had no effect. `proof` then gives the reason. */
   readonly happened: boolean;
-  /** Fault to the next acknowledged record, on the affected partition where it took longest. */
+  /** The time from the fault to the next acknowledged record on the slowest affected partition. */
   readonly recoveryMs: number;
 }
 
@@ -40,17 +40,17 @@ export interface EpisodeOutcome {
   /** The kinds that overlapped: "kill", "kill + partition". */
   readonly label: string;
   readonly faults: readonly FaultSpan[];
-  /** Last healing to the next acknowledged record, on the partition where it took longest. */
+  /** The time from healing the last fault until every partition has acknowledged a record. */
   readonly afterHealMs: number;
-  /** Last healing to full ISRs. */
+  /** The time from healing the last fault until all ISRs are full. */
   readonly rejoinMs: number;
 }
 
-/** Less than a follower may lag: an ISR that shrinks is no recovery of a healthy cluster. */
+/** This is below `replica.lag.time.max.ms`, so that an ISR shrink cannot pass as a recovery. */
 const recoveryMsMax = 8_000;
 const rejoinMsMax = 60_000;
 
-/** Carries out one episode: faults side by side, then healing, until the cluster is whole again. */
+/** Runs episodes: injects the overlapping faults, heals them, and waits for full recovery. */
 export class EpisodeRunner {
   readonly #parts: EpisodeParts;
 
@@ -58,7 +58,7 @@ export class EpisodeRunner {
     this.#parts = parts;
   }
 
-  /** Throws when the cluster does not recover or a process ends by itself. */
+  /** Runs one episode. Throws if the cluster does not recover or a node exits unexpectedly. */
   async run(episode: Episode): Promise<EpisodeOutcome> {
     const { load, view, clock } = this.#parts;
     const shots = await this.#aimAll(episode);
@@ -83,23 +83,23 @@ export class EpisodeRunner {
               return { ...span, recoveryMs };
             }),
         ),
-        ...{ afterHealMs, rejoinMs: clock.now() - healedMs },
+         afterHealMs, rejoinMs: clock.now() - healedMs,
       };
     } catch (error) {
-      this.checkAlive(); // a crash explains more than what did not happen because of it
+      this.checkAlive(); // A crash is reported in preference to the timeout that it caused.
       throw error;
     } finally {
       load.forget(everywhere);
     }
   }
 
-  /** Throws when a process has ended that nobody ended. Not while faults are under way. */
+  /** Throws if a node is not running. Call it only while no fault is active. */
   checkAlive(): void {
     const dead = this.#parts.cluster.nodes.filter((node) => !node.isRunning);
     const [first] = dead;
     if (first === undefined) return;
     const who = nodeNames(dead.map(({ nodeId }) => nodeId));
-    throw new Error(`${who} ended without being killed, see ${first.logFile}`);
+    throw new Error(`Unexpected exit of ${who}; see ${first.logFile}`);
   }
 
   async #aimAll({ faults }: Episode): Promise<Shot[]> {
@@ -107,7 +107,7 @@ export class EpisodeRunner {
     const partitions = await view.partitions();
     const controllerId = await view.activeController();
     let freeNodeIds = cluster.nodes.map(({ nodeId }) => nodeId);
-    // Who takes hold of nodes chooses first: cuts between the dead would prove nothing.
+    // Node faults choose their victims first, so that link faults can avoid the stopped nodes.
     const order = faults.toSorted((a, b) => Number(isOnLinks(a)) - Number(isOnLinks(b)));
     const shots = new Map<PlannedFault, Shot>();
     for (const fault of order) {
@@ -133,7 +133,7 @@ export class EpisodeRunner {
     this.#note(`end of: ${shot.text}: ${error?.message ?? healed.value}`);
     if (error !== null && !(error instanceof FaultMissed)) throw error;
     return {
-      ...{ kind: kind.name, text: shot.text, fromMs, toMs, recovery },
+       kind: kind.name, text: shot.text, fromMs, toMs, recovery,
       happened: error === null,
       proof: error?.message ?? healed.value ?? "",
     };
@@ -144,7 +144,7 @@ export class EpisodeRunner {
     if (ms !== null) return ms;
     const { lastFailure } = this.#parts.load;
     throw new Error(
-      `partitions ${recovery.waiting.join(",")} took no record within ${recoveryMsMax} ms ` +
+      `Partitions ${recovery.waiting.join(",")} accepted no writes within ${recoveryMsMax} ms ` +
         `after: ${after}${lastFailure === "" ? "" : ` (${lastFailure})`}`,
     );
   }

@@ -2,20 +2,20 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Admin, type PartitionDescription, SordiniError } from "@sordini/client";
 import type { RunClock } from "../run-clock.ts";
 
-/** Who led something from a time on, until the next of them. */
+/** A period of leadership, which lasts until the next one begins. */
 export interface Reign {
   readonly fromMs: number;
-  /** Null: nobody. */
+  /** The leader, or null if there is none. */
   readonly nodeId: number | null;
-  /** Leader epoch, or term of the active controller. */
+  /** The leader epoch, or the Raft term of the active controller. */
   readonly epoch: number;
 }
 
-/** A change of leaders for which there was no reason. */
+/** A leader change that happened in a calm phase, that is, while no fault was active. */
 export interface CalmChange {
   readonly atMs: number;
   readonly what: string;
-  /** False when leadership only went back to its preferred replica. */
+  /** False if leadership merely returned to the preferred replica. */
   readonly isFailover: boolean;
 }
 
@@ -28,9 +28,9 @@ export interface LeaderWatchOptions {
 }
 
 /**
- * Asks a few times a second who leads. An isolated node answers from old metadata, so only a higher
- * epoch counts as news. While all is calm, each change is a false failover, unless leadership
- * returns to where it was before the last fault.
+ * Polls the partition leaders and the active controller several times per second. An isolated node
+ * responds with stale metadata, so only a higher epoch counts as a change. A change during a calm
+ * phase is a false failover, unless leadership returns to the preferred replica.
  */
 export class LeaderWatch {
   readonly #options: LeaderWatchOptions;
@@ -46,7 +46,7 @@ export class LeaderWatch {
     this.#options = options;
   }
 
-  /** By partition, oldest first. */
+  /** The leadership history of each partition, oldest first. */
   get partitions(): ReadonlyMap<number, readonly Reign[]> {
     return this.#partitions;
   }
@@ -59,7 +59,7 @@ export class LeaderWatch {
     return this.#calmChanges;
   }
 
-  /** How long it has been calm, together. */
+  /** The total duration of all calm phases. */
   get calmMs(): number {
     const { clock } = this.#options;
     return this.#calmMs + (this.#calmSinceMs === null ? 0 : clock.now() - this.#calmSinceMs);
@@ -75,7 +75,7 @@ export class LeaderWatch {
     await this.#finished;
   }
 
-  /** The cluster is whole and nobody hurts it: what changes from now on changes without reason. */
+  /** Begins a calm phase: the cluster is healthy, so leader changes are now unexpected. */
   async beginCalm(): Promise<void> {
     await this.#look();
     this.#calmSinceMs = this.#options.clock.now();
@@ -91,7 +91,8 @@ export class LeaderWatch {
       try {
         await this.#look();
       } catch (error) {
-        if (!(error instanceof SordiniError)) throw error; // the cluster may be away, for a while
+        // The cluster may be briefly unavailable.
+        if (!(error instanceof SordiniError)) throw error;
       }
       await sleep(sampleMs);
     }
@@ -130,7 +131,7 @@ export class LeaderWatch {
   }
 }
 
-/** True when it is news that replaces an older reign. */
+/** Appends `term` if its epoch is newer. Returns true if it succeeds an earlier term. */
 function addReign(reigns: Reign[], reign: Reign): boolean {
   const last = reigns.at(-1);
   if (last !== undefined && last.epoch >= reign.epoch) return false;

@@ -12,7 +12,7 @@ export interface OffsetWatchOptions {
   readonly clock: RunClock;
 }
 
-/** Asks again and again where the partitions end: what a client was told must not go back (I15). */
+/** Polls and records the end offsets, so that a checker can verify they never decrease (I15). */
 export class OffsetWatch {
   readonly #options: OffsetWatchOptions;
   #isStopped = false;
@@ -36,7 +36,8 @@ export class OffsetWatch {
       try {
         await this.#look();
       } catch (error) {
-        if (!(error instanceof SordiniError)) throw error; // the cluster may be away, for a while
+        // The cluster may be briefly unavailable.
+        if (!(error instanceof SordiniError)) throw error;
       }
       await sleep(sampleMs);
     }

@@ -13,12 +13,12 @@ export interface Possible {
 }
 
 export interface Circumstances {
-  /** Things are tried here. */
+  /** A scratch directory for testing what the machine supports. */
   readonly folder: string;
   readonly durability: "fsync" | "page-cache";
 }
 
-/** Which of `wanted` can be done on this machine, in this run. */
+/** Splits `wanted` into the faults that this machine and run support, and those to skip. */
 export async function possibleFaults(
   wanted: readonly FaultKind[],
   { folder, durability }: Circumstances,
@@ -27,8 +27,8 @@ export async function possibleFaults(
     disks: wanted.some(({ needs }) => needs.includes("disks"))
       ? await whyNoLoopDisks(folder)
       : null,
-    fsync: durability === "fsync" ? null : "page-cache does not promise to survive it",
-    procfs: hasProcfs() ? null : "there is no /proc here to see sockets and processes in",
+    fsync: durability === "fsync" ? null : "page-cache durability does not survive this fault",
+    procfs: hasProcfs() ? null : "this fault needs /proc to inspect sockets and processes",
   };
   const kinds: FaultKind[] = [];
   const skipped: Skipped[] = [];
@@ -40,7 +40,7 @@ export async function possibleFaults(
   return { kinds, skipped };
 }
 
-/** Whether connections can be told apart, which the proxies before the nodes need. */
+/** Returns true if /proc is available. The proxies need it to find the source of a connection. */
 export function hasProcfs(): boolean {
   return existsSync("/proc/net/tcp");
 }

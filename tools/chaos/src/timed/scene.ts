@@ -9,8 +9,8 @@ import { hasProcfs } from "./requirements.ts";
 
 const brokers = 3;
 /**
- * Followers that lag leave the ISR within the longest faults, but later than a healed cluster must
- * take records again: so the one cannot hide that the other did not happen.
+ * This is short enough that the longest faults shrink the ISR. It is longer than the recovery
+ * deadline, so that an ISR shrink cannot hide a follower that failed to recover.
  */
 const replicaLagMs = 12_000;
 
@@ -20,11 +20,11 @@ export interface SceneOptions {
   readonly durability: "fsync" | "page-cache";
 }
 
-/** The machines of a run: processes, the network between them and, where needed, their disks. */
+/** The environment of a timed run: the nodes, their network and, if needed, their disks. */
 export class Scene {
   readonly cluster: Cluster;
   readonly network: Network;
-  /** By node id; empty unless a fault needs them. */
+  /** The disks by node id. Empty unless a fault needs them. */
   readonly disks: ReadonlyMap<number, LoopDisk>;
   readonly #folder: string;
 
@@ -40,7 +40,7 @@ export class Scene {
     const needsDisks = kinds.some(({ needs }) => needs.includes("disks"));
     const disks = needsDisks ? await createDisks(join(folder, "disks")) : new Map();
     const cluster = await createCluster({
-      ...{ brokers, dataDirectory: join(folder, "cluster") },
+       brokers, dataDirectory: join(folder, "cluster"),
       ...(hasProcfs() ? { proxy: network.door } : {}),
       settings: {
         "sordini.log.durability": durability,
@@ -55,7 +55,7 @@ export class Scene {
     return new Scene({ cluster, network, disks, folder });
   }
 
-  /** Ends every fault, whether it is known or not, and starts what is down. */
+  /** Undoes every possible fault, and starts the nodes that are down. */
   async heal(): Promise<void> {
     this.network.heal();
     for (const node of this.cluster.nodes) node.signal("SIGCONT");
@@ -64,13 +64,13 @@ export class Scene {
     await Promise.all(down.map(startNode));
   }
 
-  /** Ends every process; data, logs and disk images stay. */
+  /** Stops all processes and unmounts the disks. Data, logs and disk images are kept. */
   async close(): Promise<void> {
     await this.cluster.close();
     await Promise.all([...this.disks.values()].map((disk) => disk.unmount()));
   }
 
-  /** Removes what is left of a closed scene. */
+  /** Deletes the data, logs and disk images. Call it after `close`. */
   discard(): void {
     for (const name of ["cluster", "disks"]) {
       rmSync(join(this.#folder, name), { recursive: true, force: true });

@@ -15,30 +15,30 @@ import type { EpisodeOutcome, FaultSpan } from "./episodes.ts";
 import type { CalmChange, Reign } from "./leader-watch.ts";
 import type { Skipped } from "./requirements.ts";
 
-/** What a run by the clock brought, as far as it came. */
+/** The results of a timed run, which may have ended early. */
 export interface TimedOutcome extends LoadOutcome {
   readonly options: TimedOptions;
   readonly skipped: readonly Skipped[];
   readonly episodes: readonly EpisodeOutcome[];
-  /** Calm phases in which nothing was acknowledged. */
+  /** The number of calm phases in which no record was acknowledged. */
   readonly idlePhases: number;
   readonly calmMs: number;
   readonly calmChanges: readonly CalmChange[];
   readonly leaders: ReadonlyMap<number, readonly Reign[]>;
   readonly controllers: readonly Reign[];
   readonly seconds: readonly RateSecond[];
-  /** Null when the run did not come that far. */
+  /** The comparison of the replicas, or null if the run ended before it. */
   readonly convergence: Convergence | null;
   readonly reportPath: string;
 }
 
-/** Times in milliseconds, of the faults of one kind or of one combination. */
+/** The recovery times for one kind of fault, or for one combination of kinds. */
 export interface RecoveryFigures {
   readonly count: number;
-  /** Fault to the next acknowledged record, on the affected partition where it took longest. */
+  /** The time from the fault to the next acknowledged record on the slowest affected partition. */
   readonly sinceFaultP50Ms: number | null;
   readonly sinceFaultP99Ms: number | null;
-  /** Healing to the next acknowledged record, on the partition where it took longest. */
+  /** The time from healing until every partition has acknowledged a record. */
   readonly sinceHealP50Ms: number | null;
   readonly sinceHealP99Ms: number | null;
 }
@@ -52,14 +52,14 @@ export interface TimedReport extends CommonReport {
   readonly skipped: readonly Skipped[];
   readonly episodes: number;
   readonly recovery: Readonly<Record<string, RecoveryFigures>>;
-  /** Of partitions, whatever the reason. */
+  /** The number of partition leader changes, for any reason. */
   readonly leaderChanges: number;
   readonly leaderChangesWhileCalm: number;
-  /** Changes of leader or controller while calm that were no return to a preferred replica. */
+  /** Leader or controller changes in calm phases, except for returns to the preferred replica. */
   readonly falseFailovers: number;
   readonly calmMs: number;
   readonly tailRestarts: number;
-  /** Replicas of so many partitions were compared, with so many bytes found equal. */
+  /** The number of partitions whose replicas were compared, and the bytes found identical. */
   readonly comparedPartitions: number;
   readonly comparedBytes: number;
   readonly durationMs: number;
@@ -75,21 +75,21 @@ export function timedReportOf(outcome: TimedOutcome, verdict: Verdict): TimedRep
   const happened = spansOf(episodes).filter((span) => span.happened);
   const recovery = recoveryFigures(episodes);
   return {
-    ...{ acknowledged, read, lost, reordered, duplicated, startMs: outcome.startMs },
+     acknowledged, read, lost, reordered, duplicated, startMs: outcome.startMs,
     kills: happened.filter(({ kind }) => killing.includes(kind)).length,
     failoverP50Ms: recovery["kill"]?.sinceFaultP50Ms ?? null,
     failoverP99Ms: recovery["kill"]?.sinceFaultP99Ms ?? null,
-    ...{ seed: options.seed, minutes: options.minutes, durability: options.durability },
+     seed: options.seed, minutes: options.minutes, durability: options.durability,
     faults: countBy(happened.map(({ kind }) => kind)),
-    ...{ skipped: outcome.skipped, episodes: episodes.length, recovery },
+     skipped: outcome.skipped, episodes: episodes.length, recovery,
     leaderChanges: [...outcome.leaders.values()].reduce((sum, { length }) => sum + length - 1, 0),
     leaderChangesWhileCalm: calmChanges.length,
     falseFailovers: falseFailovers(outcome).length,
     calmMs: Math.round(outcome.calmMs),
-    ...{ sent: outcome.sent, failed: outcome.failed, tailRestarts: outcome.tailRestarts },
+     sent: outcome.sent, failed: outcome.failed, tailRestarts: outcome.tailRestarts,
     comparedPartitions: convergence?.partitions ?? 0,
     comparedBytes: convergence?.bytes ?? 0,
-    ...{ durationMs: outcome.durationMs, historyPath: outcome.historyPath },
+     durationMs: outcome.durationMs, historyPath: outcome.historyPath,
     reportPath: outcome.reportPath,
     violations: [...violationsOfRun(outcome), ...violationsOfHistory(verdict)],
   };
@@ -129,36 +129,36 @@ function falseFailovers({ calmChanges }: TimedOutcome): readonly CalmChange[] {
   return calmChanges.filter(({ isFailover }) => isFailover);
 }
 
-/** A run that did not do what it was to do proves nothing. */
+/** Returns violations for a run that did not do its job, because such a run proves nothing. */
 function violationsOfRun(outcome: TimedOutcome): string[] {
   const { options, episodes, stoppedBy, convergence, idlePhases } = outcome;
   const violations = violationsOfEnd(outcome);
   if (outcome.failed > 0) {
-    const why = `the last one: ${outcome.lastFailure}`;
-    violations.push(`${outcome.failed} sends failed, though no outage was as long as that: ${why}`);
+    const why = `last error: ${outcome.lastFailure}`;
+    violations.push(`${outcome.failed} sends failed although every outage was brief; ${why}`);
   }
   for (const { text, proof, happened } of spansOf(episodes)) {
-    if (!happened) violations.push(`a fault did not happen: ${text}: ${proof}`);
+    if (!happened) violations.push(`a fault had no effect: ${text}: ${proof}`);
   }
   if (options.faults.length > 0 && episodes.length === 0 && stoppedBy === null) {
-    violations.push("not one episode fitted into the time");
+    violations.push("the run was too short for a single episode");
   }
-  if (idlePhases > 0) violations.push(`no progress in ${idlePhases} calm phases`);
+  if (idlePhases > 0) violations.push(`no progress in ${idlePhases} fault-free phases`);
   violations.push(...(convergence?.differences ?? []).map((text) => `Convergence: ${text}`));
-  // Between faults a change may be a late consequence; without any fault there is no excuse.
+  // A change between faults may be a delayed effect, so it fails only a run without any faults.
   if (options.faults.length > 0) return violations;
   return [...violations, ...falseFailovers(outcome).map(({ what }) => `false failover: ${what}`)];
 }
 
-/** The report for people. */
+/** Formats the report for the terminal. */
 export function describeTimedReport(report: TimedReport): string {
   const faults = Object.entries(report.faults).map(([name, count]) => `${count} ${name}`);
   const calm = `${report.falseFailovers} false failovers in ${Math.round(report.calmMs / 1000)} s`;
   return describeRun(report, [
     ["faults", faults.length === 0 ? "none" : faults.join(", ")],
     ...report.skipped.map(({ fault, why }): Row => ["SKIPPED", `${fault}: ${why}`]),
-    ["leader changes", `${report.leaderChanges}, while calm ${report.leaderChangesWhileCalm}`],
-    ["while calm", calm],
+    ["leader changes", `${report.leaderChanges} (${report.leaderChangesWhileCalm} without a fault)`],
+    ["without faults", calm],
     ["replicas", `${report.comparedBytes} bytes equal, ${report.comparedPartitions} partitions`],
     ...Object.entries(report.recovery).map(
       ([label, figures]): Row => ["recovery", describeRecovery(label, figures)],

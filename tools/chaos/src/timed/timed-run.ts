@@ -32,25 +32,26 @@ const partitions = 6;
 const topic = "chaos";
 const producers = 3;
 const wholeMsMax = 60_000;
-/** What a fault sets off may end a little later than its healing. */
+/** The wait before a calm phase, because the effects of a fault may outlast its healing. */
 const settleMs = 1000;
 
 /**
- * Hurts a cluster of three under load for some minutes, heals it, reads everything, compares the
- * replicas and judges the run. What the nodes wrote stays when promises were broken. Throws when
- * the cluster does not even start, or nothing that was asked for can be done here.
+ * Injects faults into a three-node cluster under load for the given time. It then heals the
+ * cluster, reads all records back, compares the replicas and checks the history. The nodes' files
+ * are kept if there are violations. Throws if the cluster does not start, or if this machine
+ * supports none of the requested faults.
  */
 export async function runTimed(options: TimedOptions, view: LiveView): Promise<TimedReport> {
   const folder = mkdtempSync(join(tmpdir(), "sordini-chaos-"));
   const historyPath = options.historyPath ?? join(folder, "history.jsonl");
   const reportPath = options.reportPath ?? join(folder, "report.html");
-  view.tell(`seed ${options.seed}, history in ${historyPath}`);
+  view.tell(`Seed ${options.seed}; writing the history to ${historyPath}`);
   const { durability } = options;
   const wanted = options.faults.map(faultKind);
   const { kinds, skipped } = await possibleFaults(wanted, { folder, durability });
   for (const { fault, why } of skipped) view.tell(`SKIPPED ${fault}: ${why}`);
   if (options.faults.length > 0 && kinds.length === 0) {
-    throw new UsageError("none of the faults that were asked for can be done on this machine");
+    throw new UsageError("This machine supports none of the requested faults");
   }
   const history = openHistory(historyPath);
   const scene = await Scene.create({ folder, kinds, durability });
@@ -63,7 +64,7 @@ export async function runTimed(options: TimedOptions, view: LiveView): Promise<T
     writeFileSync(reportPath, reportPage(report, outcome));
     await scene.close();
     if (report.violations.length === 0) scene.discard();
-    else view.tell(`data and logs are kept in ${folder}`);
+    else view.tell(`Data and logs are kept in ${folder}`);
     return report;
   } finally {
     await scene.close();
@@ -80,7 +81,7 @@ interface TimedRunParts {
 
 type Brought = Omit<TimedOutcome, "options" | "skipped" | "historyPath" | "reportPath">;
 
-/** One run, from the first process to the last comparison. */
+/** One timed run, from starting the nodes to comparing the replicas. */
 class TimedRun {
   readonly #parts: TimedRunParts;
   readonly #clock = new RunClock();
@@ -112,7 +113,7 @@ class TimedRun {
       onDelivery: (delivery) => this.#rate.see(delivery),
     });
     const startMs = Math.round(await load.start());
-    view.tell(`first acks=all acknowledgement after ${startMs} ms`);
+    view.tell(`The first record was acknowledged after ${startMs} ms`);
     const tail = new TailReader({ ...where, name: "tail", bootstrap: cluster.bootstrap });
     tail.start();
     const watch = new LeaderWatch({ admin, topic, clock });
@@ -125,19 +126,21 @@ class TimedRun {
     await watch.stop();
     await offsets.stop();
     const durationMs = Math.round(clock.now());
-    // Whatever happened, the cluster gets its chance to heal, and everything is read and compared.
+    // Even after an error, the run heals the cluster, reads all records and compares the replicas.
     let convergence: Convergence | null = null;
     const unreadBecause = await reasonOf(async () => {
       await scene.heal();
       await load.stop();
       await clusterView.untilWhole(wholeMsMax);
-      await admin.electLeaders(); // each replica is read where it leads
-      view.tell(`reading ${load.acknowledged} acknowledged records`);
+      // Corruption is injected into preferred leaders, so the readers must fetch from them.
+      await admin.electLeaders();
+      view.tell(`Reading back ${load.acknowledged} acknowledged records`);
       for (const [index, bootstrap] of rotations(cluster.bootstrap, producers).entries()) {
         await readEverything({ ...where, bootstrap, name: `reader-${index + 1}` });
       }
       await tail.stop();
-      await clusterView.untilWhole(wholeMsMax); // what readers found rotten was replaced
+      // Any corrupt replica that the readers found has been repaired by then.
+      await clusterView.untilWhole(wholeMsMax);
       await cluster.stop();
       convergence = compareReplicas(cluster.nodes.map(({ dataDirectory }) => dataDirectory));
     });
@@ -145,10 +148,10 @@ class TimedRun {
     const { sent, failed, lastFailure } = load;
     const { calmMs, calmChanges, partitions: leaders, controllers } = watch;
     return {
-      ...{ episodes: this.#episodes, idlePhases: this.#idlePhases, startMs, durationMs },
-      ...{ sent, failed, lastFailure, tailRestarts: tail.restarts, convergence },
-      ...{ calmMs, calmChanges, leaders, controllers },
-      ...{ seconds: this.#rate.secondsUntil(durationMs), stoppedBy, unreadBecause },
+       episodes: this.#episodes, idlePhases: this.#idlePhases, startMs, durationMs,
+       sent, failed, lastFailure, tailRestarts: tail.restarts, convergence,
+       calmMs, calmChanges, leaders, controllers,
+       seconds: this.#rate.secondsUntil(durationMs), stoppedBy, unreadBecause,
     };
   }
 
@@ -162,7 +165,7 @@ class TimedRun {
     if (kinds.length === 0) return this.#calm(stage, endMs - clock.now());
 
     const runner = new EpisodeRunner({
-      ...{ cluster, network, disks, view: clusterView, load, history, clock },
+       cluster, network, disks, view: clusterView, load, history, clock,
     });
     for (const episode of schedule(options.seed, kinds)) {
       await this.#calm(stage, episode.calmMs);
@@ -174,7 +177,7 @@ class TimedRun {
     }
   }
 
-  /** Leaves the cluster alone, and sees that it works and stays as it is. */
+  /** Runs a calm phase: injects nothing, and records leader changes and any lack of progress. */
   async #calm({ load, watch }: DisturbStage, ms: number): Promise<void> {
     await sleep(settleMs);
     await watch.beginCalm();
@@ -194,11 +197,11 @@ interface DisturbStage {
 function describeEpisode(count: number, { faults, afterHealMs, rejoinMs }: EpisodeOutcome): string {
   const lines = faults.map(({ text, fromMs, toMs, recoveryMs, proof }) => {
     const [lasted, recovered] = [toMs - fromMs, recoveryMs].map((ms) => `${Math.round(ms)} ms`);
-    return `        ${text} for ${lasted}: records again after ${recovered} (${proof})`;
+    return `        ${text} for ${lasted}: writes resumed after ${recovered} (${proof})`;
   });
   const [after, rejoin] = [afterHealMs, rejoinMs].map((ms) => `${Math.round(ms)} ms`);
   return [
-    `${String(count).padStart(4)}. healed: records everywhere after ${after}, in sync ${rejoin}`,
+    `${String(count).padStart(4)}. healed: writable after ${after}, in sync after ${rejoin}`,
     ...lines,
   ].join("\n");
 }

@@ -9,21 +9,21 @@ import { UsageError } from "@sordini/sim";
 import type { OpenGenerator } from "../generators/generator.ts";
 import { openSordini } from "../generators/sordini.ts";
 
-/** An earlier commit, installed in a temporary folder. Disposal removes it. */
+/** An earlier commit, installed in a temporary directory. Disposing of it deletes the directory. */
 export interface OldVersion extends Disposable {
   readonly commit: string;
-  /** Its server's entry file. */
+  /** The entry point of the old server. */
   readonly program: string;
-  /** A producer of its SDK: clients are upgraded after the brokers. */
+  /** Creates a producer of the old SDK, because clients are upgraded after the brokers. */
   readonly openGenerator: OpenGenerator;
-  /** Its SDK has no idempotent producer yet. */
+  /** True if the old SDK has no idempotent producer. */
   readonly mayDuplicate: boolean;
 }
 
 const run = promisify(execFile);
 const repository = join(import.meta.dirname, "..", "..", "..", "..");
 
-/** With the dependencies of its own lockfile. Throws UsageError when git does not know `ref`. */
+/** Installs the commit `ref` from its own lockfile. Throws UsageError if `ref` is unknown. */
 export async function installOldVersion(ref: string): Promise<OldVersion> {
   const commit = await commitOf(ref);
   const folder = mkdtempDisposableSync(join(tmpdir(), "sordini-old-"));
@@ -51,9 +51,9 @@ export async function installOldVersion(ref: string): Promise<OldVersion> {
 }
 
 async function commitOf(ref: string): Promise<string> {
-  const words = ["rev-parse", "--short", "--verify", "--end-of-options", `${ref}^{commit}`];
+  const args = ["rev-parse", "--short", "--verify", "--end-of-options", `${ref}^{commit}`];
   try {
-    return (await run("git", words, { cwd: repository })).stdout.trim();
+    return (await run("git", args, { cwd: repository })).stdout.trim();
   } catch (error) {
     const message = `--upgrade-from ${ref}: expected a commit, tag or branch of this repository`;
     throw new UsageError(message, { cause: error });

@@ -1,6 +1,6 @@
-// A rolling upgrade as an operator does it (docs/adr/0022), while producers and readers run. A node
-// stops at a kind of metadata record that it does not know: so old nodes that stay up and in sync
-// are the proof that none was written too early.
+// Performs a rolling upgrade under load, as an operator would (docs/adr/0022). A node exits when it
+// reads an unknown kind of metadata record. If the old nodes stay up and in sync, no new kind of
+// record was written too early.
 
 import { Client, SordiniError } from "@sordini/client";
 import type { NodeProcess } from "@sordini/testing";
@@ -19,20 +19,20 @@ export interface UpgradeReport extends LoadReport, GroupVerdict {
   readonly from: string;
   /** `metadata.version` at the start, after each node, and once it is finalized. */
   readonly levels: readonly number[];
-  /** How often the reader that reads along had to begin anew. */
+  /** The number of times that the tail reader restarted after an error. */
   readonly tailRestarts: number;
 }
 
 const partitions = 6;
-/** Each mix of versions takes this many seconds' worth of records. */
+/** Each mix of versions must acknowledge this many seconds of load. */
 const loadSeconds = 3;
 const loadMsMax = 60_000;
 
-/** From a commit to this checkout. Throws when the old version cannot be installed or started. */
+/** Upgrades from a commit to this checkout. Throws if the old version cannot be started. */
 export async function runUpgrade(options: UpgradeOptions, view: LiveView): Promise<UpgradeReport> {
-  view.tell(`installing ${options.from}`);
+  view.tell(`Installing ${options.from}`);
   using old = await installOldVersion(options.from);
-  if (old.mayDuplicate) view.tell("its SDK is not idempotent: retries may be stored twice");
+  if (old.mayDuplicate) view.tell("The old SDK is not idempotent, so retries may be stored twice");
   const levels: number[] = [];
   let history = emptyHistory;
   const disturb = async (stage: Stage): Promise<void> => {
@@ -47,7 +47,7 @@ export async function runUpgrade(options: UpgradeOptions, view: LiveView): Promi
   };
   return await runUnderLoad(
     {
-      ...{ options, partitions, disturb, firstProgram: old.program },
+       options, partitions, disturb, firstProgram: old.program,
       openGenerator: options.client === "sordini" ? old.openGenerator : undefined,
       report(outcome, verdict) {
         const [load, group] = [loadReportOf(outcome, verdict), judgeGroup(history)];
@@ -60,20 +60,20 @@ export async function runUpgrade(options: UpgradeOptions, view: LiveView): Promi
   );
 }
 
-/** The report for people. */
+/** Formats the report for the terminal. */
 export function describeUpgradeReport(report: UpgradeReport): string {
   return describeRun(report, [
     ...rowsOfVerdict(report),
     ["reader restarts", String(report.tailRestarts)],
     ["upgraded from", report.from],
-    ["metadata level", `${report.levels.join(", ")} (at first, after each node, finalized)`],
+    ["metadata level", `${report.levels.join(", ")} (initial, after each node, finalized)`],
   ]);
 }
 
 interface Roll extends Stage {
   readonly options: UpgradeOptions;
   readonly group: Group;
-  /** Filled as the upgrade goes on. */
+  /** The upgrade appends `metadata.version` after each step. */
   readonly levels: number[];
   readonly view: LiveView;
 }
@@ -88,11 +88,11 @@ async function roll(parts: Roll): Promise<void> {
   for (const node of nodes) {
     await finalizeTooEarly(parts);
     await upgrade(node, parts);
-    // It asks for `__consumer_offsets` at once, while other nodes may know nothing of groups.
+    // The member triggers the creation of `__consumer_offsets` while the other nodes are still old.
     if (node === nodes[0]) group.add("kafkajs");
     await carryLoad(parts);
     levels.push(await levelNow());
-    if (levels.at(-1) !== levels[0]) throw new Error("metadata.version rose before the last node");
+    if (levels.at(-1) !== levels[0]) throw new Error("metadata.version rose before finalization");
   }
   levels.push(await admin.finalizeMetadataVersion());
   view.tell(`metadata.version is finalized at ${levels.at(-1)}`);
@@ -100,10 +100,10 @@ async function roll(parts: Roll): Promise<void> {
   await group.untilStable();
 }
 
-/** The second is that of a node from before there was a `metadata.version`. */
+/** A node that predates `metadata.version` returns UNSUPPORTED_VERSION. */
 const refusals: ReadonlySet<string> = new Set(["INVALID_UPDATE_VERSION", "UNSUPPORTED_VERSION"]);
 
-/** While a node is old, this is refused or changes nothing. */
+/** Tries to finalize while an old node remains, which must be rejected or change nothing. */
 async function finalizeTooEarly(parts: Roll): Promise<void> {
   const { view } = parts;
   await using client = await clientAtController(parts);
@@ -111,22 +111,22 @@ async function finalizeTooEarly(parts: Roll): Promise<void> {
     await client.admin().finalizeMetadataVersion();
   } catch (error) {
     if (!(error instanceof SordiniError && refusals.has(error.code))) throw error;
-    view.tell(`finalizing is refused: ${error.message}`);
+    view.tell(`Early finalization was rejected, as expected: ${error.message}`);
   }
 }
 
 async function upgrade(node: NodeProcess, parts: Roll): Promise<void> {
   const { nemesis, view } = parts;
   const code = await node.stop();
-  if (code !== 0) throw new Error(`node ${node.nodeId} stopped with ${code}, see ${node.logFile}`);
+  if (code !== 0) throw new Error(`Node ${node.nodeId} exited with ${code}; see ${node.logFile}`);
   await node.start();
   nemesis.checkAlive();
   await nemesis.heal();
   await using client = await clientAtController(parts);
-  // Or the new version would only follow until the next node stops.
+  // Without an election, the upgraded node would only be a follower until the next node stops.
   await client.admin().electLeaders();
   const { leaderId } = await client.admin().describeQuorum();
-  view.tell(`node ${node.nodeId} is upgraded and in sync; the active controller is ${leaderId}`);
+  view.tell(`Node ${node.nodeId} is upgraded and in sync; the active controller is ${leaderId}`);
 }
 
 async function carryLoad({ load, nemesis, options }: Roll): Promise<void> {

@@ -19,8 +19,8 @@ function stage(changes: Partial<Stage> = {}): Stage {
   const nodes = nodeIds.map((nodeId) => ({ nodeId }));
   const cluster = { nodes, node: (nodeId: number) => nodes[nodeId - 1] } as unknown as Cluster;
   return {
-    ...{ cluster, network: new Network(), disks: new Map(), view: {} as ClusterView },
-    ...{ partitions: [partition(0, 1), partition(1, 2)], controllerId: 3, freeNodeIds: nodeIds },
+     cluster, network: new Network(), disks: new Map(), view: {} as ClusterView,
+     partitions: [partition(0, 1), partition(1, 2)], controllerId: 3, freeNodeIds: nodeIds,
     ...changes,
   };
 }
@@ -56,8 +56,8 @@ test("victims of every role", () => {
     roles.add(as === "any" ? as : `${as} ${nodeId}`);
   }
   expect([...roles].toSorted()).toEqual([
-    ...["a follower 1", "a follower 2", "a follower 3", "a leader 1", "a leader 2"],
-    ...["any", "controller 3"],
+    "a follower 1", "a follower 2", "a follower 3", "a leader 1", "a leader 2",
+    "any", "controller 3",
   ]);
 });
 

@@ -19,7 +19,7 @@ class Scene {
     this.server = server;
     this.port = port;
     this.door = new ProxyDoor({
-      ...{ nodeId: 1, port, targetPort: (server.address() as AddressInfo).port },
+       nodeId: 1, port, targetPort: (server.address() as AddressInfo).port,
       routeOf: () => Promise.resolve({ there: this.there, back: this.back }),
     });
     server.on("connection", (socket) => {

@@ -11,9 +11,9 @@ const confluentKafka = [
 ];
 
 /**
- * The programs that can be members of a group, by the names of `--members`. Each takes its
- * `MemberOptions` as JSON, prints `MemberReport`s, and leaves when its standard input ends.
- * `$PYTHON` has to find the package confluent-kafka.
+ * The member programs that `--members` can select. Each takes `MemberOptions` as a JSON argument,
+ * prints `MemberReport`s, and leaves the group when its stdin closes. `$PYTHON` must be able to
+ * import confluent-kafka.
  */
 export const memberCommands = {
   sordini: [...node, fileURLToPath(new URL("./sordini.ts", import.meta.url))],
@@ -26,12 +26,12 @@ export type MemberClient = keyof typeof memberCommands;
 
 export const memberClients = Object.keys(memberCommands) as readonly MemberClient[];
 
-/** Throws UsageError now for a client that would fail to start in the middle of a run. */
+/** Throws UsageError if a client is not installed, so that the run does not fail halfway. */
 export function checkInstalled(clients: readonly MemberClient[]): void {
   if (!clients.some((client) => memberCommands[client][0] === python)) return;
   if (spawnSync(python, ["-c", "import confluent_kafka"]).status === 0) return;
   throw new UsageError(
     `${python} cannot import confluent_kafka: run \`pip install confluent-kafka\`, set PYTHON to ` +
-      "an interpreter that has it, or do without: --members kafkajs,kafkajs+sordini,sordini",
+      "an interpreter that has it, or omit that client: --members kafkajs,kafkajs+sordini,sordini",
   );
 }

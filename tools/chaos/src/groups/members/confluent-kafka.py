@@ -1,4 +1,4 @@
-"""A member of a group of either protocol, with synchronous commits; see catalogue.ts."""
+"""A group member for either group protocol, with synchronous commits. See catalogue.ts."""
 
 import json
 import struct
@@ -11,37 +11,37 @@ from confluent_kafka import Consumer, KafkaError, KafkaException
 protocol, options = sys.argv[1], json.loads(sys.argv[2])
 
 
-def report(kind, **what):
-    line = {"kind": kind, **what, "atMs": time.time_ns() // 1_000_000}
+def report(kind, **fields):
+    line = {"kind": kind, **fields, "atMs": time.time_ns() // 1_000_000}
     sys.stdout.write(json.dumps(line) + "\n")
 
 
 def epoch():
-    """The generation or member epoch, which only the group metadata for transactions has."""
+    """Returns the generation or member epoch, which only the group metadata exposes."""
     magic, number = struct.unpack_from("=7si", consumer.consumer_group_metadata())
-    assert magic == b"CGMDv2:", f"librdkafka writes its group metadata as {magic} now"
+    assert magic == b"CGMDv2:", f"Unknown librdkafka group metadata format {magic}"
     return number
 
 
-def on_assign(_, places):
-    report("assigned", partitions=[place.partition for place in places], epoch=epoch())
+def on_assign(_, partitions):
+    report("assigned", partitions=[each.partition for each in partitions], epoch=epoch())
 
 
-def on_revoke(_, places):
+def on_revoke(_, partitions):
     commit()
-    on_lost(_, places)
+    on_lost(_, partitions)
 
 
-def on_lost(_, places):
-    report("released", partitions=[place.partition for place in places])
+def on_lost(_, partitions):
+    report("released", partitions=[each.partition for each in partitions])
 
 
 def commit():
-    """Of all that `poll` has returned. After a failure the next one makes up for it."""
+    """Commits everything that `poll` has returned. If that fails, the next commit covers it."""
     try:
-        for place in consumer.commit(asynchronous=False):
-            if place.error is None and place.offset >= 0:
-                report("committed", partition=place.partition, offset=place.offset)
+        for each in consumer.commit(asynchronous=False):
+            if each.error is None and each.offset >= 0:
+                report("committed", partition=each.partition, offset=each.offset)
     except KafkaException as failure:
         if failure.args[0].code() != KafkaError._NO_OFFSET:
             report("error", message=str(failure))
@@ -52,10 +52,10 @@ config = {
     "group.id": options["group"],
     "group.protocol": protocol,
     "auto.offset.reset": "earliest",
-    # librdkafka retries a failed automatic commit after later ones have succeeded
-    # (rd_kafka_cgrp_defer_offset_commit), and so moves its own offsets back.
+    # librdkafka retries a failed automatic commit after later commits have succeeded
+    # (rd_kafka_cgrp_defer_offset_commit), which moves its own offsets backwards.
     "enable.auto.commit": False,
-    # The default of 10 s fits sessions of 45 s, and outlasts these.
+    # The default of 10 s suits 45 s sessions, but is longer than the sessions used here.
     "reconnect.backoff.max.ms": options["heartbeatIntervalMs"],
 }
 if protocol == "classic":

@@ -9,7 +9,7 @@ let owned: readonly number[] = [];
 
 const consumer = new Kafka({
   brokers: options.bootstrap.split(","),
-  // It looks for another coordinator only once it has used up its retries on the dead one.
+  // kafkajs looks for a new coordinator only after it has exhausted its retries on the dead one.
   retry: { initialRetryTime: 100, retries: 3 },
   logLevel: logLevel.DEBUG,
   logCreator: () => readLog,
@@ -17,7 +17,7 @@ const consumer = new Kafka({
   groupId: options.group,
   sessionTimeout: options.sessionTimeoutMs,
   heartbeatInterval: options.heartbeatIntervalMs,
-  maxWaitTimeInMs: 100, // it sends heartbeats only between fetches
+  maxWaitTimeInMs: 100, // kafkajs sends heartbeats only between fetches.
   retry: { initialRetryTime: 100, retries: 3 },
 });
 
@@ -29,7 +29,7 @@ consumer.on(consumer.events.GROUP_JOIN, ({ payload }) => {
 consumer.on(consumer.events.REBALANCING, release);
 consumer.on(consumer.events.COMMIT_OFFSETS, ({ payload }) => {
   for (const { partition, offset } of payload.topics.flatMap(({ partitions }) => partitions)) {
-    // `partition` is a string, whatever its type says.
+    // `partition` is a string at run time, despite its declared type.
     report({ kind: "committed", partition: Number(String(partition)), offset: Number(offset) });
   }
 });
@@ -45,7 +45,7 @@ await consumer.subscribe({ topics: [topic], fromBeginning: true });
 await run();
 await dismissed;
 await consumer.disconnect();
-// It has left. After a broker's restart kafkajs may still hold something that keeps Node alive.
+// After a broker restart, kafkajs may leak a handle that would keep the process alive.
 process.stdout.write("", () => process.exit(0));
 
 function run(): Promise<void> {
@@ -53,8 +53,8 @@ function run(): Promise<void> {
     eachBatchAutoResolve: false,
     eachBatch: async (payload) => {
       const { partition, messages } = payload.batch;
-      // After a leader has moved, kafkajs joins again without stopping its workers
-      // (`recoverFromFetch`), and hands over batches of partitions that it has lost by then.
+      // After a leader change, kafkajs rejoins without stopping its workers (`recoverFromFetch`),
+      // so it may deliver batches of partitions that it no longer owns.
       if (!owned.includes(partition)) return;
       const offsets = messages.map(({ offset }) => Number(offset));
       report({ kind: "processed", partition, offsets });
@@ -68,7 +68,10 @@ function release(): void {
   owned = [];
 }
 
-/** No event has the generation of an assignment, and none comes before every join or leave. */
+/**
+ * Parses the debug log, because kafkajs has no event that carries the generation, and none that
+ * precedes every join and leave.
+ */
 function readLog({ log }: LogEntry): void {
   if (log.message === "Received assignment") generation = log.generationId as number;
   if (/^Request (Join|Leave)Group/.test(log.message)) release();

@@ -1,4 +1,4 @@
-/** What a member program is started with. */
+/** The options that a member program receives. */
 export interface MemberOptions {
   readonly bootstrap: string;
   readonly group: string;
@@ -6,11 +6,11 @@ export interface MemberOptions {
   readonly sessionTimeoutMs: number;
   readonly heartbeatIntervalMs: number;
   readonly commitIntervalMs: number;
-  /** Makes members of the SDK take time over their records, as real work does. */
+  /** Limits the processing rate of SDK members, to imitate real work. */
   readonly recordsPerSecondMax?: number;
 }
 
-/** The shortest session that brokers allow by default. Kafka's 45 s would be all waiting. */
+/** The shortest session that brokers allow by default. Kafka's 45 s would make runs too slow. */
 export const memberTimes = {
   sessionTimeoutMs: 6_000,
   heartbeatIntervalMs: 1_000,
@@ -18,8 +18,9 @@ export const memberTimes = {
 } as const;
 
 /**
- * With KIP-848 the brokers choose. librdkafka waits one interval for the answer to a heartbeat, and
- * may fall silent for good when that runs out before its first assignment: a second is too tight.
+ * With KIP-848, the brokers set these times. librdkafka waits one interval for a heartbeat
+ * response, and may stop heartbeating permanently if that times out before its first assignment. An
+ * interval of one second is therefore too short.
  */
 export const consumerProtocolTimes = {
   sessionTimeoutMs: 10_000,

@@ -1,4 +1,4 @@
-// What the member programs in TypeScript share.
+// Code that the TypeScript member programs share.
 
 import { finished } from "node:stream/promises";
 import type { MemberReport } from "../events.ts";
@@ -8,16 +8,18 @@ const leaveMsMax = 30_000;
 
 export const options = JSON.parse(process.argv[2] ?? "") as MemberOptions;
 
-/** A line of the history. */
+/** Prints one event for the group's history. */
 export function report(what: MemberReport): void {
   process.stdout.write(`${JSON.stringify({ ...what, atMs: Date.now() })}\n`);
 }
 
-/** Resolves when the run asks this member to leave, or is gone. */
+/**
+ * Resolves when stdin closes, which means that the parent wants the member to leave or has died.
+ */
 export async function untilDismissed(): Promise<void> {
   await finished(process.stdin.resume());
-  // Without a run there may be no cluster to take leave of.
+  // If the parent has died, the cluster may be gone too, and leaving could hang.
   setTimeout(() => {
-    throw new Error(`the member has not ended ${leaveMsMax} ms after it was asked to leave`);
+    throw new Error(`The member did not exit within ${leaveMsMax} ms of being asked to leave`);
   }, leaveMsMax).unref();
 }

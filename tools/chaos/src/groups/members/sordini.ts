@@ -1,4 +1,4 @@
-// A member by our SDK, over a group session, with automatic commits.
+// A group member that uses the Sordini SDK, with a group session and automatic commits.
 
 import { setTimeout as sleep } from "node:timers/promises";
 import { Client, type TopicPartition } from "@sordini/client";
@@ -23,7 +23,7 @@ const consumer = client.consumer({
   onRevoked: (places) => report({ kind: "released", partitions: numbersOf(places) }),
   onLost: (places) => {
     report({ kind: "released", partitions: numbersOf(places) });
-    report({ kind: "error", message: "its partitions are lost" });
+    report({ kind: "error", message: "The member lost its partitions" });
   },
 });
 
@@ -37,7 +37,7 @@ async function processRecords(): Promise<void> {
   }
 }
 
-/** Automatic commits are silent: so it asks, until it is to leave. */
+/** Polls the committed offsets until it is time to leave. Automatic commits emit no event. */
 async function reportCommits(): Promise<void> {
   const dismissed = untilDismissed().then(() => true);
   while (!(await Promise.race([dismissed, sleep(askMs, false)]))) {
