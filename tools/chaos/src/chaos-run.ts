@@ -12,14 +12,14 @@ export function runChaos(options: ChaosOptions, view: LiveView): Promise<ChaosRe
     {
       options,
       partitions: 6,
-      disturb: ({ nemesis }) => strikeAll({ nemesis, options, kills, view }),
+      injectFaults: ({ nemesis }) => runKills({ nemesis, options, kills, view }),
       report: (outcome, verdict) => reportOf({ ...outcome, options, kills }, verdict),
     },
     view,
   );
 }
 
-interface Strikes {
+interface KillRun {
   readonly nemesis: Nemesis;
   readonly options: ChaosOptions;
   /** Each kill is appended once the cluster has recovered from it. */
@@ -27,13 +27,13 @@ interface Strikes {
   readonly view: LiveView;
 }
 
-async function strikeAll({ nemesis, options, kills, view }: Strikes): Promise<void> {
+async function runKills({ nemesis, options, kills, view }: KillRun): Promise<void> {
   await nemesis.heal(); // Every replica must be in sync before the first kill too.
   while (kills.length < options.kills) {
     view.show(() => [`      kill ${kills.length + 1} of ${options.kills} ...`]);
-    const kill = await nemesis.strike(options.target);
+    const kill = await nemesis.killAndRecover(options.target);
     kills.push(kill);
-    view.tell(describeKill(kills.length, kill));
+    view.log(describeKill(kills.length, kill));
   }
 }
 

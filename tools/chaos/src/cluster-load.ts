@@ -78,8 +78,8 @@ export class ClusterLoad implements AsyncDisposable {
     const waitedMs = await first.within(firstRecordMsMax);
     this.forget(first);
     if (waitedMs !== null) return first.sinceMs + waitedMs;
-    const why = this.#lastFailure === "" ? "" : `: ${this.#lastFailure}`;
-    throw new Error(`No record was acknowledged within ${firstRecordMsMax} ms${why}`);
+    const reason = this.#lastFailure === "" ? "" : `: ${this.#lastFailure}`;
+    throw new Error(`No record was acknowledged within ${firstRecordMsMax} ms${reason}`);
   }
 
   /** Stops producing, and waits until every record has been acknowledged or has failed. */
@@ -129,11 +129,11 @@ export class ClusterLoad implements AsyncDisposable {
     const generator = this.#generators[index] as Generator;
     const partition = Math.floor(name / this.#generators.length) % partitions;
     const record = { key: String(index), value: String(name), partition };
-    const isTaken = generator.enqueue(record, (error, { offset }) => {
+    const isAccepted = generator.enqueue(record, (error, { offset }) => {
       if (error === null) this.#onAcknowledged({ name, partition, offset, sentAtMs });
       else this.#onFailed(name, error.message);
     });
-    if (!isTaken) return this.#block(generator);
+    if (!isAccepted) return this.#block(generator);
     this.#sent++;
     const once = generator.mayDuplicate !== true;
     history.write({ kind: "sent", atMs: sentAtMs, name, producer: index, once });
@@ -157,7 +157,7 @@ export class ClusterLoad implements AsyncDisposable {
     this.#acknowledged++;
     this.#options.history.write({ kind: "acknowledged", atMs, name, partition, offset });
     const delivery = { partition, sentAtMs, acknowledgedAtMs: atMs };
-    for (const recovery of this.#recoveries) recovery.see(delivery);
+    for (const recovery of this.#recoveries) recovery.observe(delivery);
     this.#options.onDelivery?.(delivery);
   }
 

@@ -21,16 +21,16 @@ export class ClusterView {
   }
 
   /** Waits until no broker is fenced and every replica is in sync. Throws after `maxMs`. */
-  async untilWhole(maxMs: number): Promise<void> {
+  async untilInSync(maxMs: number): Promise<void> {
     await until({ what: "every replica is in sync", maxMs }, async () => {
       const { brokers } = await this.#admin.describeCluster();
       if (brokers.some(({ fenced }) => fenced)) return false;
       const partitions = await this.partitions();
-      return partitions.every(isWhole);
+      return partitions.every(isInSync);
     });
   }
 }
 
-function isWhole({ leader, isr, replicas }: PartitionDescription): boolean {
+function isInSync({ leader, isr, replicas }: PartitionDescription): boolean {
   return leader !== null && isr.length === replicas.length;
 }

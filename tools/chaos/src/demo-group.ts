@@ -2,7 +2,7 @@ import type { Client } from "@sordini/client";
 import type { Cluster } from "@sordini/testing";
 import { flightsTopic } from "./flights.ts";
 import { Group } from "./groups/group.ts";
-import { type GroupVerdict, judgeGroup } from "./groups/judges.ts";
+import { type GroupVerdict, checkGroup } from "./groups/judges.ts";
 import { findCoordinator } from "./groups/offsets-log.ts";
 import { type LiveView, progressBar } from "./live-view.ts";
 
@@ -29,7 +29,7 @@ const redrawMs = 100;
  * It kills one consumer, adds another, and then kills the group coordinator. Throws if the group
  * does not recover.
  */
-export async function runGroupAct(parts: DemoGroupParts): Promise<DemoGroupReport> {
+export async function runGroupDemo(parts: DemoGroupParts): Promise<DemoGroupReport> {
   const { cluster, client, view, partitions, total } = parts;
   await using group = new Group(client, {
      bootstrap: cluster.bootstrap, topic: flightsTopic.name, group: "demo",
@@ -40,37 +40,37 @@ export async function runGroupAct(parts: DemoGroupParts): Promise<DemoGroupRepor
     `  flights  ${progressBar(group.processed, total)} ${group.processed} of ${total} processed`,
     `  owners   ${group.assignment}`,
   ];
-  const drawing = setInterval(() => view.show(lines), redrawMs);
+  const redrawTimer = setInterval(() => view.show(lines), redrawMs);
   try {
-    const takeoverMs = await play(group, parts);
-    return { ...judgeGroup(await group.history()), takeoverMs };
+    const takeoverMs = await injectFaults(group, parts);
+    return { ...checkGroup(await group.history()), takeoverMs };
   } finally {
-    clearInterval(drawing);
+    clearInterval(redrawTimer);
     view.clear();
   }
 }
 
 /** Injects the faults, and returns the takeover time in milliseconds. */
-async function play(group: Group, { cluster, client, view, total }: DemoGroupParts) {
+async function injectFaults(group: Group, { cluster, client, view, total }: DemoGroupParts) {
   const add = () => group.add("sordini", "consumer");
   const untilShare = (share: number) =>
     group.until(`${share * total} flights are processed`, () => group.processed >= share * total);
   const [victim] = [add(), add(), add()];
   await group.untilBalanced();
-  view.tell("\nReading the flights again with a consumer group of three processes");
+  view.log("\nReading the flights again with a consumer group of three processes");
 
   await untilShare(0.4);
-  view.tell(`  kill -9 ${victim.name} after ${group.processed} flights`);
+  view.log(`  kill -9 ${victim.name} after ${group.processed} flights`);
   const crash = { kind: "crash", lineup: "sordini", victim: victim.name } as const;
   const takeoverMs = await group.step(crash, () => victim.kill().then(() => group.untilBalanced()));
-  view.tell(`  Another consumer took over its partition after ${takeoverMs} ms`);
+  view.log(`  Another consumer took over its partition after ${takeoverMs} ms`);
   const { name } = add();
   await group.untilBalanced();
-  view.tell(`  ${name} joined the group and was assigned a partition`);
+  view.log(`  ${name} joined the group and was assigned a partition`);
 
   await untilShare(0.6);
   const node = cluster.node(await findCoordinator(client));
-  view.tell(`  kill -9 node ${node.nodeId}, the group coordinator, after ${group.processed} flights`);
+  view.log(`  kill -9 node ${node.nodeId}, the group coordinator, after ${group.processed} flights`);
   const failover = { kind: "broker", lineup: "sordini", victim: null } as const;
   await group.step(failover, () => node.kill().then(() => group.finish()));
   return takeoverMs;

@@ -3,10 +3,10 @@ import { Client } from "@sordini/client";
 import { type HistoryEvent, checkHistory, unknownRecord } from "@sordini/sim";
 import { type Cluster, createCluster } from "@sordini/testing";
 import { ClusterView } from "./cluster-view.ts";
-import { type DemoGroupReport, runGroupAct } from "./demo-group.ts";
+import { type DemoGroupReport, runGroupDemo } from "./demo-group.ts";
 import { DemoScreen } from "./demo-screen.ts";
 import { nodeNames } from "./faults/victims.ts";
-import type { Figures } from "./figures.ts";
+import type { Metrics } from "./figures.ts";
 import { FlightProducer, indexHeader, type Share } from "./flight-producer.ts";
 import { type Flight, flightsTopic, isFlight, loadFlights } from "./flights.ts";
 import { openKafkaJs } from "./generators/kafkajs.ts";
@@ -16,7 +16,7 @@ import type { LiveView } from "./live-view.ts";
 import { RunClock } from "./run-clock.ts";
 import { until } from "./waiting.ts";
 
-export interface DemoReport extends Figures {
+export interface DemoReport extends Metrics {
   readonly flights: number;
   /** For each client library, the time from the kill to the next acknowledged flight. */
   readonly failovers: readonly { readonly client: string; readonly ms: number }[];
@@ -57,7 +57,7 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
   const admin = client.admin();
   const { name } = flightsTopic;
   await admin.createTopics([{ name, partitions, replicationFactor: brokers }]);
-  view.tell(`Started ${brokers} nodes and created topic "${name}" with ${partitions} partitions`);
+  view.log(`Started ${brokers} nodes and created topic "${name}" with ${partitions} partitions`);
 
   const clusterView = new ClusterView(admin, name);
   const producers: FlightProducer[] = [];
@@ -72,19 +72,19 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
       const share = shareOf(index, flights.length);
       const producer = new FlightProducer({ generator, flights, share, flightsPerSecond, clock });
       producers.push(producer);
-      const ms = await sendThroughAKill({ cluster, clusterView, producer, view, clock }, sender);
+      const ms = await produceThroughKill({ cluster, clusterView, producer, view, clock }, sender);
       failovers.push({ client: sender.client, ms });
       await generator.close();
-      await clusterView.untilWhole(rejoinMsMax);
+      await clusterView.untilInSync(rejoinMsMax);
     }
   } finally {
     screen.stop();
   }
-  view.tell(`\nReading all ${flights.length} flights back and comparing them with what was sent`);
+  view.log(`\nReading all ${flights.length} flights back and comparing them with what was sent`);
   const { reads, different } = await readBack(client, flights);
   const verdict = checkHistory([...producers.flatMap(({ history }) => history), ...reads]);
   const { acknowledged, lost, reordered, duplicated, read } = verdict;
-  const group = await runGroupAct({ cluster, client, view, partitions, total: flights.length });
+  const group = await runGroupDemo({ cluster, client, view, partitions, total: flights.length });
   const times = failovers.map(({ ms }) => ms);
   return {
      acknowledged, read, lost, reordered, duplicated, kills: failovers.length,
@@ -105,7 +105,7 @@ function shareOf(index: number, total: number): Share {
   return { from: bound(index), to: bound(index + 1) };
 }
 
-interface Stage {
+interface DemoContext {
   readonly cluster: Cluster;
   readonly clusterView: ClusterView;
   readonly producer: FlightProducer;
@@ -114,13 +114,13 @@ interface Stage {
 }
 
 /** Produces one share of the flights and kills a leader halfway. Returns the failover in ms. */
-async function sendThroughAKill(stage: Stage, { client }: { client: string }): Promise<number> {
-  const { producer, view } = stage;
-  view.tell(`\nProducing ${producer.total} flights with ${client} (acks=all)`);
+async function produceThroughKill(context: DemoContext, { client }: { client: string }): Promise<number> {
+  const { producer, view } = context;
+  view.log(`\nProducing ${producer.total} flights with ${client} (acks=all)`);
   const sending = producer.sendAll();
   sending.catch(() => undefined); // The `await` below rethrows any error.
   await untilAcknowledged(producer, producer.total / 2);
-  const failoverMs = await killLeader(stage);
+  const failoverMs = await killLeader(context);
   await sending;
   return failoverMs;
 }
@@ -133,7 +133,7 @@ async function untilAcknowledged(producer: FlightProducer, count: number): Promi
 }
 
 /** Kills and restarts a leader. Returns how long its partition rejected writes, in ms. */
-async function killLeader({ cluster, clusterView, producer, view, clock }: Stage) {
+async function killLeader({ cluster, clusterView, producer, view, clock }: DemoContext) {
   const target = (await clusterView.partitions()).find(({ leader }) => leader !== null);
   if (target === undefined || target.leader === null) throw new Error("No partition has a leader");
   const node = cluster.node(target.leader);
@@ -141,16 +141,16 @@ async function killLeader({ cluster, clusterView, producer, view, clock }: Stage
   const victim = `${nodeNames([node.nodeId])} (pid ${node.pid}), the leader of ${name}`;
   const recovery = producer.recoveryOf(target.partition);
   await node.kill();
-  view.tell(`  kill -9 ${victim}, after ${producer.acknowledged} flights`);
+  view.log(`  kill -9 ${victim}, after ${producer.acknowledged} flights`);
   const failoverMs = await recovery.within(failoverMsMax);
   if (failoverMs === null) {
     throw new Error(`Partition ${name} accepted no writes within ${failoverMsMax} ms of the kill`);
   }
-  view.tell(`  Writes to ${name} resumed after ${Math.round(failoverMs)} ms`);
+  view.log(`  Writes to ${name} resumed after ${Math.round(failoverMs)} ms`);
   await sleep(downMs);
   const startedMs = clock.now();
   await node.start();
-  view.tell(
+  view.log(
     `  Node ${node.nodeId} restarted in ${Math.round(clock.now() - startedMs)} ms`,
   );
   return Math.round(failoverMs);

@@ -15,55 +15,55 @@ export interface DemoScreenParts {
 }
 
 const redrawMs = 100;
-const askMs = 100;
+const pollMs = 100;
 
 /** Draws the demo's live status: the progress, the state of the nodes, and the leaders. */
 export class DemoScreen {
   readonly #parts: DemoScreenParts;
   #partitions: readonly PartitionDescription[] = [];
-  #trouble = "";
-  #drawing: NodeJS.Timeout | undefined;
-  #asking: NodeJS.Timeout | undefined;
+  #lastError = "";
+  #redrawTimer: NodeJS.Timeout | undefined;
+  #pollTimer: NodeJS.Timeout | undefined;
 
   constructor(parts: DemoScreenParts) {
     this.#parts = parts;
   }
 
   start(): void {
-    this.#drawing = setInterval(() => this.#parts.view.show(() => this.#lines()), redrawMs);
-    this.#ask();
+    this.#redrawTimer = setInterval(() => this.#parts.view.show(() => this.#lines()), redrawMs);
+    this.#poll();
   }
 
   stop(): void {
-    clearInterval(this.#drawing);
-    clearTimeout(this.#asking);
-    this.#drawing = undefined;
+    clearInterval(this.#redrawTimer);
+    clearTimeout(this.#pollTimer);
+    this.#redrawTimer = undefined;
     this.#parts.view.clear();
   }
 
-  #ask(): void {
+  #poll(): void {
     const again = (): void => {
-      if (this.#drawing !== undefined) this.#asking = setTimeout(() => this.#ask(), askMs);
+      if (this.#redrawTimer !== undefined) this.#pollTimer = setTimeout(() => this.#poll(), pollMs);
     };
     this.#parts.clusterView.partitions().then(
       (partitions) => {
-        this.#see(partitions);
+        this.#observe(partitions);
         again();
       },
       (error: Error) => {
-        this.#trouble = error.message;
+        this.#lastError = error.message;
         again();
       },
     );
   }
 
-  #see(partitions: readonly PartitionDescription[]): void {
-    this.#trouble = "";
+  #observe(partitions: readonly PartitionDescription[]): void {
+    this.#lastError = "";
     for (const { partition, leader, leaderEpoch } of partitions) {
       const before = this.#partitions.find((each) => each.partition === partition);
       if (before === undefined || before.leaderEpoch >= leaderEpoch || leader === null) continue;
       if (before.leader === leader) continue;
-      this.#parts.view.tell(
+      this.#parts.view.log(
         `  The leader of flights-${partition} moved from node ${before.leader} to node ${leader}`,
       );
     }
@@ -82,7 +82,7 @@ export class DemoScreen {
       "",
       `  flights  ${progressBar(acknowledged, total)} ${acknowledged} of ${total} acknowledged`,
       `  nodes    ${nodes.join("    ")}`,
-      `  leaders  ${this.#trouble === "" ? leaders.join("    ") : this.#trouble}`,
+      `  leaders  ${this.#lastError === "" ? leaders.join("    ") : this.#lastError}`,
     ];
   }
 }

@@ -17,7 +17,7 @@ Usage: npm run demo [-- --json]
 Exits with 0 if every flight was read back unchanged, and with 1 otherwise.
 `;
 
-const sentencesMax = 20;
+const violationsShownMax = 20;
 
 process.exitCode = await main(process.argv.slice(2));
 
@@ -52,7 +52,7 @@ function parse(args: readonly string[]) {
 function describe(report: DemoReport): string {
   const { violations } = report;
   const row = (name: string, value: number | string): string => `  ${name.padEnd(14)}${value}`;
-  const isWell = violations.length === 0;
+  const hasPassed = violations.length === 0;
   return [
     "",
     "Results",
@@ -67,10 +67,10 @@ function describe(report: DemoReport): string {
     ...rowsOfVerdict(report.group).map(([name, value]) => row(name, value)),
     row("takeover", `${report.group.takeoverMs} ms`),
     "",
-    isWell
+    hasPassed
       ? "Passed: every flight was stored exactly once, unchanged and in order, and was consumed."
       : "Failed: these guarantees were violated:",
-    ...violations.slice(0, sentencesMax).map((text) => `  ${text}`),
-    ...(violations.length > sentencesMax ? [`  and ${violations.length - sentencesMax} more`] : []),
+    ...violations.slice(0, violationsShownMax).map((text) => `  ${text}`),
+    ...(violations.length > violationsShownMax ? [`  and ${violations.length - violationsShownMax} more`] : []),
   ].join("\n");
 }

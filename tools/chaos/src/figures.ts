@@ -1,5 +1,5 @@
 /** The metrics that the demo and the chaos runs have in common. */
-export interface Figures {
+export interface Metrics {
   readonly acknowledged: number;
   /** The number of distinct records that were read. */
   readonly read: number;

@@ -94,7 +94,7 @@ export class FlightProducer {
     const sentAtMs = clock.now();
     const headers = { [indexHeader]: String(name) };
     const record = { key: flight.origin, value: JSON.stringify(flight), headers };
-    const isTaken = generator.enqueue(record, (error, { partition, offset }) => {
+    const isAccepted = generator.enqueue(record, (error, { partition, offset }) => {
       const atMs = clock.now();
       if (error !== null) {
         this.#failures.push(`flight ${name}: ${error.message}`);
@@ -103,9 +103,9 @@ export class FlightProducer {
       this.#acknowledged++;
       this.#firstAcknowledgedMs ??= atMs;
       this.history.push({ kind: "acknowledged", atMs, name, partition, offset });
-      this.#recovery?.see({ partition, sentAtMs, acknowledgedAtMs: atMs });
+      this.#recovery?.observe({ partition, sentAtMs, acknowledgedAtMs: atMs });
     });
-    if (!isTaken) return false;
+    if (!isAccepted) return false;
     this.#sent++;
     this.history.push({ kind: "sent", atMs: sentAtMs, name, producer: share.from, once: true });
     return true;

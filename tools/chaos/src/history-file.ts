@@ -46,10 +46,10 @@ export function openHistory(path: string): HistoryFile {
 }
 
 /** Runs every checker on a history file. */
-export async function judgeFile(path: string): Promise<Verdict> {
-  const judging = new HistoryVerifier();
+export async function checkHistoryFile(path: string): Promise<Verdict> {
+  const verifier = new HistoryVerifier();
   for await (const line of createInterface({ input: createReadStream(path) })) {
-    judging.add(JSON.parse(line) as HistoryEvent);
+    verifier.add(JSON.parse(line) as HistoryEvent);
   }
-  return judging.verdict();
+  return verifier.verdict();
 }

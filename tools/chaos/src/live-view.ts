@@ -21,7 +21,7 @@ export class LiveView {
   }
 
   /** Prints a permanent log line. */
-  tell(text: string): void {
+  log(text: string): void {
     this.clear();
     this.#screen.write(`${text}\n`);
   }

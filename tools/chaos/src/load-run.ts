@@ -8,7 +8,7 @@ import { ClusterLoad } from "./cluster-load.ts";
 import { ClusterView } from "./cluster-view.ts";
 import { generators } from "./generators/catalogue.ts";
 import type { OpenGenerator } from "./generators/generator.ts";
-import { type HistoryFile, judgeFile, openHistory } from "./history-file.ts";
+import { type HistoryFile, checkHistoryFile, openHistory } from "./history-file.ts";
 import { closeOnInterrupt } from "./interruption.ts";
 import type { LiveView } from "./live-view.ts";
 import { Nemesis } from "./nemesis.ts";
@@ -16,10 +16,10 @@ import type { CommonOptions } from "./options.ts";
 import { readEverything, TailReader } from "./reader.ts";
 import { rotations } from "./rotations.ts";
 import { RunClock } from "./run-clock.ts";
-import { reasonOf } from "./waiting.ts";
+import { errorMessageOf } from "./waiting.ts";
 
 /** Defines the faults to inject into a cluster under load, and the report to build. */
-export interface Trial<Report> {
+export interface Scenario<Report> {
   readonly options: CommonOptions;
   readonly partitions: number;
   readonly settings?: Readonly<Record<string, string>>;
@@ -28,12 +28,12 @@ export interface Trial<Report> {
   /** Overrides the client library that `options` selects. */
   readonly openGenerator?: OpenGenerator | undefined;
   /** Injects the faults. If it rejects, the records are still read back and checked. */
-  disturb(stage: Stage): Promise<void>;
+  injectFaults(context: RunContext): Promise<void>;
   report(outcome: LoadOutcome, verdict: Verdict): Report;
 }
 
 /** A running cluster with a topic that is being produced to and consumed. */
-export interface Stage {
+export interface RunContext {
   readonly cluster: Cluster;
   readonly client: Client;
   readonly topic: string;
@@ -41,7 +41,7 @@ export interface Stage {
   readonly nemesis: Nemesis;
   readonly chance: Chance;
   /** The directory for files that are kept after the run. */
-  readonly folder: string;
+  readonly directory: string;
 }
 
 /** The results of a run, which may have ended early. */
@@ -54,9 +54,9 @@ export interface LoadOutcome {
   readonly tailRestarts: number;
   readonly historyPath: string;
   /** The error that ended fault injection early, or null. */
-  readonly stoppedBy: string | null;
+  readonly abortError: string | null;
   /** The error that prevented reading all records back, or null. */
-  readonly unreadBecause: string | null;
+  readonly readError: string | null;
 }
 
 const brokers = 3;
@@ -69,25 +69,25 @@ const producers = 3;
  * not start.
  */
 export async function runUnderLoad<Report extends { readonly violations: readonly string[] }>(
-  trial: Trial<Report>,
+  scenario: Scenario<Report>,
   view: LiveView,
 ): Promise<Report> {
-  const { options } = trial;
-  const folder = mkdtempSync(join(tmpdir(), "sordini-chaos-"));
-  const history = openHistory(options.historyPath ?? join(folder, "history.jsonl"));
-  const dataDirectory = join(folder, "cluster");
-  view.tell(`Seed ${options.seed}; writing the history to ${history.path}`);
+  const { options } = scenario;
+  const directory = mkdtempSync(join(tmpdir(), "sordini-chaos-"));
+  const history = openHistory(options.historyPath ?? join(directory, "history.jsonl"));
+  const dataDirectory = join(directory, "cluster");
+  view.log(`Seed ${options.seed}; writing the history to ${history.path}`);
   await using cluster = await createCluster({
     brokers,
     dataDirectory,
-    settings: { "sordini.log.durability": options.durability, ...trial.settings },
+    settings: { "sordini.log.durability": options.durability, ...scenario.settings },
   });
   using _interruption = closeOnInterrupt(cluster);
-  const outcome = await disturb(trial, { cluster, history, view, folder });
+  const outcome = await runScenario(scenario, { cluster, history, view, directory });
   history.close();
-  const report = trial.report(outcome, await judgeFile(history.path));
+  const report = scenario.report(outcome, await checkHistoryFile(history.path));
   await cluster.close();
-  if (report.violations.length > 0) view.tell(`Data and logs are kept in ${dataDirectory}`);
+  if (report.violations.length > 0) view.log(`Data and logs are kept in ${dataDirectory}`);
   else rmSync(dataDirectory, { recursive: true });
   return report;
 }
@@ -96,12 +96,12 @@ interface Run {
   readonly cluster: Cluster;
   readonly history: HistoryFile;
   readonly view: LiveView;
-  readonly folder: string;
+  readonly directory: string;
 }
 
-async function disturb(trial: Trial<unknown>, run: Run): Promise<LoadOutcome> {
-  const { options, partitions, firstProgram } = trial;
-  const { cluster, history, view, folder } = run;
+async function runScenario(scenario: Scenario<unknown>, run: Run): Promise<LoadOutcome> {
+  const { options, partitions, firstProgram } = scenario;
+  const { cluster, history, view, directory } = run;
   const clock = new RunClock();
   const bootstraps = rotations(cluster.bootstrap, producers);
   await Promise.all(cluster.nodes.map((node) => node.start({ program: firstProgram })));
@@ -112,10 +112,10 @@ async function disturb(trial: Trial<unknown>, run: Run): Promise<LoadOutcome> {
 
   const { recordsPerSecond } = options;
   const where = { topic, partitions, history, clock };
-  const openGenerator = trial.openGenerator ?? generators[options.client];
+  const openGenerator = scenario.openGenerator ?? generators[options.client];
   await using load = new ClusterLoad({ ...where, openGenerator, bootstraps, recordsPerSecond });
   const startMs = Math.round(await load.start());
-  view.tell(`Started ${brokers} nodes; the first record was acknowledged after ${startMs} ms`);
+  view.log(`Started ${brokers} nodes; the first record was acknowledged after ${startMs} ms`);
   const tail = new TailReader({ ...where, name: "tail", bootstrap: cluster.bootstrap });
   tail.start();
 
@@ -125,13 +125,13 @@ async function disturb(trial: Trial<unknown>, run: Run): Promise<LoadOutcome> {
     view: new ClusterView(admin, topic),
     chance,
   });
-  const stage = { cluster, client, topic, load, nemesis, chance, folder };
-  const stoppedBy = await reasonOf(() => trial.disturb(stage));
+  const context = { cluster, client, topic, load, nemesis, chance, directory };
+  const abortError = await errorMessageOf(() => scenario.injectFaults(context));
   // Even after an error, the run heals the cluster and reads all records back.
-  const unreadBecause = await reasonOf(async () => {
+  const readError = await errorMessageOf(async () => {
     await load.stop();
     await nemesis.heal();
-    view.tell(`Reading back ${load.acknowledged} acknowledged records`);
+    view.log(`Reading back ${load.acknowledged} acknowledged records`);
     for (const [index, bootstrap] of bootstraps.entries()) {
       await readEverything({ ...where, bootstrap, name: `reader-${index + 1}` });
     }
@@ -140,6 +140,6 @@ async function disturb(trial: Trial<unknown>, run: Run): Promise<LoadOutcome> {
   const { sent, failed, lastFailure } = load;
   const tailRestarts = tail.restarts;
   const durationMs = Math.round(clock.now());
-  const ends = { stoppedBy, unreadBecause, historyPath: history.path };
+  const ends = { abortError, readError, historyPath: history.path };
   return { startMs, durationMs, sent, failed, lastFailure, tailRestarts, ...ends };
 }

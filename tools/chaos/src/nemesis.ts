@@ -53,7 +53,7 @@ export class Nemesis {
   }
 
   /** Kills the target, restarts it and waits for full recovery. Throws on a timeout. */
-  async strike(target: Target | { readonly nodeId: number }): Promise<Kill> {
+  async killAndRecover(target: Target | { readonly nodeId: number }): Promise<Kill> {
     const { load, view, chance } = this.#parts;
     await sleep(chance.between(pauseMs.min, pauseMs.max));
     this.checkAlive();
@@ -88,7 +88,7 @@ export class Nemesis {
   async heal(): Promise<void> {
     const down = this.#parts.cluster.nodes.filter((node) => !node.isRunning);
     if (down.length > 0) await this.#rejoin(down.map(({ nodeId }) => nodeId));
-    await this.#parts.view.untilWhole(rejoinMsMax);
+    await this.#parts.view.untilInSync(rejoinMsMax);
   }
 
   async #choose(
@@ -138,7 +138,7 @@ export class Nemesis {
     this.#note(`start ${nodeNames(nodeIds)}`);
     await Promise.all(nodeIds.map((nodeId) => cluster.node(nodeId).start()));
     for (const nodeId of nodeIds) this.#down.delete(nodeId);
-    await view.untilWhole(rejoinMsMax);
+    await view.untilInSync(rejoinMsMax);
     return clock.now() - startedMs;
   }
 
@@ -148,8 +148,8 @@ export class Nemesis {
     const dead = nodes.filter((node) => !node.isRunning && !this.#down.has(node.nodeId));
     const [first] = dead;
     if (first === undefined) return;
-    const who = nodeNames(dead.map(({ nodeId }) => nodeId));
-    throw new Error(`Unexpected exit of ${who}; see ${first.logFile}`);
+    const subject = nodeNames(dead.map(({ nodeId }) => nodeId));
+    throw new Error(`Unexpected exit of ${subject}; see ${first.logFile}`);
   }
 
   #note(what: string): void {

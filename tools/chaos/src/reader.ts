@@ -21,7 +21,7 @@ export async function readEverything(options: ReaderOptions): Promise<void> {
   await using client = new Client({ bootstrap: options.bootstrap, clientId: options.name });
   const consumer = client.consumer({ from: "earliest", stopAtEnd: true });
   const topic = { name: options.topic, value: string } as const;
-  for await (const batch of consumer.batches([topic])) keep(batch, options);
+  for await (const batch of consumer.batches([topic])) recordReads(batch, options);
   const { name: reader, history, clock } = options;
   history.write({ kind: "readToEnd", atMs: clock.now(), reader });
 }
@@ -51,7 +51,7 @@ export class TailReader {
   }
 
   start(): void {
-    this.#finished = this.#readOn();
+    this.#finished = this.#readUntilStopped();
   }
 
   async stop(): Promise<void> {
@@ -60,7 +60,7 @@ export class TailReader {
     await this.#finished;
   }
 
-  async #readOn(): Promise<void> {
+  async #readUntilStopped(): Promise<void> {
     const { bootstrap, name, history, clock } = this.#options;
     while (!this.#isStopped) {
       await using client = new Client({ bootstrap, clientId: name });
@@ -80,13 +80,13 @@ export class TailReader {
     const topic = { name: this.#options.topic, value: string } as const;
     const sources = this.#next.map((from, partition) => ({ topic, partition, from }));
     for await (const batch of consumer.batches(sources)) {
-      keep(batch, this.#options);
+      recordReads(batch, this.#options);
       this.#next[batch.partition] = batch.nextOffset;
     }
   }
 }
 
-function keep(batch: Batch, { name: reader, history, clock }: ReaderOptions): void {
+function recordReads(batch: Batch, { name: reader, history, clock }: ReaderOptions): void {
   const atMs = clock.now();
   for (const { partition, offset, value } of batch) {
     history.write({ kind: "read", atMs, reader, partition, offset, name: nameOf(value) });

@@ -22,7 +22,7 @@ export class Recovery {
     if (this.#waiting.size === 0) this.#done.resolve(0);
   }
 
-  see({ partition, sentAtMs, acknowledgedAtMs }: Delivery): void {
+  observe({ partition, sentAtMs, acknowledgedAtMs }: Delivery): void {
     if (sentAtMs < this.sinceMs || !this.#waiting.delete(partition)) return;
     if (this.#waiting.size === 0) this.#done.resolve(acknowledgedAtMs - this.sinceMs);
   }

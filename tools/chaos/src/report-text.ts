@@ -1,9 +1,9 @@
 import type { Verdict } from "@sordini/sim";
-import type { Figures } from "./figures.ts";
+import type { Metrics } from "./figures.ts";
 import type { LoadOutcome } from "./load-run.ts";
 
 /** The fields that the reports of all runs share. */
-export interface LoadReport extends Omit<Figures, "kills" | "failoverP50Ms" | "failoverP99Ms"> {
+export interface LoadReport extends Omit<Metrics, "kills" | "failoverP50Ms" | "failoverP99Ms"> {
   readonly sent: number;
   /** The number of records whose delivery failed. They may or may not have been stored. */
   readonly failed: number;
@@ -12,7 +12,7 @@ export interface LoadReport extends Omit<Figures, "kills" | "failoverP50Ms" | "f
 }
 
 /** The report of a run that measures failovers. */
-export interface CommonReport extends LoadReport, Figures {}
+export interface CommonReport extends LoadReport, Metrics {}
 
 /** Builds the report of a run that always keeps a majority up, so a failed send is a violation. */
 export function loadReportOf(outcome: LoadOutcome, verdict: Verdict): LoadReport {
@@ -48,15 +48,15 @@ export function describeRun(report: LoadReport, rows: readonly Row[]): string {
 /** Returns violations for a run that did not finish, because such a run proves nothing. */
 export function violationsOfEnd(outcome: {
   /** The error that ended fault injection early, or null. */
-  readonly stoppedBy: string | null;
+  readonly abortError: string | null;
   /** The error that prevented reading all records back, or null. */
-  readonly unreadBecause: string | null;
+  readonly readError: string | null;
 }): string[] {
-  const { stoppedBy, unreadBecause } = outcome;
+  const { abortError, readError } = outcome;
   const violations: string[] = [];
-  if (stoppedBy !== null) violations.push(`the run ended early: ${stoppedBy}`);
-  if (unreadBecause !== null) {
-    violations.push(`the final read failed, so records reported as lost may exist: ${unreadBecause}`);
+  if (abortError !== null) violations.push(`the run ended early: ${abortError}`);
+  if (readError !== null) {
+    violations.push(`the final read failed, so records reported as lost may exist: ${readError}`);
   }
   return violations;
 }

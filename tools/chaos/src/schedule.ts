@@ -32,7 +32,7 @@ export function* schedule(seed: number, kinds: readonly FaultKind[]): Generator<
   const chance = new Chance(seed);
   for (let count = 0; ; count++) {
     for (const first of shuffled(kinds, chance)) {
-      const together = chance.isHit(0.5) ? withCompany(first, { kinds, chance }) : [first];
+      const together = chance.isHit(0.5) ? addOverlapping(first, { kinds, chance }) : [first];
       yield {
         calmMs: chance.between(calmMs.min, calmMs.max),
         faults: together.map((kind, index) => ({
@@ -51,7 +51,7 @@ interface Choice {
   readonly chance: Chance;
 }
 
-function withCompany(first: FaultKind, { kinds, chance }: Choice): FaultKind[] {
+function addOverlapping(first: FaultKind, { kinds, chance }: Choice): FaultKind[] {
   const together = [first];
   const count = chance.between(2, faultsMax);
   for (const kind of shuffled(kinds, chance)) {
@@ -63,10 +63,10 @@ function withCompany(first: FaultKind, { kinds, chance }: Choice): FaultKind[] {
 /** Returns true if `kind` can be added without targeting a node twice or using up all nodes. */
 function combines(together: readonly FaultKind[], kind: FaultKind): boolean {
   if (together.includes(kind)) return false;
-  if (kind.reach === "links") return true;
-  const onNodes = together.filter(({ reach }) => reach !== "links");
-  if (kind.reach === "cluster") return onNodes.length === 0;
-  return onNodes.length < nodeFaultsMax && onNodes.every(({ reach }) => reach === "node");
+  if (kind.scope === "links") return true;
+  const onNodes = together.filter(({ scope }) => scope !== "links");
+  if (kind.scope === "cluster") return onNodes.length === 0;
+  return onNodes.length < nodeFaultsMax && onNodes.every(({ scope }) => scope === "node");
 }
 
 /** Draws a duration log-uniformly, so that short faults are as common as long ones. */

@@ -30,7 +30,7 @@ export async function until(wait: Wait, holds: () => Promise<boolean>): Promise<
 }
 
 /** Runs `work`, and returns its error message, or null if it succeeded. */
-export async function reasonOf(work: () => Promise<void>): Promise<string | null> {
+export async function errorMessageOf(work: () => Promise<void>): Promise<string | null> {
   try {
     await work();
     return null;

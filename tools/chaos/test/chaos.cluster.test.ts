@@ -11,7 +11,7 @@ test.each<Pick<ChaosOptions, "client" | "target">>([
   { client: "sordini", target: "controller" },
   { client: "sordini", target: "all" },
 ])(
-  "kill -9, $client, target $target: nothing acknowledged is lost, nothing is there twice",
+  "kill -9 with client $client and target $target loses and duplicates no record",
   async ({ client, target }) => {
     const report = await runChaos(
       {

@@ -5,12 +5,12 @@ import { join } from "node:path";
 import { Client } from "@sordini/client";
 import { afterEach, expect, inject, test } from "vitest";
 
-// The compose files, as somebody uses them who has no container engine: their services run as
-// processes, clients come in from outside.
+// Tests the compose files without a container engine. The services run as processes, and the
+// clients connect through the published ports.
 
 const root = join(import.meta.dirname, "../../..");
 
-/** `scripts/compose-as-processes.ts`, once everything is healthy. */
+/** A running `scripts/compose-as-processes.ts` whose services are all healthy. */
 interface Compose {
   readonly process: ChildProcess;
   readonly bootstrap: string;
@@ -30,8 +30,8 @@ async function up(file: string): Promise<Compose> {
   const child = spawn(process.execPath, [script, "--file", join(root, file)]);
   running = child;
   let printed = "";
-  let complained = "";
-  child.stderr.setEncoding("utf8").on("data", (text: string) => (complained += text));
+  let stderr = "";
+  child.stderr.setEncoding("utf8").on("data", (text: string) => (stderr += text));
   const isUp = new Promise<void>((resolve) => {
     child.stdout.setEncoding("utf8").on("data", (text: string) => {
       printed += text;
@@ -39,10 +39,10 @@ async function up(file: string): Promise<Compose> {
     });
   });
   const ended = once(child, "exit").then(() => {
-    throw new Error(`it ended before it was up:\n${complained}`);
+    throw new Error(`The script exited before the services were healthy:\n${stderr}`);
   });
   await Promise.race([isUp, ended]);
-  ended.catch(() => undefined); // later on that is what the test wants
+  ended.catch(() => undefined); // The test itself ends the script later.
   const pids = [...printed.matchAll(/^(\S+) pid (\d+)/gm)].map(
     ([, name, pid]) => [name as string, Number(pid)] as const,
   );
@@ -86,7 +86,7 @@ const files = Object.entries(nodes).filter(
   ([file]) => file === "docker-compose.yml" || inject("tier") === "full",
 );
 
-test.each(files)("%s outlives one of its services", async (file, services) => {
+test.each(files)("%s survives the loss of one broker", async (file, services) => {
   const { process: script, bootstrap, directory, pids } = await up(file);
   expect([...pids.keys()]).toEqual(services);
   {

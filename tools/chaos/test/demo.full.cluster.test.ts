@@ -14,7 +14,7 @@ test("the demo stores every flight unchanged, and a group processes them all", a
     duplicated: 0,
     different: 0,
     violations: [],
-    failovers: [{ client: "our SDK" }, { client: "kafkajs" }],
+    failovers: [{ client: "the Sordini SDK" }, { client: "kafkajs" }],
     group: { processed: 20_000, skipped: 0, regressions: 0, violations: [] },
     startMs: expect.any(Number),
     failoverP50Ms: expect.any(Number),

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 
-/** One of the examples as `npm start` runs it, on a port that the kernel chooses. */
+/** Runs one of the examples as `npm start` does, on an ephemeral port. */
 export class ExampleProcess implements AsyncDisposable {
   readonly url: string;
   readonly #child: ChildProcess;
@@ -14,7 +14,7 @@ export class ExampleProcess implements AsyncDisposable {
     this.#exited = exited;
   }
 
-  /** Resolves once it listens; rejects when it ends before. */
+  /** Starts the example and waits until it is listening. Rejects if it exits first. */
   static async start(
     name: "http-producer" | "worker",
     environment: Readonly<Record<string, string>>,
@@ -28,13 +28,13 @@ export class ExampleProcess implements AsyncDisposable {
     const port = await Promise.race([
       portOf(child.stdout),
       exited.then((code) => {
-        throw new Error(`${name} ended with code ${code} before it listened`);
+        throw new Error(`${name} exited with code ${code} before it was listening`);
       }),
     ]);
     return new ExampleProcess(`http://127.0.0.1:${port}`, child, exited);
   }
 
-  /** SIGTERM; resolves to the exit code. */
+  /** Sends SIGTERM and returns the exit code. */
   stop(): Promise<number | null> {
     this.#child.kill("SIGTERM");
     return this.#exited;
@@ -50,7 +50,7 @@ export class ExampleProcess implements AsyncDisposable {
   }
 }
 
-/** From its first line: "... listens on port 12345". */
+/** Returns the port from the example's first output line, which ends in "port 12345". */
 function portOf(output: NodeJS.ReadableStream): Promise<string> {
   return new Promise((resolve) => {
     createInterface({ input: output }).on("line", (line) => {

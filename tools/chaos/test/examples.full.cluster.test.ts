@@ -16,7 +16,7 @@ interface Averages {
   readonly airports: Readonly<Record<string, { flights: number; averageDelay: number }>>;
 }
 
-/** Each flight from an airport of its own, so that the worker's answer tells them apart. */
+/** Each flight has a unique origin, so that the worker's averages identify single flights. */
 function flightOf(index: number) {
   const letters = [Math.floor(index / 676) % 26, Math.floor(index / 26) % 26, index % 26];
   const origin = letters.map((letter) => String.fromCharCode(65 + letter)).join("");
@@ -28,7 +28,7 @@ async function post(service: ExampleProcess, body: string) {
   return { status: response.status, body: (await response.json()) as object };
 }
 
-/** Sends each flight until it is taken, as an honest caller does, and counts the answers. */
+/** Posts each flight, retrying until it is accepted, and counts the responses. */
 class Callers {
   taken = 0;
   refused = 0;
@@ -43,9 +43,9 @@ class Callers {
 
   async #send(service: ExampleProcess, body: string): Promise<void> {
     for (;;) {
-      const answer = await post(service, body);
-      if (answer.status === 202) break;
-      if (answer.status !== 503) throw new Error(`unexpected answer ${JSON.stringify(answer)}`);
+      const response = await post(service, body);
+      if (response.status === 202) break;
+      if (response.status !== 503) throw new Error(`Unexpected response ${JSON.stringify(response)}`);
       this.refused++;
     }
     this.taken++;
@@ -57,15 +57,15 @@ async function storedFlights(admin: Admin): Promise<number> {
   return ends.reduce((sum, { offset }) => sum + (offset ?? 0), 0);
 }
 
-test("what was answered with 202 is counted, though a broker and the worker die", async () => {
-  const folder = mkdtempSync(join(tmpdir(), "sordini-worker-"));
+test("every accepted flight is counted although a broker and the worker are killed", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "sordini-worker-"));
   await using cluster = await startCluster({ brokers: 3 });
   await using client = new Client({ bootstrap: cluster.bootstrap });
   const admin = client.admin();
   await admin.createTopics([{ name: "flights", partitions: 3, replicationFactor: 3 }]);
   const environment = {
     SORDINI_BOOTSTRAP: cluster.bootstrap,
-    STATE_DIR: folder,
+    STATE_DIR: directory,
   };
   await using service = await ExampleProcess.start("http-producer", environment);
   let worker = await ExampleProcess.start("worker", environment);
@@ -78,13 +78,13 @@ test("what was answered with 202 is counted, though a broker and the worker die"
   const [topic] = await admin.describeTopics(["flights"]);
   const leader = cluster.node(topic?.partitions[0]?.leader ?? 1);
   await Promise.all([leader.kill(), worker.kill()]);
-  expect(sending.taken, "the kill meets flights under way").toBeLessThan(flightCount);
+  expect(sending.taken, "the kill must happen before all flights are sent").toBeLessThan(flightCount);
   worker = await ExampleProcess.start("worker", environment);
   await sent;
   await leader.start();
 
-  // A retry after a lost answer may store a flight twice, so the log says how many there are. Of
-  // these the worker must have counted each exactly once, and every flight is among them.
+  // A retry after a lost response may store a flight twice, so the expected count comes from the
+  // log. The worker must count each stored record exactly once, and every flight must be present.
   const stored = await storedFlights(admin);
   expect(stored).toBeGreaterThanOrEqual(flightCount);
   await expect.poll(async () => (await averages()).flights, pollOptions).toBe(stored);
@@ -94,8 +94,8 @@ test("what was answered with 202 is counted, though a broker and the worker die"
     flights.filter((flight) => airports[flight.origin]?.averageDelay !== flight.delay),
   ).toEqual([]);
 
-  // A second worker takes some partitions, then all. With the records deleted, the totals can only
-  // come from what the first one has saved.
+  // A second worker takes over some partitions and then all of them. The records are deleted first,
+  // so its totals can only come from the state that the first worker saved.
   const everything = { topic: "flights", beforeOffset: "latest" } as const;
   const deleted = await admin.deleteRecords(
     [0, 1, 2].map((partition) => ({ ...everything, partition })),
@@ -112,10 +112,10 @@ test("what was answered with 202 is counted, though a broker and the worker die"
 
   expect(await worker.stop()).toBe(0);
   expect(await service.stop()).toBe(0);
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
-test("bad bodies are refused; a cluster that is away is reported in bounded time", async () => {
+test("the producer rejects invalid bodies and reports an outage within seconds", async () => {
   await using cluster = await startCluster({ brokers: 1 });
   await using client = new Client({ bootstrap: cluster.bootstrap });
   await client.admin().createTopics([{ name: "flights", partitions: 1, replicationFactor: 1 }]);

@@ -5,8 +5,8 @@ import { RunClock } from "../src/run-clock.ts";
 
 const flight = { origin: "SFO" } as Flight;
 
-// The demo measures how long a partition takes nothing: with nothing left to send it never ended.
-test("after the fault there are flights to send, however late it comes", async () => {
+// The demo measures the failover by the next acknowledged flight, so it needs flights to be left.
+test("some flights are held back until the fault, however late it comes", async () => {
   const generator = {
     ready: () => Promise.resolve(),
     enqueue: () => true,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { isFlight, loadFlights } from "../src/flights.ts";
 
-test("20,000 flights, each with all its fields", () => {
+test("the data set has 20,000 flights with all their fields", () => {
   const flights = loadFlights();
   expect(flights).toHaveLength(20_000);
   for (const flight of flights) {
@@ -9,7 +9,7 @@ test("20,000 flights, each with all its fields", () => {
   }
 });
 
-test("a flight is compared field by field, and with its key", () => {
+test("isFlight compares the key and every field", () => {
   const [flight] = loadFlights();
   if (flight === undefined) throw new Error("the data set is empty");
   expect(isFlight(flight, flight.origin, { ...flight })).toBe(true);

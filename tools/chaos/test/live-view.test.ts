@@ -6,12 +6,12 @@ function screen(isTTY: boolean) {
   return { isTTY, columns: 20, written, write: (text: string) => written.push(text) };
 }
 
-test("a terminal draws live lines over, and lines that stay above them", () => {
+test("on a terminal, status lines are redrawn below the log lines", () => {
   const terminal = screen(true);
   const view = new LiveView(terminal);
   view.show(() => ["one", "a line that is far too wide"]);
   view.show(() => ["too early to draw again"]);
-  view.tell("stays");
+  view.log("stays");
   view.show(() => ["two"]);
   view.clear();
   expect(terminal.written).toEqual([
@@ -23,15 +23,15 @@ test("a terminal draws live lines over, and lines that stay above them", () => {
   ]);
 });
 
-test("elsewhere only what stays is written", () => {
+test("without a terminal, only log lines are written", () => {
   const pipe = screen(false);
   const view = new LiveView(pipe);
   view.show(() => ["live"]);
-  view.tell("stays");
+  view.log("stays");
   expect(pipe.written).toEqual(["stays\n"]);
 });
 
-test("a progress bar", () => {
+test("the progress bar is proportional and never overflows", () => {
   expect(progressBar(0, 10)).toBe("░".repeat(30));
   expect(progressBar(5, 10)).toBe("█".repeat(15) + "░".repeat(15));
   expect(progressBar(12, 10)).toBe("█".repeat(30));

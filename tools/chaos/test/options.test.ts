@@ -7,7 +7,7 @@ function parse(line: string) {
   return parseChaosCommand(line === "" ? [] : line.split(" "));
 }
 
-test("defaults of a run kill by kill", () => {
+test("without arguments, the run kills one node at a time", () => {
   expect(parse("")).toMatchObject({
      mode: "kills", json: false, help: false,
     options: {
@@ -22,7 +22,7 @@ test("defaults of a run kill by kill", () => {
   });
 });
 
-test("everything given", () => {
+test("every option of a kill run is parsed", () => {
   const line = "--kills 3 --target all --rate 50 --seed 0 --page-cache --history h.jsonl --json";
   expect(parse(line)).toEqual({
      mode: "kills", json: true, help: false,
@@ -39,7 +39,7 @@ test("everything given", () => {
   });
 });
 
-test("defaults of a run by the clock", () => {
+test("--minutes selects a timed run with the default faults", () => {
   expect(parse("--minutes 20")).toMatchObject({
     mode: "timed",
     options: {
@@ -60,7 +60,7 @@ test.each([
   });
 });
 
-test("lineups of a group", () => {
+test("--members is parsed into lineups", () => {
   expect(parse("--workload groups --members sordini,sordini+kafkajs")).toMatchObject({
     mode: "groups",
     options: { minutes: 10, lineups: [["sordini"], ["sordini", "kafkajs"]] },
@@ -82,17 +82,17 @@ test.each([
   ["--kils 3", "Unknown option '--kils'"],
   ["--minutes 0", "--minutes 0: expected a number above 0, up to 10080"],
   ["--minutes 1e3", "--minutes 1e3: expected a number above 0, up to 10080"],
-  ["--minutes 1 --faults kil", '--faults kil: there is no "kil", only kill, kill-all, pause'],
-  ["--minutes 1 --kills 3", "--kills does not go together with --minutes"],
-  ["--faults kill", "--faults belongs to --minutes"],
+  ["--minutes 1 --faults kil", '--faults kil: unknown fault "kil"; expected kill, kill-all, pause'],
+  ["--minutes 1 --kills 3", "--kills cannot be combined with --minutes"],
+  ["--faults kill", "--faults requires --minutes"],
   ["--workload group", "--workload group: expected groups"],
-  ["--workload groups --kills 3", "--kills does not go together with --workload groups"],
-  ["--workload groups --members sordini+", '--members: there is no "", only sordini, kafkajs'],
+  ["--workload groups --kills 3", "--kills cannot be combined with --workload groups"],
+  ["--workload groups --members sordini+", 'unknown client ""; expected sordini, kafkajs'],
   ["--workload groups --members kafkajs,confluent-kafka", "have no assignor in common"],
-  ["--members kafkajs", "--members belongs to --workload groups"],
-  ["--upgrade-from main --minutes 1", "--minutes does not go together with --upgrade-from"],
+  ["--members kafkajs", "--members requires --workload groups"],
+  ["--upgrade-from main --minutes 1", "--minutes cannot be combined with --upgrade-from"],
   ["50", "Unexpected argument '50'"],
-])("%s is refused", (line, message) => {
+])("%s is rejected", (line, message) => {
   expect(() => parse(line)).toThrow(UsageError);
   expect(() => parse(line)).toThrow(message);
 });

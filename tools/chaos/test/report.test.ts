@@ -20,7 +20,7 @@ const goodRun: ChaosOutcome = {
     historyPath: null,
   },
    kills: [kill], startMs: 300, durationMs: 9, sent: 1, failed: 0, lastFailure: "",
-   tailRestarts: 0, historyPath: "h.jsonl", stoppedBy: null, unreadBecause: null,
+   tailRestarts: 0, historyPath: "h.jsonl", abortError: null, readError: null,
 };
 
 const goodHistory = checkHistory([
@@ -33,32 +33,32 @@ function violations(changes: Partial<ChaosOutcome>): readonly string[] {
   return reportOf({ ...goodRun, ...changes }, goodHistory).violations;
 }
 
-test("a good run", () => {
+test("a successful run has no violations", () => {
   const report = reportOf(goodRun, goodHistory);
   expect(report).toMatchObject({
      acknowledged: 1, read: 1, lost: 0, reordered: 0, duplicated: 0, kills: 1,
      startMs: 300, failoverP50Ms: 120, failoverP99Ms: 120, violations: [],
   });
-  expect(describeReport(report)).toContain("Every promise was kept.");
+  expect(describeReport(report)).toContain("All checks passed.");
 });
 
 test.each<[string, Partial<ChaosOutcome>, string]>([
-  ["too few kills", { kills: [] }, "0 of 1 kills were injected and survived"],
+  ["too few kills", { kills: [] }, "only 0 of 1 kills were completed"],
   [
     "no progress before a kill",
     { kills: [{ ...kill, acknowledgedBefore: 0 }] },
     "no progress: nothing was acknowledged before kill 1",
   ],
   [
-    "a produce failed in a controller's failover",
+    "a failed send during a controller failover",
     { failed: 2, lastFailure: "NOT_LEADER_OR_FOLLOWER" },
-    "2 sends failed, though only controllers died: NOT_LEADER_OR_FOLLOWER",
+    "2 sends failed although only controllers were killed: NOT_LEADER_OR_FOLLOWER",
   ],
-  ["an early end", { stoppedBy: "no leader" }, "the run ended early: no leader"],
+  ["an early end", { abortError: "no leader" }, "the run ended early: no leader"],
   [
-    "an unread log",
-    { unreadBecause: "no leader" },
-    "not everything could be read, so losses are not proven: no leader",
+    "a failed final read",
+    { readError: "no leader" },
+    "the final read failed, so records reported as lost may exist: no leader",
   ],
 ])("%s is a violation", (_name, changes, violation) => {
   expect(violations(changes)).toEqual([violation]);
@@ -66,11 +66,11 @@ test.each<[string, Partial<ChaosOutcome>, string]>([
 
 test("a history without acknowledgements is a violation", () => {
   expect(reportOf(goodRun, checkHistory([])).violations).toEqual([
-    "nothing was acknowledged at all",
+    "no record was acknowledged",
   ]);
 });
 
-test("percentiles by nearest rank", () => {
+test("percentiles use the nearest rank", () => {
   const values = Array.from({ length: 20 }, (_, index) => 20 - index);
   expect(percentile(values, 0.5)).toBe(10);
   expect(percentile(values, 0.99)).toBe(20);

@@ -8,12 +8,12 @@ function episodes(seed: number, kinds: readonly FaultKind[], count = 200): Episo
   return Array.from({ length: count }, () => drawn.next().value);
 }
 
-test("the same seed gives the same schedule, another seed another one", () => {
+test("the schedule depends only on the seed", () => {
   expect(episodes(1, faultKinds)).toEqual(episodes(1, faultKinds));
   expect(episodes(1, faultKinds)).not.toEqual(episodes(2, faultKinds));
 });
 
-test("the beginning of a schedule", () => {
+test("a fixed seed produces a known schedule", () => {
   const kinds = ["kill", "pause", "partition"].map(faultKind);
   const drawn = episodes(7, kinds, 6).map(({ calmMs, faults }) => {
     const each = faults.map(({ kind, afterMs, holdMs }) => `${kind.name} ${afterMs}+${holdMs}`);
@@ -29,7 +29,7 @@ test("the beginning of a schedule", () => {
   `);
 });
 
-test("each kind comes first once before any comes first again", () => {
+test("each kind starts an episode once before any kind repeats", () => {
   const count = faultKinds.length;
   const firsts = episodes(3, faultKinds, 3 * count).map(({ faults }) => faults[0]?.kind.name);
   for (const round of [0, 1, 2]) {
@@ -37,11 +37,11 @@ test("each kind comes first once before any comes first again", () => {
   }
 });
 
-test("faults that overlap never want the same node, and leave one to go on with", () => {
+test("overlapping faults never target the same node, and node faults spare one node", () => {
   for (const { faults } of episodes(4, faultKinds, 1000)) {
-    const reaches = faults.map(({ kind }) => kind.reach);
-    const onNodes = reaches.filter((reach) => reach === "node").length;
-    const onCluster = reaches.filter((reach) => reach === "cluster").length;
+    const scopes = faults.map(({ kind }) => kind.scope);
+    const onNodes = scopes.filter((scope) => scope === "node").length;
+    const onCluster = scopes.filter((scope) => scope === "cluster").length;
     expect(onNodes).toBeLessThanOrEqual(2);
     expect(onCluster === 0 || (onCluster === 1 && onNodes === 0)).toBe(true);
     expect(new Set(faults.map(({ kind }) => kind)).size).toBe(faults.length);
@@ -55,7 +55,7 @@ test("about half of the episodes combine faults", () => {
   expect(combined).toBeLessThan(600);
 });
 
-test("faults last as long as their kind says", () => {
+test("fault durations stay within the range of their kind", () => {
   for (const { calmMs, faults } of episodes(6, faultKinds, 1000)) {
     expect(calmMs).toBeGreaterThan(0);
     for (const { kind, holdMs, afterMs } of faults) {

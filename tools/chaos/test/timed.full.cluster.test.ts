@@ -10,8 +10,8 @@ const options: TimedOptions = {
    durability: "fsync", client: "sordini", historyPath: null, reportPath: null,
 };
 
-// Half a minute in which kills, pauses and cuts come one by one and together.
-test.skipIf(!hasProcfs())("kill, pause and partition, also at once: nothing is lost", async () => {
+// This test injects kills, pauses and partitions for half a minute, alone and combined.
+test.skipIf(!hasProcfs())("overlapping kills, pauses and partitions lose no record", async () => {
   const report = await runTimed(options, silent);
   expect(report).toMatchObject({
      violations: [], lost: 0, reordered: 0, failed: 0, skipped: [],
@@ -23,7 +23,7 @@ test.skipIf(!hasProcfs())("kill, pause and partition, also at once: nothing is l
   expect(report.comparedBytes).toBeGreaterThan(0);
   expect(report.calmMs).toBeGreaterThan(1000);
   const page = readFileSync(report.reportPath, "utf8");
-  expect(page).toContain("Every promise was kept.");
+  expect(page).toContain("All checks passed.");
   expect(page).toContain("kill -9 node");
   rmSync(dirname(report.historyPath), { recursive: true });
 });

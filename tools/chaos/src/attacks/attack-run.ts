@@ -9,30 +9,30 @@ import { type Cluster, createCluster, type NodeProcess } from "@sordini/testing"
 import { ClusterView } from "../cluster-view.ts";
 import { percentile } from "../figures.ts";
 import { closeOnInterrupt } from "../interruption.ts";
-import { reasonOf } from "../waiting.ts";
+import { errorMessageOf } from "../waiting.ts";
 import type { Attack, Target } from "./attack.ts";
 import { GoodClients, type Latencies } from "./good-clients.ts";
-import { countLines, NodeWatch, takeTurns, type Turns, type Usage } from "./node-watch.ts";
+import { countLines, NodeWatch, takeTickStats, type TickStats, type Usage } from "./node-watch.ts";
 
-/** One row of the table. */
+/** The measurements for one attack, which form one row of the table. */
 export interface AttackResult extends Usage {
   readonly name: string;
-  readonly turns: Turns | null;
-  /** What the attacker itself took of one core, from what the node and the good clients share. */
+  readonly ticks: TickStats | null;
+  /** The attacker's CPU use as a fraction of one core. It shares the machine with the node. */
   readonly attackerCpuShare: number;
   readonly outcome: string;
   readonly before: P99;
-  readonly beside: P99;
+  readonly during: P99;
   readonly brokenSessions: number;
   readonly elections: number;
-  /** Lines that the node logged meanwhile, of a second. */
+  /** The rate at which the node logged during the attack. */
   readonly linesPerSecond: number;
   readonly hasDied: boolean;
   readonly acknowledged: number;
-  /** Acknowledged records that could not be read afterwards; null when reading failed. */
+  /** The number of acknowledged records that are missing, or null if the final read failed. */
   readonly missing: number | null;
-  /** What went wrong for the good clients, the first of it. */
-  readonly trouble: string | null;
+  /** The first error that the well-behaved clients saw, if any. */
+  readonly error: string | null;
 }
 
 interface P99 {
@@ -47,8 +47,11 @@ const warmUpMs = 2_000;
 const calmMs = 4_000;
 const recoveryMsMax = 20_000;
 
-/** A fresh cluster, good clients, calm, the strike, and a look at what is left. */
-export async function runAttack(attack: Attack, strikeMs: number): Promise<AttackResult> {
+/**
+ * Runs one attack against a new cluster. Measures well-behaved clients before and during the
+ * attack, and then checks that the cluster has recovered and lost nothing.
+ */
+export async function runAttack(attack: Attack, attackMs: number): Promise<AttackResult> {
   const { descriptorsMax: limit } = attack;
   const limited = limit === undefined ? [] : ["prlimit", `--nofile=${limit}:${limit}`];
   const nodeOptions = `${process.env.NODE_OPTIONS ?? ""} --import=${loopWatch}`;
@@ -65,23 +68,23 @@ export async function runAttack(attack: Attack, strikeMs: number): Promise<Attac
     await sleep(calmMs);
     const before = p99Of(good.take());
     const pid = node.pid as number;
-    await takeTurns(node);
-    const said = logged(cluster, node);
+    await takeTickStats(node);
+    const loggedBefore = logged(cluster, node);
     const watch = new NodeWatch(pid);
-    const struck = await strike(attack.name, { ...target, endsAtMs: Date.now() + strikeMs });
-    const beside = p99Of(good.take());
+    const attackResult = await runAttacker(attack.name, { ...target, endsAtMs: Date.now() + attackMs });
+    const during = p99Of(good.take());
     const usage = watch.stop();
     const now = logged(cluster, node);
-    const turns = await takeTurns(node);
+    const ticks = await takeTickStats(node);
     const hasDied = node.pid !== pid;
-    const end = await aftermath(cluster, { node, good });
+    const end = await checkRecovery(cluster, { node, good });
     return {
-      ...{ name: attack.name, before, beside, hasDied, turns },
-      ...struck,
+       name: attack.name, before, during, hasDied, ticks,
+      ...attackResult,
       ...usage,
-      brokenSessions: now.brokenSessions - said.brokenSessions,
-      elections: now.elections - said.elections,
-      linesPerSecond: (1_000 * (now.lines - said.lines)) / strikeMs,
+      brokenSessions: now.brokenSessions - loggedBefore.brokenSessions,
+      elections: now.elections - loggedBefore.elections,
+      linesPerSecond: (1_000 * (now.lines - loggedBefore.lines)) / attackMs,
       ...end,
     };
   } finally {
@@ -89,7 +92,7 @@ export async function runAttack(attack: Attack, strikeMs: number): Promise<Attac
   }
 }
 
-async function aftermath(
+async function checkRecovery(
   cluster: Cluster,
   { node, good }: { readonly node: NodeProcess; readonly good: GoodClients },
 ) {
@@ -97,11 +100,11 @@ async function aftermath(
   await using client = new Client({ bootstrap: cluster.bootstrap, clientId: "attacks-after" });
   const view = new ClusterView(client.admin(), goodTopic);
   let read = { acknowledged: 0, missing: null as number | null };
-  const trouble = await reasonOf(async () => {
-    await view.untilWhole(recoveryMsMax);
+  const error = await errorMessageOf(async () => {
+    await view.untilInSync(recoveryMsMax);
     read = await good.stop();
   });
-  return { ...read, trouble: good.failures[0] ?? trouble };
+  return { ...read, error: good.failures[0] ?? error };
 }
 
 async function prepare(cluster: Cluster, attack: Attack) {
@@ -111,7 +114,7 @@ async function prepare(cluster: Cluster, attack: Attack) {
   const replicationFactor = attack.replicationFactor ?? 3;
   await createOnce(admin, { name: goodTopic, partitions: 1, replicationFactor: 3 });
   await createOnce(admin, { name: attackedTopic, partitions, replicationFactor });
-  await new ClusterView(admin, goodTopic).untilWhole(recoveryMsMax);
+  await new ClusterView(admin, goodTopic).untilInSync(recoveryMsMax);
   const { clusterId, brokers } = await admin.describeCluster();
   const [good, attacked] = await admin.describeTopics([goodTopic, attackedTopic]);
   const nodeId = good?.partitions[0]?.leader ?? 1;
@@ -122,13 +125,13 @@ async function prepare(cluster: Cluster, attack: Attack) {
   const target: Omit<Target, "endsAtMs"> = {
     client: { host: broker?.host ?? "", port: broker?.port ?? 0 },
     controller: { host: "127.0.0.1", port: controllerPort(cluster, nodeId) },
-    ...{ nodeId, clusterId, topic: attackedTopic, topicId: attacked?.topicId ?? "" },
+     nodeId, clusterId, topic: attackedTopic, topicId: attacked?.topicId ?? "",
     partitions: numbers,
   };
   return { target, node: cluster.node(nodeId) };
 }
 
-/** On a busy machine the first answer can be late, and what is asked again is there already. */
+/** Tolerates an existing topic: on a busy machine, a retry may follow a successful request. */
 async function createOnce(admin: Admin, topic: NewTopic): Promise<void> {
   try {
     await admin.createTopics([topic]);
@@ -155,24 +158,24 @@ function controllerPort(cluster: Cluster, nodeId: number): number {
   return Number(found?.[1]);
 }
 
-const strikeProgram = fileURLToPath(new URL("./strike.ts", import.meta.url));
-/** What a strike may take beyond its time, to open and to close what it uses. */
-const strikeGraceMs = 20_000;
+const attackerProgram = fileURLToPath(new URL("./strike.ts", import.meta.url));
+/** The extra time that the attacker gets for opening and closing its connections. */
+const attackerGraceMs = 20_000;
 
-async function strike(name: string, target: Target): Promise<Struck> {
-  const timeout = target.endsAtMs - Date.now() + strikeGraceMs;
+async function runAttacker(name: string, target: Target): Promise<AttackerResult> {
+  const timeout = target.endsAtMs - Date.now() + attackerGraceMs;
   const options = { timeout, killSignal: "SIGKILL" } as const;
-  const args = ["--max-old-space-size=3000", strikeProgram, name, JSON.stringify(target)];
+  const args = ["--max-old-space-size=3000", attackerProgram, name, JSON.stringify(target)];
   const running = promisify(execFile)(process.execPath, args, options);
   const watch = new NodeWatch(running.child.pid as number);
   const outcome = await running.then(
     ({ stdout }) => stdout,
-    (error: Error) => `the attacker ended: ${error.message.split("\n").at(-2) ?? ""}`,
+    (error: Error) => `the attacker exited: ${error.message.split("\n").at(-2) ?? ""}`,
   );
   return { outcome, attackerCpuShare: watch.stop().cpuShare };
 }
 
-type Struck = Pick<AttackResult, "outcome" | "attackerCpuShare">;
+type AttackerResult = Pick<AttackResult, "outcome" | "attackerCpuShare">;
 
 function logged(cluster: Cluster, attacked: NodeProcess) {
   const count = (...texts: string[]): number =>

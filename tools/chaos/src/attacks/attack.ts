@@ -1,44 +1,45 @@
-import type { Place } from "./raw-client.ts";
+import type { Endpoint } from "./raw-client.ts";
 
-/** What a strike is aimed at: one node of a healthy cluster, and a topic that it leads. */
+/** The target of an attack: one node of a healthy cluster, and a topic with partitions on it. */
 export interface Target {
-  /** The clients' listener. */
-  readonly client: Place;
-  readonly controller: Place;
+  /** The address of the client listener. */
+  readonly client: Endpoint;
+  readonly controller: Endpoint;
   readonly nodeId: number;
   readonly clusterId: string;
   readonly topic: string;
   readonly topicId: string;
   /** The partitions of `topic` that the attacked node leads. */
   readonly partitions: readonly number[];
-  /** A strike ends by then, by `Date.now()`. */
+  /** The Unix time in milliseconds at which the attack must end. */
   readonly endsAtMs: number;
 }
 
 export interface Attack {
   readonly name: string;
-  /** What the stranger does. */
+  /** A description of what the attacker does. */
   readonly what: string;
-  /** Partitions of the attacked topic. Default 6. */
+  /** The number of partitions of the attacked topic. Defaults to 6. */
   readonly partitions?: number;
-  /** Its replicas. Default 3. */
+  /** The replication factor of the attacked topic. Defaults to 3. */
   readonly replicationFactor?: number;
-  /** Values that are stored in it before, one a batch, compressed by gzip. */
+  /** The records to store in the topic beforehand, one per gzip-compressed batch. */
   readonly values?: { readonly count: number; readonly bytes: number };
-  /** The same, not compressed. */
+  /** If true, those records are stored uncompressed. */
   readonly incompressible?: boolean;
   /**
-   * The good producer's values have this many bytes that do not repeat, compressed by zstd: so its
-   * batches, too, have to be unpacked elsewhere. Default: small values, not compressed.
+   * If set, the well-behaved producer sends zstd-compressed random values of this size, so that its
+   * batches compete with the attacker's for decompression. By default it sends small, uncompressed
+   * values.
    */
   readonly goodValueBytes?: number;
-  /** Descriptors that a node may have open, where the attack is on them. */
+  /** The file descriptor limit of each node, for attacks that exhaust descriptors. */
   readonly descriptorsMax?: number;
-  /** Does it, bounded in count and time; tells in few words what came of it. */
-  readonly strike: (target: Target) => Promise<string>;
+  /** Runs the attack, bounded in size and time, and returns a short summary. */
+  readonly run: (target: Target) => Promise<string>;
 }
 
-/** Asks `condition` until it holds or the strike is to end. */
+/** Returns true once the attack's time is up. */
 export function isOver({ endsAtMs }: Target): boolean {
   return Date.now() >= endsAtMs;
 }
@@ -47,11 +48,11 @@ export function leftMs({ endsAtMs }: Target): number {
   return Math.max(0, endsAtMs - Date.now());
 }
 
-/** How often each status came, for the table: "8: 40, 0: 2". */
+/** Counts the occurrences of each gRPC status, and formats them as "8: 40, 0: 2". */
 export function tally(statuses: readonly (string | null)[]): string {
   const counts = new Map<string, number>();
   for (const status of statuses) {
-    const name = status ?? "no answer";
+    const name = status ?? "no response";
     counts.set(name, (counts.get(name) ?? 0) + 1);
   }
   return [...counts].map(([name, count]) => `${name}: ${count}`).join(", ");

@@ -10,13 +10,14 @@ export interface Latencies {
 }
 
 /**
- * One record each 10 ms under acks=all, and a consumer of the same topic, each with connections of
- * its own. Latencies are from the handing over to the acknowledgement, and to the reading; what is
- * under way counts with the time that it has waited, so that a standstill is not overlooked.
+ * A well-behaved producer and consumer, each with its own connections. The producer sends one
+ * record every 10 ms with acks=all. Latency is measured from the send to the acknowledgement, and
+ * from the send to the read. A record that is still in flight counts with its age so far, so that a
+ * stall shows up in the results.
  */
 export class GoodClients {
   readonly #topic: string;
-  /** Follows the name of each record. */
+  /** The padding that follows the sequence number in each value. */
   readonly #padding: string;
   readonly #producing: Client;
   readonly #consuming: Client;
@@ -47,7 +48,7 @@ export class GoodClients {
     void this.#read().catch((error: Error) => this.failures.push(`consumer: ${error.message}`));
   }
 
-  /** What was measured since the last call. */
+  /** Returns the latencies of the records sent since the last call. */
   take(): Latencies {
     const nowMs = performance.now();
     const since = (ends: readonly (number | undefined)[]): number[] =>
@@ -59,7 +60,7 @@ export class GoodClients {
     return taken;
   }
 
-  /** Ends both, reads the topic anew and says how many acknowledged records are missing. */
+  /** Stops both clients, reads the topic again, and counts the missing acknowledged records. */
   async stop(): Promise<{ readonly acknowledged: number; readonly missing: number }> {
     clearInterval(this.#timer);
     await Promise.race([this.#producer.flush(), sleep(20_000)]);

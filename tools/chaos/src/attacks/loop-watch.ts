@@ -1,31 +1,31 @@
-// Loaded into each node of an attacked cluster before its own code: measures how long one turn of
-// its event loop lasts, by a timer that comes late when a turn is long. A turn is also long when
-// others have the cores, so what it used of the CPU is told apart: that is the node's own doing. On
-// SIGUSR2 it says what it has measured since the last time, as a line of the log, and begins anew.
+// This module is preloaded into each node of an attacked cluster. It measures the duration of
+// event-loop ticks from the lateness of a timer. A tick is also long when other processes occupy
+// the cores, so the thread's CPU time is measured separately. On SIGUSR2 it logs the measurements
+// and resets them.
 
 import { createHistogram } from "node:perf_hooks";
 
-/** A turn, or two that a look fell between, is taken longer by so much at most. */
-const lookMs = 4;
+/** The sampling interval, which is also the largest error of a measured duration. */
+const pollMs = 4;
 
 let [wallMs, cpuMicros] = [performance.now(), usedMicros()];
-const turns = createHistogram();
+const ticks = createHistogram();
 let cpuMsMax = 0;
 setInterval(() => {
   const [nowMs, nowMicros] = [performance.now(), usedMicros()];
-  turns.record(Math.max(1, Math.round(nowMs - wallMs)));
+  ticks.record(Math.max(1, Math.round(nowMs - wallMs)));
   cpuMsMax = Math.max(cpuMsMax, (nowMicros - cpuMicros) / 1000);
   [wallMs, cpuMicros] = [nowMs, nowMicros];
-}, lookMs).unref();
+}, pollMs).unref();
 
 process.on("SIGUSR2", () => {
-  const told = { p99Ms: turns.percentile(99), msMax: turns.max, cpuMsMax: Math.round(cpuMsMax) };
-  process.stderr.write(`${JSON.stringify({ ...told, msg: "turns of the event loop" })}\n`);
-  turns.reset();
+  const stats = { p99Ms: ticks.percentile(99), msMax: ticks.max, cpuMsMax: Math.round(cpuMsMax) };
+  process.stderr.write(`${JSON.stringify({ ...stats, msg: "Event loop delay" })}\n`);
+  ticks.reset();
   cpuMsMax = 0;
 });
 
-/** By this thread alone. */
+/** Returns the CPU time of the main thread in microseconds. */
 function usedMicros(): number {
   const { user, system } = process.threadCpuUsage();
   return user + system;

@@ -1,5 +1,5 @@
-// `npm run chaos:attacks`: what a stranger can do to a node of a healthy cluster, and what good
-// clients notice of it.
+// The entry point of `npm run chaos:attacks`, which measures how a hostile client affects a node
+// and its well-behaved clients.
 
 import { parseArgs } from "node:util";
 import type { AttackResult } from "./attack-run.ts";
@@ -9,9 +9,9 @@ import { describeResults, describeRow, isHarmed } from "./table.ts";
 
 const help = `npm run chaos:attacks -- [--only NAME,NAME] [--seconds N] [--list]
 
-Starts a cluster of three real processes for each attack, measures a good producer and a good
-consumer before and beside it, and prints a table. Exit code 1: a node was harmed (it died, lost
-its controller session or an acknowledged record).
+Starts a three-node cluster for each attack, measures a well-behaved producer and consumer before
+and during the attack, and prints a table. Exits with 1 if an attack did harm: a node died, a
+controller session was lost, an election occurred, a client failed or a record was lost.
 `;
 const secondsDefault = "10";
 
@@ -26,27 +26,27 @@ async function main(): Promise<number> {
       help: { type: "boolean", default: false },
     },
   });
-  if (values.help) return say(help);
+  if (values.help) return print(help);
   const names = values.only?.split(",") ?? attacks.map(({ name }) => name);
-  if (values.list) return say(attacks.map(({ name, what }) => `${name}: ${what}\n`).join(""));
+  if (values.list) return print(attacks.map(({ name, what }) => `${name}: ${what}\n`).join(""));
   const results: AttackResult[] = [];
   for (const name of names) {
     const attack = attacks.find((each) => each.name === name);
     if (attack === undefined) {
-      process.stderr.write(`there is no attack "${name}"; --list names them\n`);
+      process.stderr.write(`Unknown attack "${name}"; use --list to see all attacks\n`);
       return 2;
     }
-    say(`${name}: ${attack.what}\n`);
+    print(`${name}: ${attack.what}\n`);
     const result = await runAttack(attack, Number(values.seconds) * 1000);
     results.push(result);
-    say(`  ${result.outcome}${result.trouble === null ? "" : `; ${result.trouble}`}\n`);
-    say(`${describeRow(result)}\n`);
+    print(`  ${result.outcome}${result.error === null ? "" : `; ${result.error}`}\n`);
+    print(`${describeRow(result)}\n`);
   }
-  say(`${describeResults(results)}\n`);
+  print(`${describeResults(results)}\n`);
   return results.some(isHarmed) ? 1 : 0;
 }
 
-function say(text: string): number {
+function print(text: string): number {
   process.stdout.write(text);
   return 0;
 }

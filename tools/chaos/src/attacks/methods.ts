@@ -1,7 +1,7 @@
 import { field, integer } from "./protobuf.ts";
 import type { Target } from "./attack.ts";
 
-// The messages of proto/ that attacks send, by field number.
+// Builds the gRPC requests that the attacks send. The field numbers are those in proto/.
 
 export const methods = {
   produce: "/sordini.client.v1.ClientService/Produce",
@@ -18,7 +18,7 @@ export const methods = {
   deliver: "/sordini.peer.v1.RaftService/Deliver",
 } as const;
 
-export interface ConsumeShape {
+export interface ConsumeOptions {
   readonly partitions: readonly number[];
   readonly creditBytes: number;
   readonly maxWaitMs: number;
@@ -26,20 +26,20 @@ export interface ConsumeShape {
   readonly assignmentId?: number;
 }
 
-export function consumeRequest(target: Target, shape: ConsumeShape): Buffer {
-  const assign = shape.partitions.map((partition) =>
+export function consumeRequest(target: Target, options: ConsumeOptions): Buffer {
+  const assign = options.partitions.map((partition) =>
     field(
       1,
       Buffer.concat([
         field(1, target.topicId),
         integer(2, partition),
         integer(3, -1),
-        integer(4, shape.offset),
-        integer(5, shape.assignmentId ?? 1),
+        integer(4, options.offset),
+        integer(5, options.assignmentId ?? 1),
       ]),
     ),
   );
-  const waits = [integer(3, shape.creditBytes), integer(4, 1), integer(5, shape.maxWaitMs)];
+  const waits = [integer(3, options.creditBytes), integer(4, 1), integer(5, options.maxWaitMs)];
   return Buffer.concat([...assign, ...waits]);
 }
 

@@ -2,10 +2,10 @@ import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { NodeProcess } from "@sordini/testing";
 
-/** What a process has used since `NodeWatch` looked first; memory in MiB. */
+/** The resources that a process used while it was being watched. */
 export interface Usage {
   readonly rssMiBMax: number;
-  /** Of one core, over the whole time. */
+  /** The average CPU use as a fraction of one core. */
   readonly cpuShare: number;
 }
 
@@ -13,7 +13,7 @@ const sampleMs = 50;
 const ticksPerSecond = 100;
 const pageBytes = 4096;
 
-/** Samples one process's memory and CPU from /proc; Linux alone has it. */
+/** Samples the memory and CPU use of one process from /proc. Linux only. */
 export class NodeWatch {
   readonly #pid: number;
   readonly #timer: NodeJS.Timeout;
@@ -53,36 +53,36 @@ function readProcess(pid: number): { readonly rssBytes: number; readonly ticks: 
     const [user, system, pages] = [fields[11], fields[12], fields[21]].map(Number);
     return { rssBytes: (pages ?? 0) * pageBytes, ticks: (user ?? 0) + (system ?? 0) };
   } catch {
-    return null; // it has ended
+    return null; // The process has exited.
   }
 }
 
-/** How often each of these was said in a node's log. */
+/** Counts the lines of a log file that contain any of `texts`. */
 export function countLines(logFile: string, texts: readonly string[]): number {
   const lines = readFileSync(logFile, "utf8").split("\n");
   return lines.filter((line) => texts.some((text) => line.includes(text))).length;
 }
 
-/** How long turns of a node's event loop lasted, and how much CPU the worst one took. */
-export interface Turns {
+/** The duration of a node's event-loop ticks, and the most CPU time that one tick used. */
+export interface TickStats {
   readonly p99Ms: number;
   readonly msMax: number;
   readonly cpuMsMax: number;
 }
 
-const answerMsMax = 5_000;
+const replyMsMax = 5_000;
 
-/** What loop-watch.ts in the node has measured since the last call; null when it does not say. */
-export async function takeTurns(node: NodeProcess): Promise<Turns | null> {
-  const told = (): readonly string[] =>
+/** Returns what loop-watch.ts measured since the last call, or null if the node does not reply. */
+export async function takeTickStats(node: NodeProcess): Promise<TickStats | null> {
+  const reports = (): readonly string[] =>
     readFileSync(node.logFile, "utf8")
       .split("\n")
-      .filter((line) => line.endsWith('"msg":"turns of the event loop"}'));
-  const before = told().length;
+      .filter((line) => line.endsWith('"msg":"Event loop delay"}'));
+  const before = reports().length;
   node.signal("SIGUSR2");
-  for (const endMs = Date.now() + answerMsMax; Date.now() < endMs; await sleep(sampleMs)) {
-    const line = told()[before];
-    if (line !== undefined) return JSON.parse(line) as Turns;
+  for (const endMs = Date.now() + replyMsMax; Date.now() < endMs; await sleep(sampleMs)) {
+    const line = reports()[before];
+    if (line !== undefined) return JSON.parse(line) as TickStats;
   }
   return null;
 }

@@ -1,18 +1,17 @@
-// As much of protobuf's wire format as a stranger needs: what is sent here is often nothing that a
-// generated encoder would write.
+// A minimal protobuf encoder. The attacks need messages that a generated encoder would not write.
 
-/** A length-delimited field: bytes, text or a message. */
+/** Encodes a length-delimited field: bytes, a string or a nested message. */
 export function field(number: number, value: Uint8Array | string): Buffer {
   const bytes = typeof value === "string" ? Buffer.from(value) : value;
   return Buffer.concat([varint(number * 8 + 2), varint(bytes.length), bytes]);
 }
 
-/** A varint field; negative numbers take ten bytes, as protobuf wants it. */
+/** Encodes a varint field. A negative number takes ten bytes, as protobuf specifies. */
 export function integer(number: number, value: number): Buffer {
   return Buffer.concat([varint(number * 8), varint(value)]);
 }
 
-/** `count` empty elements of a repeated field with a number below 16: two bytes each. */
+/** Encodes `count` empty elements of a repeated field, whose number must be below 16. */
 export function emptyFields(number: number, count: number): Buffer {
   return Buffer.alloc(2 * count, Buffer.of(number * 8 + 2, 0));
 }

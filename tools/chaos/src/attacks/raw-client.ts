@@ -1,15 +1,15 @@
 import { once } from "node:events";
 import { type ClientHttp2Session, type ClientHttp2Stream, connect } from "node:http2";
 
-// gRPC by hand over HTTP/2, since a well-behaved client would not do what attacks do.
+// A minimal gRPC client on top of HTTP/2, which can misbehave in ways that a library would not.
 
-export interface Place {
+export interface Endpoint {
   readonly host: string;
   readonly port: number;
 }
 
-export interface CallShape {
-  /** False: what the server answers is never read. Default true. */
+export interface CallOptions {
+  /** If false, responses are never read. Defaults to true. */
   readonly reads?: boolean;
   readonly headers?: Readonly<Record<string, string>>;
 }
@@ -21,20 +21,20 @@ export class RawConnection {
     this.session = session;
   }
 
-  /** Rejects when the server refuses the connection. */
-  static async open({ host, port }: Place): Promise<RawConnection> {
+  /** Connects. Rejects if the server refuses the connection. */
+  static async open({ host, port }: Endpoint): Promise<RawConnection> {
     const session = connect(`http://${host}:${port}`, { maxSessionMemory: 4096 });
-    session.on("error", () => undefined); // an attack goes on with the connections that it has
+    session.on("error", () => undefined); // The attack continues on its other connections.
     await Promise.race([
       once(session, "remoteSettings"),
       once(session, "close").then(() => {
-        throw new Error("the connection was refused");
+        throw new Error("The connection was refused");
       }),
     ]);
     return new RawConnection(session);
   }
 
-  call(path: string, { reads = true, headers = {} }: CallShape = {}): RawCall {
+  call(path: string, { reads = true, headers = {} }: CallOptions = {}): RawCall {
     const stream = this.session.request({
       ":method": "POST",
       ":path": path,
@@ -52,20 +52,20 @@ export class RawConnection {
 
 export class RawCall {
   readonly #stream: ClientHttp2Stream;
-  /** Bytes of answers. */
+  /** The number of response bytes received. */
   receivedBytes = 0;
-  /** `grpc-status`, once there is one; "closed" for a stream that ends without. */
+  /** The `grpc-status` once it has arrived, or "closed" if the stream ended without one. */
   status: string | null = null;
   /** Resolves to the status. Never rejects. */
   readonly ended: Promise<string>;
 
   constructor(stream: ClientHttp2Stream, reads: boolean) {
     this.#stream = stream;
-    const keep = (headers: Readonly<Record<string, unknown>>): void => {
+    const readStatus = (headers: Readonly<Record<string, unknown>>): void => {
       if (typeof headers["grpc-status"] === "string") this.status = headers["grpc-status"];
     };
-    stream.on("response", keep);
-    stream.on("trailers", keep);
+    stream.on("response", readStatus);
+    stream.on("trailers", readStatus);
     stream.on("error", () => undefined);
     if (reads) stream.on("data", (chunk: Buffer) => (this.receivedBytes += chunk.length));
     this.ended = new Promise((resolve) => {
@@ -80,12 +80,12 @@ export class RawCall {
     return !this.#stream.closed && !this.#stream.destroyed;
   }
 
-  /** Sends a whole message; resolves once the server has room for more, or the call has ended. */
+  /** Sends a framed message, and waits until the stream has drained or ended. */
   send(message: Uint8Array): Promise<void> {
     return this.write(frame(message));
   }
 
-  /** Sends bytes as they are. */
+  /** Sends raw bytes without framing. */
   async write(bytes: Uint8Array): Promise<void> {
     if (!this.isOpen || this.#stream.write(bytes)) return;
     await Promise.race([
@@ -103,7 +103,7 @@ export class RawCall {
   }
 }
 
-/** gRPC's frame: a flag that says whether it is compressed, a length, the message. */
+/** Wraps a message in a gRPC frame: a compression flag, the length and the message. */
 export function frame(message: Uint8Array, isCompressed = false): Buffer {
   return Buffer.concat([frameHead(message.length, isCompressed), message]);
 }
@@ -115,10 +115,10 @@ export function frameHead(bytes: number, isCompressed = false): Buffer {
   return head;
 }
 
-/** Opens as many connections as the server takes, `count` at most. */
-export async function openConnections(place: Place, count: number): Promise<RawConnection[]> {
+/** Tries to open `count` connections, and returns those that the server accepted. */
+export async function openConnections(endpoint: Endpoint, count: number): Promise<RawConnection[]> {
   const opened = await Promise.allSettled(
-    Array.from({ length: count }, () => RawConnection.open(place)),
+    Array.from({ length: count }, () => RawConnection.open(endpoint)),
   );
   return opened.flatMap((each) => (each.status === "fulfilled" ? [each.value] : []));
 }

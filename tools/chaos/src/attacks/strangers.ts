@@ -5,16 +5,16 @@ import { BatchBuilder } from "@sordini/records";
 import { type Attack, isOver, leftMs, tally } from "./attack.ts";
 import { methods, produceRequest } from "./methods.ts";
 import { field, integer } from "./protobuf.ts";
-import { openConnections, type Place, RawConnection } from "./raw-client.ts";
+import { openConnections, type Endpoint, RawConnection } from "./raw-client.ts";
 
-// Who claims to be somebody, and who only takes up room.
+// Attacks that forge an identity or exhaust connection resources.
 
 const mebibyte = 1 << 20;
 
 export const producerIds: Attack = {
   name: "producer-ids",
-  what: "batches of 100,000 made-up producer ids on each partition",
-  strike: async (target) => {
+  what: "batches with 100,000 invented producer ids on each partition",
+  run: async (target) => {
     const [connection] = await openConnections(target.client, 1);
     if (connection === undefined) return "refused";
     const builder = new BatchBuilder({ bytesMax: 1024 });
@@ -35,15 +35,15 @@ export const producerIds: Attack = {
       await sleep(5);
     }
     await sleep(Math.min(3000, leftMs(target)));
-    return `${sent} ids, the stream is ${call.isOpen ? "open" : `over: ${call.status}`}`;
+    return `${sent} ids; the stream ${call.isOpen ? "is open" : `ended with ${call.status}`}`over: ${call.status}`}`;
   },
 };
 
 export const idleConnections: Attack = {
   name: "idle-connections",
-  what: "1,100 idle connections to a node that may have 1,024 descriptors",
+  what: "1,100 idle connections to a node that is limited to 1,024 file descriptors",
   descriptorsMax: 1024,
-  strike: async (target) => {
+  run: async (target) => {
     const sockets = Array.from({ length: 1100 }, () => idleSocket(target.client));
     await sleep(leftMs(target));
     const open = sockets.filter((socket) => socket.readyState === "open").length;
@@ -51,7 +51,7 @@ export const idleConnections: Attack = {
   },
 };
 
-function idleSocket({ host, port }: Place): Socket {
+function idleSocket({ host, port }: Endpoint): Socket {
   const socket = connect(port, host);
   socket.on("error", () => undefined);
   socket.resume();
@@ -60,15 +60,15 @@ function idleSocket({ host, port }: Place): Socket {
 
 export const garbageRaft: Attack = {
   name: "garbage-raft",
-  what: "a controller's hello, then bytes that are no Raft message",
-  strike: async (target) => {
+  what: "a controller handshake followed by invalid Raft messages",
+  run: async (target) => {
     const statuses: (string | null)[] = [];
     for (const fromNodeId of [1, 2, 3, 77]) {
       const connection = await RawConnection.open(target.controller).catch(() => null);
       if (connection === null) continue;
       const call = connection.call(methods.deliver);
       const { clusterId, nodeId } = target;
-      const names = [field(1, clusterId), integer(2, fromNodeId), field(3, "stranger")];
+      const names = [field(1, clusterId), integer(2, fromNodeId), field(3, "attacker")];
       const hello = Buffer.concat([...names, integer(4, nodeId)]);
       await call.send(field(1, hello));
       for (const garbage of [Buffer.of(9), Buffer.alloc(1000, 0xff), Buffer.alloc(1000)]) {
@@ -84,8 +84,8 @@ export const garbageRaft: Attack = {
 
 export const forgedHello: Attack = {
   name: "forged-hello",
-  what: "a follower with a larger broker epoch that has everything, at the clients' port",
-  strike: async (target) => {
+  what: "a fake follower on the client port claims a higher broker epoch and a complete log",
+  run: async (target) => {
     const statuses: (string | null)[] = [];
     for (const followerId of [1, 2, 3].filter((nodeId) => nodeId !== target.nodeId)) {
       const [connection] = await openConnections(target.client, 1);
@@ -95,9 +95,9 @@ export const forgedHello: Attack = {
       const claims = [integer(2, followerId), integer(3, 2 ** 40), integer(4, nodeId)];
       const hello = field(1, Buffer.concat([field(1, clusterId), ...claims]));
       const positions = target.partitions.map((partition) => {
-        const place = [field(1, target.topicId), integer(2, partition), integer(3, 0)];
+        const topicPartition = [field(1, target.topicId), integer(2, partition), integer(3, 0)];
         const ends = [integer(4, 1), integer(5, 2 ** 40), integer(6, 2 ** 40), integer(7, 0)];
-        return field(2, Buffer.concat([...place, ...ends]));
+        return field(2, Buffer.concat([...topicPartition, ...ends]));
       });
       await call.send(Buffer.concat([hello, ...positions, integer(4, 1 << 20)]));
       await Promise.race([call.ended, sleep(1000)]);
@@ -110,8 +110,8 @@ export const forgedHello: Attack = {
 
 export const rapidReset: Attack = {
   name: "rapid-reset",
-  what: "streams that are opened and reset at once, as many as go through",
-  strike: async (target) => {
+  what: "streams are opened and immediately reset, as fast as possible",
+  run: async (target) => {
     let [tried, connections] = [0, 0];
     while (!isOver(target) && tried < 200_000) {
       const connection = await RawConnection.open(target.client).catch(() => null);
@@ -134,8 +134,8 @@ export const rapidReset: Attack = {
 
 export const bigHeaders: Attack = {
   name: "big-headers",
-  what: "calls with 48 kB of headers each, 100 on a connection",
-  strike: async (target) => {
+  what: "100 calls per connection, each with 48 kB of headers",
+  run: async (target) => {
     const connections = await openConnections(target.client, 20);
     const headers = Object.fromEntries(
       Array.from({ length: 12 }, (_, index) => [`x-${index}`, "x".repeat(4000)]),
@@ -148,18 +148,18 @@ export const bigHeaders: Attack = {
   },
 };
 
-/** What an attacker takes by sharing the machine: no row can be better than this one. */
+/** The baseline: the cost of merely sharing the machine with an attacker. */
 export const busyNeighbour: Attack = {
   name: "busy-neighbour",
-  what: "a process that keeps one core busy and says nothing to the cluster",
-  strike: (target) => {
+  what: "a process keeps one core busy and never contacts the cluster",
+  run: (target) => {
     let sum = 0;
     while (!isOver(target)) sum += crc32c(Buffer.alloc(mebibyte));
     return Promise.resolve(`no connection, ${sum === 0 ? "nothing" : "something"} computed`);
   },
 };
 
-export const strangerAttacks: readonly Attack[] = [
+export const forgeryAttacks: readonly Attack[] = [
   busyNeighbour,
   producerIds,
   idleConnections,

@@ -3,7 +3,7 @@ import { type Attack, isOver, leftMs, tally } from "./attack.ts";
 import { consumeRequest, methods, produceRequest } from "./methods.ts";
 import { openConnections, type RawCall } from "./raw-client.ts";
 
-// Streams that are opened in numbers, or whose other end does not read.
+// Attacks that open many gRPC streams, or never read from them.
 
 const mebibyte = 1 << 20;
 const noBytes = new Uint8Array(0);
@@ -11,11 +11,11 @@ const noBytes = new Uint8Array(0);
 export const parkedFetches: Attack = {
   name: "parked-fetches",
   what: "70 connections with 65,536 consume streams that wait for records",
-  strike: async (target) => {
+  run: async (target) => {
     const connections = await openConnections(target.client, 70);
     const request = consumeRequest(target, {
       partitions: target.partitions.slice(0, 1),
-      ...{ creditBytes: mebibyte, maxWaitMs: 60_000, offset: 0 },
+       creditBytes: mebibyte, maxWaitMs: 60_000, offset: 0,
     });
     const calls: RawCall[] = [];
     for (let round = 0; round < 945 && !isOver(target); round++) {
@@ -35,14 +35,14 @@ export const parkedFetches: Attack = {
 
 export const unreadConsume: Attack = {
   name: "unread-consume",
-  what: "1,000 consume streams on 10 connections that grant credit and never read",
+  what: "1,000 consume streams on 10 connections grant credit and never read",
   values: { count: 64, bytes: mebibyte - 4096 },
   incompressible: true,
-  strike: async (target) => {
+  run: async (target) => {
     const connections = await openConnections(target.client, 10);
     const request = consumeRequest(target, {
       partitions: target.partitions,
-      ...{ creditBytes: 256 * mebibyte, maxWaitMs: 500, offset: 0 },
+       creditBytes: 256 * mebibyte, maxWaitMs: 500, offset: 0,
     });
     const calls = connections.flatMap((connection) =>
       Array.from({ length: 100 }, () => connection.call(methods.consume, { reads: false })),
@@ -55,8 +55,8 @@ export const unreadConsume: Attack = {
 
 export const unreadProduce: Attack = {
   name: "unread-produce",
-  what: "200 produce streams on 20 connections whose answers are never read",
-  strike: async (target) => {
+  what: "200 produce streams on 20 connections never read their responses",
+  run: async (target) => {
     const connections = await openConnections(target.client, 20);
     const parts = Array.from({ length: 1000 }, () => ({ partition: 0, batches: noBytes }));
     const request = produceRequest(1, parts, "AAAAAAAAAAAAAAAAAAAAAA");
@@ -79,13 +79,13 @@ export const unreadProduce: Attack = {
 
 export const shortWaits: Attack = {
   name: "short-waits",
-  what: "20 consume streams that wait for 1 ms again and again",
-  strike: async (target) => {
+  what: "20 consume streams poll with a maximum wait of 1 ms",
+  run: async (target) => {
     const [connection] = await openConnections(target.client, 1);
     if (connection === undefined) return "refused";
     const request = consumeRequest(target, {
       partitions: target.partitions,
-      ...{ creditBytes: mebibyte, maxWaitMs: 1, offset: 0 },
+       creditBytes: mebibyte, maxWaitMs: 1, offset: 0,
     });
     const calls = Array.from({ length: 20 }, () => connection.call(methods.consume));
     for (const call of calls) void call.send(request);
@@ -99,7 +99,7 @@ export const assignStorm: Attack = {
   what: "2,000 small assignments on a consume stream of 2,000 partitions",
   partitions: 2000,
   replicationFactor: 1,
-  strike: async (target) => {
+  run: async (target) => {
     const [connection] = await openConnections(target.client, 1);
     if (connection === undefined) return "refused";
     const call = connection.call(methods.consume);
@@ -108,8 +108,8 @@ export const assignStorm: Attack = {
     let sent = 0;
     for (; sent < 2000 && !isOver(target); sent++) {
       const partition = target.partitions[sent % target.partitions.length] ?? 0;
-      const shape = { partitions: [partition], ...waits, assignmentId: sent + 2 };
-      await call.send(consumeRequest(target, shape));
+      const options = { partitions: [partition], ...waits, assignmentId: sent + 2 };
+      await call.send(consumeRequest(target, options));
       if (sent % 20 === 0) await sleep(1);
     }
     await sleep(Math.min(3000, leftMs(target)));
@@ -119,10 +119,10 @@ export const assignStorm: Attack = {
 
 export const unreadMetadata: Attack = {
   name: "unread-metadata",
-  what: "9,000 GetMetadata of 5,000 partitions on 90 connections, answers unread",
+  what: "9,000 GetMetadata calls for 5,000 partitions on 90 connections, never read",
   partitions: 5000,
   replicationFactor: 1,
-  strike: async (target) => {
+  run: async (target) => {
     const connections = await openConnections(target.client, 90);
     const everything = Buffer.of(16, 1);
     const calls = connections.flatMap((connection) =>
@@ -133,7 +133,7 @@ export const unreadMetadata: Attack = {
       call.end();
     }
     await sleep(leftMs(target));
-    return `answers begun or ended: ${tally(calls.map(({ status }) => status))}`;
+    return `statuses: ${tally(calls.map(({ status }) => status))}`;
   },
 };
 

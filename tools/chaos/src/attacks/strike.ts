@@ -1,15 +1,15 @@
-// The process of a strike: the good clients beside it are measured in another one, so that what is
-// measured is the node and not the attacker.
+// The attacker's process. It is separate from the well-behaved clients, so that their latencies
+// reflect the node and not the attacker's event loop.
 
 import type { Target } from "./attack.ts";
 import { attacks } from "./catalogue.ts";
 
 const [name, targetText = "{}"] = process.argv.slice(2);
 const attack = attacks.find((each) => each.name === name);
-if (attack === undefined) throw new Error(`there is no attack ${name}`);
+if (attack === undefined) throw new Error(`Unknown attack "${name}"`);
 process.on("uncaughtException", (error) => {
-  // An attack on a node that falls sees every error that there is, and goes on.
+  // A failing node can cause any socket error, and the attack must continue regardless.
   process.stderr.write(`${error.message}\n`);
 });
-const outcome = await attack.strike(JSON.parse(targetText) as Target);
+const outcome = await attack.run(JSON.parse(targetText) as Target);
 process.stdout.write(outcome, () => process.exit(0));

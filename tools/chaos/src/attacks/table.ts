@@ -1,36 +1,38 @@
 import type { AttackResult } from "./attack-run.ts";
 
-/** Of the p99 beside an attack and before it. */
+/** The largest acceptable ratio of the p99 latency during an attack to the p99 before it. */
 const ratioMax = 1.5;
-/** A p99 below this is noise of the machine, whatever it is a multiple of. */
+/** Latencies below this are noise, so the baseline is rounded up to it. */
 const noiseMs = 20;
-/** More would fill a disk, and hide what matters. */
+/** A higher rate could fill a disk and bury important messages. */
 const linesPerSecondMax = 3;
 
-/** True when the attack did what no stranger may do. */
+/**
+ * Returns true if the attack caused a crash, a lost session, an election, an error or data loss.
+ */
 export function isHarmed(result: AttackResult): boolean {
-  const { hasDied, brokenSessions, elections, missing, trouble } = result;
-  return hasDied || brokenSessions > 0 || elections > 0 || missing !== 0 || trouble !== null;
+  const { hasDied, brokenSessions, elections, missing, error } = result;
+  return hasDied || brokenSessions > 0 || elections > 0 || missing !== 0 || error !== null;
 }
 
-/** True when good clients beside it were slower than they may become. */
-export function isSlowed({ before, beside }: AttackResult): boolean {
+/** Returns true if the attack slowed the well-behaved clients by more than the allowed ratio. */
+export function isSlowed({ before, during }: AttackResult): boolean {
   const slowed = (calmMs: number, ms: number): boolean => ms > ratioMax * Math.max(calmMs, noiseMs);
   return (
-    slowed(before.producerMs, beside.producerMs) || slowed(before.consumerMs, beside.consumerMs)
+    slowed(before.producerMs, during.producerMs) || slowed(before.consumerMs, during.consumerMs)
   );
 }
 
-/** True when a stranger can fill the log. */
-export function isLoud({ linesPerSecond }: AttackResult): boolean {
+/** Returns true if the attack made the node flood its log. */
+export function floodsLog({ linesPerSecond }: AttackResult): boolean {
   return linesPerSecond > linesPerSecondMax;
 }
 
-/** The results as a table of Markdown. */
+/** Formats the results as a Markdown table. */
 export function describeResults(results: readonly AttackResult[]): string {
   const head = [
-    "| attack | memory max | CPU, attacker's | turns p99, max, max CPU | " +
-      "producer p99 before, beside | consumer p99 before, beside | " +
+    "| attack | peak memory | CPU of node, attacker | tick p99, max, max CPU | " +
+      "producer p99 before, during | consumer p99 before, during | " +
       "log lines/s | session | read back | verdict |",
     "| --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |",
   ];
@@ -38,19 +40,19 @@ export function describeResults(results: readonly AttackResult[]): string {
 }
 
 export function describeRow(result: AttackResult): string {
-  const { turns, before, beside, brokenSessions, elections, missing, acknowledged } = result;
+  const { ticks, before, during, brokenSessions, elections, missing, acknowledged } = result;
   const { linesPerSecond } = result;
   const session =
     brokenSessions + elections === 0
-      ? "unbroken"
-      : `${brokenSessions} broken, ${elections} elections`;
+      ? "intact"
+      : `${brokenSessions} lost, ${elections} elections`;
   const cells = [
     result.name,
     `${result.rssMiBMax} MiB`,
     `${percent(result.cpuShare)}, ${percent(result.attackerCpuShare)}`,
-    turns === null ? "untold" : `${turns.p99Ms}, ${turns.msMax}, ${turns.cpuMsMax} ms`,
-    `${before.producerMs}, ${beside.producerMs} ms`,
-    `${before.consumerMs}, ${beside.consumerMs} ms`,
+    ticks === null ? "unknown" : `${ticks.p99Ms}, ${ticks.msMax}, ${ticks.cpuMsMax} ms`,
+    `${before.producerMs}, ${during.producerMs} ms`,
+    `${before.consumerMs}, ${during.consumerMs} ms`,
     linesPerSecond.toFixed(1),
     result.hasDied ? "the process died" : session,
     missing === null ? "not readable" : `${acknowledged - missing} of ${acknowledged}`,
@@ -62,7 +64,7 @@ export function describeRow(result: AttackResult): string {
 function verdictOf(result: AttackResult): string {
   if (isHarmed(result)) return "harmed";
   if (isSlowed(result)) return "slowed";
-  return isLoud(result) ? "loud" : "ok";
+  return floodsLog(result) ? "log flood" : "ok";
 }
 
 function percent(share: number): string {

@@ -75,9 +75,9 @@ export class LoopDisk {
     await synced.write(markText);
     await synced.sync();
     await synced.close();
-    const folder = await open(this.mountPoint, "r");
-    await folder.sync();
-    await folder.close();
+    const directory = await open(this.mountPoint, "r");
+    await directory.sync();
+    await directory.close();
     await writeFile(unsynced, markText);
   }
 
@@ -89,7 +89,7 @@ export class LoopDisk {
     const marks = this.#marks;
     this.#generation++;
     const copy = `${this.#image.replace(/\.\d+$/, "")}.${this.#generation}`;
-    await this.#copyAtRest(copy);
+    await this.#copyWhileIdle(copy);
     const before = this.#image;
     await this.unmount();
     this.#image = copy;
@@ -129,16 +129,16 @@ export class LoopDisk {
   }
 
   /** Copies the image. The kernel may write back pages at any time; if it did, this retries. */
-  async #copyAtRest(copy: string): Promise<void> {
+  async #copyWhileIdle(copy: string): Promise<void> {
     for (let attempt = 0; attempt < copyAttemptsMax; attempt++) {
-      const before = this.#writesUntilNow();
+      const before = this.#writeCounters();
       await run("cp", ["--sparse=always", this.#image, copy]);
-      if (this.#writesUntilNow() === before) return;
+      if (this.#writeCounters() === before) return;
     }
     throw new Error(`${this.#image} was written during each of ${copyAttemptsMax} copies`);
   }
 
-  #writesUntilNow(): string {
+  #writeCounters(): string {
     const name = basename(this.#device ?? "");
     const fields = readFileSync(`/sys/block/${name}/stat`, "latin1").trim().split(/\s+/);
     return `${fields[4]} requests, ${fields[6]} sectors, ${fields[8]} in flight`;
@@ -146,9 +146,9 @@ export class LoopDisk {
 }
 
 /** Tries to mount a loop disk in `directory`. Returns why that failed, or null on success. */
-export async function whyNoLoopDisks(folder: string): Promise<string | null> {
-  const place = join(folder, "trial");
-  const disk = new LoopDisk({ image: `${place}.img`, mountPoint: place });
+export async function checkLoopDisks(directory: string): Promise<string | null> {
+  const mountPoint = join(directory, "probe");
+  const disk = new LoopDisk({ image: `${mountPoint}.img`, mountPoint });
   try {
     await disk.create();
     await disk.unmount();
@@ -157,8 +157,8 @@ export async function whyNoLoopDisks(folder: string): Promise<string | null> {
     const [line] = (error as Error).message.trim().split("\n").slice(-1);
     return `cannot mount a loop device: ${line}`;
   } finally {
-    await rm(`${place}.img`, { force: true });
-    await rm(place, { recursive: true, force: true });
+    await rm(`${mountPoint}.img`, { force: true });
+    await rm(mountPoint, { recursive: true, force: true });
   }
 }
 

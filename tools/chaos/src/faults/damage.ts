@@ -15,11 +15,11 @@ import type { FaultKind } from "./fault.ts";
 import { FaultMissed, startNode } from "./fault.ts";
 import { affectedBy, pickVictim } from "./victims.ts";
 
-const metadataFolder = "__cluster_metadata-0";
+const metadataDirectory = "__cluster_metadata-0";
 
 /** The kinds of corruption that can be applied to one file of a stopped node. */
-const injuries = ["segment bit", "segment tail", "index", "metadata bit"] as const;
-type Injury = (typeof injuries)[number];
+const corruptions = ["segment bit", "segment tail", "index", "metadata bit"] as const;
+type Corruption = (typeof corruptions)[number];
 
 /**
  * Corrupts one file of a stopped node (F15). The other replicas still have all the data. The fault
@@ -29,23 +29,23 @@ type Injury = (typeof injuries)[number];
 export const damage: FaultKind = {
   name: "damage",
   what: "corrupt a segment, an index or the metadata log of a stopped node",
-  reach: "node",
+  scope: "node",
   holdMs: { min: 200, max: 3000 },
   needs: [],
-  aim(stage, chance) {
-    const { nodeId, as } = pickVictim(stage, chance);
-    const node = stage.cluster.node(nodeId);
-    const preferred = stage.partitions
+  prepare(context, chance) {
+    const { nodeId, as } = pickVictim(context, chance);
+    const node = context.cluster.node(nodeId);
+    const preferred = context.partitions
       .filter(({ replicas }) => replicas[0] === nodeId)
       .map(({ partition }) => partition);
     let done: string | null = null;
     return {
       text: `corrupt a file on node ${nodeId} (${as})`,
       nodeIds: [nodeId],
-      affected: affectedBy([nodeId], stage.partitions),
+      affected: affectedBy([nodeId], context.partitions),
       async inject() {
         await node.kill();
-        done = injure({ dataDirectory: node.dataDirectory, preferred }, chance);
+        done = corruptFile({ dataDirectory: node.dataDirectory, preferred }, chance);
       },
       async heal() {
         await startNode(node);
@@ -56,7 +56,7 @@ export const damage: FaultKind = {
   },
 };
 
-export interface Patient {
+export interface CorruptionTarget {
   readonly dataDirectory: string;
   /**
    * The partitions for which this node is the preferred leader. Bits are flipped only in these,
@@ -66,17 +66,17 @@ export interface Patient {
 }
 
 /** Corrupts one file and returns a description, or null if there is no suitable file. */
-export function injure(patient: Patient, chance: Chance): string | null {
-  const { dataDirectory } = patient;
-  const possible = injuries
-    .map((injury) => ({ injury, files: sizedFiles(filesFor(injury, patient)) }))
+export function corruptFile(target: CorruptionTarget, chance: Chance): string | null {
+  const { dataDirectory } = target;
+  const possible = corruptions
+    .map((corruption) => ({ corruption, files: sizedFiles(filesFor(corruption, target)) }))
     .filter(({ files }) => files.length > 0);
   if (possible.length === 0) return null;
-  const { injury, files } = chance.pick(possible);
+  const { corruption, files } = chance.pick(possible);
   const file = chance.pick(files);
   const { path, sizeBytes } = file;
   const name = path.slice(dataDirectory.length + 1);
-  switch (injury) {
+  switch (corruption) {
     case "index":
       rmSync(path);
       return `${name} removed`;
@@ -94,25 +94,25 @@ export function injure(patient: Patient, chance: Chance): string | null {
   }
 }
 
-function filesFor(injury: Injury, { dataDirectory, preferred }: Patient): string[] {
-  if (injury === "metadata bit") {
-    const folder = join(dataDirectory, metadataFolder, "log");
-    return filesIn(folder, /\.(log|ldb)$|^MANIFEST/);
+function filesFor(corruption: Corruption, { dataDirectory, preferred }: CorruptionTarget): string[] {
+  if (corruption === "metadata bit") {
+    const directory = join(dataDirectory, metadataDirectory, "log");
+    return filesIn(directory, /\.(log|ldb)$|^MANIFEST/);
   }
-  const folders = readdirSync(dataDirectory).filter((name) => {
+  const directories = readdirSync(dataDirectory).filter((name) => {
     const partition = /^[A-Za-z0-9_-]{22}-(\d+)$/.exec(name)?.[1];
     if (partition === undefined) return false;
-    return injury !== "segment bit" || preferred.includes(Number(partition));
+    return corruption !== "segment bit" || preferred.includes(Number(partition));
   });
-  const pattern = injury === "index" ? /index$/ : /\.log$/;
-  return folders.flatMap((name) => filesIn(join(dataDirectory, name), pattern));
+  const pattern = corruption === "index" ? /index$/ : /\.log$/;
+  return directories.flatMap((name) => filesIn(join(dataDirectory, name), pattern));
 }
 
-function filesIn(folder: string, pattern: RegExp): string[] {
-  if (!existsSync(folder)) return [];
-  return readdirSync(folder)
+function filesIn(directory: string, pattern: RegExp): string[] {
+  if (!existsSync(directory)) return [];
+  return readdirSync(directory)
     .filter((name) => pattern.test(name))
-    .map((name) => join(folder, name));
+    .map((name) => join(directory, name));
 }
 
 interface SizedFile {

@@ -10,7 +10,7 @@ import type { Network } from "../network/network.ts";
  * What a fault acts on, which decides what it may overlap with. A `node` fault may overlap with a
  * fault on another node. Any fault may overlap with `links` faults.
  */
-export type Reach = "node" | "cluster" | "links";
+export type FaultScope = "node" | "cluster" | "links";
 
 /**
  * What a fault requires:
@@ -18,23 +18,23 @@ export type Reach = "node" | "cluster" | "links";
  * - `procfs`: Linux's /proc, which shows the owner of a connection and the state of a process.
  * - `fsync`: fsync durability, because page-cache durability does not survive the fault.
  */
-export type Need = "disks" | "procfs" | "fsync";
+export type Requirement = "disks" | "procfs" | "fsync";
 
 /** A kind of fault that can be injected into a cluster. */
 export interface FaultKind {
   readonly name: string;
   /** A description for --help and the report. */
   readonly what: string;
-  readonly reach: Reach;
+  readonly scope: FaultScope;
   /** The range of the fault's duration. */
   readonly holdMs: { readonly min: number; readonly max: number };
-  readonly needs: readonly Need[];
+  readonly needs: readonly Requirement[];
   /** Chooses the victims without injecting anything yet. The same seed makes the same choice. */
-  aim(stage: Stage, chance: Chance): Shot;
+  prepare(context: FaultContext, chance: Chance): PreparedFault;
 }
 
 /** The state of the cluster at the start of an episode. */
-export interface Stage {
+export interface FaultContext {
   readonly cluster: Cluster;
   readonly network: Network;
   /** The disks by node id. Empty unless a fault of this run needs them. */
@@ -47,7 +47,7 @@ export interface Stage {
 }
 
 /** A fault whose victims have been chosen. */
-export interface Shot {
+export interface PreparedFault {
   /** A description such as "kill -9 node 2 (a leader)". */
   readonly text: string;
   /** The nodes that the fault targets. Empty for faults on links. */
@@ -64,17 +64,17 @@ export class FaultMissed extends Error {
   override readonly name = "FaultMissed";
 }
 
-const biteMsMax = 10_000;
-const lookMs = 20;
+const effectMsMax = 10_000;
+const pollMs = 20;
 
 /**
  * Waits up to 10 s for the counter `amount` to exceed `before`, and returns the increase (0 on a
  * timeout). A fault on a link has no effect until traffic crosses that link, so it must stay in
  * place until then.
  */
-export async function untilItBites(before: number, amount: () => number): Promise<number> {
-  const deadlineMs = performance.now() + biteMsMax;
-  while (amount() === before && performance.now() < deadlineMs) await sleep(lookMs);
+export async function waitForEffect(before: number, amount: () => number): Promise<number> {
+  const deadlineMs = performance.now() + effectMsMax;
+  while (amount() === before && performance.now() < deadlineMs) await sleep(pollMs);
   return amount() - before;
 }
 

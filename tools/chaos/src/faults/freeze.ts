@@ -20,8 +20,8 @@ export class Freeze {
     const states = await Promise.all(this.#nodes.map(stateOf));
     for (const node of this.#nodes) node.signal("SIGCONT");
     if (states.some((state) => state !== "T")) {
-      const who = nodeNames(this.#nodes.map(({ nodeId }) => nodeId));
-      throw new FaultMissed(`${who} did not pause: process state ${states.join(", ")}`);
+      const subject = nodeNames(this.#nodes.map(({ nodeId }) => nodeId));
+      throw new FaultMissed(`${subject} did not pause: process state ${states.join(", ")}`);
     }
     return `process state ${states.join(", ")} until SIGCONT`;
   }

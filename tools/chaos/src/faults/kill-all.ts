@@ -5,10 +5,10 @@ import { FaultMissed, startNode } from "./fault.ts";
 export const killAll: FaultKind = {
   name: "kill-all",
   what: "SIGKILL all nodes at the same time",
-  reach: "cluster",
+  scope: "cluster",
   holdMs: { min: 100, max: 2000 },
   needs: [],
-  aim({ cluster, partitions }) {
+  prepare({ cluster, partitions }) {
     const { nodes } = cluster;
     let killed: (number | undefined)[] = [];
     return {

@@ -6,17 +6,17 @@ import { affectedBy, pickVictim } from "./victims.ts";
 export const kill: FaultKind = {
   name: "kill",
   what: "SIGKILL a leader, a follower, the controller or any node",
-  reach: "node",
+  scope: "node",
   holdMs: { min: 200, max: 6000 },
   needs: [],
-  aim(stage, chance) {
-    const { nodeId, as } = pickVictim(stage, chance);
-    const node = stage.cluster.node(nodeId);
+  prepare(context, chance) {
+    const { nodeId, as } = pickVictim(context, chance);
+    const node = context.cluster.node(nodeId);
     let killed: number | undefined;
     return {
       text: `kill -9 node ${nodeId} (${as})`,
       nodeIds: [nodeId],
-      affected: affectedBy([nodeId], stage.partitions),
+      affected: affectedBy([nodeId], context.partitions),
       async inject() {
         killed = node.pid;
         await node.kill();

@@ -6,6 +6,6 @@ export const latency = slowLinks({
   what: "add 10 to 200 ms of latency to links between nodes",
   draw(chance) {
     const delayMs = chance.between(10, 200);
-    return { weather: { delayMs }, text: `${delayMs} ms of extra latency` };
+    return { conditions: { delayMs }, text: `${delayMs} ms of extra latency` };
   },
 });

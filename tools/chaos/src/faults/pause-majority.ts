@@ -9,10 +9,10 @@ import { nodeNames } from "./victims.ts";
 export const pauseMajority: FaultKind = {
   name: "pause-majority",
   what: "SIGSTOP a majority of the nodes for 0.1 to 20 s",
-  reach: "cluster",
+  scope: "cluster",
   holdMs: { min: 100, max: 20_000 },
   needs: ["procfs"],
-  aim({ cluster, partitions }, chance) {
+  prepare({ cluster, partitions }, chance) {
     const spared = chance.pick(cluster.nodes);
     const nodes = cluster.nodes.filter((node) => node !== spared);
     const nodeIds = nodes.map(({ nodeId }) => nodeId);

@@ -6,16 +6,16 @@ import { affectedBy, pickVictim } from "./victims.ts";
 export const pause: FaultKind = {
   name: "pause",
   what: "SIGSTOP one node for 0.1 to 20 s",
-  reach: "node",
+  scope: "node",
   holdMs: { min: 100, max: 20_000 },
   needs: ["procfs"],
-  aim(stage, chance) {
-    const { nodeId, as } = pickVictim(stage, chance);
-    const freeze = new Freeze([stage.cluster.node(nodeId)]);
+  prepare(context, chance) {
+    const { nodeId, as } = pickVictim(context, chance);
+    const freeze = new Freeze([context.cluster.node(nodeId)]);
     return {
       text: `pause node ${nodeId} (${as})`,
       nodeIds: [nodeId],
-      affected: affectedBy([nodeId], stage.partitions),
+      affected: affectedBy([nodeId], context.partitions),
       inject: () => Promise.resolve(freeze.begin()),
       heal: () => freeze.end(),
     };

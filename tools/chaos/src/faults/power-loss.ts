@@ -5,10 +5,10 @@ import { FaultMissed, startNode } from "./fault.ts";
 export const powerLoss: FaultKind = {
   name: "power-loss",
   what: "discard the unsynced data of all nodes, as a power loss does",
-  reach: "cluster",
+  scope: "cluster",
   holdMs: { min: 0, max: 1000 },
   needs: ["disks", "fsync"],
-  aim({ cluster, disks, partitions }) {
+  prepare({ cluster, disks, partitions }) {
     const { nodes } = cluster;
     return {
       text: "power loss on all nodes",

@@ -1,6 +1,6 @@
 import type { FaultKind } from "./fault.ts";
-import { FaultMissed, untilItBites } from "./fault.ts";
-import { pickWays } from "./ways.ts";
+import { FaultMissed, waitForEffect } from "./fault.ts";
+import { pickDirections } from "./ways.ts";
 
 const pauseMs = { min: 50, max: 1000 } as const;
 
@@ -8,26 +8,26 @@ const pauseMs = { min: 50, max: 1000 } as const;
 export const reset: FaultKind = {
   name: "reset",
   what: "reset connections between nodes repeatedly",
-  reach: "links",
+  scope: "links",
   holdMs: { min: 1000, max: 10_000 },
   needs: ["procfs"],
-  aim(stage, chance) {
-    const { ways, text } = pickWays(stage, chance);
-    const { network } = stage;
-    const resets = (): number => network.trafficOf(ways).resets;
+  prepare(context, chance) {
+    const { directions, text } = pickDirections(context, chance);
+    const { network } = context;
+    const resets = (): number => network.trafficOf(directions).resets;
     const before = resets();
     let timer: NodeJS.Timeout | undefined;
-    const strike = (): void => {
-      for (const way of ways) network.link(way).reset();
-      timer = setTimeout(strike, chance.between(pauseMs.min, pauseMs.max));
+    const resetAll = (): void => {
+      for (const direction of directions) network.link(direction).reset();
+      timer = setTimeout(resetAll, chance.between(pauseMs.min, pauseMs.max));
     };
     return {
       text: `reset connections ${text}`,
       nodeIds: [],
-      affected: stage.partitions.map(({ partition }) => partition),
-      inject: () => Promise.resolve(strike()),
+      affected: context.partitions.map(({ partition }) => partition),
+      inject: () => Promise.resolve(resetAll()),
       async heal() {
-        const count = await untilItBites(before, resets);
+        const count = await waitForEffect(before, resets);
         clearTimeout(timer);
         if (count === 0) throw new FaultMissed(`no connection was reset ${text}`);
         return `${count} resets`;

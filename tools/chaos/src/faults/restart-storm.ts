@@ -9,17 +9,17 @@ const upMs = { min: 50, max: 1500 } as const;
 export const restartStorm: FaultKind = {
   name: "restart-storm",
   what: "kill and restart one node repeatedly, even during its startup",
-  reach: "node",
+  scope: "node",
   holdMs: { min: 3000, max: 8000 },
   needs: [],
-  aim(stage, chance) {
-    const { nodeId, as } = pickVictim(stage, chance);
-    const node = stage.cluster.node(nodeId);
+  prepare(context, chance) {
+    const { nodeId, as } = pickVictim(context, chance);
+    const node = context.cluster.node(nodeId);
     const aliveMs = Array.from({ length: 100 }, () => chance.between(upMs.min, upMs.max));
     let isOver = false;
     let kills = 0;
     let storm: Promise<void> = Promise.resolve();
-    const blow = async (): Promise<void> => {
+    const killRepeatedly = async (): Promise<void> => {
       for (const ms of aliveMs) {
         await node.kill();
         kills++;
@@ -32,9 +32,9 @@ export const restartStorm: FaultKind = {
     return {
       text: `restart storm on node ${nodeId} (${as})`,
       nodeIds: [nodeId],
-      affected: affectedBy([nodeId], stage.partitions),
+      affected: affectedBy([nodeId], context.partitions),
       inject() {
-        storm = blow();
+        storm = killRepeatedly();
         return Promise.resolve();
       },
       async heal() {

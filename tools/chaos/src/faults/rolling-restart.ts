@@ -1,23 +1,23 @@
 import type { FaultKind } from "./fault.ts";
 import { FaultMissed, startNode } from "./fault.ts";
 
-const wholeMsMax = 60_000;
+const inSyncMsMax = 60_000;
 
 /** Restarts the nodes cleanly one at a time, as an upgrade does, awaiting full ISRs (F3). */
 export const rollingRestart: FaultKind = {
   name: "rolling-restart",
   what: "SIGTERM and restart the nodes one at a time",
-  reach: "cluster",
+  scope: "cluster",
   holdMs: { min: 0, max: 0 },
   needs: [],
-  aim({ cluster, partitions, view }) {
+  prepare({ cluster, partitions, view }) {
     const codes: (number | null)[] = [];
     let rolling: Promise<void> = Promise.resolve();
     const roll = async (): Promise<void> => {
       for (const node of cluster.nodes) {
         codes.push(await node.stop());
         await startNode(node);
-        await view.untilWhole(wholeMsMax);
+        await view.untilInSync(inSyncMsMax);
       }
     };
     return {

@@ -6,6 +6,6 @@ export const slow = slowLinks({
   what: "limit links between nodes to 16 to 256 KiB/s",
   draw(chance) {
     const kibibytes = chance.between(16, 256);
-    return { weather: { bytesPerSecond: kibibytes * 1024 }, text: `${kibibytes} KiB/s` };
+    return { conditions: { bytesPerSecond: kibibytes * 1024 }, text: `${kibibytes} KiB/s` };
   },
 });

@@ -1,6 +1,6 @@
 import type { PartitionDescription } from "@sordini/client";
 import type { Chance } from "@sordini/sim";
-import type { Stage } from "./fault.ts";
+import type { FaultContext } from "./fault.ts";
 
 const roles = ["leader", "follower", "controller", "random"] as const;
 
@@ -11,17 +11,17 @@ export interface Victim {
 }
 
 /** Picks a random role, and then a node in that role that no other fault targets. */
-export function pickVictim(stage: Stage, chance: Chance): Victim {
+export function pickVictim(context: FaultContext, chance: Chance): Victim {
   const role = chance.pick(roles);
-  const { leader, isr } = chance.pick(stage.partitions);
+  const { leader, isr } = chance.pick(context.partitions);
   const candidates = {
     leader: leader === null ? [] : [leader],
     follower: isr.filter((nodeId) => nodeId !== leader),
-    controller: [stage.controllerId],
+    controller: [context.controllerId],
     random: [],
-  }[role].filter((nodeId) => stage.freeNodeIds.includes(nodeId));
+  }[role].filter((nodeId) => context.freeNodeIds.includes(nodeId));
   // Another fault may already target the only node in that role.
-  if (candidates.length === 0) return { nodeId: chance.pick(stage.freeNodeIds), as: "any" };
+  if (candidates.length === 0) return { nodeId: chance.pick(context.freeNodeIds), as: "any" };
   return { nodeId: chance.pick(candidates), as: role === "controller" ? role : `a ${role}` };
 }
 

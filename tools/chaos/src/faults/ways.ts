@@ -1,24 +1,24 @@
 import type { Chance } from "@sordini/sim";
-import type { Way } from "../network/network.ts";
-import type { Stage } from "./fault.ts";
+import type { Direction } from "../network/network.ts";
+import type { FaultContext } from "./fault.ts";
 
 /** Returns every ordered pair of distinct nodes. */
-export function allWays(stage: Stage): Way[] {
-  const nodeIds = stage.cluster.nodes.map(({ nodeId }) => nodeId);
+export function allDirections(context: FaultContext): Direction[] {
+  const nodeIds = context.cluster.nodes.map(({ nodeId }) => nodeId);
   return nodeIds.flatMap((from) => nodeIds.filter((to) => to !== from).map((to) => ({ from, to })));
 }
 
-export interface ChosenWays {
-  readonly ways: readonly Way[];
+export interface ChosenDirections {
+  readonly directions: readonly Direction[];
   /** A description such as "between all nodes" or "to and from node 2". */
   readonly text: string;
 }
 
 /** Picks either all links, or the links to and from one node. */
-export function pickWays(stage: Stage, chance: Chance): ChosenWays {
-  const ways = allWays(stage);
-  if (chance.between(0, 1) === 0) return { ways, text: "between all nodes" };
-  const { nodeId } = chance.pick(stage.cluster.nodes);
-  const own = ways.filter(({ from, to }) => from === nodeId || to === nodeId);
-  return { ways: own, text: `to and from node ${nodeId}` };
+export function pickDirections(context: FaultContext, chance: Chance): ChosenDirections {
+  const directions = allDirections(context);
+  if (chance.between(0, 1) === 0) return { directions, text: "between all nodes" };
+  const { nodeId } = chance.pick(context.cluster.nodes);
+  const own = directions.filter(({ from, to }) => from === nodeId || to === nodeId);
+  return { directions: own, text: `to and from node ${nodeId}` };
 }

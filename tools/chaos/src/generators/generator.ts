@@ -8,13 +8,13 @@ export interface GeneratedRecord {
 }
 
 /** Where a record was stored. `offset` is -1 if the delivery failed. */
-export interface Place {
+export interface RecordMetadata {
   readonly partition: number;
   readonly offset: number;
 }
 
 /** Called once per record. `error` is null if all in-sync replicas acknowledged the record. */
-export type OnDelivery = (error: Error | null, place: Place) => void;
+export type OnDelivery = (error: Error | null, place: RecordMetadata) => void;
 
 export interface GeneratorOptions {
   readonly bootstrap: string;

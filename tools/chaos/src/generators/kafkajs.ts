@@ -1,11 +1,11 @@
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { setImmediate as nextTick } from "node:timers/promises";
 import { Kafka, logLevel, type Message, Partitioners, type Producer } from "kafkajs";
 import type { GeneratedRecord, Generator, GeneratorOptions, OnDelivery } from "./generator.ts";
 
 const waitingMax = 20_000;
 const batchMax = 1000;
 
-interface Sent {
+interface QueuedRecord {
   readonly message: Message;
   readonly onDelivery: OnDelivery;
 }
@@ -29,7 +29,7 @@ export function openKafkaJs(options: GeneratorOptions): Generator {
 
 class KafkaJsGenerator implements Generator {
   readonly #producer: Producer;
-  readonly #lanes: readonly Lane[];
+  readonly #queues: readonly PartitionQueue[];
   readonly #partitionOf: (record: GeneratedRecord) => number;
   #connecting: Promise<void> | undefined;
 
@@ -41,29 +41,29 @@ class KafkaJsGenerator implements Generator {
        idempotent: true, createPartitioner: Partitioners.DefaultPartitioner,
     });
     this.#producer = producer;
-    this.#lanes = Array.from({ length: partitions }, (_, partition) => {
-      return new Lane(producer, topic, partition);
+    this.#queues = Array.from({ length: partitions }, (_, partition) => {
+      return new PartitionQueue(producer, topic, partition);
     });
     const choose = Partitioners.DefaultPartitioner();
-    const partitionMetadata = this.#lanes.map(({ partition }) => unknownLeader(partition));
+    const partitionMetadata = this.#queues.map(({ partition }) => unknownLeader(partition));
     this.#partitionOf = (message) => choose({ topic, partitionMetadata, message });
   }
 
   async ready(): Promise<void> {
     this.#connecting ??= this.#producer.connect();
     await this.#connecting;
-    await Promise.all(this.#lanes.map((lane) => lane.hasSpace()));
+    await Promise.all(this.#queues.map((queue) => queue.hasSpace()));
   }
 
   enqueue(record: GeneratedRecord, onDelivery: OnDelivery): boolean {
     const { key, value, headers } = record;
     const partition = this.#partitionOf(record);
     const message = { key, value, partition, ...(headers === undefined ? {} : { headers }) };
-    return (this.#lanes[partition] as Lane).take({ message, onDelivery });
+    return (this.#queues[partition] as PartitionQueue).take({ message, onDelivery });
   }
 
   async flush(): Promise<void> {
-    await Promise.all(this.#lanes.map((lane) => lane.isEmpty()));
+    await Promise.all(this.#queues.map((queue) => queue.isEmpty()));
   }
 
   close(): Promise<void> {
@@ -72,11 +72,11 @@ class KafkaJsGenerator implements Generator {
 }
 
 /** Sends the records of one partition with one call at a time, which preserves their order. */
-class Lane {
+class PartitionQueue {
   readonly partition: number;
   readonly #producer: Producer;
   readonly #topic: string;
-  readonly #waiting: Sent[] = [];
+  readonly #waiting: QueuedRecord[] = [];
   /** Settles when the queue is empty. */
   #sending: Promise<void> | undefined;
 
@@ -86,7 +86,7 @@ class Lane {
     this.partition = partition;
   }
 
-  take(sent: Sent): boolean {
+  take(sent: QueuedRecord): boolean {
     if (this.#waiting.length >= waitingMax) return false;
     this.#waiting.push(sent);
     this.#sending ??= this.#sendAll();
@@ -102,12 +102,12 @@ class Lane {
   }
 
   async #sendAll(): Promise<void> {
-    await nextTurn(); // Records that are enqueued in the same tick go into one batch.
+    await nextTick(); // Records that are enqueued in the same tick go into one batch.
     while (this.#waiting.length > 0) await this.#send(this.#waiting.splice(0, batchMax));
     this.#sending = undefined;
   }
 
-  async #send(batch: readonly Sent[]): Promise<void> {
+  async #send(batch: readonly QueuedRecord[]): Promise<void> {
     const { partition } = this;
     try {
       const messages = batch.map(({ message }) => message);

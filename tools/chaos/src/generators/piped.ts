@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import type { GeneratedRecord, Generator, GeneratorOptions, OnDelivery } from "./generator.ts";
 
-const underWayMax = 50_000;
+const inFlightMax = 50_000;
 
 /** A line of the child's output: either `ready`, or the delivery result of one record. */
 type Line =
@@ -21,7 +21,7 @@ export function openPiped(command: readonly string[], options: GeneratorOptions)
 
 class PipedGenerator implements Generator {
   readonly #process: ChildProcess;
-  readonly #underWay = new Map<number, OnDelivery>();
+  readonly #inFlight = new Map<number, OnDelivery>();
   readonly #started = Promise.withResolvers<void>();
   readonly #ended = Promise.withResolvers<void>();
   /** Each waiter is resolved once at most `countMax` records are in flight. */
@@ -40,18 +40,18 @@ class PipedGenerator implements Generator {
       this.#args = `${this.#args}${data}`.slice(-2000);
     });
     const lines = createInterface({ input: this.#process.stdout as NodeJS.ReadableStream });
-    lines.on("line", (line) => this.#hear(JSON.parse(line) as Line));
+    lines.on("line", (line) => this.#onLine(JSON.parse(line) as Line));
   }
 
   async ready(): Promise<void> {
     await this.#started.promise;
-    await this.#until(underWayMax - 1);
+    await this.#until(inFlightMax - 1);
   }
 
   enqueue({ key, value, headers, partition }: GeneratedRecord, onDelivery: OnDelivery): boolean {
-    if (this.#underWay.size >= underWayMax) return false;
+    if (this.#inFlight.size >= inFlightMax) return false;
     const id = this.#next++;
-    this.#underWay.set(id, onDelivery);
+    this.#inFlight.set(id, onDelivery);
     this.#process.stdin?.write(`${JSON.stringify({ id, key, value, headers, partition })}\n`);
     return true;
   }
@@ -65,10 +65,10 @@ class PipedGenerator implements Generator {
     await this.#ended.promise;
   }
 
-  #hear(line: Line): void {
+  #onLine(line: Line): void {
     if ("ready" in line) return this.#started.resolve();
-    const onDelivery = this.#underWay.get(line.id);
-    this.#underWay.delete(line.id);
+    const onDelivery = this.#inFlight.get(line.id);
+    this.#inFlight.delete(line.id);
     if ("error" in line) onDelivery?.(new Error(line.error), { partition: -1, offset: -1 });
     else onDelivery?.(null, line);
     this.#serveWaiters();
@@ -76,10 +76,10 @@ class PipedGenerator implements Generator {
 
   #end(reason: string): void {
     this.#started.reject(new Error(reason));
-    for (const onDelivery of this.#underWay.values()) {
+    for (const onDelivery of this.#inFlight.values()) {
       onDelivery(new Error(reason), { partition: -1, offset: -1 });
     }
-    this.#underWay.clear();
+    this.#inFlight.clear();
     this.#serveWaiters();
     this.#ended.resolve();
   }
@@ -93,7 +93,7 @@ class PipedGenerator implements Generator {
 
   #serveWaiters(): void {
     for (const waiter of this.#waiters) {
-      if (this.#underWay.size > waiter.countMax) continue;
+      if (this.#inFlight.size > waiter.countMax) continue;
       this.#waiters.delete(waiter);
       waiter.resolve();
     }

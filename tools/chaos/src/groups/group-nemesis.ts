@@ -1,14 +1,14 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { ClusterView } from "../cluster-view.ts";
 import type { LiveView } from "../live-view.ts";
-import type { Stage } from "../load-run.ts";
+import type { RunContext } from "../load-run.ts";
 import type { Step } from "./events.ts";
 import type { Group } from "./group.ts";
 import type { MemberProcess } from "./member-process.ts";
 import type { MemberClient } from "./members/catalogue.ts";
 import { findCoordinator, offsetsTopic } from "./offsets-log.ts";
 
-export interface GroupNemesisParts extends Stage {
+export interface GroupNemesisParts extends RunContext {
   readonly group: Group;
   /** The client libraries, which are assigned to the members round-robin. */
   readonly lineup: readonly MemberClient[];
@@ -39,7 +39,7 @@ export class GroupNemesis {
   /** Replaces all members while the group is consuming, which may change its protocol (KIP-848). */
   async takeOver(): Promise<void> {
     const { group, lineup, view } = this.#parts;
-    view.tell(`${groupSize} members of ${lineup.join(", ")}`);
+    view.log(`${groupSize} members of ${lineup.join(", ")}`);
     const old = group.running;
     for (let i = 0; i < groupSize; i++) group.add(lineup[i % lineup.length] as MemberClient);
     await group.untilBalanced();
@@ -51,7 +51,7 @@ export class GroupNemesis {
   *faults(): Generator<GroupFault> {
     const crash = () => this.#crash();
     for (;;) {
-      const deck = [
+      const round = [
         crash, crash, crash,
         () => this.#step("calm", null, () => sleep(calmMs)),
         () => this.#pause(),
@@ -60,7 +60,7 @@ export class GroupNemesis {
         () => this.#killCoordinator(null),
         () => this.#killCoordinator(this.#victim()),
       ];
-      while (deck.length > 0) yield* deck.splice(this.#parts.chance.between(0, deck.length - 1), 1);
+      while (round.length > 0) yield* round.splice(this.#parts.chance.between(0, round.length - 1), 1);
     }
   }
 
@@ -89,7 +89,7 @@ export class GroupNemesis {
 
   #killBroker(): Promise<void> {
     const { chance, cluster } = this.#parts;
-    return this.#step("broker", null, () => this.#strike(chance.pick(cluster.nodes).nodeId));
+    return this.#step("broker", null, () => this.#killAndRecover(chance.pick(cluster.nodes).nodeId));
   }
 
   /**
@@ -106,15 +106,15 @@ export class GroupNemesis {
       await sleep(delayMs);
       await (isCrash ? victim.kill() : victim.leave());
     };
-    await this.#step("broker", victim, () => Promise.all([this.#strike(nodeId), replace()]));
+    await this.#step("broker", victim, () => Promise.all([this.#killAndRecover(nodeId), replace()]));
   }
 
-  async #strike(nodeId: number): Promise<void> {
+  async #killAndRecover(nodeId: number): Promise<void> {
     const { client, nemesis, view } = this.#parts;
     const role = (await findCoordinator(client)) === nodeId ? ", the coordinator" : "";
-    view.tell(`  kill -9 node ${nodeId}${role}`);
-    await nemesis.strike({ nodeId });
-    await new ClusterView(client.admin(), offsetsTopic).untilWhole(rejoinMsMax);
+    view.log(`  kill -9 node ${nodeId}${role}`);
+    await nemesis.killAndRecover({ nodeId });
+    await new ClusterView(client.admin(), offsetsTopic).untilInSync(rejoinMsMax);
     // Without preferred leader elections, one node would soon lead every partition. They also test
     // moving the coordinator away from a live broker.
     await client.admin().electLeaders();
@@ -132,6 +132,6 @@ export class GroupNemesis {
       await group.untilStable();
     });
     nemesis.checkAlive();
-    view.tell(`  ${kind.padEnd(7)}${(victim ?? "").padEnd(24)} stable after ${ms} ms`);
+    view.log(`  ${kind.padEnd(7)}${(victim ?? "").padEnd(24)} stable after ${ms} ms`);
   }
 }

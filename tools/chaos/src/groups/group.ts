@@ -56,7 +56,7 @@ export class Group implements AsyncDisposable {
       name: `${label}-${this.#members.length + 1}`,
       client,
       options: { ...this.#options, ...memberTimes },
-      onEvent: (event) => this.#see(event),
+      onEvent: (event) => this.#observe(event),
     });
     this.#members.push(member);
     return member;
@@ -124,9 +124,9 @@ export class Group implements AsyncDisposable {
     await Promise.all(this.#members.map((member) => member.kill()));
   }
 
-  #see(event: MemberEvent): void {
+  #observe(event: MemberEvent): void {
     this.#events.push(event);
-    this.#owners.see(event);
+    this.#owners.observe(event);
     if (event.kind === "committed") this.#committed.set(event.partition, event.offset);
     if (event.kind !== "processed") return;
     const { partition, offsets } = event;
@@ -142,8 +142,8 @@ export class Group implements AsyncDisposable {
   }
 
   async #ends(): Promise<readonly number[]> {
-    const places = this.#next.map((_, partition) => ({ topic: this.#options.topic, partition }));
-    const listed = await this.#client.admin().listOffsets(places, "latest");
+    const topicPartitions = this.#next.map((_, partition) => ({ topic: this.#options.topic, partition }));
+    const listed = await this.#client.admin().listOffsets(topicPartitions, "latest");
     return listed.toSorted((a, b) => a.partition - b.partition).map(({ offset }) => offset ?? 0);
   }
 }

@@ -1,6 +1,6 @@
 import { describeRun, type LoadReport, type Row } from "../report-text.ts";
 import type { GroupHistory } from "./events.ts";
-import { type GroupVerdict, judgeGroup } from "./judges.ts";
+import { type GroupVerdict, checkGroup } from "./judges.ts";
 import { consumerProtocolTimes, memberTimes } from "./members/options.ts";
 import { type Timings, timingsOf } from "./timings.ts";
 
@@ -12,7 +12,7 @@ export interface GroupsReport extends LoadReport, GroupVerdict {
 
 /** Checks a group's history, and merges the result into the report for its topic. */
 export function groupsReportOf(load: LoadReport, history: GroupHistory): GroupsReport {
-  const verdict = judgeGroup(history);
+  const verdict = checkGroup(history);
   const byKind = [...Map.groupBy(history.steps, ({ kind }) => kind)];
   return {
     ...load,

@@ -2,10 +2,10 @@ import { createWriteStream } from "node:fs";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import type { LiveView } from "../live-view.ts";
-import { runUnderLoad, type Stage } from "../load-run.ts";
+import { runUnderLoad, type RunContext } from "../load-run.ts";
 import type { GroupsOptions } from "../options.ts";
 import { loadReportOf } from "../report-text.ts";
-import { reasonOf } from "../waiting.ts";
+import { errorMessageOf } from "../waiting.ts";
 import { emptyHistory, type GroupHistory } from "./events.ts";
 import { Group } from "./group.ts";
 import { GroupNemesis, type GroupNemesisParts } from "./group-nemesis.ts";
@@ -31,29 +31,29 @@ const settings = {
 export function runGroups(options: GroupsOptions, view: LiveView): Promise<GroupsReport> {
   checkInstalled(options.lineups.flat());
   let history = emptyHistory;
-  const disturb = async (stage: Stage): Promise<void> => {
-    const { client, cluster, topic, folder } = stage;
+  const injectFaults = async (context: RunContext): Promise<void> => {
+    const { client, cluster, topic, directory } = context;
     const { bootstrap } = cluster;
     await using group = new Group(client, { bootstrap, topic, partitions, group: "chaos" });
-    const stoppedBy = await reasonOf(() => hurt({ ...stage, group, view }, options));
+    const abortError = await errorMessageOf(() => runLineups({ ...context, group, view }, options));
     // The history of an aborted run is checked too, because it may explain the failure.
-    const unreadBecause = await reasonOf(async () => {
+    const readError = await errorMessageOf(async () => {
       history = await group.history();
-      await pipeline(linesOf(history), createWriteStream(join(folder, "group.jsonl")));
+      await pipeline(linesOf(history), createWriteStream(join(directory, "group.jsonl")));
     });
-    const reason = stoppedBy ?? unreadBecause;
+    const reason = abortError ?? readError;
     if (reason !== null) throw new Error(reason);
   };
   return runUnderLoad(
     {
-       options, partitions, settings, disturb,
+       options, partitions, settings, injectFaults,
       report: (outcome, verdict) => groupsReportOf(loadReportOf(outcome, verdict), history),
     },
     view,
   );
 }
 
-async function hurt(
+async function runLineups(
   parts: Omit<GroupNemesisParts, "lineup">,
   { lineups, minutes }: GroupsOptions,
 ): Promise<void> {

@@ -18,20 +18,20 @@ export interface GroupVerdict {
   readonly violations: readonly string[];
 }
 
-type Judge = (history: GroupHistory) => Generator<string>;
+type Checker = (history: GroupHistory) => Generator<string>;
 
-const judges: Readonly<Record<string, readonly Judge[]>> = {
+const checkers: Readonly<Record<string, readonly Checker[]>> = {
   GroupOwnsPartitionOnce: [oneOwnerPerEpoch, revokedBeforeAssigned, onlyOwnersProcess],
   NoRecordSkipped: [noGaps, onlyProcessedIsCommitted],
   OffsetsNeverRegress: [commitsAscend, acknowledgedCommitsAreStored, ownersResumeAtCommits],
 };
 
 /** Runs every checker on the history of a group that has read its whole topic (I39, I41). */
-export function judgeGroup(history: GroupHistory): GroupVerdict {
-  const violations = Object.entries(judges).flatMap(([promise, ofPromise]) =>
-    ofPromise
-      .flatMap((judge) => [...judge(history)].slice(0, violationsMax))
-      .map((text) => `${promise}: ${text}`),
+export function checkGroup(history: GroupHistory): GroupVerdict {
+  const violations = Object.entries(checkers).flatMap(([guarantee, ofGuarantee]) =>
+    ofGuarantee
+      .flatMap((checker) => [...checker(history)].slice(0, violationsMax))
+      .map((text) => `${guarantee}: ${text}`),
   );
   const processed = sum(firstProcessed(history).map(({ size }) => size));
   const deliveries = sum(ofKind(history, "processed").map(({ offsets }) => offsets.length));
@@ -69,7 +69,7 @@ function* revokedBeforeAssigned({ events, steps }: GroupHistory): Generator<stri
       return (kind === "broker" || isPaused) && fromMs <= atMs && atMs <= toMs;
     });
   for (const event of events) {
-    owners.see(event);
+    owners.observe(event);
     if (event.kind !== "assigned") continue;
     const { member, partitions, atMs } = event;
     for (const partition of partitions) {
@@ -85,7 +85,7 @@ function* onlyOwnersProcess({ events }: GroupHistory): Generator<string> {
   const owners = new Owners();
   for (const event of events) {
     // A signal is not instantaneous, so a member still counts as the owner after `killed`.
-    if (event.kind !== "killed") owners.see(event);
+    if (event.kind !== "killed") owners.observe(event);
     if (event.kind !== "processed") continue;
     const { member, partition, atMs } = event;
     if (owners.partitionsOf(member).includes(partition)) continue;
@@ -138,20 +138,20 @@ function* acknowledgedCommitsAreStored(history: GroupHistory): Generator<string>
 /** Detects a new coordinator that returns a stale offset although the log is correct. */
 function* ownersResumeAtCommits({ events }: GroupHistory): Generator<string> {
   const committed = new Map<number, number>();
-  const floors = new Map<string, number>();
+  const minimumOffsets = new Map<string, number>();
   for (const event of events) {
     const { member } = event;
     if (event.kind === "committed") {
       committed.set(event.partition, Math.max(event.offset, committed.get(event.partition) ?? 0));
     } else if (event.kind === "assigned") {
       for (const each of event.partitions)
-        floors.set(`${member} ${each}`, committed.get(each) ?? 0);
+        minimumOffsets.set(`${member} ${each}`, committed.get(each) ?? 0);
     } else if (event.kind === "processed") {
       const key = `${member} ${event.partition}`;
-      const [floor = 0, first = 0] = [floors.get(key), event.offsets[0]];
-      floors.delete(key);
-      if (first >= floor) continue;
-      yield `${member} began partition ${event.partition} at ${first}, below the commit ${floor}`;
+      const [minimumOffset = 0, first = 0] = [minimumOffsets.get(key), event.offsets[0]];
+      minimumOffsets.delete(key);
+      if (first >= minimumOffset) continue;
+      yield `${member} began partition ${event.partition} at ${first}, below the commit ${minimumOffset}`;
     }
   }
 }

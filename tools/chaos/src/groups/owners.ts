@@ -4,7 +4,7 @@ import type { MemberEvent } from "./events.ts";
 export class Owners {
   readonly #byMember = new Map<string, Set<number>>();
 
-  see(event: MemberEvent): void {
+  observe(event: MemberEvent): void {
     const owned = this.#byMember.get(event.member) ?? new Set();
     this.#byMember.set(event.member, owned);
     if (event.kind === "assigned") for (const partition of event.partitions) owned.add(partition);

@@ -51,7 +51,7 @@ function* measureSteps({ events, steps, ends }: GroupHistory): Generator<StepTim
   let next = 0;
   const advance = (toMs: number): readonly MemberEvent[] => {
     const from = next;
-    while ((events[next]?.atMs ?? Infinity) < toMs) owners.see(events[next++] as MemberEvent);
+    while ((events[next]?.atMs ?? Infinity) < toMs) owners.observe(events[next++] as MemberEvent);
     return events.slice(from, next);
   };
   for (const step of steps) {

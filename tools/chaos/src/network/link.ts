@@ -1,15 +1,15 @@
 /** The network conditions on a link. */
-export interface LinkWeather {
+export interface LinkConditions {
   /** If true, nothing is delivered. Bytes wait until the link is unblocked, as with TCP retries. */
-  readonly isCut: boolean;
+  readonly isBlocked: boolean;
   /** The latency that is added to every byte. */
   readonly delayMs: number;
   /** The bandwidth. Infinity means unlimited. */
   readonly bytesPerSecond: number;
 }
 
-export const fairWeather: LinkWeather = {
-  isCut: false,
+export const normalConditions: LinkConditions = {
+  isBlocked: false,
   delayMs: 0,
   bytesPerSecond: Number.POSITIVE_INFINITY,
 };
@@ -31,10 +31,10 @@ export class Link {
   readonly #changed = new Set<() => void>();
   readonly #resets = new Set<() => void>();
   readonly #traffic = { heldBytes: 0, heldConnections: 0, delayedBytes: 0, resets: 0 };
-  #weather = fairWeather;
+  #conditions = normalConditions;
 
-  get weather(): LinkWeather {
-    return this.#weather;
+  get conditions(): LinkConditions {
+    return this.#conditions;
   }
 
   get traffic(): LinkTraffic {
@@ -42,8 +42,8 @@ export class Link {
   }
 
   /** Replaces the conditions. Omitted fields return to normal. */
-  set(weather: Partial<LinkWeather>): void {
-    this.#weather = { ...fairWeather, ...weather };
+  set(conditions: Partial<LinkConditions>): void {
+    this.#conditions = { ...normalConditions, ...conditions };
     for (const listener of [...this.#changed]) listener();
   }
 

@@ -1,14 +1,14 @@
 import type { Socket } from "node:net";
 import type { Cluster, ListenerProxy, ProxiedListener } from "@sordini/testing";
 import { Link, type LinkTraffic } from "./link.ts";
-import { ProxyDoor, type Route } from "./proxy-door.ts";
+import { TcpProxy, type Route } from "./proxy-door.ts";
 import { socketOwner } from "./socket-owner.ts";
 
 /** The pseudo node id of every process that is not a node: producers, readers and the nemesis. */
 export const clients = 0;
 
 /** An ordered pair of nodes, which identifies a link. */
-export interface Way {
+export interface Direction {
   readonly from: number;
   readonly to: number;
 }
@@ -25,15 +25,15 @@ export class Network {
   #cluster: Cluster | null = null;
 
   /** Creates the proxy for one listener. Pass this function to `createCluster`. */
-  readonly door = (place: ProxiedListener): ListenerProxy =>
-    new ProxyDoor({ ...place, routeOf: (socket) => this.#routeOf(socket, place.nodeId) });
+  readonly createProxy = (listener: ProxiedListener): ListenerProxy =>
+    new TcpProxy({ ...listener, routeOf: (socket) => this.#routeOf(socket, listener.nodeId) });
 
   /** Attaches the network to a cluster. Call it before the nodes start. */
   serve(cluster: Cluster): void {
     this.#cluster = cluster;
   }
 
-  link({ from, to }: Way): Link {
+  link({ from, to }: Direction): Link {
     const key = `${from}>${to}`;
     const link = this.#links.get(key) ?? new Link();
     this.#links.set(key, link);
@@ -46,10 +46,10 @@ export class Network {
   }
 
   /** Returns the sum of the traffic counters of the given links. */
-  trafficOf(ways: readonly Way[]): LinkTraffic {
+  trafficOf(directions: readonly Direction[]): LinkTraffic {
     const sum = { heldBytes: 0, heldConnections: 0, delayedBytes: 0, resets: 0 };
-    for (const way of ways) {
-      const { traffic } = this.link(way);
+    for (const direction of directions) {
+      const { traffic } = this.link(direction);
       for (const key of Object.keys(sum) as (keyof LinkTraffic)[]) sum[key] += traffic[key];
     }
     return sum;
@@ -66,8 +66,8 @@ export class Network {
     if (owner === undefined) return null;
     const source = nodeIds.get(owner) ?? clients;
     return {
-      there: this.link({ from: source, to: nodeId }),
-      back: this.link({ from: nodeId, to: source }),
+      outbound: this.link({ from: source, to: nodeId }),
+      inbound: this.link({ from: nodeId, to: source }),
     };
   }
 }

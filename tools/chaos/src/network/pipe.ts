@@ -6,7 +6,7 @@ const heldBytesMax = 256 * 1024;
 
 type Ending = "end" | "reset";
 
-interface Parcel {
+interface Chunk {
   readonly content: Uint8Array | Ending;
   readonly dueMs: number;
 }
@@ -23,7 +23,7 @@ export interface PipeEnds {
  */
 export class Pipe {
   readonly #ends: PipeEnds;
-  readonly #parcels: Parcel[] = [];
+  readonly #chunks: Chunk[] = [];
   #forgetLink: () => void = () => undefined;
   #heldBytes = 0;
   /** The time at which the bandwidth limit lets the last queued chunk leave. */
@@ -62,20 +62,20 @@ export class Pipe {
     this.#isClosed = true;
     this.#forgetLink();
     clearTimeout(this.#timer);
-    this.#parcels.length = 0;
+    this.#chunks.length = 0;
     this.#ends.from.pause();
   }
 
   #take(content: Uint8Array | Ending, sizeBytes: number): void {
     if (this.#isClosed) return;
     const { link } = this.#ends;
-    const { isCut, delayMs, bytesPerSecond } = link.weather;
+    const { isBlocked, delayMs, bytesPerSecond } = link.conditions;
     const nowMs = performance.now();
     this.#departedMs = Math.max(this.#departedMs, nowMs) + (sizeBytes * 1000) / bytesPerSecond;
     const dueMs = this.#departedMs + delayMs;
-    if (isCut) link.count("heldBytes", sizeBytes);
+    if (isBlocked) link.count("heldBytes", sizeBytes);
     else if (dueMs > nowMs) link.count("delayedBytes", sizeBytes);
-    this.#parcels.push({ content, dueMs });
+    this.#chunks.push({ content, dueMs });
     this.#heldBytes += sizeBytes;
     this.#deliver();
   }
@@ -83,16 +83,16 @@ export class Pipe {
   #deliver(): void {
     clearTimeout(this.#timer);
     const { from, link } = this.#ends;
-    while (!link.weather.isCut && !this.#isFull) {
-      const [parcel] = this.#parcels;
-      if (parcel === undefined) break;
-      const waitMs = parcel.dueMs - performance.now();
+    while (!link.conditions.isBlocked && !this.#isFull) {
+      const [chunk] = this.#chunks;
+      if (chunk === undefined) break;
+      const waitMs = chunk.dueMs - performance.now();
       if (waitMs > 0) {
         this.#timer = setTimeout(() => this.#deliver(), waitMs);
         break;
       }
-      this.#parcels.shift();
-      this.#put(parcel.content);
+      this.#chunks.shift();
+      this.#put(chunk.content);
     }
     if (this.#heldBytes >= heldBytesMax) from.pause();
     else if (!this.#isClosed) from.resume();

@@ -5,11 +5,11 @@ import { Pipe, resetSocket } from "./pipe.ts";
 
 /** The two links that a connection through the proxy uses. */
 export interface Route {
-  readonly there: Link;
-  readonly back: Link;
+  readonly outbound: Link;
+  readonly inbound: Link;
 }
 
-export interface ProxyDoorOptions extends ProxiedListener {
+export interface TcpProxyOptions extends ProxiedListener {
   /** Returns the links of a connection, based on who opened it, or null if it has closed. */
   readonly routeOf: (socket: Socket) => Promise<Route | null>;
 }
@@ -17,11 +17,11 @@ export interface ProxyDoorOptions extends ProxiedListener {
 const host = "127.0.0.1";
 
 /** A TCP proxy in front of one listener. It opens one upstream connection per client connection. */
-export class ProxyDoor implements ListenerProxy {
-  readonly #options: ProxyDoorOptions;
+export class TcpProxy implements ListenerProxy {
+  readonly #options: TcpProxyOptions;
   #server: Server | null = null;
 
-  constructor(options: ProxyDoorOptions) {
+  constructor(options: TcpProxyOptions) {
     this.#options = options;
   }
 
@@ -29,7 +29,7 @@ export class ProxyDoor implements ListenerProxy {
     const { port } = this.#options;
     const server = createServer(
       { allowHalfOpen: true, pauseOnConnect: true, noDelay: true },
-      (socket) => void this.#welcome(socket),
+      (socket) => void this.#accept(socket),
     );
     this.#server = server;
     return new Promise((resolve, reject) => {
@@ -44,30 +44,30 @@ export class ProxyDoor implements ListenerProxy {
     this.#server = null;
   }
 
-  async #welcome(outside: Socket): Promise<void> {
-    outside.on("error", () => undefined); // The "close" event that follows handles the error.
-    const route = await this.#options.routeOf(outside);
-    if (route === null || outside.destroyed) {
-      outside.destroy();
+  async #accept(downstream: Socket): Promise<void> {
+    downstream.on("error", () => undefined); // The "close" event that follows handles the error.
+    const route = await this.#options.routeOf(downstream);
+    if (route === null || downstream.destroyed) {
+      downstream.destroy();
       return;
     }
-    if (!(await untilOpen(route, outside))) return;
-    const inside = connect({
+    if (!(await untilOpen(route, downstream))) return;
+    const upstream = connect({
        host, port: this.#options.targetPort, allowHalfOpen: true, noDelay: true,
     });
-    const forget = [route.there, route.back].map((link) =>
+    const forget = [route.outbound, route.inbound].map((link) =>
       link.onReset(() => {
-        resetSocket(outside);
-        resetSocket(inside);
+        resetSocket(downstream);
+        resetSocket(upstream);
       }),
     );
-    inside.on("error", () => undefined);
+    upstream.on("error", () => undefined);
     // If the node refuses the connection, its "close" event resets the client's side.
-    new Pipe({ from: outside, to: inside, link: route.there }).start();
-    new Pipe({ from: inside, to: outside, link: route.back }).start();
-    for (const socket of [outside, inside]) {
+    new Pipe({ from: downstream, to: upstream, link: route.outbound }).start();
+    new Pipe({ from: upstream, to: downstream, link: route.inbound }).start();
+    for (const socket of [downstream, upstream]) {
       socket.once("close", () => {
-        if (outside.closed && inside.closed) for (const each of forget) each();
+        if (downstream.closed && upstream.closed) for (const each of forget) each();
       });
     }
   }
@@ -77,19 +77,19 @@ export class ProxyDoor implements ListenerProxy {
  * Waits until neither link is blocked, because a TCP handshake needs both directions. Returns false
  * if the client disconnects first.
  */
-async function untilOpen({ there, back }: Route, outside: Socket): Promise<boolean> {
-  const isOpen = (): boolean => !there.weather.isCut && !back.weather.isCut;
+async function untilOpen({ outbound, inbound }: Route, downstream: Socket): Promise<boolean> {
+  const isOpen = (): boolean => !outbound.conditions.isBlocked && !inbound.conditions.isBlocked;
   if (isOpen()) return true;
-  for (const link of [there, back]) if (link.weather.isCut) link.count("heldConnections", 1);
+  for (const link of [outbound, inbound]) if (link.conditions.isBlocked) link.count("heldConnections", 1);
   const { promise, resolve } = Promise.withResolvers<boolean>();
-  const look = (): void => {
+  const onChange = (): void => {
     if (isOpen()) resolve(true);
   };
   const gaveUp = (): void => resolve(false);
-  outside.once("close", gaveUp);
-  const forget = [there, back].map((link) => link.onChange(look));
+  downstream.once("close", gaveUp);
+  const forget = [outbound, inbound].map((link) => link.onChange(onChange));
   const opened = await promise;
-  outside.off("close", gaveUp);
+  downstream.off("close", gaveUp);
   for (const each of forget) each();
   return opened;
 }

@@ -49,10 +49,10 @@ function hexPort(port: number): string {
 }
 
 async function holdsSocket(processId: number, inode: string): Promise<boolean> {
-  const folder = `/proc/${processId}/fd`;
+  const directory = `/proc/${processId}/fd`;
   try {
-    const names = await readdir(folder);
-    const targets = await Promise.all(names.map((name) => linkTarget(`${folder}/${name}`)));
+    const names = await readdir(directory);
+    const targets = await Promise.all(names.map((name) => linkTarget(`${directory}/${name}`)));
     return targets.includes(`socket:[${inode}]`);
   } catch {
     return false; // The process has exited, so it has no sockets.

@@ -6,7 +6,7 @@ import { latencyChart, rateChart } from "./rate-charts.ts";
 import { style } from "./style.ts";
 import { element, escaped } from "./svg.ts";
 import { type Cell, table } from "./table.ts";
-import { type Stretch, TimeAxis } from "./time-axis.ts";
+import { type Interval, TimeAxis } from "./time-axis.ts";
 
 /** Renders the report as one HTML page with inline SVG charts and no scripts. */
 export function reportPage(report: TimedReport, outcome: TimedOutcome): string {
@@ -35,7 +35,7 @@ export function reportPage(report: TimedReport, outcome: TimedOutcome): string {
 function summary(report: TimedReport): string {
   const faults = Object.entries(report.faults).map(([name, count]) => `${count} × ${name}`);
   const what = faults.length === 0 ? "no faults" : faults.join(", ");
-  const skipped = report.skipped.map(({ fault, why }) => ` Skipped: ${fault} (${why}).`);
+  const skipped = report.skipped.map(({ fault, reason }) => ` Skipped: ${fault} (${reason}).`);
   const seconds = Math.round(report.durationMs / 1000);
   return escaped(`${seconds} s, durability ${report.durability}, ${what}.${skipped.join("")}`);
 }
@@ -50,7 +50,7 @@ function verdict({ violations }: TimedReport): string {
 }
 
 function cards(report: TimedReport): string {
-  const figures: [string, number | string][] = [
+  const metrics: [string, number | string][] = [
     ["acknowledged", report.acknowledged],
     ["lost", report.lost],
     ["reordered", report.reordered],
@@ -62,7 +62,7 @@ function cards(report: TimedReport): string {
     ["time without faults", `${Math.round(report.calmMs / 1000)} s`],
     ["identical replica bytes", report.comparedBytes],
   ];
-  const drawn = figures.map(([name, value]) =>
+  const drawn = metrics.map(([name, value]) =>
     element("div", { class: "card" }, element("b", {}, spaced(value)) + element("span", {}, name)),
   );
   return element("div", { class: "cards" }, drawn.join(""));
@@ -70,7 +70,7 @@ function cards(report: TimedReport): string {
 
 function timeline({ durationMs }: TimedReport, outcome: TimedOutcome): string {
   const { episodes, leaders, controllers, seconds } = outcome;
-  const axis = new TimeAxis({ endMs: durationMs, shaded: episodes.map(stretchOf) });
+  const axis = new TimeAxis({ endMs: durationMs, shaded: episodes.map(intervalOf) });
   return [
     element("h2", {}, "Timeline"),
     faultChart(axis, episodes),
@@ -91,7 +91,7 @@ function timeline({ durationMs }: TimedReport, outcome: TimedOutcome): string {
 }
 
 /** Returns the interval from an episode's first fault until its last fault was healed. */
-function stretchOf({ faults }: EpisodeOutcome): Stretch {
+function intervalOf({ faults }: EpisodeOutcome): Interval {
   return {
     fromMs: Math.min(...faults.map(({ fromMs }) => fromMs)),
     toMs: Math.max(...faults.map(({ toMs }) => toMs)),
@@ -110,9 +110,9 @@ function recoveryTable({ recovery }: TimedReport): string {
     "fault", "count", "since fault p50", "p99",
     "since healing p50", "p99",
   ];
-  const rows = Object.entries(recovery).map(([label, figures]): Cell[] => [
-    label, figures.count, ms(figures.sinceFaultP50Ms), ms(figures.sinceFaultP99Ms),
-    ms(figures.sinceHealP50Ms), ms(figures.sinceHealP99Ms),
+  const rows = Object.entries(recovery).map(([label, metrics]): Cell[] => [
+    label, metrics.count, ms(metrics.sinceFaultP50Ms), ms(metrics.sinceFaultP99Ms),
+    ms(metrics.sinceHealP50Ms), ms(metrics.sinceHealP99Ms),
   ]);
   return table("Recovery time until the next acknowledged record", columns, rows);
 }

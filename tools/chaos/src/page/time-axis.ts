@@ -6,7 +6,7 @@ const width = 1080;
 const right = 12;
 
 /** A time interval, in milliseconds since the start of the run. */
-export interface Stretch {
+export interface Interval {
   readonly fromMs: number;
   readonly toMs: number;
 }
@@ -14,7 +14,7 @@ export interface Stretch {
 export interface TimeAxisOptions {
   readonly endMs: number;
   /** The intervals to shade in every chart, so that faults line up with their effects. */
-  readonly shaded: readonly Stretch[];
+  readonly shaded: readonly Interval[];
 }
 
 /** The horizontal axis that all charts of the page share. */
@@ -22,7 +22,7 @@ export class TimeAxis {
   readonly width = width;
   readonly left = left;
   readonly #endMs: number;
-  readonly #shaded: readonly Stretch[];
+  readonly #shaded: readonly Interval[];
 
   constructor({ endMs, shaded }: TimeAxisOptions) {
     this.#endMs = Math.max(endMs, 1);
@@ -38,7 +38,7 @@ export class TimeAxis {
   }
 
   /** Returns the position and width of a bar. A minimum width keeps short bars visible. */
-  span({ fromMs, toMs }: Stretch): { readonly x: number; readonly width: number } {
+  span({ fromMs, toMs }: Interval): { readonly x: number; readonly width: number } {
     return { x: this.x(fromMs), width: Math.max(2, this.x(toMs) - this.x(fromMs)) };
   }
 
@@ -61,8 +61,8 @@ export class TimeAxis {
   /** Renders the shaded intervals, the vertical grid lines and the time labels. */
   #grid(height: number): string {
     const step = niceStep(this.#endMs / 1000, 10);
-    const parts = this.#shaded.map((stretch) =>
-      element("rect", { class: "episode", y: 0, height, ...this.span(stretch) }),
+    const parts = this.#shaded.map((interval) =>
+      element("rect", { class: "episode", y: 0, height, ...this.span(interval) }),
     );
     for (let second = 0; second * 1000 <= this.#endMs; second += step) {
       const x = this.x(second * 1000);

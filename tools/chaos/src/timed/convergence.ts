@@ -17,7 +17,7 @@ export interface Convergence {
  * differ between replicas.
  */
 export function compareReplicas(dataDirectories: readonly string[]): Convergence {
-  const names = new Set(dataDirectories.flatMap(partitionFolders));
+  const names = new Set(dataDirectories.flatMap(partitionDirectories));
   const differences: string[] = [];
   let bytes = 0;
   for (const name of [...names].toSorted()) {
@@ -31,7 +31,7 @@ export function compareReplicas(dataDirectories: readonly string[]): Convergence
   return { partitions: names.size, bytes, differences };
 }
 
-function partitionFolders(directory: string): string[] {
+function partitionDirectories(directory: string): string[] {
   return readdirSync(directory, { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && /^[A-Za-z0-9_-]{22}-\d+$/.test(entry.name))
     .map(({ name }) => name);
@@ -62,10 +62,10 @@ function equalLength(a: Uint8Array, b: Uint8Array): number {
 }
 
 /** Yields a log's concatenated segments in fixed-size blocks. A missing log yields nothing. */
-function* blocksOf(folder: string): Generator<Uint8Array, undefined, undefined> {
+function* blocksOf(directory: string): Generator<Uint8Array, undefined, undefined> {
   let block = new Uint8Array(blockBytes);
   let filled = 0;
-  for (const path of segmentsOf(folder)) {
+  for (const path of segmentsOf(directory)) {
     const file = openSync(path, "r");
     try {
       for (;;) {
@@ -85,10 +85,10 @@ function* blocksOf(folder: string): Generator<Uint8Array, undefined, undefined> 
 }
 
 /** Returns the segment paths in offset order, which is also the order of their names. */
-function segmentsOf(folder: string): string[] {
+function segmentsOf(directory: string): string[] {
   try {
-    const names = readdirSync(folder).filter((name) => name.endsWith(".log"));
-    return names.toSorted().map((name) => join(folder, name));
+    const names = readdirSync(directory).filter((name) => name.endsWith(".log"));
+    return names.toSorted().map((name) => join(directory, name));
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === "ENOENT") return [];
     throw error;

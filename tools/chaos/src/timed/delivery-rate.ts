@@ -14,7 +14,7 @@ export class DeliveryRate {
   readonly #closed: RateSecond[] = [];
   #latencies: number[] = [];
 
-  see({ sentAtMs, acknowledgedAtMs }: Delivery): void {
+  observe({ sentAtMs, acknowledgedAtMs }: Delivery): void {
     this.#closeBefore(Math.floor(acknowledgedAtMs / 1000));
     this.#latencies.push(acknowledgedAtMs - sentAtMs);
   }

@@ -4,7 +4,7 @@ import type { Cluster } from "@sordini/testing";
 import type { ClusterLoad } from "../cluster-load.ts";
 import type { ClusterView } from "../cluster-view.ts";
 import type { LoopDisk } from "../disks/loop-disk.ts";
-import { FaultMissed, type Shot } from "../faults/fault.ts";
+import { FaultMissed, type PreparedFault } from "../faults/fault.ts";
 import { nodeNames } from "../faults/victims.ts";
 import type { HistoryFile } from "../history-file.ts";
 import type { Network } from "../network/network.ts";
@@ -61,9 +61,9 @@ export class EpisodeRunner {
   /** Runs one episode. Throws if the cluster does not recover or a node exits unexpectedly. */
   async run(episode: Episode): Promise<EpisodeOutcome> {
     const { load, view, clock } = this.#parts;
-    const shots = await this.#aimAll(episode);
+    const preparedFaults = await this.#prepareAll(episode);
     const spans = await Promise.allSettled(
-      episode.faults.map((fault, index) => this.#shoot(fault, shots[index] as Shot)),
+      episode.faults.map((fault, index) => this.#runFault(fault, preparedFaults[index] as PreparedFault)),
     );
     const healedMs = clock.now();
     const everywhere = load.recoveryOf(load.partitionNumbers);
@@ -71,7 +71,7 @@ export class EpisodeRunner {
       for (const span of spans) if (span.status === "rejected") throw span.reason;
       const afterHealMs = await this.#recovered(everywhere, "the faults were healed");
       this.checkAlive();
-      await view.untilWhole(rejoinMsMax);
+      await view.untilInSync(rejoinMsMax);
       return {
         label: labelOf(episode),
         faults: await Promise.all(
@@ -98,42 +98,42 @@ export class EpisodeRunner {
     const dead = this.#parts.cluster.nodes.filter((node) => !node.isRunning);
     const [first] = dead;
     if (first === undefined) return;
-    const who = nodeNames(dead.map(({ nodeId }) => nodeId));
-    throw new Error(`Unexpected exit of ${who}; see ${first.logFile}`);
+    const subject = nodeNames(dead.map(({ nodeId }) => nodeId));
+    throw new Error(`Unexpected exit of ${subject}; see ${first.logFile}`);
   }
 
-  async #aimAll({ faults }: Episode): Promise<Shot[]> {
+  async #prepareAll({ faults }: Episode): Promise<PreparedFault[]> {
     const { cluster, network, disks, view } = this.#parts;
     const partitions = await view.partitions();
     const controllerId = await view.activeController();
     let freeNodeIds = cluster.nodes.map(({ nodeId }) => nodeId);
     // Node faults choose their victims first, so that link faults can avoid the stopped nodes.
     const order = faults.toSorted((a, b) => Number(isOnLinks(a)) - Number(isOnLinks(b)));
-    const shots = new Map<PlannedFault, Shot>();
+    const preparedFaults = new Map<PlannedFault, PreparedFault>();
     for (const fault of order) {
-      const stage = { cluster, network, disks, view, partitions, controllerId, freeNodeIds };
-      const shot = fault.kind.aim(stage, new Chance(fault.seed));
-      freeNodeIds = freeNodeIds.filter((nodeId) => !shot.nodeIds.includes(nodeId));
-      shots.set(fault, shot);
+      const context = { cluster, network, disks, view, partitions, controllerId, freeNodeIds };
+      const prepared = fault.kind.prepare(context, new Chance(fault.seed));
+      freeNodeIds = freeNodeIds.filter((nodeId) => !prepared.nodeIds.includes(nodeId));
+      preparedFaults.set(fault, prepared);
     }
-    return faults.map((fault) => shots.get(fault) as Shot);
+    return faults.map((fault) => preparedFaults.get(fault) as PreparedFault);
   }
 
-  async #shoot({ kind, afterMs, holdMs }: PlannedFault, shot: Shot) {
+  async #runFault({ kind, afterMs, holdMs }: PlannedFault, prepared: PreparedFault) {
     const { clock, load } = this.#parts;
     await sleep(afterMs);
     const fromMs = clock.now();
-    const recovery = load.recoveryOf(shot.affected);
-    this.#note(shot.text);
-    const injected = await settled(() => shot.inject());
+    const recovery = load.recoveryOf(prepared.affected);
+    this.#note(prepared.text);
+    const injected = await settled(() => prepared.inject());
     if (injected.error === null) await sleep(holdMs);
-    const healed = await settled(() => shot.heal());
+    const healed = await settled(() => prepared.heal());
     const toMs = clock.now();
     const error = injected.error ?? healed.error;
-    this.#note(`end of: ${shot.text}: ${error?.message ?? healed.value}`);
+    this.#note(`end of: ${prepared.text}: ${error?.message ?? healed.value}`);
     if (error !== null && !(error instanceof FaultMissed)) throw error;
     return {
-       kind: kind.name, text: shot.text, fromMs, toMs, recovery,
+       kind: kind.name, text: prepared.text, fromMs, toMs, recovery,
       happened: error === null,
       proof: error?.message ?? healed.value ?? "",
     };
@@ -162,7 +162,7 @@ function labelOf({ faults }: Episode): string {
 }
 
 function isOnLinks({ kind }: PlannedFault): boolean {
-  return kind.reach === "links";
+  return kind.scope === "links";
 }
 
 type Settled<T> =

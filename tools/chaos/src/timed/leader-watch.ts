@@ -3,7 +3,7 @@ import { type Admin, type PartitionDescription, SordiniError } from "@sordini/cl
 import type { RunClock } from "../run-clock.ts";
 
 /** A period of leadership, which lasts until the next one begins. */
-export interface Reign {
+export interface LeaderTerm {
   readonly fromMs: number;
   /** The leader, or null if there is none. */
   readonly nodeId: number | null;
@@ -34,8 +34,8 @@ export interface LeaderWatchOptions {
  */
 export class LeaderWatch {
   readonly #options: LeaderWatchOptions;
-  readonly #partitions = new Map<number, Reign[]>();
-  readonly #controllers: Reign[] = [];
+  readonly #partitions = new Map<number, LeaderTerm[]>();
+  readonly #controllers: LeaderTerm[] = [];
   readonly #calmChanges: CalmChange[] = [];
   #calmSinceMs: number | null = null;
   #calmMs = 0;
@@ -47,11 +47,11 @@ export class LeaderWatch {
   }
 
   /** The leadership history of each partition, oldest first. */
-  get partitions(): ReadonlyMap<number, readonly Reign[]> {
+  get partitions(): ReadonlyMap<number, readonly LeaderTerm[]> {
     return this.#partitions;
   }
 
-  get controllers(): readonly Reign[] {
+  get controllers(): readonly LeaderTerm[] {
     return this.#controllers;
   }
 
@@ -77,7 +77,7 @@ export class LeaderWatch {
 
   /** Begins a calm phase: the cluster is healthy, so leader changes are now unexpected. */
   async beginCalm(): Promise<void> {
-    await this.#look();
+    await this.#poll();
     this.#calmSinceMs = this.#options.clock.now();
   }
 
@@ -89,7 +89,7 @@ export class LeaderWatch {
   async #watch(): Promise<void> {
     while (!this.#isStopped) {
       try {
-        await this.#look();
+        await this.#poll();
       } catch (error) {
         // The cluster may be briefly unavailable.
         if (!(error instanceof SordiniError)) throw error;
@@ -98,7 +98,7 @@ export class LeaderWatch {
     }
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const { admin, topic, clock } = this.#options;
     const calmSinceMs = this.#calmSinceMs;
     const [[description], quorum] = await Promise.all([
@@ -109,7 +109,7 @@ export class LeaderWatch {
     const isCalm = calmSinceMs !== null && this.#calmSinceMs === calmSinceMs;
     const { leaderId, leaderEpoch } = quorum;
     const controller = { fromMs: atMs, nodeId: leaderId, epoch: leaderEpoch };
-    if (addReign(this.#controllers, controller) && isCalm) {
+    if (addTerm(this.#controllers, controller) && isCalm) {
       const what = `node ${leaderId} became the active controller, term ${leaderEpoch}`;
       this.#calmChanges.push({ atMs, what, isFailover: true });
     }
@@ -119,9 +119,9 @@ export class LeaderWatch {
   }
 
   #addLeader({ partition, leader, leaderEpoch }: PartitionDescription, fromMs: number): boolean {
-    const reigns = this.#partitions.get(partition) ?? [];
-    this.#partitions.set(partition, reigns);
-    return addReign(reigns, { fromMs, nodeId: leader, epoch: leaderEpoch });
+    const terms = this.#partitions.get(partition) ?? [];
+    this.#partitions.set(partition, terms);
+    return addTerm(terms, { fromMs, nodeId: leader, epoch: leaderEpoch });
   }
 
   #addCalmChange(description: PartitionDescription, atMs: number): void {
@@ -132,9 +132,9 @@ export class LeaderWatch {
 }
 
 /** Appends `term` if its epoch is newer. Returns true if it succeeds an earlier term. */
-function addReign(reigns: Reign[], reign: Reign): boolean {
-  const last = reigns.at(-1);
-  if (last !== undefined && last.epoch >= reign.epoch) return false;
-  reigns.push(reign);
+function addTerm(terms: LeaderTerm[], term: LeaderTerm): boolean {
+  const last = terms.at(-1);
+  if (last !== undefined && last.epoch >= term.epoch) return false;
+  terms.push(term);
   return last !== undefined;
 }

@@ -34,7 +34,7 @@ export class OffsetWatch {
   async #watch(): Promise<void> {
     while (!this.#isStopped) {
       try {
-        await this.#look();
+        await this.#poll();
       } catch (error) {
         // The cluster may be briefly unavailable.
         if (!(error instanceof SordiniError)) throw error;
@@ -43,7 +43,7 @@ export class OffsetWatch {
     }
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const { admin, topic, history, clock } = this.#options;
     for (const { partition, offset } of await admin.listOffsets([topic], "latest")) {
       if (offset === null) continue;

@@ -1,31 +1,31 @@
 import { existsSync } from "node:fs";
-import { whyNoLoopDisks } from "../disks/loop-disk.ts";
-import type { FaultKind, Need } from "../faults/fault.ts";
+import { checkLoopDisks } from "../disks/loop-disk.ts";
+import type { FaultKind, Requirement } from "../faults/fault.ts";
 
 export interface Skipped {
   readonly fault: string;
-  readonly why: string;
+  readonly reason: string;
 }
 
-export interface Possible {
+export interface SupportedFaults {
   readonly kinds: readonly FaultKind[];
   readonly skipped: readonly Skipped[];
 }
 
-export interface Circumstances {
+export interface ProbeOptions {
   /** A scratch directory for testing what the machine supports. */
-  readonly folder: string;
+  readonly directory: string;
   readonly durability: "fsync" | "page-cache";
 }
 
 /** Splits `wanted` into the faults that this machine and run support, and those to skip. */
-export async function possibleFaults(
+export async function supportedFaults(
   wanted: readonly FaultKind[],
-  { folder, durability }: Circumstances,
-): Promise<Possible> {
-  const reasons: Record<Need, string | null> = {
+  { directory, durability }: ProbeOptions,
+): Promise<SupportedFaults> {
+  const reasons: Record<Requirement, string | null> = {
     disks: wanted.some(({ needs }) => needs.includes("disks"))
-      ? await whyNoLoopDisks(folder)
+      ? await checkLoopDisks(directory)
       : null,
     fsync: durability === "fsync" ? null : "page-cache durability does not survive this fault",
     procfs: hasProcfs() ? null : "this fault needs /proc to inspect sockets and processes",
@@ -33,9 +33,9 @@ export async function possibleFaults(
   const kinds: FaultKind[] = [];
   const skipped: Skipped[] = [];
   for (const kind of wanted) {
-    const why = kind.needs.map((need) => reasons[need]).find((reason) => reason !== null);
-    if (why === undefined) kinds.push(kind);
-    else skipped.push({ fault: kind.name, why });
+    const reason = kind.needs.map((need) => reasons[need]).find((reason) => reason !== null);
+    if (reason === undefined) kinds.push(kind);
+    else skipped.push({ fault: kind.name, reason });
   }
   return { kinds, skipped };
 }

@@ -14,34 +14,34 @@ const brokers = 3;
  */
 const replicaLagMs = 12_000;
 
-export interface SceneOptions {
-  readonly folder: string;
+export interface EnvironmentOptions {
+  readonly directory: string;
   readonly kinds: readonly FaultKind[];
   readonly durability: "fsync" | "page-cache";
 }
 
 /** The environment of a timed run: the nodes, their network and, if needed, their disks. */
-export class Scene {
+export class Environment {
   readonly cluster: Cluster;
   readonly network: Network;
   /** The disks by node id. Empty unless a fault needs them. */
   readonly disks: ReadonlyMap<number, LoopDisk>;
-  readonly #folder: string;
+  readonly #directory: string;
 
-  private constructor(parts: Pick<Scene, "cluster" | "network" | "disks"> & { folder: string }) {
+  private constructor(parts: Pick<Environment, "cluster" | "network" | "disks"> & { directory: string }) {
     this.cluster = parts.cluster;
     this.network = parts.network;
     this.disks = parts.disks;
-    this.#folder = parts.folder;
+    this.#directory = parts.directory;
   }
 
-  static async create({ folder, kinds, durability }: SceneOptions): Promise<Scene> {
+  static async create({ directory, kinds, durability }: EnvironmentOptions): Promise<Environment> {
     const network = new Network();
     const needsDisks = kinds.some(({ needs }) => needs.includes("disks"));
-    const disks = needsDisks ? await createDisks(join(folder, "disks")) : new Map();
+    const disks = needsDisks ? await createDisks(join(directory, "disks")) : new Map();
     const cluster = await createCluster({
-       brokers, dataDirectory: join(folder, "cluster"),
-      ...(hasProcfs() ? { proxy: network.door } : {}),
+       brokers, dataDirectory: join(directory, "cluster"),
+      ...(hasProcfs() ? { proxy: network.createProxy } : {}),
       settings: {
         "sordini.log.durability": durability,
         "replica.lag.time.max.ms": String(replicaLagMs),
@@ -52,7 +52,7 @@ export class Scene {
       },
     });
     network.serve(cluster);
-    return new Scene({ cluster, network, disks, folder });
+    return new Environment({ cluster, network, disks, directory });
   }
 
   /** Undoes every possible fault, and starts the nodes that are down. */
@@ -73,16 +73,16 @@ export class Scene {
   /** Deletes the data, logs and disk images. Call it after `close`. */
   discard(): void {
     for (const name of ["cluster", "disks"]) {
-      rmSync(join(this.#folder, name), { recursive: true, force: true });
+      rmSync(join(this.#directory, name), { recursive: true, force: true });
     }
   }
 }
 
-async function createDisks(folder: string): Promise<Map<number, LoopDisk>> {
-  await mkdir(folder);
+async function createDisks(directory: string): Promise<Map<number, LoopDisk>> {
+  await mkdir(directory);
   const disks = new Map<number, LoopDisk>();
   for (let nodeId = 1; nodeId <= brokers; nodeId++) {
-    const mountPoint = join(folder, `node-${nodeId}`);
+    const mountPoint = join(directory, `node-${nodeId}`);
     const disk = new LoopDisk({ image: `${mountPoint}.img`, mountPoint });
     await disk.create();
     disks.set(nodeId, disk);

@@ -12,7 +12,7 @@ import {
 import type { Convergence } from "./convergence.ts";
 import type { RateSecond } from "./delivery-rate.ts";
 import type { EpisodeOutcome, FaultSpan } from "./episodes.ts";
-import type { CalmChange, Reign } from "./leader-watch.ts";
+import type { CalmChange, LeaderTerm } from "./leader-watch.ts";
 import type { Skipped } from "./requirements.ts";
 
 /** The results of a timed run, which may have ended early. */
@@ -24,8 +24,8 @@ export interface TimedOutcome extends LoadOutcome {
   readonly idlePhases: number;
   readonly calmMs: number;
   readonly calmChanges: readonly CalmChange[];
-  readonly leaders: ReadonlyMap<number, readonly Reign[]>;
-  readonly controllers: readonly Reign[];
+  readonly leaders: ReadonlyMap<number, readonly LeaderTerm[]>;
+  readonly controllers: readonly LeaderTerm[];
   readonly seconds: readonly RateSecond[];
   /** The comparison of the replicas, or null if the run ended before it. */
   readonly convergence: Convergence | null;
@@ -33,7 +33,7 @@ export interface TimedOutcome extends LoadOutcome {
 }
 
 /** The recovery times for one kind of fault, or for one combination of kinds. */
-export interface RecoveryFigures {
+export interface RecoveryMetrics {
   readonly count: number;
   /** The time from the fault to the next acknowledged record on the slowest affected partition. */
   readonly sinceFaultP50Ms: number | null;
@@ -51,7 +51,7 @@ export interface TimedReport extends CommonReport {
   readonly faults: Readonly<Record<string, number>>;
   readonly skipped: readonly Skipped[];
   readonly episodes: number;
-  readonly recovery: Readonly<Record<string, RecoveryFigures>>;
+  readonly recovery: Readonly<Record<string, RecoveryMetrics>>;
   /** The number of partition leader changes, for any reason. */
   readonly leaderChanges: number;
   readonly leaderChangesWhileCalm: number;
@@ -73,7 +73,7 @@ export function timedReportOf(outcome: TimedOutcome, verdict: Verdict): TimedRep
   const { options, episodes, calmChanges, convergence } = outcome;
   const { acknowledged, read, lost, reordered, duplicated } = verdict;
   const happened = spansOf(episodes).filter((span) => span.happened);
-  const recovery = recoveryFigures(episodes);
+  const recovery = recoveryMetrics(episodes);
   return {
      acknowledged, read, lost, reordered, duplicated, startMs: outcome.startMs,
     kills: happened.filter(({ kind }) => killing.includes(kind)).length,
@@ -105,7 +105,7 @@ function countBy(names: readonly string[]): Record<string, number> {
   return counts;
 }
 
-function recoveryFigures(episodes: readonly EpisodeOutcome[]): Record<string, RecoveryFigures> {
+function recoveryMetrics(episodes: readonly EpisodeOutcome[]): Record<string, RecoveryMetrics> {
   const byLabel = Map.groupBy(episodes, ({ label }) => label);
   const labels = [...byLabel.keys()].toSorted();
   return Object.fromEntries(
@@ -113,14 +113,14 @@ function recoveryFigures(episodes: readonly EpisodeOutcome[]): Record<string, Re
       const group = byLabel.get(label) ?? [];
       const sinceFault = spansOf(group).map(({ recoveryMs }) => recoveryMs);
       const sinceHeal = group.map(({ afterHealMs }) => afterHealMs);
-      const figures: RecoveryFigures = {
+      const metrics: RecoveryMetrics = {
         count: group.length,
         sinceFaultP50Ms: percentile(sinceFault, 0.5),
         sinceFaultP99Ms: percentile(sinceFault, 0.99),
         sinceHealP50Ms: percentile(sinceHeal, 0.5),
         sinceHealP99Ms: percentile(sinceHeal, 0.99),
       };
-      return [label, figures];
+      return [label, metrics];
     }),
   );
 }
@@ -131,16 +131,16 @@ function falseFailovers({ calmChanges }: TimedOutcome): readonly CalmChange[] {
 
 /** Returns violations for a run that did not do its job, because such a run proves nothing. */
 function violationsOfRun(outcome: TimedOutcome): string[] {
-  const { options, episodes, stoppedBy, convergence, idlePhases } = outcome;
+  const { options, episodes, abortError, convergence, idlePhases } = outcome;
   const violations = violationsOfEnd(outcome);
   if (outcome.failed > 0) {
-    const why = `last error: ${outcome.lastFailure}`;
-    violations.push(`${outcome.failed} sends failed although every outage was brief; ${why}`);
+    const reason = `last error: ${outcome.lastFailure}`;
+    violations.push(`${outcome.failed} sends failed although every outage was brief; ${reason}`);
   }
   for (const { text, proof, happened } of spansOf(episodes)) {
     if (!happened) violations.push(`a fault had no effect: ${text}: ${proof}`);
   }
-  if (options.faults.length > 0 && episodes.length === 0 && stoppedBy === null) {
+  if (options.faults.length > 0 && episodes.length === 0 && abortError === null) {
     violations.push("the run was too short for a single episode");
   }
   if (idlePhases > 0) violations.push(`no progress in ${idlePhases} fault-free phases`);
@@ -156,20 +156,20 @@ export function describeTimedReport(report: TimedReport): string {
   const calm = `${report.falseFailovers} false failovers in ${Math.round(report.calmMs / 1000)} s`;
   return describeRun(report, [
     ["faults", faults.length === 0 ? "none" : faults.join(", ")],
-    ...report.skipped.map(({ fault, why }): Row => ["SKIPPED", `${fault}: ${why}`]),
+    ...report.skipped.map(({ fault, reason }): Row => ["SKIPPED", `${fault}: ${reason}`]),
     ["leader changes", `${report.leaderChanges} (${report.leaderChangesWhileCalm} without a fault)`],
     ["without faults", calm],
     ["replicas", `${report.comparedBytes} bytes equal, ${report.comparedPartitions} partitions`],
     ...Object.entries(report.recovery).map(
-      ([label, figures]): Row => ["recovery", describeRecovery(label, figures)],
+      ([label, metrics]): Row => ["recovery", describeRecovery(label, metrics)],
     ),
     ["history", report.historyPath],
     ["report", report.reportPath],
   ]);
 }
 
-function describeRecovery(label: string, figures: RecoveryFigures): string {
-  const { count, sinceFaultP50Ms, sinceFaultP99Ms, sinceHealP50Ms, sinceHealP99Ms } = figures;
+function describeRecovery(label: string, metrics: RecoveryMetrics): string {
+  const { count, sinceFaultP50Ms, sinceFaultP99Ms, sinceHealP50Ms, sinceHealP99Ms } = metrics;
   return (
     `${label} (${count}): since fault p50 ${sinceFaultP50Ms} ms, p99 ${sinceFaultP99Ms} ms; ` +
     `since healing p50 ${sinceHealP50Ms} ms, p99 ${sinceHealP99Ms} ms`

@@ -8,7 +8,7 @@ import { ClusterView } from "../cluster-view.ts";
 import { faultKind } from "../faults/catalogue.ts";
 import type { FaultKind } from "../faults/fault.ts";
 import { generators } from "../generators/catalogue.ts";
-import { type HistoryFile, judgeFile, openHistory } from "../history-file.ts";
+import { type HistoryFile, checkHistoryFile, openHistory } from "../history-file.ts";
 import { closeOnInterrupt } from "../interruption.ts";
 import type { LiveView } from "../live-view.ts";
 import { UsageError } from "@sordini/sim";
@@ -18,20 +18,20 @@ import { readEverything, TailReader } from "../reader.ts";
 import { rotations } from "../rotations.ts";
 import { RunClock } from "../run-clock.ts";
 import { schedule } from "../schedule.ts";
-import { reasonOf } from "../waiting.ts";
+import { errorMessageOf } from "../waiting.ts";
 import { compareReplicas, type Convergence } from "./convergence.ts";
 import { DeliveryRate } from "./delivery-rate.ts";
 import { type EpisodeOutcome, EpisodeRunner } from "./episodes.ts";
 import { LeaderWatch } from "./leader-watch.ts";
 import { OffsetWatch } from "./offset-watch.ts";
-import { possibleFaults } from "./requirements.ts";
-import { Scene } from "./scene.ts";
+import { supportedFaults } from "./requirements.ts";
+import { Environment } from "./scene.ts";
 import { type TimedOutcome, type TimedReport, timedReportOf } from "./timed-report.ts";
 
 const partitions = 6;
 const topic = "chaos";
 const producers = 3;
-const wholeMsMax = 60_000;
+const inSyncMsMax = 60_000;
 /** The wait before a calm phase, because the effects of a fault may outlast its healing. */
 const settleMs = 1000;
 
@@ -42,44 +42,44 @@ const settleMs = 1000;
  * supports none of the requested faults.
  */
 export async function runTimed(options: TimedOptions, view: LiveView): Promise<TimedReport> {
-  const folder = mkdtempSync(join(tmpdir(), "sordini-chaos-"));
-  const historyPath = options.historyPath ?? join(folder, "history.jsonl");
-  const reportPath = options.reportPath ?? join(folder, "report.html");
-  view.tell(`Seed ${options.seed}; writing the history to ${historyPath}`);
+  const directory = mkdtempSync(join(tmpdir(), "sordini-chaos-"));
+  const historyPath = options.historyPath ?? join(directory, "history.jsonl");
+  const reportPath = options.reportPath ?? join(directory, "report.html");
+  view.log(`Seed ${options.seed}; writing the history to ${historyPath}`);
   const { durability } = options;
   const wanted = options.faults.map(faultKind);
-  const { kinds, skipped } = await possibleFaults(wanted, { folder, durability });
-  for (const { fault, why } of skipped) view.tell(`SKIPPED ${fault}: ${why}`);
+  const { kinds, skipped } = await supportedFaults(wanted, { directory, durability });
+  for (const { fault, reason } of skipped) view.log(`SKIPPED ${fault}: ${reason}`);
   if (options.faults.length > 0 && kinds.length === 0) {
     throw new UsageError("This machine supports none of the requested faults");
   }
   const history = openHistory(historyPath);
-  const scene = await Scene.create({ folder, kinds, durability });
-  using _interruption = closeOnInterrupt(scene);
+  const environment = await Environment.create({ directory, kinds, durability });
+  using _interruption = closeOnInterrupt(environment);
   try {
-    const brought = await new TimedRun({ options, kinds, scene, history, view }).run();
+    const results = await new TimedRun({ options, kinds, environment, history, view }).run();
     history.close();
-    const outcome = { ...brought, options, skipped, historyPath, reportPath };
-    const report = timedReportOf(outcome, await judgeFile(historyPath));
+    const outcome = { ...results, options, skipped, historyPath, reportPath };
+    const report = timedReportOf(outcome, await checkHistoryFile(historyPath));
     writeFileSync(reportPath, reportPage(report, outcome));
-    await scene.close();
-    if (report.violations.length === 0) scene.discard();
-    else view.tell(`Data and logs are kept in ${folder}`);
+    await environment.close();
+    if (report.violations.length === 0) environment.discard();
+    else view.log(`Data and logs are kept in ${directory}`);
     return report;
   } finally {
-    await scene.close();
+    await environment.close();
   }
 }
 
 interface TimedRunParts {
   readonly options: TimedOptions;
   readonly kinds: readonly FaultKind[];
-  readonly scene: Scene;
+  readonly environment: Environment;
   readonly history: HistoryFile;
   readonly view: LiveView;
 }
 
-type Brought = Omit<TimedOutcome, "options" | "skipped" | "historyPath" | "reportPath">;
+type RunResults = Omit<TimedOutcome, "options" | "skipped" | "historyPath" | "reportPath">;
 
 /** One timed run, from starting the nodes to comparing the replicas. */
 class TimedRun {
@@ -93,9 +93,9 @@ class TimedRun {
     this.#parts = parts;
   }
 
-  async run(): Promise<Brought> {
-    const { options, scene, history, view } = this.#parts;
-    const { cluster } = scene;
+  async run(): Promise<RunResults> {
+    const { options, environment, history, view } = this.#parts;
+    const { cluster } = environment;
     await Promise.all(cluster.nodes.map((node) => node.start()));
     await using client = new Client({ bootstrap: cluster.bootstrap, clientId: "chaos-nemesis" });
     const admin = client.admin();
@@ -110,10 +110,10 @@ class TimedRun {
       openGenerator: generators[options.client],
       bootstraps: rotations(cluster.bootstrap, producers),
       recordsPerSecond: options.recordsPerSecond,
-      onDelivery: (delivery) => this.#rate.see(delivery),
+      onDelivery: (delivery) => this.#rate.observe(delivery),
     });
     const startMs = Math.round(await load.start());
-    view.tell(`The first record was acknowledged after ${startMs} ms`);
+    view.log(`The first record was acknowledged after ${startMs} ms`);
     const tail = new TailReader({ ...where, name: "tail", bootstrap: cluster.bootstrap });
     tail.start();
     const watch = new LeaderWatch({ admin, topic, clock });
@@ -122,25 +122,25 @@ class TimedRun {
     offsets.start();
     const clusterView = new ClusterView(admin, topic);
 
-    const stoppedBy = await reasonOf(() => this.#disturb({ load, watch, clusterView }));
+    const abortError = await errorMessageOf(() => this.#injectFaults({ load, watch, clusterView }));
     await watch.stop();
     await offsets.stop();
     const durationMs = Math.round(clock.now());
     // Even after an error, the run heals the cluster, reads all records and compares the replicas.
     let convergence: Convergence | null = null;
-    const unreadBecause = await reasonOf(async () => {
-      await scene.heal();
+    const readError = await errorMessageOf(async () => {
+      await environment.heal();
       await load.stop();
-      await clusterView.untilWhole(wholeMsMax);
+      await clusterView.untilInSync(inSyncMsMax);
       // Corruption is injected into preferred leaders, so the readers must fetch from them.
       await admin.electLeaders();
-      view.tell(`Reading back ${load.acknowledged} acknowledged records`);
+      view.log(`Reading back ${load.acknowledged} acknowledged records`);
       for (const [index, bootstrap] of rotations(cluster.bootstrap, producers).entries()) {
         await readEverything({ ...where, bootstrap, name: `reader-${index + 1}` });
       }
       await tail.stop();
       // Any corrupt replica that the readers found has been repaired by then.
-      await clusterView.untilWhole(wholeMsMax);
+      await clusterView.untilInSync(inSyncMsMax);
       await cluster.stop();
       convergence = compareReplicas(cluster.nodes.map(({ dataDirectory }) => dataDirectory));
     });
@@ -151,34 +151,34 @@ class TimedRun {
        episodes: this.#episodes, idlePhases: this.#idlePhases, startMs, durationMs,
        sent, failed, lastFailure, tailRestarts: tail.restarts, convergence,
        calmMs, calmChanges, leaders, controllers,
-       seconds: this.#rate.secondsUntil(durationMs), stoppedBy, unreadBecause,
+       seconds: this.#rate.secondsUntil(durationMs), abortError, readError,
     };
   }
 
-  async #disturb(stage: DisturbStage): Promise<void> {
-    const { options, kinds, scene, history, view } = this.#parts;
-    const { load, clusterView } = stage;
+  async #injectFaults(context: InjectionContext): Promise<void> {
+    const { options, kinds, environment, history, view } = this.#parts;
+    const { load, clusterView } = context;
     const clock = this.#clock;
-    const { cluster, network, disks } = scene;
+    const { cluster, network, disks } = environment;
     const endMs = clock.now() + options.minutes * 60_000;
-    await clusterView.untilWhole(wholeMsMax);
-    if (kinds.length === 0) return this.#calm(stage, endMs - clock.now());
+    await clusterView.untilInSync(inSyncMsMax);
+    if (kinds.length === 0) return this.#calm(context, endMs - clock.now());
 
     const runner = new EpisodeRunner({
        cluster, network, disks, view: clusterView, load, history, clock,
     });
     for (const episode of schedule(options.seed, kinds)) {
-      await this.#calm(stage, episode.calmMs);
+      await this.#calm(context, episode.calmMs);
       runner.checkAlive();
       if (clock.now() >= endMs) return;
       const outcome = await runner.run(episode);
       this.#episodes.push(outcome);
-      view.tell(describeEpisode(this.#episodes.length, outcome));
+      view.log(describeEpisode(this.#episodes.length, outcome));
     }
   }
 
   /** Runs a calm phase: injects nothing, and records leader changes and any lack of progress. */
-  async #calm({ load, watch }: DisturbStage, ms: number): Promise<void> {
+  async #calm({ load, watch }: InjectionContext, ms: number): Promise<void> {
     await sleep(settleMs);
     await watch.beginCalm();
     const before = load.acknowledged;
@@ -188,7 +188,7 @@ class TimedRun {
   }
 }
 
-interface DisturbStage {
+interface InjectionContext {
   readonly load: ClusterLoad;
   readonly watch: LeaderWatch;
   readonly clusterView: ClusterView;

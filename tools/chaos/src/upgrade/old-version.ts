@@ -26,9 +26,9 @@ const repository = join(import.meta.dirname, "..", "..", "..", "..");
 /** Installs the commit `ref` from its own lockfile. Throws UsageError if `ref` is unknown. */
 export async function installOldVersion(ref: string): Promise<OldVersion> {
   const commit = await commitOf(ref);
-  const folder = mkdtempDisposableSync(join(tmpdir(), "sordini-old-"));
+  const directory = mkdtempDisposableSync(join(tmpdir(), "sordini-old-"));
   try {
-    const cwd = folder.path;
+    const cwd = directory.path;
     const archive = join(cwd, "sources.tar");
     await run("git", ["archive", "--output", archive, commit], { cwd: repository });
     await run("tar", ["-xf", archive], { cwd });
@@ -42,10 +42,10 @@ export async function installOldVersion(ref: string): Promise<OldVersion> {
       mayDuplicate,
       program: join(cwd, "packages/server/bin/server.js"),
       openGenerator: (options) => ({ ...openSordini(options, sdk.Client), mayDuplicate }),
-      [Symbol.dispose]: () => folder.remove(),
+      [Symbol.dispose]: () => directory.remove(),
     };
   } catch (error) {
-    folder.remove();
+    directory.remove();
     throw error;
   }
 }

@@ -7,9 +7,9 @@ import type { NodeProcess } from "@sordini/testing";
 import { emptyHistory } from "../groups/events.ts";
 import { Group } from "../groups/group.ts";
 import { rowsOfVerdict } from "../groups/groups-report.ts";
-import { type GroupVerdict, judgeGroup } from "../groups/judges.ts";
+import { type GroupVerdict, checkGroup } from "../groups/judges.ts";
 import type { LiveView } from "../live-view.ts";
-import { runUnderLoad, type Stage } from "../load-run.ts";
+import { runUnderLoad, type RunContext } from "../load-run.ts";
 import type { UpgradeOptions } from "../options.ts";
 import { describeRun, type LoadReport, loadReportOf } from "../report-text.ts";
 import { until } from "../waiting.ts";
@@ -30,27 +30,27 @@ const loadMsMax = 60_000;
 
 /** Upgrades from a commit to this checkout. Throws if the old version cannot be started. */
 export async function runUpgrade(options: UpgradeOptions, view: LiveView): Promise<UpgradeReport> {
-  view.tell(`Installing ${options.from}`);
+  view.log(`Installing ${options.from}`);
   using old = await installOldVersion(options.from);
-  if (old.mayDuplicate) view.tell("The old SDK is not idempotent, so retries may be stored twice");
+  if (old.mayDuplicate) view.log("The old SDK is not idempotent, so retries may be stored twice");
   const levels: number[] = [];
   let history = emptyHistory;
-  const disturb = async (stage: Stage): Promise<void> => {
-    const { client, cluster, topic } = stage;
+  const injectFaults = async (context: RunContext): Promise<void> => {
+    const { client, cluster, topic } = context;
     const { bootstrap } = cluster;
     await using group = new Group(client, { bootstrap, topic, partitions, group: "upgrade" });
     const step = { kind: "broker", lineup: "kafkajs", victim: null } as const;
-    await group.step(step, () => roll({ ...stage, options, group, levels, view }));
-    await stage.load.stop();
+    await group.step(step, () => roll({ ...context, options, group, levels, view }));
+    await context.load.stop();
     await group.finish();
     history = await group.history();
   };
   return await runUnderLoad(
     {
-       options, partitions, disturb, firstProgram: old.program,
+       options, partitions, injectFaults, firstProgram: old.program,
       openGenerator: options.client === "sordini" ? old.openGenerator : undefined,
       report(outcome, verdict) {
-        const [load, group] = [loadReportOf(outcome, verdict), judgeGroup(history)];
+        const [load, group] = [loadReportOf(outcome, verdict), checkGroup(history)];
         const violations = [...load.violations, ...group.violations];
         const { tailRestarts } = outcome;
         return { ...load, ...group, from: old.commit, levels, tailRestarts, violations };
@@ -70,7 +70,7 @@ export function describeUpgradeReport(report: UpgradeReport): string {
   ]);
 }
 
-interface Roll extends Stage {
+interface Roll extends RunContext {
   readonly options: UpgradeOptions;
   readonly group: Group;
   /** The upgrade appends `metadata.version` after each step. */
@@ -83,25 +83,25 @@ async function roll(parts: Roll): Promise<void> {
   const admin = client.admin();
   const levelNow = async () => (await admin.describeCluster()).metadataVersion;
   levels.push(await levelNow());
-  await carryLoad(parts);
+  await waitForLoad(parts);
   const { nodes } = cluster;
   for (const node of nodes) {
     await finalizeTooEarly(parts);
     await upgrade(node, parts);
     // The member triggers the creation of `__consumer_offsets` while the other nodes are still old.
     if (node === nodes[0]) group.add("kafkajs");
-    await carryLoad(parts);
+    await waitForLoad(parts);
     levels.push(await levelNow());
     if (levels.at(-1) !== levels[0]) throw new Error("metadata.version rose before finalization");
   }
   levels.push(await admin.finalizeMetadataVersion());
-  view.tell(`metadata.version is finalized at ${levels.at(-1)}`);
-  await carryLoad(parts);
+  view.log(`metadata.version is finalized at ${levels.at(-1)}`);
+  await waitForLoad(parts);
   await group.untilStable();
 }
 
 /** A node that predates `metadata.version` returns UNSUPPORTED_VERSION. */
-const refusals: ReadonlySet<string> = new Set(["INVALID_UPDATE_VERSION", "UNSUPPORTED_VERSION"]);
+const rejectionCodes: ReadonlySet<string> = new Set(["INVALID_UPDATE_VERSION", "UNSUPPORTED_VERSION"]);
 
 /** Tries to finalize while an old node remains, which must be rejected or change nothing. */
 async function finalizeTooEarly(parts: Roll): Promise<void> {
@@ -110,8 +110,8 @@ async function finalizeTooEarly(parts: Roll): Promise<void> {
   try {
     await client.admin().finalizeMetadataVersion();
   } catch (error) {
-    if (!(error instanceof SordiniError && refusals.has(error.code))) throw error;
-    view.tell(`Early finalization was rejected, as expected: ${error.message}`);
+    if (!(error instanceof SordiniError && rejectionCodes.has(error.code))) throw error;
+    view.log(`Early finalization was rejected, as expected: ${error.message}`);
   }
 }
 
@@ -126,10 +126,10 @@ async function upgrade(node: NodeProcess, parts: Roll): Promise<void> {
   // Without an election, the upgraded node would only be a follower until the next node stops.
   await client.admin().electLeaders();
   const { leaderId } = await client.admin().describeQuorum();
-  view.tell(`Node ${node.nodeId} is upgraded and in sync; the active controller is ${leaderId}`);
+  view.log(`Node ${node.nodeId} is upgraded and in sync; the active controller is ${leaderId}`);
 }
 
-async function carryLoad({ load, nemesis, options }: Roll): Promise<void> {
+async function waitForLoad({ load, nemesis, options }: Roll): Promise<void> {
   const goal = load.acknowledged + loadSeconds * options.recordsPerSecond;
   await until({ what: `${goal} records are acknowledged`, maxMs: loadMsMax }, async () => {
     nemesis.checkAlive();

@@ -7,37 +7,37 @@ import { readComposeFile } from "../../../../scripts/compose/file.ts";
 import { docker, imageName, root } from "./engine.ts";
 
 export interface ProjectOptions {
-  /** From the root of the repository. Default: docker-compose.yml. */
+  /** The compose file, relative to the repository root. Defaults to docker-compose.yml. */
   readonly file?: string;
-  /** Keys of the compose format that are added to every service. */
+  /** Compose keys to add to every service. */
   readonly everyService?: object;
-  /** Definitions of volumes, instead of the file's. */
+  /** Volume definitions that override those of the file. */
   readonly volumes?: object;
 }
 
 /**
- * One of our compose files, run by `docker compose` itself. The project has a name of its own, so
- * that the containers and volumes that it removes are never those of a developer's cluster.
+ * Runs one of the compose files with `docker compose`. The project name is unique, so cleanup never
+ * removes the containers or volumes of a developer's cluster.
  */
 export class ComposeProject implements AsyncDisposable {
-  /** For clients on this machine: the published ports. */
+  /** The published ports, for clients on the host. */
   readonly bootstrap: string;
   readonly services: readonly string[];
   readonly #name = `sordini-test-${randomUUID().slice(0, 8)}`;
-  readonly #folder = mkdtempDisposableSync(join(tmpdir(), "sordini-compose-"));
+  readonly #directory = mkdtempDisposableSync(join(tmpdir(), "sordini-compose-"));
   readonly #files: readonly string[];
   #lastLogs = "";
 
-  /** Inside of a test: if that fails, the end of the containers' logs is printed. */
+  /** Must be called inside a test. If the test fails, the last container log lines are printed. */
   constructor({ file = "docker-compose.yml", everyService, volumes }: ProjectOptions = {}) {
     const { services } = readComposeFile(join(root, file));
     const ports = services.flatMap((service) => service.ports);
     this.bootstrap = ports.map(({ hostPort }) => `localhost:${hostPort}`).join(",");
     this.services = services.map(({ name }) => name);
-    // Not restarted: that would hide a crash.
+    // Automatic restarts are disabled, because they would hide a crash.
     const changes = { image: imageName, restart: "no", ...everyService };
     const changed = Object.fromEntries(this.services.map((name) => [name, changes]));
-    const override = join(this.#folder.path, "override.json");
+    const override = join(this.#directory.path, "override.json");
     writeFileSync(override, JSON.stringify({ services: changed, volumes }));
     this.#files = ["--file", file, "--file", override];
     onTestFailed(() => void process.stderr.write(`${this.#lastLogs}\n`));
@@ -55,7 +55,7 @@ export class ComposeProject implements AsyncDisposable {
     return docker("compose", "--project-name", this.#name, ...this.#files, ...args);
   }
 
-  /** Starts what does not run, and waits until every service is healthy. */
+  /** Starts the stopped services, and waits until all services are healthy. */
   async up(): Promise<void> {
     await this.compose("up", "--wait", "--no-build");
   }
@@ -66,7 +66,7 @@ export class ComposeProject implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    using _folder = this.#folder;
+    using _folder = this.#directory;
     const last = [this.compose("logs", "--tail", "25"), this.compose("ps", "--all")];
     this.#lastLogs = await Promise.all(last).then((texts) => texts.join("\n"), String);
     await this.compose("down", "--volumes", "--timeout", "0");

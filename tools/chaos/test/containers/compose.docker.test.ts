@@ -6,9 +6,9 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { ClusterView } from "../../src/cluster-view.ts";
 import { ComposeProject } from "./compose-project.ts";
 import { buildImage, docker, hasEngineFor, imageName, inspect, root } from "./engine.ts";
-import { underJudgedLoad } from "./judged-load.ts";
+import { underCheckedLoad } from "./judged-load.ts";
 
-// The compose files in real containers, under load and faults: `npm run chaos:docker`.
+// Tests the compose files in real containers under load and faults (`npm run chaos:docker`).
 
 describe.skipIf(!(await hasEngineFor("the compose files under faults")))("compose", () => {
   beforeAll(buildImage);
@@ -43,10 +43,10 @@ describe.skipIf(!(await hasEngineFor("the compose files under faults")))("compos
   });
 
   const files = ["docker-compose.yml", "deploy/docker-compose.isolated.yml"];
-  test.for(files)("a broker of %s is killed and comes back", async (file, { annotate }) => {
+  test.for(files)("%s survives a broker kill and restart", async (file, { annotate }) => {
     await using project = new ComposeProject({ file });
     await project.up();
-    const summary = await underJudgedLoad(project, async ({ untilWritable }) => {
+    const summary = await underCheckedLoad(project, async ({ untilWritable }) => {
       await project.compose("kill", "broker-2");
       await untilWritable();
       await project.up();
@@ -54,10 +54,10 @@ describe.skipIf(!(await hasEngineFor("the compose files under faults")))("compos
     await annotate(summary);
   });
 
-  test("the active controller's network is cut and healed", async ({ annotate }) => {
+  test("the cluster survives isolating the active controller", async ({ annotate }) => {
     await using project = new ComposeProject();
     await project.up();
-    const summary = await underJudgedLoad(project, async (running) => {
+    const summary = await underCheckedLoad(project, async (running) => {
       const nodeId = await running.view.activeController();
       const link = [project.network, project.container(`broker-${nodeId}`)];
       await docker("network", "disconnect", ...link);
@@ -68,18 +68,18 @@ describe.skipIf(!(await hasEngineFor("the compose files under faults")))("compos
     await annotate(summary);
   });
 
-  test("a rolling restart: each node exits with 0 on SIGTERM", async ({ annotate }) => {
+  test("each node exits with 0 on SIGTERM in a rolling restart", async ({ annotate }) => {
     await using project = new ComposeProject();
     await project.up();
-    const summary = await underJudgedLoad(project, async ({ untilWhole, untilWritable }) => {
+    const summary = await underCheckedLoad(project, async ({ untilInSync, untilWritable }) => {
       for (const service of project.services) {
         await project.compose("stop", service);
         const { State } = await inspect(project.container(service));
         expect(State).toMatchObject({ Status: "exited", ExitCode: 0 });
         await untilWritable();
-        await project.compose("rm", "--force", service); // as an upgrade does
+        await project.compose("rm", "--force", service); // An upgrade also replaces the container.
         await project.up();
-        await untilWhole();
+        await untilInSync();
       }
     });
     await annotate(summary);
@@ -88,7 +88,7 @@ describe.skipIf(!(await hasEngineFor("the compose files under faults")))("compos
   test("volumes keep every record across down and up", async ({ annotate }) => {
     await using project = new ComposeProject();
     await project.up();
-    const summary = await underJudgedLoad(project, async () => {
+    const summary = await underCheckedLoad(project, async () => {
       await project.compose("down");
       expect(await project.compose("ps", "--all", "--quiet")).toBe("");
       await project.up();
@@ -96,11 +96,11 @@ describe.skipIf(!(await hasEngineFor("the compose files under faults")))("compos
     await annotate(summary);
   });
 
-  test("a node with a full volume hands over, and returns once there is room", async (context) => {
+  test("a node with a full volume leaves the ISR and rejoins once it has space", async (context) => {
     const small = { driver_opts: { type: "tmpfs", device: "tmpfs", o: "size=256m,uid=1000" } };
     await using project = new ComposeProject({ volumes: { "broker-3-data": small } });
     await project.up();
-    const summary = await underJudgedLoad(project, async ({ untilOutOfSync, untilWritable }) => {
+    const summary = await underCheckedLoad(project, async ({ untilOutOfSync, untilWritable }) => {
       const ballast = "/var/lib/kafka/data/ballast";
       const filling = project.shell("broker-3", `head -c 256M /dev/zero >${ballast}`);
       await expect(filling).rejects.toThrow("No space left on device");
@@ -111,19 +111,19 @@ describe.skipIf(!(await hasEngineFor("the compose files under faults")))("compos
     await context.annotate(summary);
   });
 
-  test("256 MB a node are enough for a flood, a catch-up and a full read", async ({ annotate }) => {
+  test("256 MB per node suffice for a flood, a catch-up and a full read", async ({ annotate }) => {
     const everyService = { mem_limit: 256_000_000, memswap_limit: 256_000_000 };
     await using project = new ComposeProject({ everyService });
     await project.up();
     await using client = new Client({ bootstrap: project.bootstrap });
     await client.admin().createTopics([{ name: "flood", partitions: 6 }]);
-    const summary = await underJudgedLoad(project, async () => {
+    const summary = await underCheckedLoad(project, async () => {
       await Promise.all([1, 2, 3].map(() => flood(project, 200_000)));
       await project.compose("stop", "broker-2");
       expect((await inspect(project.container("broker-2"))).State.ExitCode).toBe(0);
       await Promise.all([1, 2].map(() => flood(project, 200_000)));
       await project.compose("start", "broker-2");
-      await new ClusterView(client.admin(), "flood").untilWhole(120_000);
+      await new ClusterView(client.admin(), "flood").untilInSync(120_000);
       expect(await countFlood(client)).toBe(1_000_000);
     });
     for (const service of project.services) {
@@ -136,7 +136,7 @@ describe.skipIf(!(await hasEngineFor("the compose files under faults")))("compos
   });
 });
 
-/** Records of 1 KiB, as fast as the cluster takes them. */
+/** Produces 1 KiB records as fast as the cluster accepts them. */
 async function flood({ bootstrap }: ComposeProject, count: number): Promise<void> {
   await using client = new Client({ bootstrap });
   await using producer = client.producer();

@@ -5,13 +5,13 @@ import { promisify } from "node:util";
 export const root = join(import.meta.dirname, "../../../..");
 export const imageName = "sordini-under-test";
 
-/** Runs `docker`. Resolves to its stdout, trimmed; rejects with its stderr. */
+/** Runs `docker` and returns its trimmed stdout. Rejects with its stderr on failure. */
 export async function docker(...args: string[]): Promise<string> {
   const { stdout } = await promisify(execFile)("docker", args, { cwd: root, maxBuffer: 64 << 20 });
   return stdout.trim();
 }
 
-/** False without an engine or without Compose 2, and then says on stderr that `what` is skipped. */
+/** Returns true if Docker Compose 2 works. Otherwise prints that `what` is skipped. */
 export async function hasEngineFor(what: string): Promise<boolean> {
   try {
     await docker("compose", "ls");
@@ -30,7 +30,7 @@ export async function buildImage(): Promise<void> {
   await docker("build", "--force-rm", "--file", "deploy/Dockerfile", "--tag", imageName, ".");
 }
 
-/** What the tests read of `docker inspect`. */
+/** The fields of `docker inspect` that the tests use. */
 export interface Inspection {
   readonly RestartCount: number;
   readonly State: {

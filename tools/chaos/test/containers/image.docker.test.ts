@@ -3,7 +3,7 @@ import { GenericContainer, Wait } from "testcontainers";
 import { beforeAll, describe, expect, test } from "vitest";
 import { buildImage, docker, hasEngineFor, imageName, inspect } from "./engine.ts";
 
-// One container, as users of Testcontainers start it: the server is process 1.
+// Tests a single container, started as Testcontainers users do, with the server as process 1.
 
 function container(): GenericContainer {
   return new GenericContainer(imageName)
@@ -17,7 +17,7 @@ describe.skipIf(!(await hasEngineFor("the image alone")))("the image", () => {
   test("adds less than 12 MB to its base", async ({ annotate }) => {
     const sizeMb = async (image: string) =>
       Number(await docker("image", "inspect", "--format", "{{.Size}}", image)) / 1e6;
-    await docker("run", "--rm", "node:24-slim", "true"); // BuildKit keeps its bases to itself
+    await docker("run", "--rm", "node:24-slim", "true"); // BuildKit does not export base images.
     const [ours, base] = [await sizeMb(imageName), await sizeMb("node:24-slim")];
     await annotate(`${ours.toFixed(1)} MB over a base of ${base.toFixed(1)} MB`);
     expect(ours - base).toBeLessThan(12);
@@ -32,7 +32,7 @@ describe.skipIf(!(await hasEngineFor("the image alone")))("the image", () => {
     await annotate(`healthy after ${Date.parse(healthy.End) - Date.parse(StartedAt)} ms`);
   });
 
-  test("starts from the compile cache that its build made", async () => {
+  test("uses the compile cache that was created at build time", async () => {
     const debug = { NODE_DEBUG: "sordini" };
     await using started = await container().withEnvironment(debug).start();
     await docker("stop", "-t", "35", started.getId());

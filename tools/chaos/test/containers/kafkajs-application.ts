@@ -1,5 +1,5 @@
-// An application that compose.docker.test.ts runs in a container beside the brokers. It produces
-// one record to each of three partitions, consumes them in a group, and prints what it saw as JSON.
+// compose.docker.test.ts runs this application in a container next to the brokers. It produces one
+// record to each of three partitions, consumes them in a group, and prints the result as JSON.
 import kafkajs from "kafkajs";
 
 const topic = "from-a-container";

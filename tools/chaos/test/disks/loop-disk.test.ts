@@ -3,18 +3,18 @@ import { open, readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { LoopDisk, whyNoLoopDisks } from "../../src/disks/loop-disk.ts";
+import { LoopDisk, checkLoopDisks } from "../../src/disks/loop-disk.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "sordini-disk-"));
-const why = await whyNoLoopDisks(folder);
-afterAll(() => rmSync(folder, { recursive: true }));
+const directory = mkdtempSync(join(tmpdir(), "sordini-disk-"));
+const reason = await checkLoopDisks(directory);
+afterAll(() => rmSync(directory, { recursive: true }));
 
-describe.skipIf(why !== null)(`a disk in an image file${why === null ? "" : ` (${why})`}`, () => {
-  const disk = new LoopDisk({ image: join(folder, "disk.img"), mountPoint: join(folder, "disk") });
+describe.skipIf(reason !== null)(`a disk in an image file${reason === null ? "" : ` (${reason})`}`, () => {
+  const disk = new LoopDisk({ image: join(directory, "disk.img"), mountPoint: join(directory, "disk") });
   beforeAll(() => disk.create());
   afterAll(() => disk.unmount());
 
-  test("full, nothing can be written; freed, everything can", async () => {
+  test("a full disk rejects writes until it is freed", async () => {
     const path = join(disk.mountPoint, "record");
     expect(await disk.fill()).toBeGreaterThan(900 << 20);
     expect(statfsSync(disk.mountPoint).bavail).toBe(0);
@@ -23,7 +23,7 @@ describe.skipIf(why !== null)(`a disk in an image file${why === null ? "" : ` ($
     await writeFile(path, "x".repeat(8192));
   });
 
-  test.each([1, 2])("power loss %i takes what was not synced, and only that", async (round) => {
+  test.each([1, 2])("power loss %i discards only unsynced data", async (round) => {
     const path = (name: string): string => join(disk.mountPoint, `${name}-${round}`);
     const synced = await open(path("synced"), "w");
     await synced.write("durable");

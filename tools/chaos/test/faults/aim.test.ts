@@ -3,9 +3,9 @@ import type { Cluster } from "@sordini/testing";
 import { expect, test } from "vitest";
 import type { ClusterView } from "../../src/cluster-view.ts";
 import { faultKinds } from "../../src/faults/catalogue.ts";
-import type { Stage } from "../../src/faults/fault.ts";
+import type { FaultContext } from "../../src/faults/fault.ts";
 import { affectedBy, pickVictim } from "../../src/faults/victims.ts";
-import { fairWeather } from "../../src/network/link.ts";
+import { normalConditions } from "../../src/network/link.ts";
 import { Network } from "../../src/network/network.ts";
 
 const nodeIds = [1, 2, 3];
@@ -14,8 +14,8 @@ function partition(number: number, leader: number) {
   return { partition: number, leader, leaderEpoch: 1, replicas: nodeIds, isr: nodeIds };
 }
 
-/** Three nodes, node 1 leads partition 0 and node 2 partition 1; nothing about them can be used. */
-function stage(changes: Partial<Stage> = {}): Stage {
+/** Returns three stub nodes. Node 1 leads partition 0, and node 2 leads partition 1. */
+function context(changes: Partial<FaultContext> = {}): FaultContext {
   const nodes = nodeIds.map((nodeId) => ({ nodeId }));
   const cluster = { nodes, node: (nodeId: number) => nodes[nodeId - 1] } as unknown as Cluster;
   return {
@@ -25,34 +25,34 @@ function stage(changes: Partial<Stage> = {}): Stage {
   };
 }
 
-test.each(faultKinds)("$name: the same dice choose the same victims, and harm nobody", (kind) => {
+test.each(faultKinds)("$name: preparing is deterministic and injects nothing", (kind) => {
   for (let seed = 0; seed < 20; seed++) {
-    const scene = stage();
-    const { text, nodeIds: taken, affected } = kind.aim(scene, new Chance(seed));
-    expect(kind.aim(stage(), new Chance(seed))).toMatchObject({ text, nodeIds: taken, affected });
+    const environment = context();
+    const { text, nodeIds: taken, affected } = kind.prepare(environment, new Chance(seed));
+    expect(kind.prepare(context(), new Chance(seed))).toMatchObject({ text, nodeIds: taken, affected });
     expect(text).not.toBe("");
     expect(affected.length).toBeGreaterThan(0);
-    expect(taken.length > 0).toBe(kind.reach !== "links");
+    expect(taken.length > 0).toBe(kind.scope !== "links");
     for (const from of nodeIds) {
-      for (const to of nodeIds) expect(scene.network.link({ from, to }).weather).toBe(fairWeather);
+      for (const to of nodeIds) expect(environment.network.link({ from, to }).conditions).toBe(normalConditions);
     }
   }
 });
 
-test.each(faultKinds.filter(({ reach }) => reach === "node"))(
-  "$name spares nodes that another fault has",
+test.each(faultKinds.filter(({ scope }) => scope === "node"))(
+  "$name avoids nodes that another fault targets",
   (kind) => {
     for (let seed = 0; seed < 20; seed++) {
-      const scene = stage({ freeNodeIds: [2] });
-      expect(kind.aim(scene, new Chance(seed)).nodeIds).toEqual([2]);
+      const environment = context({ freeNodeIds: [2] });
+      expect(kind.prepare(environment, new Chance(seed)).nodeIds).toEqual([2]);
     }
   },
 );
 
-test("victims of every role", () => {
+test("victims are picked from every role", () => {
   const roles = new Set<string>();
   for (let seed = 0; seed < 50; seed++) {
-    const { nodeId, as } = pickVictim(stage(), new Chance(seed));
+    const { nodeId, as } = pickVictim(context(), new Chance(seed));
     roles.add(as === "any" ? as : `${as} ${nodeId}`);
   }
   expect([...roles].toSorted()).toEqual([
@@ -61,8 +61,8 @@ test("victims of every role", () => {
   ]);
 });
 
-test("affected are the partitions that were led, or else those that were followed", () => {
-  const { partitions } = stage();
+test("a fault affects the partitions that a node leads, or else those that it follows", () => {
+  const { partitions } = context();
   expect(affectedBy([1], partitions)).toEqual([0]);
   expect(affectedBy([1, 2], partitions)).toEqual([0, 1]);
   expect(affectedBy([3], partitions)).toEqual([0, 1]);

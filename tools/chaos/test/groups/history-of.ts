@@ -1,18 +1,18 @@
 import type { GroupHistory, MemberEvent, Step, StoredCommit } from "../../src/groups/events.ts";
 
 /**
- * A history from sentences separated by ";", which are 10 ms apart:
- * `MEMBER assigned PARTITION EPOCH`, `MEMBER released PARTITION`, `MEMBER killed`,
- * `MEMBER processed PARTITION OFFSET...`, `MEMBER committed PARTITION OFFSET`,
- * `log stored PARTITION OFFSET`, `log ends END...`, `step KIND VICTIM` (until the next step).
+ * Builds a history from statements that are separated by ";" and happen 10 ms apart:
+ * `MEMBER assigned PARTITION EPOCH`, `MEMBER released PARTITION`, `MEMBER killed`, `MEMBER
+ * processed PARTITION OFFSET...`, `MEMBER committed PARTITION OFFSET`, `log stored PARTITION
+ * OFFSET`, `log ends END...`, `step KIND VICTIM` (until the next step).
  */
 export function historyOf(text: string): GroupHistory {
   const events: MemberEvent[] = [];
   const commits: StoredCommit[] = [];
   const starts: Omit<Step, "toMs">[] = [];
   let ends = [0];
-  const sentences = text.split(";").map((sentence) => sentence.trim().split(" "));
-  for (const [index, [member = "", kind = "", ...words]] of sentences.entries()) {
+  const statements = text.split(";").map((statement) => statement.trim().split(" "));
+  for (const [index, [member = "", kind = "", ...words]] of statements.entries()) {
     const atMs = index * 10;
     const [partition = 0, ...offsets] = words.map(Number);
     const [offset = 0] = offsets;
@@ -28,7 +28,7 @@ export function historyOf(text: string): GroupHistory {
     else if (kind === "stored") commits.push({ partition, offset, atMs });
     else events.push({ kind, member, atMs, ...fields[kind] } as MemberEvent);
   }
-  const endMs = sentences.length * 10;
+  const endMs = statements.length * 10;
   const steps = starts.map((step, i) => ({ ...step, toMs: starts[i + 1]?.fromMs ?? endMs }));
   return { events, commits, steps, ends };
 }

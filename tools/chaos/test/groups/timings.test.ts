@@ -7,19 +7,19 @@ function timingsAfter(text: string) {
   return timingsOf(historyOf(`${start}; ${text}`));
 }
 
-test("a takeover ends with another member's first record of the victim's last partition", () => {
+test("a takeover ends when other members have processed all of the victim's partitions", () => {
   const timings = timingsAfter(`step crash a; a killed; a processed 1 0; b assigned 0 2;
     b assigned 1 2; b processed 0 0; b processed 2 0; b processed 1 0; b processed 1 1`);
   expect(timings).toMatchObject([{ crashes: 1, takeoverP50Ms: 70, stoppedMsMax: 0, gapMsMax: 60 }]);
 });
 
-test("a member is stopped when it gives up a partition that comes back, not one that moves", () => {
+test("stopped time counts a revoked partition only if it returns to the same member", () => {
   const timings = timingsAfter(`step join; a released 0; a released 1; b processed 2 0;
     a assigned 1 2; c assigned 0 2`);
   expect(timings).toMatchObject([{ crashes: 0, takeoverP50Ms: null, stoppedMsMax: 20 }]);
 });
 
-test("calm steps are told apart, and those with a dead broker left out", () => {
+test("calm steps are reported separately, and broker kills are excluded", () => {
   const timings = timingsAfter(`step calm; a processed 0 0; a processed 1 0; b processed 2 0;
     step broker; a released 0; a assigned 0 2`);
   expect(timings).toMatchObject([{ calmGapMsMax: 30, gapMsMax: null, stoppedMsMax: null }]);

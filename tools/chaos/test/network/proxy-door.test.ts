@@ -2,45 +2,45 @@ import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Server, type Socket } from "node:net";
 import { freePorts } from "@sordini/testing";
 import { afterEach, expect, test } from "vitest";
-import { Link, type LinkWeather } from "../../src/network/link.ts";
-import { ProxyDoor } from "../../src/network/proxy-door.ts";
+import { Link, type LinkConditions } from "../../src/network/link.ts";
+import { TcpProxy } from "../../src/network/proxy-door.ts";
 
-/** An echo server behind a door whose two ways can be changed. */
-class Scene {
-  readonly there = new Link();
-  readonly back = new Link();
+/** An echo server behind a proxy whose two links the test controls. */
+class Environment {
+  readonly outbound = new Link();
+  readonly inbound = new Link();
   readonly sockets: Socket[] = [];
-  readonly inside: Socket[] = [];
+  readonly upstream: Socket[] = [];
   readonly server: Server;
-  readonly door: ProxyDoor;
+  readonly proxy: TcpProxy;
   readonly port: number;
 
   private constructor(server: Server, port: number) {
     this.server = server;
     this.port = port;
-    this.door = new ProxyDoor({
+    this.proxy = new TcpProxy({
        nodeId: 1, port, targetPort: (server.address() as AddressInfo).port,
-      routeOf: () => Promise.resolve({ there: this.there, back: this.back }),
+      routeOf: () => Promise.resolve({ outbound: this.outbound, inbound: this.inbound }),
     });
     server.on("connection", (socket) => {
-      this.inside.push(socket);
+      this.upstream.push(socket);
       socket.on("error", () => undefined);
       socket.on("data", (bytes) => socket.write(bytes));
     });
   }
 
-  static async open(): Promise<Scene> {
+  static async open(): Promise<Environment> {
     const server = createServer();
     await new Promise<void>((resolve) => {
       server.listen(0, "127.0.0.1", resolve);
     });
     const [port] = await freePorts(1);
-    const scene = new Scene(server, port as number);
-    await scene.door.open();
-    return scene;
+    const environment = new Environment(server, port as number);
+    await environment.proxy.open();
+    return environment;
   }
 
-  knock(): Socket {
+  connect(): Socket {
     const socket = connect({ host: "127.0.0.1", port: this.port });
     socket.on("error", () => undefined);
     this.sockets.push(socket);
@@ -48,14 +48,14 @@ class Scene {
   }
 
   close(): void {
-    this.door.close();
-    for (const socket of [...this.sockets, ...this.inside]) socket.destroy();
+    this.proxy.close();
+    for (const socket of [...this.sockets, ...this.upstream]) socket.destroy();
     this.server.close();
   }
 }
 
-let scene: Scene;
-afterEach(() => scene.close());
+let environment: Environment;
+afterEach(() => environment.close());
 
 async function closed(socket: Socket): Promise<void> {
   await expect.poll(() => socket.closed).toBe(true);
@@ -64,121 +64,121 @@ async function closed(socket: Socket): Promise<void> {
 async function echo(socket: Socket, text: string): Promise<number> {
   const beganMs = performance.now();
   socket.write(text);
-  let answer = "";
-  while (answer.length < text.length) answer += String((await once(socket, "data"))[0]);
-  expect(answer).toBe(text);
+  let response = "";
+  while (response.length < text.length) response += String((await once(socket, "data"))[0]);
+  expect(response).toBe(text);
   return performance.now() - beganMs;
 }
 
-test("bytes pass both ways, in order, whatever their number", async () => {
-  scene = await Scene.open();
-  const socket = scene.knock();
+test("small and large payloads are forwarded in order in both directions", async () => {
+  environment = await Environment.open();
+  const socket = environment.connect();
   await echo(socket, "hello");
   await echo(socket, "x".repeat(3_000_000));
 });
 
-test("an orderly end passes, and the other direction lives on", async () => {
-  scene = await Scene.open();
-  const socket = scene.knock();
+test("a half-close is forwarded, and the other direction stays open", async () => {
+  environment = await Environment.open();
+  const socket = environment.connect();
   await echo(socket, "hello");
   socket.end("last");
   expect(String((await once(socket, "data"))[0])).toBe("last");
   await once(socket, "end");
 });
 
-test.each<"there" | "back">(["there", "back"])(
-  "a cut %s holds bytes until it ends",
-  async (way) => {
-    scene = await Scene.open();
-    const socket = scene.knock();
+test.each<"outbound" | "inbound">(["outbound", "inbound"])(
+  "a blocked %s link holds bytes until it is unblocked",
+  async (direction) => {
+    environment = await Environment.open();
+    const socket = environment.connect();
     await echo(socket, "hello");
-    scene[way].set({ isCut: true });
-    const answered = echo(socket, "late");
-    await expect.poll(() => scene[way].traffic.heldBytes).toBe(4);
-    scene[way].set({});
-    await answered;
+    environment[direction].set({ isBlocked: true });
+    const responded = echo(socket, "late");
+    await expect.poll(() => environment[direction].traffic.heldBytes).toBe(4);
+    environment[direction].set({});
+    await responded;
   },
 );
 
-test("who is cut off does not learn that the other side has died, until the cut ends", async () => {
-  scene = await Scene.open();
-  const socket = scene.knock();
+test("a peer's reset is not delivered until the link is unblocked", async () => {
+  environment = await Environment.open();
+  const socket = environment.connect();
   await echo(socket, "hello");
-  scene.back.set({ isCut: true });
+  environment.inbound.set({ isBlocked: true });
   let isClosed = false;
   socket.once("close", () => {
     isClosed = true;
   });
-  const [inside] = scene.inside;
-  inside?.resetAndDestroy();
-  socket.write("to nobody");
-  await expect.poll(() => inside?.closed).toBe(true);
+  const [upstream] = environment.upstream;
+  upstream?.resetAndDestroy();
+  socket.write("unread");
+  await expect.poll(() => upstream?.closed).toBe(true);
   expect(isClosed).toBe(false);
-  scene.back.set({});
+  environment.inbound.set({});
   await expect.poll(() => isClosed).toBe(true);
 });
 
-test("a connection that is opened during a cut waits for its end", async () => {
-  scene = await Scene.open();
-  scene.back.set({ isCut: true });
-  const socket = scene.knock();
-  const answered = echo(socket, "hello");
-  await expect.poll(() => scene.back.traffic.heldConnections).toBe(1);
-  expect(scene.inside).toEqual([]);
-  scene.back.set({});
-  await answered;
+test("a new connection waits until the link is unblocked", async () => {
+  environment = await Environment.open();
+  environment.inbound.set({ isBlocked: true });
+  const socket = environment.connect();
+  const responded = echo(socket, "hello");
+  await expect.poll(() => environment.inbound.traffic.heldConnections).toBe(1);
+  expect(environment.upstream).toEqual([]);
+  environment.inbound.set({});
+  await responded;
 });
 
-test.each<[string, Partial<LinkWeather>, number]>([
-  ["a delay", { delayMs: 60 }, 60],
-  ["a narrow link", { bytesPerSecond: 100_000 }, 100],
-])("%s is added to the way of every byte", async (_name, weather, minMs) => {
-  scene = await Scene.open();
-  const socket = scene.knock();
+test.each<[string, Partial<LinkConditions>, number]>([
+  ["latency", { delayMs: 60 }, 60],
+  ["a bandwidth limit", { bytesPerSecond: 100_000 }, 100],
+])("%s delays every byte", async (_name, conditions, minMs) => {
+  environment = await Environment.open();
+  const socket = environment.connect();
   await echo(socket, "hello");
-  scene.there.set(weather);
+  environment.outbound.set(conditions);
   expect(await echo(socket, "x".repeat(10_000))).toBeGreaterThanOrEqual(minMs - 1);
-  expect(scene.there.traffic.delayedBytes).toBe(10_000);
-  scene.there.set({});
+  expect(environment.outbound.traffic.delayedBytes).toBe(10_000);
+  environment.outbound.set({});
 });
 
-test("a reset loses the connection on both sides, and new ones are taken", async () => {
-  scene = await Scene.open();
-  const socket = scene.knock();
+test("a reset closes both sides, and new connections still work", async () => {
+  environment = await Environment.open();
+  const socket = environment.connect();
   await echo(socket, "hello");
-  scene.there.reset();
+  environment.outbound.reset();
   await closed(socket);
-  await closed(scene.inside[0] as Socket);
-  expect(scene.there.traffic.resets).toBe(1);
-  await echo(scene.knock(), "again");
+  await closed(environment.upstream[0] as Socket);
+  expect(environment.outbound.traffic.resets).toBe(1);
+  await echo(environment.connect(), "again");
 });
 
-test("a reset ends a connection whose one half has ended before", async () => {
-  scene = await Scene.open();
-  const socket = connect({ host: "127.0.0.1", port: scene.port, allowHalfOpen: true });
+test("a reset closes a half-closed connection", async () => {
+  environment = await Environment.open();
+  const socket = connect({ host: "127.0.0.1", port: environment.port, allowHalfOpen: true });
   socket.on("error", () => undefined);
-  scene.sockets.push(socket);
+  environment.sockets.push(socket);
   await echo(socket, "hello");
   socket.resume();
-  scene.inside[0]?.end(); // the door has passed the end on, and still carries the other way
+  environment.upstream[0]?.end(); // The proxy forwards the FIN and keeps the other direction open.
   await expect.poll(() => socket.readableEnded).toBe(true);
-  scene.there.reset();
-  await expect.poll(() => scene.inside[0]?.closed).toBe(true);
-  // After an end that was read, only writing tells that nobody is there.
+  environment.outbound.reset();
+  await expect.poll(() => environment.upstream[0]?.closed).toBe(true);
+  // After reading a FIN, a socket notices the reset only when it writes.
   await expect
     .poll(() => {
-      socket.write("to nobody");
+      socket.write("unread");
       return socket.closed;
     })
     .toBe(true);
 });
 
-test("behind a closed door, and where nobody listens, connections fail", async () => {
-  scene = await Scene.open();
-  scene.server.close();
-  await closed(scene.knock());
-  scene.door.close();
-  const [error] = (await once(scene.knock(), "error")) as [NodeJS.ErrnoException];
+test("connections fail if the node or the proxy is not listening", async () => {
+  environment = await Environment.open();
+  environment.server.close();
+  await closed(environment.connect());
+  environment.proxy.close();
+  const [error] = (await once(environment.connect(), "error")) as [NodeJS.ErrnoException];
   expect(error.code).toBe("ECONNREFUSED");
-  await scene.door.open();
+  await environment.proxy.open();
 });

@@ -22,7 +22,7 @@ test("a socket that has closed has no owner", () => {
   expect(socketInode(table, { localPort: 0xc002, remotePort: 8080 })).toBeUndefined();
 });
 
-test.skipIf(process.platform !== "linux")("the owner of a real connection", async () => {
+test.skipIf(process.platform !== "linux")("the owner of a real connection is found", async () => {
   const server = createServer();
   server.listen(0, "127.0.0.1");
   await once(server, "listening");

@@ -20,7 +20,7 @@ function count(text: string, pattern: RegExp): number {
   return text.match(pattern)?.length ?? 0;
 }
 
-test("one file that needs nothing else: no script, no address to load from", () => {
+test("the page is self-contained, without scripts or external resources", () => {
   const html = page();
   expect(html).toMatch(/^<!doctype html>/);
   expect(html).not.toMatch(/<script|src=|href=|url\(|@import/);
@@ -40,17 +40,17 @@ test("every element is closed", () => {
   expect({ open, misplaced }).toEqual({ open: [], misplaced: [] });
 });
 
-test("a good run: its faults, leaders, rate and latency", () => {
+test("a passing run shows its faults, leaders, rate and latency", () => {
   const html = page();
-  expect(html).toContain("Every promise was kept.");
+  expect(html).toContain("All checks passed.");
   expect(count(html, /<svg /g)).toBe(4);
   expect(count(html, /class="fault"/g)).toBe(2);
-  expect(count(html, /class="hurt"/g)).toBe(2 * 4);
+  expect(count(html, /class="episode"/g)).toBe(2 * 4);
   expect(count(html, /class="node-1"/g)).toBe(2);
   expect(count(html, /class="node-2"/g)).toBe(1);
   expect(html).toContain("partition 0: node 2, epoch 2");
   expect(html).toContain("kill -9 node 1 (a leader)");
-  expect(html).toContain("process 1 ended, 2 took its place");
+  expect(html).toContain("process 1 exited and was replaced by 2");
   expect(html).toMatch(/<polygon class="rate" points="128,120 /);
   expect(html).toMatch(/<path class="p99Ms" d="M/);
 });
@@ -60,18 +60,18 @@ test("a second without acknowledgements is a gap in the latency", () => {
   expect(count(path, /M\d/g)).toBe(2);
 });
 
-test("what was broken stands on top, and text is text", () => {
-  const html = page({ stoppedBy: "partitions <0> & 1 took no record" });
-  expect(html).toContain("the run ended early: partitions &lt;0&gt; &amp; 1 took no record");
-  expect(html.indexOf("Promises were broken")).toBeLessThan(html.indexOf("<svg"));
+test("violations are escaped and shown above the charts", () => {
+  const html = page({ abortError: "partitions <0> & 1 stalled" });
+  expect(html).toContain("the run ended early: partitions &lt;0&gt; &amp; 1 stalled");
+  expect(html.slice(0, html.indexOf("<svg"))).toContain("Checks failed");
 });
 
-test("a run without faults has no tables of them", () => {
+test("a run without faults has no fault tables", () => {
   const html = page({ episodes: [] });
   expect(html).not.toContain("<table");
   expect(html).toContain("no faults");
 });
 
-test("steps of an axis", () => {
+test("axis steps are 1, 2 or 5 times a power of ten", () => {
   expect([0.7, 9, 30, 180, 1200].map((max) => niceStep(max, 10))).toEqual([0.1, 1, 5, 20, 200]);
 });

@@ -4,15 +4,15 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { compareReplicas } from "../../src/timed/convergence.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "sordini-convergence-"));
-afterAll(() => rmSync(folder, { recursive: true }));
+const root = mkdtempSync(join(tmpdir(), "sordini-convergence-"));
+afterAll(() => rmSync(root, { recursive: true }));
 
 const topic = "1QIpU6-e93tX89NQYdsRvA";
 let replicaCount = 0;
 
-/** A data directory with one partition, in segments named by their first byte. */
+/** Creates a data directory with one partition. Segments are named by their byte position. */
 function replica(...segments: readonly Uint8Array[]): string {
-  const directory = join(folder, `node-${++replicaCount}`);
+  const directory = join(root, `node-${++replicaCount}`);
   const log = join(directory, `${topic}-0`);
   mkdirSync(log, { recursive: true });
   mkdirSync(join(directory, "__cluster_metadata-0"));
@@ -30,7 +30,7 @@ function bytes(count: number, changed?: number): Uint8Array {
   return made;
 }
 
-test("equal logs, however they are cut into segments", () => {
+test("logs with different segment boundaries compare as equal", () => {
   const whole = bytes(3_000_000);
   const directories = [
     replica(whole),
@@ -43,18 +43,18 @@ test("equal logs, however they are cut into segments", () => {
 });
 
 test.each([
-  ["a byte", bytes(2_000_000, 1_500_000), 1_500_000],
+  ["a changed byte", bytes(2_000_000, 1_500_000), 1_500_000],
   ["a shorter log", bytes(1_200_000), 1_200_000],
   ["a longer log", bytes(2_000_001), 2_000_000],
   ["an empty log", bytes(0), 0],
-])("%s makes a difference", (_name, other, position) => {
+])("%s is reported as a difference", (_name, other, position) => {
   const { differences } = compareReplicas([replica(bytes(2_000_000)), replica(other)]);
   expect(differences).toHaveLength(1);
-  expect(differences[0]).toContain(`differ from byte ${position} on`);
+  expect(differences[0]).toContain(`first differ at byte ${position}`);
 });
 
-test("a replica that is missing altogether is a difference", () => {
-  const empty = join(folder, "empty");
+test("a missing replica is reported as a difference", () => {
+  const empty = join(root, "empty");
   mkdirSync(empty);
   expect(compareReplicas([empty, replica(bytes(10))]).differences).toHaveLength(1);
 });

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { RunClock } from "../../src/run-clock.ts";
 import { LeaderWatch } from "../../src/timed/leader-watch.ts";
 
-/** An admin client of a cluster with one partition, replicas 1 and 2. */
+/** Fakes a cluster with one partition, whose replicas are nodes 1 and 2. */
 function fakeCluster() {
   const state = { leader: 1, leaderEpoch: 1, controller: 3, term: 7 };
   const admin = {
@@ -19,7 +19,7 @@ function fakeCluster() {
   return { state, watch };
 }
 
-test("changes while calm count, a return to the preferred replica is no failover", async () => {
+test("a calm-phase change is a failover unless it restores the preferred leader", async () => {
   const { state, watch } = fakeCluster();
   watch.start();
   await watch.beginCalm();
@@ -34,7 +34,7 @@ test("changes while calm count, a return to the preferred replica is no failover
   expect(watch.partitions.get(0)?.map(({ nodeId }) => nodeId)).toEqual([1, 2, 1]);
 });
 
-test("changes under faults are kept but do not count, old news is no news", async () => {
+test("changes during faults are recorded but not counted, and stale epochs are ignored", async () => {
   const { state, watch } = fakeCluster();
   watch.start();
   await watch.beginCalm();

@@ -3,22 +3,22 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { faultKind, faultKinds } from "../../src/faults/catalogue.ts";
-import { possibleFaults } from "../../src/timed/requirements.ts";
+import { supportedFaults } from "../../src/timed/requirements.ts";
 
-const folder = mkdtempSync(join(tmpdir(), "sordini-requirements-"));
-afterAll(() => rmSync(folder, { recursive: true }));
+const directory = mkdtempSync(join(tmpdir(), "sordini-requirements-"));
+afterAll(() => rmSync(directory, { recursive: true }));
 
-test("every fault is possible or skipped with a reason; trying leaves nothing behind", async () => {
-  const { kinds, skipped } = await possibleFaults(faultKinds, { folder, durability: "fsync" });
+test("each fault is supported or skipped with a reason, and probing leaves no files", async () => {
+  const { kinds, skipped } = await supportedFaults(faultKinds, { directory, durability: "fsync" });
   expect(kinds.length + skipped.length).toBe(faultKinds.length);
   expect(kinds.map(({ name }) => name)).toContain("kill");
-  for (const { why } of skipped) expect(why).not.toBe("");
-  expect(readdirSync(folder)).toEqual([]);
+  for (const { reason } of skipped) expect(reason).not.toBe("");
+  expect(readdirSync(directory)).toEqual([]);
 });
 
-test("a power loss is no test of a durability that does not promise to survive it", async () => {
+test("power-loss is skipped with page-cache durability", async () => {
   const wanted = ["kill", "power-loss"].map(faultKind);
-  const { kinds, skipped } = await possibleFaults(wanted, { folder, durability: "page-cache" });
+  const { kinds, skipped } = await supportedFaults(wanted, { directory, durability: "page-cache" });
   expect(kinds.map(({ name }) => name)).toEqual(["kill"]);
   expect(skipped).toMatchObject([{ fault: "power-loss" }]);
 });

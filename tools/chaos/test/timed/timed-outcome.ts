@@ -1,10 +1,10 @@
 import type { TimedOutcome } from "../../src/timed/timed-report.ts";
 
-/** A run of four seconds with a kill and, later, a pause in company. */
+/** Returns the outcome of a four-second run with a kill followed by a pause. */
 export function timedOutcome(changes: Partial<TimedOutcome> = {}): TimedOutcome {
   const kill = {
      kind: "kill", text: "kill -9 node 1 (a leader)", fromMs: 500, toMs: 900,
-     proof: "process 1 ended, 2 took its place", happened: true, recoveryMs: 150,
+     proof: "process 1 exited and was replaced by 2", happened: true, recoveryMs: 150,
   };
   const pause = {
      kind: "pause", text: "pause node 2 (a follower)", fromMs: 2000, toMs: 2300,
@@ -39,7 +39,7 @@ export function timedOutcome(changes: Partial<TimedOutcome> = {}): TimedOutcome 
       { acknowledged: 10, p50Ms: 2, p99Ms: 4 },
     ],
     convergence: { partitions: 1, bytes: 100, differences: [] },
-     historyPath: "h.jsonl", reportPath: "r.html", stoppedBy: null, unreadBecause: null,
+     historyPath: "h.jsonl", reportPath: "r.html", abortError: null, readError: null,
     ...changes,
   };
 }

@@ -18,7 +18,7 @@ function violations(changes: Partial<TimedOutcome>): readonly string[] {
   return timedReportOf(timedOutcome(changes), goodHistory).violations;
 }
 
-test("a good run", () => {
+test("a successful run has no violations", () => {
   const report = timedReportOf(timedOutcome(), goodHistory);
   expect(report).toMatchObject({
      acknowledged: 1, lost: 0, kills: 1, faults: { kill: 1, pause: 1 }, episodes: 2,
@@ -30,7 +30,7 @@ test("a good run", () => {
       },
     },
   });
-  expect(describeTimedReport(report)).toContain("Every promise was kept.");
+  expect(describeTimedReport(report)).toContain("All checks passed.");
 });
 
 const [killed] = timedOutcome().episodes;
@@ -40,29 +40,28 @@ const missed = killed && {
 };
 
 test.each<[string, Partial<TimedOutcome>, string]>([
-  ["an early end", { stoppedBy: "no leader" }, "the run ended early: no leader"],
+  ["an early end", { abortError: "no leader" }, "the run ended early: no leader"],
   [
-    "an unread log",
-    { unreadBecause: "no leader" },
-    "not everything could be read, so losses are not proven: no leader",
+    "a failed final read",
+    { readError: "no leader" },
+    "the final read failed, so records reported as lost may exist: no leader",
   ],
   [
     "a send that failed",
     { failed: 2, lastFailure: "UNKNOWN_TOPIC_OR_PARTITION" },
-    "2 sends failed, though no outage was as long as that: the last one: " +
-      "UNKNOWN_TOPIC_OR_PARTITION",
+    "2 sends failed although every outage was brief; last error: UNKNOWN_TOPIC_OR_PARTITION",
   ],
   [
-    "a fault that did not happen",
+    "a fault without effect",
     { episodes: missed === undefined ? [] : [missed] },
-    "a fault did not happen: kill -9 node 1 (a leader): it was down",
+    "a fault had no effect: kill -9 node 1 (a leader): it was down",
   ],
-  ["no episode", { episodes: [] }, "not one episode fitted into the time"],
-  ["no progress", { idlePhases: 2 }, "no progress in 2 calm phases"],
+  ["no episode", { episodes: [] }, "the run was too short for a single episode"],
+  ["no progress", { idlePhases: 2 }, "no progress in 2 fault-free phases"],
   [
-    "replicas that differ",
-    { convergence: { partitions: 1, bytes: 5, differences: ["a and b differ from byte 5 on"] } },
-    "Convergence: a and b differ from byte 5 on",
+    "a difference between replicas",
+    { convergence: { partitions: 1, bytes: 5, differences: ["a and b first differ at byte 5"] } },
+    "Convergence: a and b first differ at byte 5",
   ],
 ])("%s is a violation", (_name, changes, violation) => {
   expect(violations(changes)).toEqual([violation]);
@@ -73,7 +72,7 @@ const calmChanges: CalmChange[] = [
   { atMs: 200, what: "node 1 became leader of partition 0, epoch 4", isFailover: false },
 ];
 
-test("false failovers break a run without faults, and are counted in others", () => {
+test("false failovers fail a run without faults, and are only counted in other runs", () => {
   const options = { ...timedOutcome().options, faults: [] };
   expect(violations({ options, calmChanges, episodes: [] })).toEqual([
     "false failover: node 2 became the active controller, term 3",

@@ -3,7 +3,7 @@ import { gzipSync } from "node:zlib";
 import { crc32c } from "@sordini/base";
 import { BatchBuilder, type Compression } from "@sordini/records";
 import { type Attack, isOver, leftMs, type Target } from "../attack.ts";
-import { openSockets, type RawSocket, type SocketShape, stillOpen } from "./raw-socket.ts";
+import { openSockets, type RawSocket, type SocketOptions, stillOpen } from "./raw-socket.ts";
 import {
   apiVersionsRequest,
   fetchRequest,
@@ -12,19 +12,19 @@ import {
   metadataRequest,
 } from "./requests.ts";
 
-// Sound requests, more of them or larger ones than anybody has use for.
+// Attacks with well-formed requests that are far more numerous or larger than a client needs.
 
 const mebibyte = 1 << 20;
 
-interface Flood extends SocketShape {
+interface Flood extends SocketOptions {
   readonly connections: number;
-  /** What is sent next, on all of them alike. */
+  /** Returns the next bytes to send on any of the connections. */
   readonly next: () => Uint8Array;
 }
 
-/** Sends as fast as the node takes it, and waits for no answer. */
-async function flood(target: Target, { connections, next, ...shape }: Flood): Promise<string> {
-  const sockets = await openSockets(target.client, connections, shape);
+/** Sends as fast as the node reads, without waiting for responses. */
+async function flood(target: Target, { connections, next, ...options }: Flood): Promise<string> {
+  const sockets = await openSockets(target.client, connections, options);
   let sentBytes = 0;
   const pump = async (socket: RawSocket): Promise<void> => {
     while (socket.isOpen && !isOver(target)) {
@@ -37,8 +37,8 @@ async function flood(target: Target, { connections, next, ...shape }: Flood): Pr
   await Promise.all(sockets.map(pump));
   const open = sockets.filter(({ isOpen }) => isOpen).length;
   const receivedBytes = sockets.reduce((sum, socket) => sum + socket.receivedBytes, 0);
-  const told = `${mib(sentBytes)} MiB sent, ${mib(receivedBytes)} read`;
-  return `${told}, ${open} of ${sockets.length} connections still open`;
+  const summary = `${mib(sentBytes)} MiB sent, ${mib(receivedBytes)} read`;
+  return `${summary}, ${open} of ${sockets.length} connections still open`;
 }
 
 function mib(bytes: number): number {
@@ -51,19 +51,19 @@ function repeated(request: Uint8Array, count: number): Buffer {
 
 export const tinyRequests: Attack = {
   name: "kafka-tiny",
-  what: "300 connections that ask for the versions 10,000 times at once, and again",
-  strike: (target) => {
+  what: "300 connections pipeline 10,000 ApiVersions requests at a time",
+  run: (target) => {
     const bytes = repeated(apiVersionsRequest, 10_000);
     return flood(target, { connections: 300, next: () => bytes });
   },
 };
 
-export const unreadAnswers: Attack = {
+export const unreadResponses: Attack = {
   name: "kafka-unread",
-  what: "100 connections that ask for 64 MiB of records again and again, and read nothing",
+  what: "100 connections repeatedly fetch 64 MiB of records and never read the responses",
   values: { count: 64, bytes: mebibyte - 4096 },
   incompressible: true,
-  strike: (target) => {
+  run: (target) => {
     const bytes = repeated(fetchRequest(target, { maxWaitMs: 500, sessionEpoch: -1 }), 100);
     return flood(target, { connections: 100, reads: false, next: () => bytes });
   },
@@ -71,8 +71,8 @@ export const unreadAnswers: Attack = {
 
 export const longFetches: Attack = {
   name: "kafka-long-fetches",
-  what: "500 connections with 100 fetches each that wait for as long as they can say",
-  strike: async (target) => {
+  what: "500 connections send 100 fetches each with the maximum wait time",
+  run: async (target) => {
     const waits = { maxWaitMs: 0x7fff_ffff, minBytes: 0x7fff_ffff, sessionEpoch: -1 };
     const bytes = repeated(fetchRequest(target, waits), 100);
     const sockets = await openSockets(target.client, 500);
@@ -84,8 +84,8 @@ export const longFetches: Attack = {
 
 export const fetchSessions: Attack = {
   name: "kafka-sessions",
-  what: "200 connections that begin one fetch session after the other",
-  strike: (target) => {
+  what: "200 connections create new fetch sessions continuously",
+  run: (target) => {
     const bytes = repeated(fetchRequest(target, { maxWaitMs: 0, sessionEpoch: 0 }), 50);
     return flood(target, { connections: 200, next: () => bytes });
   },
@@ -94,19 +94,19 @@ export const fetchSessions: Attack = {
 function manyNames(name: string, count: number): Attack {
   return {
     name,
-    what: `Metadata with ${count.toLocaleString("en")} names, from 4 connections`,
-    strike: (target) => {
-      const names = Array.from({ length: count }, (_, index) => `stranger-${index}`);
+    what: `4 connections request Metadata for ${count.toLocaleString("en")} topics`,
+    run: (target) => {
+      const names = Array.from({ length: count }, (_, index) => `unknown-${index}`);
       const bytes = metadataRequest(names);
       return flood(target, { connections: 4, next: () => bytes });
     },
   };
 }
 
-export const wholeButWaiting: Attack = {
+export const largeBehindFetches: Attack = {
   name: "kafka-waiting",
-  what: "40 connections with 64 fetches that wait, and requests of 90 MB behind them",
-  strike: async (target) => {
+  what: "40 connections send 64 long-polling fetches followed by a 90 MB request",
+  run: async (target) => {
     const waits = { maxWaitMs: 60_000, minBytes: 0x7fff_ffff, sessionEpoch: -1 };
     const fetches = repeated(fetchRequest(target, waits), 64);
     const size = 90_000_000;
@@ -123,8 +123,8 @@ export const wholeButWaiting: Attack = {
 
 export const newProducers: Attack = {
   name: "kafka-producer-ids",
-  what: "batches of made-up producer ids, a new one for each",
-  strike: (target) => {
+  what: "every batch has a new, invented producer id",
+  run: (target) => {
     const builder = new BatchBuilder({ bytesMax: 1024 });
     builder.append({ value: "x" }, Date.now());
     let id = 1e6;
@@ -143,8 +143,8 @@ export const newProducers: Attack = {
 
 export const wrongChecksums: Attack = {
   name: "kafka-crc",
-  what: "batches of 900 kB whose checksum is wrong",
-  strike: (target) => {
+  what: "900 kB batches with an invalid checksum",
+  run: (target) => {
     const builder = new BatchBuilder({ bytesMax: mebibyte });
     builder.append({ value: Buffer.alloc(900_000) }, Date.now());
     const batch = builder.build({ crc32c: (bytes) => crc32c(bytes) ^ 1 });
@@ -158,8 +158,8 @@ export const wrongChecksums: Attack = {
 
 export const gzipBombs: Attack = {
   name: "kafka-gzip",
-  what: "gzip batches of 64 kB that unpack to 64 MiB, from 30 connections",
-  strike: (target) => {
+  what: "30 connections send 64 kB gzip batches that decompress to 64 MiB",
+  run: (target) => {
     const builder = new BatchBuilder({ bytesMax: 65 * mebibyte });
     builder.append({ value: Buffer.alloc(64 * mebibyte - 1024) }, Date.now());
     const compression: Compression = {
@@ -177,12 +177,12 @@ export const gzipBombs: Attack = {
 
 export const floodAttacks: readonly Attack[] = [
   tinyRequests,
-  unreadAnswers,
+  unreadResponses,
   longFetches,
   fetchSessions,
   manyNames("kafka-names", 240_000),
   manyNames("kafka-million-names", 1_000_000),
-  wholeButWaiting,
+  largeBehindFetches,
   newProducers,
   wrongChecksums,
   gzipBombs,

@@ -3,49 +3,49 @@ import { type Attack, isOver, leftMs, type Target } from "../attack.ts";
 import { RawSocket } from "./raw-socket.ts";
 import { apiVersionsRequest, kafkaProduceRequest, lengthOf } from "./requests.ts";
 
-// Bytes that are no request: what comes over such a connection closes it.
+// Attacks that send malformed requests. The node must close such connections.
 
-const strangersAtOnce = 20;
+const concurrentConnections = 20;
 
-/** On one new connection after the other; tells how many were closed by the node. */
-function sayOften(name: string, what: string, sayings: (target: Target) => Buffer[]): Attack {
+/** Creates an attack that sends each payload on a new connection, and counts the closed ones. */
+function payloadAttack(name: string, what: string, buildPayloads: (target: Target) => Buffer[]): Attack {
   return {
     name,
     what,
-    strike: async (target) => {
-      const said = sayings(target);
+    run: async (target) => {
+      const payloads = buildPayloads(target);
       let [opened, closed] = [0, 0];
-      const stranger = async (): Promise<void> => {
+      const attacker = async (): Promise<void> => {
         while (!isOver(target)) {
           const socket = await RawSocket.open(target.client);
           if (socket === null) {
             await sleep(10);
             continue;
           }
-          void socket.write(said[opened++ % said.length] as Buffer);
+          void socket.write(payloads[opened++ % payloads.length] as Buffer);
           await Promise.race([socket.closed, sleep(Math.min(1_000, leftMs(target)))]);
           if (!socket.isOpen) closed++;
           socket.reset();
         }
       };
-      await Promise.all(Array.from({ length: strangersAtOnce }, stranger));
+      await Promise.all(Array.from({ length: concurrentConnections }, attacker));
       return `${closed} of ${opened} connections were closed by the node`;
     },
   };
 }
 
-export const noise = sayOften(
+export const noise = payloadAttack(
   "kafka-noise",
-  "10 MB of noise, at once and behind a good request",
+  "10 MB of garbage, either immediately or after a valid request",
   () => {
     const bytes = Buffer.alloc(10_000_000, 0xa7);
     return [bytes, Buffer.concat([apiVersionsRequest, bytes])];
   },
 );
 
-export const wrongLengths = sayOften(
+export const wrongLengths = payloadAttack(
   "kafka-lengths",
-  "requests of 2^31-1, -1 and 0 bytes, TLS, HTTP/1, an API that nobody has",
+  "request sizes of 2^31-1, -1 and 0, a TLS handshake, HTTP/1 and an unknown API key",
   () => {
     const lengths = [0x7fff_ffff, -1, 0].map(lengthOf);
     const behindGood = lengths.map((length) => Buffer.concat([apiVersionsRequest, length]));
@@ -56,13 +56,13 @@ export const wrongLengths = sayOften(
   },
 );
 
-export const cutRequests: Attack = {
-  name: "kafka-cut",
-  what: "a produce request that ends after each of its bytes, on a connection each",
-  strike: async (target) => {
+export const truncatedRequests: Attack = {
+  name: "kafka-truncated",
+  what: "a produce request truncated at every possible length, one per connection",
+  run: async (target) => {
     const request = kafkaProduceRequest(target, Buffer.alloc(300, 1));
     let [opened, closed] = [0, 0];
-    const stranger = async (): Promise<void> => {
+    const attacker = async (): Promise<void> => {
       while (!isOver(target)) {
         const socket = await RawSocket.open(target.client);
         if (socket === null) continue;
@@ -73,9 +73,9 @@ export const cutRequests: Attack = {
         socket.reset();
       }
     };
-    await Promise.all(Array.from({ length: strangersAtOnce }, stranger));
+    await Promise.all(Array.from({ length: concurrentConnections }, attacker));
     return `${closed} of ${opened} connections were closed by the node`;
   },
 };
 
-export const nonsenseAttacks: readonly Attack[] = [noise, wrongLengths, cutRequests];
+export const malformedAttacks: readonly Attack[] = [noise, wrongLengths, truncatedRequests];

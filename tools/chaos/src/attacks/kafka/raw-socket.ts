@@ -1,19 +1,19 @@
 import { connect, type Socket } from "node:net";
-import type { Place } from "../raw-client.ts";
+import type { Endpoint } from "../raw-client.ts";
 
-export interface SocketShape {
-  /** False: what the server answers is never read. Default true. */
+export interface SocketOptions {
+  /** If false, responses are never read. Defaults to true. */
   readonly reads?: boolean;
-  /** Who seems to come: any address of 127.0.0.0/8. Default 127.0.0.1. */
+  /** The source address, which may be any address in 127.0.0.0/8. Defaults to 127.0.0.1. */
   readonly from?: string;
 }
 
-/** A connection on which every byte is chosen by hand: Kafka's clients would not send these. */
+/** A TCP connection for sending arbitrary bytes, which a Kafka client library would not send. */
 export class RawSocket {
   readonly #socket: Socket;
-  /** Bytes of answers. */
+  /** The number of response bytes received. */
   receivedBytes = 0;
-  /** Resolves once it is closed, by whomever. Never rejects. */
+  /** Resolves when either side closes the connection. Never rejects. */
   readonly closed: Promise<void>;
 
   private constructor(socket: Socket, reads: boolean) {
@@ -22,11 +22,11 @@ export class RawSocket {
     this.closed = new Promise((resolve) => socket.once("close", () => resolve()));
   }
 
-  /** Null: the server does not take it. */
-  static open(place: Place, { reads = true, from }: SocketShape = {}): Promise<RawSocket | null> {
+  /** Connects, or returns null if the server refuses the connection. */
+  static open(endpoint: Endpoint, { reads = true, from }: SocketOptions = {}): Promise<RawSocket | null> {
     const local = from === undefined ? {} : { localAddress: from };
-    const socket = connect({ ...place, ...local, noDelay: true });
-    socket.on("error", () => undefined); // it closes as well
+    const socket = connect({ ...endpoint, ...local, noDelay: true });
+    socket.on("error", () => undefined); // A "close" event follows.
     return new Promise((resolve) => {
       socket.once("connect", () => resolve(new RawSocket(socket, reads)));
       socket.once("close", () => resolve(null));
@@ -37,7 +37,7 @@ export class RawSocket {
     return !this.#socket.destroyed;
   }
 
-  /** Resolves once there is room for more, or the connection is closed. */
+  /** Writes `bytes`, and waits until the socket has drained or closed. */
   async write(bytes: Uint8Array): Promise<void> {
     if (!this.isOpen || this.#socket.write(bytes)) return;
     const drained = Promise.withResolvers<void>();
@@ -45,30 +45,30 @@ export class RawSocket {
     await Promise.race([drained.promise, this.closed]);
   }
 
-  /** Says that no more comes, and still hears what is answered. */
+  /** Half-closes the connection. Responses are still received. */
   end(): void {
     this.#socket.end();
   }
 
-  /** Leaves nothing behind, on either side. */
+  /** Resets the connection, which leaves no TIME_WAIT state on either side. */
   reset(): void {
     this.#socket.resetAndDestroy();
   }
 }
 
-/** Opens as many as the server takes, `count` at most. */
+/** Tries to open `count` connections, and returns those that the server accepted. */
 export async function openSockets(
-  place: Place,
+  endpoint: Endpoint,
   count: number,
-  shape?: SocketShape,
+  options?: SocketOptions,
 ): Promise<RawSocket[]> {
   const opened = await Promise.all(
-    Array.from({ length: count }, () => RawSocket.open(place, shape)),
+    Array.from({ length: count }, () => RawSocket.open(endpoint, options)),
   );
   return opened.filter((socket) => socket !== null);
 }
 
-/** What an attack reports of connections that it meant to keep. */
+/** Describes how many of the connections are still open. */
 export function stillOpen(sockets: readonly RawSocket[]): string {
   return `${sockets.filter(({ isOpen }) => isOpen).length} of ${sockets.length} still open`;
 }

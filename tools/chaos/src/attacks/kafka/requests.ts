@@ -1,7 +1,7 @@
 import { apis, encodeRequest } from "@sordini/wire";
 import type { Target } from "../attack.ts";
 
-// Sound requests of Kafka's protocol, for attacks that need them in numbers.
+// Builds the valid Kafka requests that the attacks send.
 
 type Api = Parameters<typeof encodeRequest>[0];
 
@@ -10,42 +10,42 @@ function encode<A extends Api>(
   apiVersion: number,
   request: Parameters<typeof encodeRequest<A>>[2],
 ): Buffer {
-  const header = { apiVersion, correlationId: 1, clientId: "stranger" };
+  const header = { apiVersion, correlationId: 1, clientId: "attacker" };
   return Buffer.concat(encodeRequest(api, header, request));
 }
 
 export const apiVersionsRequest = encode(apis.apiVersions, 0, {});
 
-/** Null: all topics. */
+/** Builds a Metadata request for `names`, or for all topics if `names` is null. */
 export function metadataRequest(names: readonly string[] | null): Buffer {
   const topics = names?.map((name) => ({ name })) ?? null;
   return encode(apis.metadata, 5, { topics, allowAutoTopicCreation: true });
 }
 
-/** The same record bytes for each partition that the target leads. */
+/** Builds a Produce request with the same records for each partition that the target leads. */
 export function kafkaProduceRequest({ topic, partitions }: Target, records: Uint8Array): Buffer {
   const partitionData = partitions.map((index) => ({ index, records }));
   const topicData = [{ name: topic, partitionData }];
   return encode(apis.produce, 8, { acks: -1, timeoutMs: 5_000, topicData });
 }
 
-export interface FetchShape {
+export interface FetchOptions {
   readonly maxWaitMs: number;
-  /** Of its session: 0 begins one, -1 does without. */
+  /** The fetch session epoch: 0 creates a session, and -1 fetches without one. */
   readonly sessionEpoch: number;
   readonly minBytes?: number;
 }
 
-/** From the start of each partition that the target leads. */
-export function fetchRequest({ topic, partitions }: Target, shape: FetchShape): Buffer {
-  const asked = partitions.map((partition) => ({
-    ...{ partition, fetchOffset: 0, partitionMaxBytes: 1 << 20 },
+/** Builds a Fetch request from the start of each partition that the target leads. */
+export function fetchRequest({ topic, partitions }: Target, options: FetchOptions): Buffer {
+  const requested = partitions.map((partition) => ({
+     partition, fetchOffset: 0, partitionMaxBytes: 1 << 20,
   }));
-  const topics = [{ topic, partitions: asked }];
-  return encode(apis.fetch, 11, { minBytes: 1, sessionId: 0, ...shape, topics, rackId: "" });
+  const topics = [{ topic, partitions: requested }];
+  return encode(apis.fetch, 11, { minBytes: 1, sessionId: 0, ...options, topics, rackId: "" });
 }
 
-/** The length that stands before a request, whatever follows. */
+/** Builds the 4-byte size prefix of a request. */
 export function lengthOf(bytes: number): Buffer {
   const head = Buffer.alloc(4);
   head.writeInt32BE(bytes);

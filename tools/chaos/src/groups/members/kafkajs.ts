@@ -1,7 +1,7 @@
 // A member of a classic group, with eager rebalances and automatic commits.
 
 import { Kafka, type LogEntry, logLevel } from "kafkajs";
-import { options, report, untilDismissed } from "./program.ts";
+import { options, report, untilAskedToLeave } from "./program.ts";
 
 const { topic } = options;
 let generation = -1;
@@ -39,11 +39,11 @@ consumer.on(consumer.events.CRASH, ({ payload }) => {
   if (!payload.restart) void run();
 });
 
-const dismissed = untilDismissed();
+const askedToLeave = untilAskedToLeave();
 await consumer.connect();
 await consumer.subscribe({ topics: [topic], fromBeginning: true });
 await run();
-await dismissed;
+await askedToLeave;
 await consumer.disconnect();
 // After a broker restart, kafkajs may leak a handle that would keep the process alive.
 process.stdout.write("", () => process.exit(0));

@@ -16,7 +16,7 @@ export function report(what: MemberReport): void {
 /**
  * Resolves when stdin closes, which means that the parent wants the member to leave or has died.
  */
-export async function untilDismissed(): Promise<void> {
+export async function untilAskedToLeave(): Promise<void> {
   await finished(process.stdin.resume());
   // If the parent has died, the cluster may be gone too, and leaving could hang.
   setTimeout(() => {
