@@ -2,7 +2,7 @@ import type { Client } from "@sordini/client";
 import type { Cluster } from "@sordini/testing";
 import { flightsTopic } from "./flights.ts";
 import { Group } from "./groups/group.ts";
-import { type GroupVerdict, checkGroup } from "./groups/judges.ts";
+import { type GroupVerdict, checkGroup } from "./groups/checkers.ts";
 import { findCoordinator } from "./groups/offsets-log.ts";
 import { type LiveView, progressBar } from "./live-view.ts";
 

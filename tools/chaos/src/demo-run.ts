@@ -6,7 +6,7 @@ import { ClusterView } from "./cluster-view.ts";
 import { type DemoGroupReport, runGroupDemo } from "./demo-group.ts";
 import { DemoScreen } from "./demo-screen.ts";
 import { nodeNames } from "./faults/victims.ts";
-import type { Metrics } from "./figures.ts";
+import type { Metrics } from "./metrics.ts";
 import { FlightProducer, indexHeader, type Share } from "./flight-producer.ts";
 import { type Flight, flightsTopic, isFlight, loadFlights } from "./flights.ts";
 import { openKafkaJs } from "./generators/kafkajs.ts";

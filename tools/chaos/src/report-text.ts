@@ -1,5 +1,5 @@
 import type { Verdict } from "@sordini/sim";
-import type { Metrics } from "./figures.ts";
+import type { Metrics } from "./metrics.ts";
 import type { LoadOutcome } from "./load-run.ts";
 
 /** The fields that the reports of all runs share. */

@@ -1,6 +1,6 @@
 import { checkHistory } from "@sordini/sim";
 import { expect, test } from "vitest";
-import { percentile } from "../src/figures.ts";
+import { percentile } from "../src/metrics.ts";
 import type { Kill } from "../src/nemesis.ts";
 import { type ChaosOutcome, describeReport, reportOf } from "../src/report.ts";
 

@@ -7,7 +7,7 @@ import { promisify } from "node:util";
 import { type Admin, Client, type NewTopic, SordiniError } from "@sordini/client";
 import { type Cluster, createCluster, type NodeProcess } from "@sordini/testing";
 import { ClusterView } from "../cluster-view.ts";
-import { percentile } from "../figures.ts";
+import { percentile } from "../metrics.ts";
 import { closeOnInterrupt } from "../interruption.ts";
 import { errorMessageOf } from "../waiting.ts";
 import type { Attack, Target } from "./attack.ts";
@@ -158,7 +158,7 @@ function controllerPort(cluster: Cluster, nodeId: number): number {
   return Number(found?.[1]);
 }
 
-const attackerProgram = fileURLToPath(new URL("./strike.ts", import.meta.url));
+const attackerProgram = fileURLToPath(new URL("./attacker.ts", import.meta.url));
 /** The extra time that the attacker gets for opening and closing its connections. */
 const attackerGraceMs = 20_000;
 

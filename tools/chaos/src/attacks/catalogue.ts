@@ -1,10 +1,10 @@
 import type { Attack } from "./attack.ts";
 import { batchAttacks } from "./batches.ts";
-import { connectionAttacks } from "./kafka/crowds.ts";
+import { connectionAttacks } from "./kafka/connections.ts";
 import { floodAttacks } from "./kafka/floods.ts";
-import { malformedAttacks } from "./kafka/nonsense.ts";
+import { malformedAttacks } from "./kafka/malformed.ts";
 import { messageAttacks } from "./messages.ts";
-import { forgeryAttacks } from "./strangers.ts";
+import { forgeryAttacks } from "./forgeries.ts";
 import { streamAttacks } from "./streams.ts";
 
 /** All attacks, in the order in which they run. */

@@ -3,7 +3,7 @@ import type { Direction } from "../network/network.ts";
 import type { FaultKind, FaultContext } from "./fault.ts";
 import { FaultMissed, waitForEffect } from "./fault.ts";
 import { affectedBy, pickVictim } from "./victims.ts";
-import { allDirections, type ChosenDirections } from "./ways.ts";
+import { allDirections, type ChosenDirections } from "./directions.ts";
 
 const shapes = ["isolated", "outbound", "inbound", "pair", "one way", "all links"] as const;
 

@@ -1,6 +1,6 @@
 import type { FaultKind } from "./fault.ts";
 import { FaultMissed, waitForEffect } from "./fault.ts";
-import { pickDirections } from "./ways.ts";
+import { pickDirections } from "./directions.ts";
 
 const pauseMs = { min: 50, max: 1000 } as const;
 

@@ -2,7 +2,7 @@ import type { Chance } from "@sordini/sim";
 import type { LinkConditions } from "../network/link.ts";
 import type { FaultKind } from "./fault.ts";
 import { FaultMissed, waitForEffect } from "./fault.ts";
-import { pickDirections } from "./ways.ts";
+import { pickDirections } from "./directions.ts";
 
 export interface SlowLinks {
   readonly name: string;

@@ -1,6 +1,6 @@
 import { describeRun, type LoadReport, type Row } from "../report-text.ts";
 import type { GroupHistory } from "./events.ts";
-import { type GroupVerdict, checkGroup } from "./judges.ts";
+import { type GroupVerdict, checkGroup } from "./checkers.ts";
 import { consumerProtocolTimes, memberTimes } from "./members/options.ts";
 import { type Timings, timingsOf } from "./timings.ts";
 

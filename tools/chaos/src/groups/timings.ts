@@ -1,7 +1,7 @@
 // Measures the cost of membership changes. Steps that kill a broker are excluded, because their
 // duration is dominated by the failover.
 
-import { percentile } from "../figures.ts";
+import { percentile } from "../metrics.ts";
 import type { GroupHistory, MemberEvent, Step } from "./events.ts";
 import { Owners } from "./owners.ts";
 

@@ -1,4 +1,4 @@
-import { percentile } from "../figures.ts";
+import { percentile } from "../metrics.ts";
 import type { Delivery } from "../recovery.ts";
 
 /** The statistics of the records that were acknowledged in one second. */

@@ -1,5 +1,5 @@
 import type { Verdict } from "@sordini/sim";
-import { percentile } from "../figures.ts";
+import { percentile } from "../metrics.ts";
 import type { LoadOutcome } from "../load-run.ts";
 import type { TimedOptions } from "../options.ts";
 import {

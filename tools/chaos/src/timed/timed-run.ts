@@ -25,7 +25,7 @@ import { type EpisodeOutcome, EpisodeRunner } from "./episodes.ts";
 import { LeaderWatch } from "./leader-watch.ts";
 import { OffsetWatch } from "./offset-watch.ts";
 import { supportedFaults } from "./requirements.ts";
-import { Environment } from "./scene.ts";
+import { Environment } from "./environment.ts";
 import { type TimedOutcome, type TimedReport, timedReportOf } from "./timed-report.ts";
 
 const partitions = 6;

@@ -7,7 +7,7 @@ import type { NodeProcess } from "@sordini/testing";
 import { emptyHistory } from "../groups/events.ts";
 import { Group } from "../groups/group.ts";
 import { rowsOfVerdict } from "../groups/groups-report.ts";
-import { type GroupVerdict, checkGroup } from "../groups/judges.ts";
+import { type GroupVerdict, checkGroup } from "../groups/checkers.ts";
 import type { LiveView } from "../live-view.ts";
 import { runUnderLoad, type RunContext } from "../load-run.ts";
 import type { UpgradeOptions } from "../options.ts";

@@ -6,7 +6,7 @@ import { beforeAll, describe, expect, test } from "vitest";
 import { ClusterView } from "../../src/cluster-view.ts";
 import { ComposeProject } from "./compose-project.ts";
 import { buildImage, docker, hasEngineFor, imageName, inspect, root } from "./engine.ts";
-import { underCheckedLoad } from "./judged-load.ts";
+import { underCheckedLoad } from "./checked-load.ts";
 
 // Tests the compose files in real containers under load and faults (`npm run chaos:docker`).
 

@@ -3,7 +3,7 @@ import { type AddressInfo, connect, createServer, type Server, type Socket } fro
 import { freePorts } from "@sordini/testing";
 import { afterEach, expect, test } from "vitest";
 import { Link, type LinkConditions } from "../../src/network/link.ts";
-import { TcpProxy } from "../../src/network/proxy-door.ts";
+import { TcpProxy } from "../../src/network/tcp-proxy.ts";
 
 /** An echo server behind a proxy whose two links the test controls. */
 class Environment {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { checkGroup } from "../../src/groups/judges.ts";
+import { checkGroup } from "../../src/groups/checkers.ts";
 import { historyOf } from "./history-of.ts";
 
 const readTwo = "log ends 2; a assigned 0 1; a processed 0 0 1";
