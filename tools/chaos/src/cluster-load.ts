@@ -76,7 +76,7 @@ export class ClusterLoad implements AsyncDisposable {
     this.#lastTickMs = clock.now();
     this.#timer = setInterval(() => this.#tick(), tickMs);
     const waitedMs = await first.within(firstRecordMsMax);
-    this.forget(first);
+    this.stopTracking(first);
     if (waitedMs !== null) return first.sinceMs + waitedMs;
     const reason = this.#lastFailure === "" ? "" : `: ${this.#lastFailure}`;
     throw new Error(`No record was acknowledged within ${firstRecordMsMax} ms${reason}`);
@@ -105,7 +105,7 @@ export class ClusterLoad implements AsyncDisposable {
   }
 
   /** Stops reporting deliveries to `recovery`. */
-  forget(recovery: Recovery): void {
+  stopTracking(recovery: Recovery): void {
     this.#recoveries.delete(recovery);
   }
 
@@ -135,8 +135,7 @@ export class ClusterLoad implements AsyncDisposable {
     });
     if (!isAccepted) return this.#block(generator);
     this.#sent++;
-    const once = generator.mayDuplicate !== true;
-    history.write({ kind: "sent", atMs: sentAtMs, name, producer: index, once });
+    history.write({ kind: "sent", atMs: sentAtMs, name, producer: index, once: true });
   }
 
   #block(generator: Generator): void {

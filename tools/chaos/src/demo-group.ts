@@ -32,8 +32,11 @@ const redrawMs = 100;
 export async function runGroupDemo(parts: DemoGroupParts): Promise<DemoGroupReport> {
   const { cluster, client, view, partitions, total } = parts;
   await using group = new Group(client, {
-     bootstrap: cluster.bootstrap, topic: flightsTopic.name, group: "demo",
-     partitions, recordsPerSecondMax,
+    bootstrap: cluster.bootstrap,
+    topic: flightsTopic.name,
+    group: "demo",
+    partitions,
+    recordsPerSecondMax,
   });
   const lines = () => [
     "",
@@ -70,7 +73,9 @@ async function injectFaults(group: Group, { cluster, client, view, total }: Demo
 
   await untilShare(0.6);
   const node = cluster.node(await findCoordinator(client));
-  view.log(`  kill -9 node ${node.nodeId}, the group coordinator, after ${group.processed} flights`);
+  view.log(
+    `  kill -9 node ${node.nodeId}, the group coordinator, after ${group.processed} flights`,
+  );
   const failover = { kind: "broker", lineup: "sordini", victim: null } as const;
   await group.step(failover, () => node.kill().then(() => group.finish()));
   return takeoverMs;

@@ -67,7 +67,10 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
   try {
     for (const [index, sender] of senders.entries()) {
       const generator = sender.open({
-         bootstrap: cluster.bootstrap, clientId: "demo", topic: name, partitions,
+        bootstrap: cluster.bootstrap,
+        clientId: "demo",
+        topic: name,
+        partitions,
       });
       const share = shareOf(index, flights.length);
       const producer = new FlightProducer({ generator, flights, share, flightsPerSecond, clock });
@@ -87,10 +90,19 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
   const group = await runGroupDemo({ cluster, client, view, partitions, total: flights.length });
   const times = failovers.map(({ ms }) => ms);
   return {
-     acknowledged, read, lost, reordered, duplicated, kills: failovers.length,
-     startMs: Math.round(producers[0]?.firstAcknowledgedMs ?? 0), failovers,
-     failoverP50Ms: Math.min(...times), failoverP99Ms: Math.max(...times),
-     flights: flights.length, different: different.length, group,
+    acknowledged,
+    read,
+    lost,
+    reordered,
+    duplicated,
+    kills: failovers.length,
+    startMs: Math.round(producers[0]?.firstAcknowledgedMs ?? 0),
+    failovers,
+    failoverP50Ms: Math.min(...times),
+    failoverP99Ms: Math.max(...times),
+    flights: flights.length,
+    different: different.length,
+    group,
     violations: [
       ...producers.flatMap(({ failures }) => failures),
       ...verdict.violations.map(({ checker, text }) => `${checker}: ${text}`),
@@ -114,7 +126,10 @@ interface DemoContext {
 }
 
 /** Produces one share of the flights and kills a leader halfway. Returns the failover in ms. */
-async function produceThroughKill(context: DemoContext, { client }: { client: string }): Promise<number> {
+async function produceThroughKill(
+  context: DemoContext,
+  { client }: { client: string },
+): Promise<number> {
   const { producer, view } = context;
   view.log(`\nProducing ${producer.total} flights with ${client} (acks=all)`);
   const sending = producer.sendAll();
@@ -150,9 +165,7 @@ async function killLeader({ cluster, clusterView, producer, view, clock }: DemoC
   await sleep(downMs);
   const startedMs = clock.now();
   await node.start();
-  view.log(
-    `  Node ${node.nodeId} restarted in ${Math.round(clock.now() - startedMs)} ms`,
-  );
+  view.log(`  Node ${node.nodeId} restarted in ${Math.round(clock.now() - startedMs)} ms`);
   return Math.round(failoverMs);
 }
 

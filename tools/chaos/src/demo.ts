@@ -71,6 +71,8 @@ function describe(report: DemoReport): string {
       ? "Passed: every flight was stored exactly once, unchanged and in order, and was consumed."
       : "Failed: these guarantees were violated:",
     ...violations.slice(0, violationsShownMax).map((text) => `  ${text}`),
-    ...(violations.length > violationsShownMax ? [`  and ${violations.length - violationsShownMax} more`] : []),
+    ...(violations.length > violationsShownMax
+      ? [`  and ${violations.length - violationsShownMax} more`]
+      : []),
   ].join("\n");
 }

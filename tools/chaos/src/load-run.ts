@@ -121,7 +121,10 @@ async function runScenario(scenario: Scenario<unknown>, run: Run): Promise<LoadO
 
   const chance = new Chance(options.seed);
   const nemesis = new Nemesis({
-     cluster, load, history, clock,
+    cluster,
+    load,
+    history,
+    clock,
     view: new ClusterView(admin, topic),
     chance,
   });

@@ -80,7 +80,7 @@ export class Nemesis {
       this.checkAlive(); // A crash is reported in preference to the timeout that it caused.
       throw error;
     } finally {
-      load.forget(recovery);
+      load.stopTracking(recovery);
     }
   }
 

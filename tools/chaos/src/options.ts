@@ -53,7 +53,11 @@ export type ChaosCommand = (
   | { readonly mode: "timed"; readonly options: TimedOptions }
 ) & { readonly json: boolean; readonly help: boolean };
 
-export const help = `Injects faults into a real cluster under load, and checks that no record is lost.
+const faultLines = faultKinds.map(
+  ({ name, description }) => `                    ${name.padEnd(16)} ${description}`,
+);
+
+export const help = `Injects faults into a real cluster under load, and checks for data loss.
 
 Usage: npm run chaos -- --minutes M [--faults LIST] [options]
        npm run chaos -- --kills N [--target ROLE] [options]
@@ -63,7 +67,7 @@ Usage: npm run chaos -- --minutes M [--faults LIST] [options]
 Timed run with overlapping faults:
   --minutes M       Duration in minutes; fractions are allowed
   --faults LIST     Comma-separated faults, "all" or "none" (default: kill,pause,partition)
-${faultKinds.map(({ name, what }) => `                    ${name.padEnd(16)} ${what}`).join("\n")}
+${faultLines.join("\n")}
   --report FILE     Where to write the HTML report (default: the run's directory)
 
 One kill at a time, with full recovery after each:

@@ -34,7 +34,13 @@ export function reportOf(outcome: ChaosOutcome, verdict: Verdict): ChaosReport {
   const failovers = kills.map(({ failoverMs }) => failoverMs);
   const rejoins = kills.map(({ rejoinMs }) => rejoinMs);
   return {
-     acknowledged, read, lost, reordered, duplicated, kills: kills.length, startMs,
+    acknowledged,
+    read,
+    lost,
+    reordered,
+    duplicated,
+    kills: kills.length,
+    startMs,
     failoverP50Ms: percentile(failovers, 0.5),
     failoverP99Ms: percentile(failovers, 0.99),
     rejoinP50Ms: percentile(rejoins, 0.5),
@@ -42,7 +48,11 @@ export function reportOf(outcome: ChaosOutcome, verdict: Verdict): ChaosReport {
     target: options.target,
     seed: options.seed,
     durability: options.durability,
-     sent, failed, tailRestarts, durationMs, historyPath,
+    sent,
+    failed,
+    tailRestarts,
+    durationMs,
+    historyPath,
     violations: [...violationsOfRun(outcome), ...violationsOfHistory(verdict)],
   };
 }

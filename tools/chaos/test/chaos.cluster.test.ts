@@ -15,13 +15,24 @@ test.each<Pick<ChaosOptions, "client" | "target">>([
   async ({ client, target }) => {
     const report = await runChaos(
       {
-         client, kills: 1, target, recordsPerSecond: 500, seed: 1, durability: "fsync",
+        client,
+        kills: 1,
+        target,
+        recordsPerSecond: 500,
+        seed: 1,
+        durability: "fsync",
         historyPath: null,
       },
       silent,
     );
     expect(report).toMatchObject({
-       violations: [], lost: 0, reordered: 0, duplicated: 0, failed: 0, kills: 1, target,
+      violations: [],
+      lost: 0,
+      reordered: 0,
+      duplicated: 0,
+      failed: 0,
+      kills: 1,
+      target,
     });
     expect(report.acknowledged).toBe(report.sent);
     expect(report.read).toBe(report.sent);

@@ -45,7 +45,8 @@ class Callers {
     for (;;) {
       const response = await post(service, body);
       if (response.status === 202) break;
-      if (response.status !== 503) throw new Error(`Unexpected response ${JSON.stringify(response)}`);
+      if (response.status !== 503)
+        throw new Error(`Unexpected response ${JSON.stringify(response)}`);
       this.refused++;
     }
     this.taken++;
@@ -78,7 +79,9 @@ test("every accepted flight is counted although a broker and the worker are kill
   const [topic] = await admin.describeTopics(["flights"]);
   const leader = cluster.node(topic?.partitions[0]?.leader ?? 1);
   await Promise.all([leader.kill(), worker.kill()]);
-  expect(sending.taken, "the kill must happen before all flights are sent").toBeLessThan(flightCount);
+  expect(sending.taken, "the kill must happen before all flights are sent").toBeLessThan(
+    flightCount,
+  );
   worker = await ExampleProcess.start("worker", environment);
   await sent;
   await leader.start();

@@ -20,7 +20,9 @@ test("a history that spans several blocks is written and checked completely", as
   history.close();
   expect(readFileSync(history.path, "utf8").split("\n")).toHaveLength(3 * records + 1);
   expect(await checkHistoryFile(history.path)).toMatchObject({
-     acknowledged: records, read: records - 1, lost: 1,
+    acknowledged: records,
+    read: records - 1,
+    lost: 1,
     violations: [{ text: "record 17 was acknowledged at 0/17 and was never read" }],
   });
 });

@@ -9,15 +9,17 @@ function parse(line: string) {
 
 test("without arguments, the run kills one node at a time", () => {
   expect(parse("")).toMatchObject({
-     mode: "kills", json: false, help: false,
+    mode: "kills",
+    json: false,
+    help: false,
     options: {
-      
-        kills: 10,
-        target: "random",
-        recordsPerSecond: 1000,
-        durability: "fsync",
-        client: "sordini",
-       historyPath: null, seed: expect.any(Number),
+      kills: 10,
+      target: "random",
+      recordsPerSecond: 1000,
+      durability: "fsync",
+      client: "sordini",
+      historyPath: null,
+      seed: expect.any(Number),
     },
   });
 });
@@ -25,15 +27,16 @@ test("without arguments, the run kills one node at a time", () => {
 test("every option of a kill run is parsed", () => {
   const line = "--kills 3 --target all --rate 50 --seed 0 --page-cache --history h.jsonl --json";
   expect(parse(line)).toEqual({
-     mode: "kills", json: true, help: false,
+    mode: "kills",
+    json: true,
+    help: false,
     options: {
-      
-        kills: 3,
-        target: "all",
-        recordsPerSecond: 50,
-        seed: 0,
-        durability: "page-cache",
-        client: "sordini",
+      kills: 3,
+      target: "all",
+      recordsPerSecond: 50,
+      seed: 0,
+      durability: "page-cache",
+      client: "sordini",
       historyPath: "h.jsonl",
     },
   });
@@ -43,8 +46,13 @@ test("--minutes selects a timed run with the default faults", () => {
   expect(parse("--minutes 20")).toMatchObject({
     mode: "timed",
     options: {
-       minutes: 20, faults: ["kill", "pause", "partition"], recordsPerSecond: 1000,
-       durability: "fsync", client: "sordini", historyPath: null, reportPath: null,
+      minutes: 20,
+      faults: ["kill", "pause", "partition"],
+      recordsPerSecond: 1000,
+      durability: "fsync",
+      client: "sordini",
+      historyPath: null,
+      reportPath: null,
     },
   });
 });

@@ -5,22 +5,33 @@ import type { Kill } from "../src/nemesis.ts";
 import { type ChaosOutcome, describeReport, reportOf } from "../src/report.ts";
 
 const kill: Kill = {
-   nodeIds: [1], affected: [0], acknowledgedBefore: 5, failoverMs: 120.4, rejoinMs: 400,
+  nodeIds: [1],
+  affected: [0],
+  acknowledgedBefore: 5,
+  failoverMs: 120.4,
+  rejoinMs: 400,
 };
 
 const goodRun: ChaosOutcome = {
   options: {
-    
-      kills: 1,
-      target: "controller",
-      recordsPerSecond: 10,
-      seed: 1,
-      durability: "fsync",
-      client: "sordini",
+    kills: 1,
+    target: "controller",
+    recordsPerSecond: 10,
+    seed: 1,
+    durability: "fsync",
+    client: "sordini",
     historyPath: null,
   },
-   kills: [kill], startMs: 300, durationMs: 9, sent: 1, failed: 0, lastFailure: "",
-   tailRestarts: 0, historyPath: "h.jsonl", abortError: null, readError: null,
+  kills: [kill],
+  startMs: 300,
+  durationMs: 9,
+  sent: 1,
+  failed: 0,
+  lastFailure: "",
+  tailRestarts: 0,
+  historyPath: "h.jsonl",
+  abortError: null,
+  readError: null,
 };
 
 const goodHistory = checkHistory([
@@ -36,8 +47,16 @@ function violations(changes: Partial<ChaosOutcome>): readonly string[] {
 test("a successful run has no violations", () => {
   const report = reportOf(goodRun, goodHistory);
   expect(report).toMatchObject({
-     acknowledged: 1, read: 1, lost: 0, reordered: 0, duplicated: 0, kills: 1,
-     startMs: 300, failoverP50Ms: 120, failoverP99Ms: 120, violations: [],
+    acknowledged: 1,
+    read: 1,
+    lost: 0,
+    reordered: 0,
+    duplicated: 0,
+    kills: 1,
+    startMs: 300,
+    failoverP50Ms: 120,
+    failoverP99Ms: 120,
+    violations: [],
   });
   expect(describeReport(report)).toContain("All checks passed.");
 });
@@ -65,9 +84,7 @@ test.each<[string, Partial<ChaosOutcome>, string]>([
 });
 
 test("a history without acknowledgements is a violation", () => {
-  expect(reportOf(goodRun, checkHistory([])).violations).toEqual([
-    "no record was acknowledged",
-  ]);
+  expect(reportOf(goodRun, checkHistory([])).violations).toEqual(["no record was acknowledged"]);
 });
 
 test("percentiles use the nearest rank", () => {

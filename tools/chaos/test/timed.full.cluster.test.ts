@@ -6,16 +6,27 @@ import { hasProcfs } from "../src/timed/requirements.ts";
 
 const silent = new LiveView({ write: () => undefined });
 const options: TimedOptions = {
-   minutes: 0.4, faults: ["kill", "pause", "partition"], recordsPerSecond: 300, seed: 11,
-   durability: "fsync", client: "sordini", historyPath: null, reportPath: null,
+  minutes: 0.4,
+  faults: ["kill", "pause", "partition"],
+  recordsPerSecond: 300,
+  seed: 11,
+  durability: "fsync",
+  client: "sordini",
+  historyPath: null,
+  reportPath: null,
 };
 
 // This test injects kills, pauses and partitions for half a minute, alone and combined.
 test.skipIf(!hasProcfs())("overlapping kills, pauses and partitions lose no record", async () => {
   const report = await runTimed(options, silent);
   expect(report).toMatchObject({
-     violations: [], lost: 0, reordered: 0, failed: 0, skipped: [],
-     comparedPartitions: 6, falseFailovers: expect.any(Number),
+    violations: [],
+    lost: 0,
+    reordered: 0,
+    failed: 0,
+    skipped: [],
+    comparedPartitions: 6,
+    falseFailovers: expect.any(Number),
   });
   expect(Object.keys(report.faults)).toEqual(["kill", "partition", "pause"]);
   expect(report.read).toBe(report.sent);

@@ -71,7 +71,10 @@ export async function runAttack(attack: Attack, attackMs: number): Promise<Attac
     await takeTickStats(node);
     const loggedBefore = logged(cluster, node);
     const watch = new NodeWatch(pid);
-    const attackResult = await runAttacker(attack.name, { ...target, endsAtMs: Date.now() + attackMs });
+    const attackResult = await runAttacker(attack.name, {
+      ...target,
+      endsAtMs: Date.now() + attackMs,
+    });
     const during = p99Of(good.take());
     const usage = watch.stop();
     const now = logged(cluster, node);
@@ -79,7 +82,11 @@ export async function runAttack(attack: Attack, attackMs: number): Promise<Attac
     const hasDied = node.pid !== pid;
     const end = await checkRecovery(cluster, { node, good });
     return {
-       name: attack.name, before, during, hasDied, ticks,
+      name: attack.name,
+      before,
+      during,
+      hasDied,
+      ticks,
       ...attackResult,
       ...usage,
       brokenSessions: now.brokenSessions - loggedBefore.brokenSessions,
@@ -125,7 +132,10 @@ async function prepare(cluster: Cluster, attack: Attack) {
   const target: Omit<Target, "endsAtMs"> = {
     client: { host: broker?.host ?? "", port: broker?.port ?? 0 },
     controller: { host: "127.0.0.1", port: controllerPort(cluster, nodeId) },
-     nodeId, clusterId, topic: attackedTopic, topicId: attacked?.topicId ?? "",
+    nodeId,
+    clusterId,
+    topic: attackedTopic,
+    topicId: attacked?.topicId ?? "",
     partitions: numbers,
   };
   return { target, node: cluster.node(nodeId) };

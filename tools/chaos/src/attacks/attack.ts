@@ -18,7 +18,7 @@ export interface Target {
 export interface Attack {
   readonly name: string;
   /** A description of what the attacker does. */
-  readonly what: string;
+  readonly description: string;
   /** The number of partitions of the attacked topic. Defaults to 6. */
   readonly partitions?: number;
   /** The replication factor of the attacked topic. Defaults to 3. */

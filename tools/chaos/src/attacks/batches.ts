@@ -13,7 +13,8 @@ const emptyFrame = Buffer.from("28b52ffd2000010000", "hex");
 
 export const tinyFrames: Attack = {
   name: "tiny-frames",
-  what: "16 KiB zstd batches, each with one frame that holds a record and 1,800 empty frames",
+  description:
+    "16 KiB zstd batches, each with one frame that holds a record and 1,800 empty frames",
   goodValueBytes: 48 << 10,
   run: (target) => {
     const frames = Buffer.concat(Array.from({ length: 1800 }, () => emptyFrame));
@@ -24,7 +25,7 @@ export const tinyFrames: Attack = {
 
 export const decompressionBombs: Attack = {
   name: "decompression-bombs",
-  what: "30 connections send 2 kB zstd batches that decompress to 64 MiB",
+  description: "30 connections send 2 kB zstd batches that decompress to 64 MiB",
   goodValueBytes: 48 << 10,
   run: (target) => {
     const value = Buffer.alloc(64 * mebibyte - 1024);
@@ -46,7 +47,11 @@ function zstdBatch(value: Uint8Array | string, compress: (bytes: Uint8Array) => 
 /** Sends produce requests on every connection, each as soon as the previous one has a response. */
 async function produceEach(
   target: Target,
-  options: { readonly batch: Uint8Array; readonly connections: number; readonly perRequest: number },
+  options: {
+    readonly batch: Uint8Array;
+    readonly connections: number;
+    readonly perRequest: number;
+  },
 ): Promise<string> {
   const connections = await openConnections(target.client, options.connections);
   const batches = Buffer.concat(Array.from({ length: options.perRequest }, () => options.batch));
@@ -62,8 +67,8 @@ async function produceEach(
     }
   };
   await Promise.all(connections.map(pump));
-  const what = `${options.perRequest} batches of ${options.batch.length} bytes`;
-  return `${sent} requests of ${what}, ${responded} responses`;
+  const description = `${options.perRequest} batches of ${options.batch.length} bytes`;
+  return `${sent} requests of ${description}, ${responded} responses`;
 }
 
 export const batchAttacks: readonly Attack[] = [tinyFrames, decompressionBombs];

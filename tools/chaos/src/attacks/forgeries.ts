@@ -13,7 +13,7 @@ const mebibyte = 1 << 20;
 
 export const producerIds: Attack = {
   name: "producer-ids",
-  what: "batches with 100,000 invented producer ids on each partition",
+  description: "batches with 100,000 invented producer ids on each partition",
   run: async (target) => {
     const [connection] = await openConnections(target.client, 1);
     if (connection === undefined) return "refused";
@@ -35,13 +35,13 @@ export const producerIds: Attack = {
       await sleep(5);
     }
     await sleep(Math.min(3000, leftMs(target)));
-    return `${sent} ids; the stream ${call.isOpen ? "is open" : `ended with ${call.status}`}`over: ${call.status}`}`;
+    return `${sent} ids; the stream ${call.isOpen ? "is open" : `ended with ${call.status}`}`;
   },
 };
 
 export const idleConnections: Attack = {
   name: "idle-connections",
-  what: "1,100 idle connections to a node that is limited to 1,024 file descriptors",
+  description: "1,100 idle connections to a node that is limited to 1,024 file descriptors",
   descriptorsMax: 1024,
   run: async (target) => {
     const sockets = Array.from({ length: 1100 }, () => idleSocket(target.client));
@@ -60,7 +60,7 @@ function idleSocket({ host, port }: Endpoint): Socket {
 
 export const garbageRaft: Attack = {
   name: "garbage-raft",
-  what: "a controller handshake followed by invalid Raft messages",
+  description: "a controller handshake followed by invalid Raft messages",
   run: async (target) => {
     const statuses: (string | null)[] = [];
     for (const fromNodeId of [1, 2, 3, 77]) {
@@ -84,7 +84,7 @@ export const garbageRaft: Attack = {
 
 export const forgedHello: Attack = {
   name: "forged-hello",
-  what: "a fake follower on the client port claims a higher broker epoch and a complete log",
+  description: "a fake follower on the client port claims a higher broker epoch and a complete log",
   run: async (target) => {
     const statuses: (string | null)[] = [];
     for (const followerId of [1, 2, 3].filter((nodeId) => nodeId !== target.nodeId)) {
@@ -110,7 +110,7 @@ export const forgedHello: Attack = {
 
 export const rapidReset: Attack = {
   name: "rapid-reset",
-  what: "streams are opened and immediately reset, as fast as possible",
+  description: "streams are opened and immediately reset, as fast as possible",
   run: async (target) => {
     let [tried, connections] = [0, 0];
     while (!isOver(target) && tried < 200_000) {
@@ -134,7 +134,7 @@ export const rapidReset: Attack = {
 
 export const bigHeaders: Attack = {
   name: "big-headers",
-  what: "100 calls per connection, each with 48 kB of headers",
+  description: "100 calls per connection, each with 48 kB of headers",
   run: async (target) => {
     const connections = await openConnections(target.client, 20);
     const headers = Object.fromEntries(
@@ -151,7 +151,7 @@ export const bigHeaders: Attack = {
 /** The baseline: the cost of merely sharing the machine with an attacker. */
 export const busyNeighbour: Attack = {
   name: "busy-neighbour",
-  what: "a process keeps one core busy and never contacts the cluster",
+  description: "a process keeps one core busy and never contacts the cluster",
   run: (target) => {
     let sum = 0;
     while (!isOver(target)) sum += crc32c(Buffer.alloc(mebibyte));

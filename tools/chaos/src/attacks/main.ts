@@ -28,7 +28,8 @@ async function main(): Promise<number> {
   });
   if (values.help) return print(help);
   const names = values.only?.split(",") ?? attacks.map(({ name }) => name);
-  if (values.list) return print(attacks.map(({ name, what }) => `${name}: ${what}\n`).join(""));
+  if (values.list)
+    return print(attacks.map(({ name, description }) => `${name}: ${description}\n`).join(""));
   const results: AttackResult[] = [];
   for (const name of names) {
     const attack = attacks.find((each) => each.name === name);
@@ -36,7 +37,7 @@ async function main(): Promise<number> {
       process.stderr.write(`Unknown attack "${name}"; use --list to see all attacks\n`);
       return 2;
     }
-    print(`${name}: ${attack.what}\n`);
+    print(`${name}: ${attack.description}\n`);
     const result = await runAttack(attack, Number(values.seconds) * 1000);
     results.push(result);
     print(`  ${result.outcome}${result.error === null ? "" : `; ${result.error}`}\n`);

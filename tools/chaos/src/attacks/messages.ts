@@ -9,10 +9,10 @@ import { frame, frameHead, openConnections, type RawCall } from "./raw-client.ts
 
 const mebibyte = 1 << 20;
 
-function emptyNames(name: string, bytes: number, what: string): Attack {
+function emptyNames(name: string, bytes: number, description: string): Attack {
   return {
     name,
-    what,
+    description,
     run: (target) => {
       const paths = [{ path: methods.getMetadata, message: emptyFields(1, bytes / 2) }];
       return callEach(target, paths);
@@ -22,7 +22,7 @@ function emptyNames(name: string, bytes: number, what: string): Attack {
 
 export const otherNames: Attack = {
   name: "other-names",
-  what: "seven other methods, each called with 1 MiB of empty elements",
+  description: "seven other methods, each called with 1 MiB of empty elements",
   run: (target) => {
     const paths = [
       methods.listOffsets,
@@ -60,7 +60,7 @@ async function callEach(
 
 export const timestampLookups: Attack = {
   name: "timestamp-lookups",
-  what: "9 kB ListOffsets requests with 150 lookups of the largest timestamp",
+  description: "9 kB ListOffsets requests with 150 lookups of the largest timestamp",
   values: { count: 24, bytes: 8 * mebibyte },
   run: async (target) => {
     const connections = await openConnections(target.client, 4);
@@ -86,7 +86,7 @@ export const timestampLookups: Attack = {
 
 export const halfMessages: Attack = {
   name: "half-messages",
-  what: "one connection starts 50 messages of 60 MiB and never finishes them",
+  description: "one connection starts 50 messages of 60 MiB and never finishes them",
   run: async (target) => {
     const [connection] = await openConnections(target.client, 1);
     if (connection === undefined) return "refused";
@@ -108,7 +108,7 @@ export const halfMessages: Attack = {
 
 export const gzipRequests: Attack = {
   name: "gzip",
-  what: "40 requests of 64 kB that decompress to 64 MiB",
+  description: "40 requests of 64 kB that decompress to 64 MiB",
   run: async (target) => {
     const [connection] = await openConnections(target.client, 1);
     if (connection === undefined) return "refused";
@@ -127,7 +127,7 @@ export const gzipRequests: Attack = {
 
 export const largeRequests: Attack = {
   name: "large-requests",
-  what: "ten ListOffsets and validate-only CreateTopics requests for 10,000 partitions",
+  description: "ten ListOffsets and validate-only CreateTopics requests for 10,000 partitions",
   run: (target) => {
     const partitions = Array.from({ length: 10_000 }, (_, index) => index);
     const offsets = listOffsetsRequest(target, partitions, -1);

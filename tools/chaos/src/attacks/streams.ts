@@ -10,12 +10,14 @@ const noBytes = new Uint8Array(0);
 
 export const parkedFetches: Attack = {
   name: "parked-fetches",
-  what: "70 connections with 65,536 consume streams that wait for records",
+  description: "70 connections with 65,536 consume streams that wait for records",
   run: async (target) => {
     const connections = await openConnections(target.client, 70);
     const request = consumeRequest(target, {
       partitions: target.partitions.slice(0, 1),
-       creditBytes: mebibyte, maxWaitMs: 60_000, offset: 0,
+      creditBytes: mebibyte,
+      maxWaitMs: 60_000,
+      offset: 0,
     });
     const calls: RawCall[] = [];
     for (let round = 0; round < 945 && !isOver(target); round++) {
@@ -35,14 +37,16 @@ export const parkedFetches: Attack = {
 
 export const unreadConsume: Attack = {
   name: "unread-consume",
-  what: "1,000 consume streams on 10 connections grant credit and never read",
+  description: "1,000 consume streams on 10 connections grant credit and never read",
   values: { count: 64, bytes: mebibyte - 4096 },
   incompressible: true,
   run: async (target) => {
     const connections = await openConnections(target.client, 10);
     const request = consumeRequest(target, {
       partitions: target.partitions,
-       creditBytes: 256 * mebibyte, maxWaitMs: 500, offset: 0,
+      creditBytes: 256 * mebibyte,
+      maxWaitMs: 500,
+      offset: 0,
     });
     const calls = connections.flatMap((connection) =>
       Array.from({ length: 100 }, () => connection.call(methods.consume, { reads: false })),
@@ -55,7 +59,7 @@ export const unreadConsume: Attack = {
 
 export const unreadProduce: Attack = {
   name: "unread-produce",
-  what: "200 produce streams on 20 connections never read their responses",
+  description: "200 produce streams on 20 connections never read their responses",
   run: async (target) => {
     const connections = await openConnections(target.client, 20);
     const parts = Array.from({ length: 1000 }, () => ({ partition: 0, batches: noBytes }));
@@ -79,13 +83,15 @@ export const unreadProduce: Attack = {
 
 export const shortWaits: Attack = {
   name: "short-waits",
-  what: "20 consume streams poll with a maximum wait of 1 ms",
+  description: "20 consume streams poll with a maximum wait of 1 ms",
   run: async (target) => {
     const [connection] = await openConnections(target.client, 1);
     if (connection === undefined) return "refused";
     const request = consumeRequest(target, {
       partitions: target.partitions,
-       creditBytes: mebibyte, maxWaitMs: 1, offset: 0,
+      creditBytes: mebibyte,
+      maxWaitMs: 1,
+      offset: 0,
     });
     const calls = Array.from({ length: 20 }, () => connection.call(methods.consume));
     for (const call of calls) void call.send(request);
@@ -96,7 +102,7 @@ export const shortWaits: Attack = {
 
 export const assignStorm: Attack = {
   name: "assign-storm",
-  what: "2,000 small assignments on a consume stream of 2,000 partitions",
+  description: "2,000 small assignments on a consume stream of 2,000 partitions",
   partitions: 2000,
   replicationFactor: 1,
   run: async (target) => {
@@ -119,7 +125,7 @@ export const assignStorm: Attack = {
 
 export const unreadMetadata: Attack = {
   name: "unread-metadata",
-  what: "9,000 GetMetadata calls for 5,000 partitions on 90 connections, never read",
+  description: "9,000 GetMetadata calls for 5,000 partitions on 90 connections, never read",
   partitions: 5000,
   replicationFactor: 1,
   run: async (target) => {

@@ -43,9 +43,7 @@ export function describeRow(result: AttackResult): string {
   const { ticks, before, during, brokenSessions, elections, missing, acknowledged } = result;
   const { linesPerSecond } = result;
   const session =
-    brokenSessions + elections === 0
-      ? "intact"
-      : `${brokenSessions} lost, ${elections} elections`;
+    brokenSessions + elections === 0 ? "intact" : `${brokenSessions} lost, ${elections} elections`;
   const cells = [
     result.name,
     `${result.rssMiBMax} MiB`,

@@ -28,19 +28,19 @@ type Corruption = (typeof corruptions)[number];
  */
 export const damage: FaultKind = {
   name: "damage",
-  what: "corrupt a segment, an index or the metadata log of a stopped node",
+  description: "corrupt a segment, an index or the metadata log of a stopped node",
   scope: "node",
   holdMs: { min: 200, max: 3000 },
   needs: [],
   prepare(context, chance) {
-    const { nodeId, as } = pickVictim(context, chance);
+    const { nodeId, chosenAs } = pickVictim(context, chance);
     const node = context.cluster.node(nodeId);
     const preferred = context.partitions
       .filter(({ replicas }) => replicas[0] === nodeId)
       .map(({ partition }) => partition);
     let done: string | null = null;
     return {
-      text: `corrupt a file on node ${nodeId} (${as})`,
+      text: `corrupt a file on node ${nodeId} (${chosenAs})`,
       nodeIds: [nodeId],
       affected: affectedBy([nodeId], context.partitions),
       async inject() {
@@ -94,7 +94,10 @@ export function corruptFile(target: CorruptionTarget, chance: Chance): string | 
   }
 }
 
-function filesFor(corruption: Corruption, { dataDirectory, preferred }: CorruptionTarget): string[] {
+function filesFor(
+  corruption: Corruption,
+  { dataDirectory, preferred }: CorruptionTarget,
+): string[] {
   if (corruption === "metadata bit") {
     const directory = join(dataDirectory, metadataDirectory, "log");
     return filesIn(directory, /\.(log|ldb)$|^MANIFEST/);

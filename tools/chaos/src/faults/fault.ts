@@ -24,7 +24,7 @@ export type Requirement = "disks" | "procfs" | "fsync";
 export interface FaultKind {
   readonly name: string;
   /** A description for --help and the report. */
-  readonly what: string;
+  readonly description: string;
   readonly scope: FaultScope;
   /** The range of the fault's duration. */
   readonly holdMs: { readonly min: number; readonly max: number };

@@ -11,18 +11,18 @@ import { affectedBy, pickVictim } from "./victims.ts";
  */
 export const fullDisk: FaultKind = {
   name: "full-disk",
-  what: "fill the disk of one node",
+  description: "fill the disk of one node",
   scope: "node",
   holdMs: { min: 3000, max: 10_000 },
   needs: ["disks"],
   prepare(context, chance) {
-    const { nodeId, as } = pickVictim(context, chance);
+    const { nodeId, chosenAs } = pickVictim(context, chance);
     const node = context.cluster.node(nodeId);
     const disk = context.disks.get(nodeId);
     let logStart = 0;
     let filledBytes = 0;
     return {
-      text: `full disk on node ${nodeId} (${as})`,
+      text: `full disk on node ${nodeId} (${chosenAs})`,
       nodeIds: [nodeId],
       affected: affectedBy([nodeId], context.partitions),
       async inject() {

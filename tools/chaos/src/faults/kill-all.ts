@@ -4,7 +4,7 @@ import { FaultMissed, startNode } from "./fault.ts";
 /** Kills all nodes at the same time (F1). Process memory is lost, but the page cache survives. */
 export const killAll: FaultKind = {
   name: "kill-all",
-  what: "SIGKILL all nodes at the same time",
+  description: "SIGKILL all nodes at the same time",
   scope: "cluster",
   holdMs: { min: 100, max: 2000 },
   needs: [],

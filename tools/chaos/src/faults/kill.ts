@@ -5,16 +5,16 @@ import { affectedBy, pickVictim } from "./victims.ts";
 /** Kills one node with SIGKILL and restarts it later (F1). */
 export const kill: FaultKind = {
   name: "kill",
-  what: "SIGKILL a leader, a follower, the controller or any node",
+  description: "SIGKILL a leader, a follower, the controller or any node",
   scope: "node",
   holdMs: { min: 200, max: 6000 },
   needs: [],
   prepare(context, chance) {
-    const { nodeId, as } = pickVictim(context, chance);
+    const { nodeId, chosenAs } = pickVictim(context, chance);
     const node = context.cluster.node(nodeId);
     let killed: number | undefined;
     return {
-      text: `kill -9 node ${nodeId} (${as})`,
+      text: `kill -9 node ${nodeId} (${chosenAs})`,
       nodeIds: [nodeId],
       affected: affectedBy([nodeId], context.partitions),
       async inject() {

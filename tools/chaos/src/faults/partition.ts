@@ -13,7 +13,7 @@ const shapes = ["isolated", "outbound", "inbound", "pair", "one way", "all links
  */
 export const partition: FaultKind = {
   name: "partition",
-  what: "block links, one way or both, for a node, a pair or all nodes",
+  description: "block links, one way or both, for a node, a pair or all nodes",
   scope: "links",
   holdMs: { min: 500, max: 15_000 },
   needs: ["procfs"],
@@ -49,14 +49,17 @@ interface PartitionTarget {
   readonly chance: Chance;
 }
 
-function pickPartition(context: FaultContext, { nodeId, chance }: PartitionTarget): ChosenDirections {
+function pickPartition(
+  context: FaultContext,
+  { nodeId, chance }: PartitionTarget,
+): ChosenDirections {
   const all = allDirections(context);
   const outward = all.filter(({ from }) => from === nodeId);
   const inward = all.filter(({ to }) => to === nodeId);
   const others = aliveNodeIds(context).filter((other) => other !== nodeId);
   const other = others.length > 0 ? chance.pick(others) : chance.pick(outward).to;
-  const outbound: Direction = { from: nodeId, to: other };
-  const inbound: Direction = { from: other, to: nodeId };
+  const forward: Direction = { from: nodeId, to: other };
+  const reverse: Direction = { from: other, to: nodeId };
   switch (chance.pick(shapes)) {
     case "isolated":
       return { directions: [...outward, ...inward], text: `isolate node ${nodeId}` };
@@ -65,9 +68,12 @@ function pickPartition(context: FaultContext, { nodeId, chance }: PartitionTarge
     case "inbound":
       return { directions: inward, text: `block all traffic to node ${nodeId}` };
     case "pair":
-      return { directions: [outbound, inbound], text: `block traffic between nodes ${nodeId} and ${other}` };
+      return {
+        directions: [forward, reverse],
+        text: `block traffic between nodes ${nodeId} and ${other}`,
+      };
     case "one way":
-      return { directions: [outbound], text: `block traffic from node ${nodeId} to node ${other}` };
+      return { directions: [forward], text: `block traffic from node ${nodeId} to node ${other}` };
     case "all links":
       return { directions: all, text: "isolate every node" };
   }

@@ -8,7 +8,7 @@ import { nodeNames } from "./victims.ts";
  */
 export const pauseMajority: FaultKind = {
   name: "pause-majority",
-  what: "SIGSTOP a majority of the nodes for 0.1 to 20 s",
+  description: "SIGSTOP a majority of the nodes for 0.1 to 20 s",
   scope: "cluster",
   holdMs: { min: 100, max: 20_000 },
   needs: ["procfs"],

@@ -5,15 +5,15 @@ import { affectedBy, pickVictim } from "./victims.ts";
 /** Pauses one node (F2). It resumes with stale state and does not know that it was paused (B4). */
 export const pause: FaultKind = {
   name: "pause",
-  what: "SIGSTOP one node for 0.1 to 20 s",
+  description: "SIGSTOP one node for 0.1 to 20 s",
   scope: "node",
   holdMs: { min: 100, max: 20_000 },
   needs: ["procfs"],
   prepare(context, chance) {
-    const { nodeId, as } = pickVictim(context, chance);
+    const { nodeId, chosenAs } = pickVictim(context, chance);
     const freeze = new Freeze([context.cluster.node(nodeId)]);
     return {
-      text: `pause node ${nodeId} (${as})`,
+      text: `pause node ${nodeId} (${chosenAs})`,
       nodeIds: [nodeId],
       affected: affectedBy([nodeId], context.partitions),
       inject: () => Promise.resolve(freeze.begin()),

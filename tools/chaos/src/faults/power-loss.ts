@@ -4,7 +4,7 @@ import { FaultMissed, startNode } from "./fault.ts";
 /** Simulates a power loss on all nodes at the same time, which discards unsynced data (F14). */
 export const powerLoss: FaultKind = {
   name: "power-loss",
-  what: "discard the unsynced data of all nodes, as a power loss does",
+  description: "discard the unsynced data of all nodes, as a power loss does",
   scope: "cluster",
   holdMs: { min: 0, max: 1000 },
   needs: ["disks", "fsync"],

@@ -7,7 +7,7 @@ const pauseMs = { min: 50, max: 1000 } as const;
 /** Resets connections repeatedly, which discards the bytes in flight (F9). */
 export const reset: FaultKind = {
   name: "reset",
-  what: "reset connections between nodes repeatedly",
+  description: "reset connections between nodes repeatedly",
   scope: "links",
   holdMs: { min: 1000, max: 10_000 },
   needs: ["procfs"],

@@ -8,12 +8,12 @@ const upMs = { min: 50, max: 1500 } as const;
 /** Kills and restarts one node repeatedly (F1), including in the middle of its recovery. */
 export const restartStorm: FaultKind = {
   name: "restart-storm",
-  what: "kill and restart one node repeatedly, even during its startup",
+  description: "kill and restart one node repeatedly, even during its startup",
   scope: "node",
   holdMs: { min: 3000, max: 8000 },
   needs: [],
   prepare(context, chance) {
-    const { nodeId, as } = pickVictim(context, chance);
+    const { nodeId, chosenAs } = pickVictim(context, chance);
     const node = context.cluster.node(nodeId);
     const aliveMs = Array.from({ length: 100 }, () => chance.between(upMs.min, upMs.max));
     let isOver = false;
@@ -30,7 +30,7 @@ export const restartStorm: FaultKind = {
       }
     };
     return {
-      text: `restart storm on node ${nodeId} (${as})`,
+      text: `restart storm on node ${nodeId} (${chosenAs})`,
       nodeIds: [nodeId],
       affected: affectedBy([nodeId], context.partitions),
       inject() {

@@ -6,7 +6,7 @@ const inSyncMsMax = 60_000;
 /** Restarts the nodes cleanly one at a time, as an upgrade does, awaiting full ISRs (F3). */
 export const rollingRestart: FaultKind = {
   name: "rolling-restart",
-  what: "SIGTERM and restart the nodes one at a time",
+  description: "SIGTERM and restart the nodes one at a time",
   scope: "cluster",
   holdMs: { min: 0, max: 0 },
   needs: [],

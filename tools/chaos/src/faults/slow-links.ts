@@ -6,15 +6,18 @@ import { pickDirections } from "./directions.ts";
 
 export interface SlowLinks {
   readonly name: string;
-  readonly what: string;
+  readonly description: string;
   draw(chance: Chance): { readonly conditions: Partial<LinkConditions>; readonly text: string };
 }
 
 /** Creates a fault that delays traffic but drops none. */
 export function slowLinks(options: SlowLinks): FaultKind {
-  const { name, what } = options;
+  const { name, description } = options;
   return {
-     name, what, scope: "links", needs: ["procfs"],
+    name,
+    description,
+    scope: "links",
+    needs: ["procfs"],
     holdMs: { min: 1000, max: 15_000 },
     prepare(context, chance) {
       const { directions, text: where } = pickDirections(context, chance);

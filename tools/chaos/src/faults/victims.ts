@@ -7,7 +7,7 @@ const roles = ["leader", "follower", "controller", "random"] as const;
 export interface Victim {
   readonly nodeId: number;
   /** The role for which the node was chosen, such as "a leader". */
-  readonly as: string;
+  readonly chosenAs: string;
 }
 
 /** Picks a random role, and then a node in that role that no other fault targets. */
@@ -21,8 +21,8 @@ export function pickVictim(context: FaultContext, chance: Chance): Victim {
     random: [],
   }[role].filter((nodeId) => context.freeNodeIds.includes(nodeId));
   // Another fault may already target the only node in that role.
-  if (candidates.length === 0) return { nodeId: chance.pick(context.freeNodeIds), as: "any" };
-  return { nodeId: chance.pick(candidates), as: role === "controller" ? role : `a ${role}` };
+  if (candidates.length === 0) return { nodeId: chance.pick(context.freeNodeIds), chosenAs: "any" };
+  return { nodeId: chance.pick(candidates), chosenAs: role === "controller" ? role : `a ${role}` };
 }
 
 /** Returns the partitions that `nodeIds` lead or, if they lead none, those that they follow. */

@@ -14,7 +14,7 @@ export interface RecordMetadata {
 }
 
 /** Called once per record. `error` is null if all in-sync replicas acknowledged the record. */
-export type OnDelivery = (error: Error | null, place: RecordMetadata) => void;
+export type OnDelivery = (error: Error | null, metadata: RecordMetadata) => void;
 
 export interface GeneratorOptions {
   readonly bootstrap: string;
@@ -28,8 +28,6 @@ export interface GeneratorOptions {
  * library run under the same load and the same checkers.
  */
 export interface Generator {
-  /** True for an old SDK without idempotence, whose retries may be stored twice. */
-  readonly mayDuplicate?: boolean;
   /** Resolves once the buffer has space for records. Rejects if no broker is reachable. */
   ready(): Promise<void>;
   /** Enqueues a record without waiting. Returns false, and drops it, if the buffer is full. */

@@ -35,10 +35,13 @@ class KafkaJsGenerator implements Generator {
 
   constructor({ bootstrap, clientId, topic, partitions }: GeneratorOptions) {
     const kafka = new Kafka({
-       clientId, brokers: bootstrap.split(","), logLevel: logLevel.NOTHING,
+      clientId,
+      brokers: bootstrap.split(","),
+      logLevel: logLevel.NOTHING,
     });
     const producer = kafka.producer({
-       idempotent: true, createPartitioner: Partitioners.DefaultPartitioner,
+      idempotent: true,
+      createPartitioner: Partitioners.DefaultPartitioner,
     });
     this.#producer = producer;
     this.#queues = Array.from({ length: partitions }, (_, partition) => {

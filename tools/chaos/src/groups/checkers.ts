@@ -148,10 +148,10 @@ function* ownersResumeAtCommits({ events }: GroupHistory): Generator<string> {
         minimumOffsets.set(`${member} ${each}`, committed.get(each) ?? 0);
     } else if (event.kind === "processed") {
       const key = `${member} ${event.partition}`;
-      const [minimumOffset = 0, first = 0] = [minimumOffsets.get(key), event.offsets[0]];
+      const [expected = 0, first = 0] = [minimumOffsets.get(key), event.offsets[0]];
       minimumOffsets.delete(key);
-      if (first >= minimumOffset) continue;
-      yield `${member} began partition ${event.partition} at ${first}, below the commit ${minimumOffset}`;
+      if (first >= expected) continue;
+      yield `${member} began partition ${event.partition} at ${first}, below the commit ${expected}`;
     }
   }
 }

@@ -52,7 +52,9 @@ export class GroupNemesis {
     const crash = () => this.#crash();
     for (;;) {
       const round = [
-        crash, crash, crash,
+        crash,
+        crash,
+        crash,
         () => this.#step("calm", null, () => sleep(calmMs)),
         () => this.#pause(),
         () => this.#growAndShrink(),
@@ -60,7 +62,8 @@ export class GroupNemesis {
         () => this.#killCoordinator(null),
         () => this.#killCoordinator(this.#victim()),
       ];
-      while (round.length > 0) yield* round.splice(this.#parts.chance.between(0, round.length - 1), 1);
+      while (round.length > 0)
+        yield* round.splice(this.#parts.chance.between(0, round.length - 1), 1);
     }
   }
 
@@ -89,7 +92,9 @@ export class GroupNemesis {
 
   #killBroker(): Promise<void> {
     const { chance, cluster } = this.#parts;
-    return this.#step("broker", null, () => this.#killAndRecover(chance.pick(cluster.nodes).nodeId));
+    return this.#step("broker", null, () =>
+      this.#killAndRecover(chance.pick(cluster.nodes).nodeId),
+    );
   }
 
   /**
@@ -106,7 +111,9 @@ export class GroupNemesis {
       await sleep(delayMs);
       await (isCrash ? victim.kill() : victim.leave());
     };
-    await this.#step("broker", victim, () => Promise.all([this.#killAndRecover(nodeId), replace()]));
+    await this.#step("broker", victim, () =>
+      Promise.all([this.#killAndRecover(nodeId), replace()]),
+    );
   }
 
   async #killAndRecover(nodeId: number): Promise<void> {

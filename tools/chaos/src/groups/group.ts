@@ -142,7 +142,10 @@ export class Group implements AsyncDisposable {
   }
 
   async #ends(): Promise<readonly number[]> {
-    const topicPartitions = this.#next.map((_, partition) => ({ topic: this.#options.topic, partition }));
+    const topicPartitions = this.#next.map((_, partition) => ({
+      topic: this.#options.topic,
+      partition,
+    }));
     const listed = await this.#client.admin().listOffsets(topicPartitions, "latest");
     return listed.toSorted((a, b) => a.partition - b.partition).map(({ offset }) => offset ?? 0);
   }

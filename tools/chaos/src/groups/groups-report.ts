@@ -41,8 +41,14 @@ export function describeGroupsReport(report: GroupsReport): string {
 export function rowsOfVerdict(verdict: GroupVerdict): readonly Row[] {
   const { processed, skipped, repeated, commits, regressions } = verdict;
   return [
-    ["${processed} by the consumer group (${skipped} skipped, ${repeated} redelivered)", `${processed} by the group: ${skipped} skipped, ${repeated} twice`],
-    ["${commits} (${regressions} moved an offset backwards)", `${commits}, of which ${regressions} went back`],
+    [
+      "${processed} by the consumer group (${skipped} skipped, ${repeated} redelivered)",
+      `${processed} by the group: ${skipped} skipped, ${repeated} twice`,
+    ],
+    [
+      "${commits} (${regressions} moved an offset backwards)",
+      `${commits}, of which ${regressions} went back`,
+    ],
   ];
 }
 

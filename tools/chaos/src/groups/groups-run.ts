@@ -46,7 +46,10 @@ export function runGroups(options: GroupsOptions, view: LiveView): Promise<Group
   };
   return runUnderLoad(
     {
-       options, partitions, settings, injectFaults,
+      options,
+      partitions,
+      settings,
+      injectFaults,
       report: (outcome, verdict) => groupsReportOf(loadReportOf(outcome, verdict), history),
     },
     view,

@@ -27,7 +27,9 @@ export async function findCoordinator(client: Client): Promise<number> {
   const admin = client.admin();
   const partitions = await new ClusterView(admin, offsetsTopic).partitions();
   const topicPartitions = partitions.map(({ partition }) => ({ topic: offsetsTopic, partition }));
-  const used = (await admin.listOffsets(topicPartitions, "latest")).find(({ offset }) => offset !== 0);
+  const used = (await admin.listOffsets(topicPartitions, "latest")).find(
+    ({ offset }) => offset !== 0,
+  );
   const leader = partitions.find(({ partition }) => partition === used?.partition)?.leader ?? null;
   if (leader === null) throw new Error("The group has no coordinator");
   return leader;

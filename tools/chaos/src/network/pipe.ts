@@ -24,7 +24,7 @@ export interface PipeEnds {
 export class Pipe {
   readonly #ends: PipeEnds;
   readonly #chunks: Chunk[] = [];
-  #forgetLink: () => void = () => undefined;
+  #unsubscribe: () => void = () => undefined;
   #heldBytes = 0;
   /** The time at which the bandwidth limit lets the last queued chunk leave. */
   #departedMs = 0;
@@ -39,7 +39,7 @@ export class Pipe {
   /** Forwards bytes until the receiving socket closes. */
   start(): void {
     const { from, to, link } = this.#ends;
-    this.#forgetLink = link.onChange(() => this.#deliver());
+    this.#unsubscribe = link.onChange(() => this.#deliver());
     let hasEnded = false;
     from.on("data", (bytes: Uint8Array) => this.#take(bytes, bytes.length));
     from.once("end", () => {
@@ -60,7 +60,7 @@ export class Pipe {
 
   #close(): void {
     this.#isClosed = true;
-    this.#forgetLink();
+    this.#unsubscribe();
     clearTimeout(this.#timer);
     this.#chunks.length = 0;
     this.#ends.from.pause();

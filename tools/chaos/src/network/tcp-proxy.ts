@@ -53,9 +53,12 @@ export class TcpProxy implements ListenerProxy {
     }
     if (!(await untilOpen(route, downstream))) return;
     const upstream = connect({
-       host, port: this.#options.targetPort, allowHalfOpen: true, noDelay: true,
+      host,
+      port: this.#options.targetPort,
+      allowHalfOpen: true,
+      noDelay: true,
     });
-    const forget = [route.outbound, route.inbound].map((link) =>
+    const unsubscribers = [route.outbound, route.inbound].map((link) =>
       link.onReset(() => {
         resetSocket(downstream);
         resetSocket(upstream);
@@ -67,7 +70,8 @@ export class TcpProxy implements ListenerProxy {
     new Pipe({ from: upstream, to: downstream, link: route.inbound }).start();
     for (const socket of [downstream, upstream]) {
       socket.once("close", () => {
-        if (downstream.closed && upstream.closed) for (const each of forget) each();
+        if (downstream.closed && upstream.closed)
+          for (const unsubscribe of unsubscribers) unsubscribe();
       });
     }
   }
@@ -80,16 +84,17 @@ export class TcpProxy implements ListenerProxy {
 async function untilOpen({ outbound, inbound }: Route, downstream: Socket): Promise<boolean> {
   const isOpen = (): boolean => !outbound.conditions.isBlocked && !inbound.conditions.isBlocked;
   if (isOpen()) return true;
-  for (const link of [outbound, inbound]) if (link.conditions.isBlocked) link.count("heldConnections", 1);
+  for (const link of [outbound, inbound])
+    if (link.conditions.isBlocked) link.count("heldConnections", 1);
   const { promise, resolve } = Promise.withResolvers<boolean>();
   const onChange = (): void => {
     if (isOpen()) resolve(true);
   };
   const gaveUp = (): void => resolve(false);
   downstream.once("close", gaveUp);
-  const forget = [outbound, inbound].map((link) => link.onChange(onChange));
+  const unsubscribers = [outbound, inbound].map((link) => link.onChange(onChange));
   const opened = await promise;
   downstream.off("close", gaveUp);
-  for (const each of forget) each();
+  for (const unsubscribe of unsubscribers) unsubscribe();
   return opened;
 }

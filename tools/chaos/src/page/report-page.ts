@@ -106,13 +106,14 @@ function key(entries: readonly (readonly [variable: string, name: string])[]): s
 }
 
 function recoveryTable({ recovery }: TimedReport): string {
-  const columns = [
-    "fault", "count", "since fault p50", "p99",
-    "since healing p50", "p99",
-  ];
+  const columns = ["fault", "count", "since fault p50", "p99", "since healing p50", "p99"];
   const rows = Object.entries(recovery).map(([label, metrics]): Cell[] => [
-    label, metrics.count, ms(metrics.sinceFaultP50Ms), ms(metrics.sinceFaultP99Ms),
-    ms(metrics.sinceHealP50Ms), ms(metrics.sinceHealP99Ms),
+    label,
+    metrics.count,
+    ms(metrics.sinceFaultP50Ms),
+    ms(metrics.sinceFaultP99Ms),
+    ms(metrics.sinceHealP50Ms),
+    ms(metrics.sinceHealP99Ms),
   ]);
   return table("Recovery time until the next acknowledged record", columns, rows);
 }
@@ -120,8 +121,12 @@ function recoveryTable({ recovery }: TimedReport): string {
 function faultTable({ episodes }: TimedOutcome): string {
   const rows = episodes.flatMap(({ faults }, index) =>
     faults.map((span): Cell[] => [
-      index + 1, `${(span.fromMs / 1000).toFixed(1)} s`, span.text,
-      ms(span.toMs - span.fromMs), ms(span.recoveryMs), span.proof,
+      index + 1,
+      `${(span.fromMs / 1000).toFixed(1)} s`,
+      span.text,
+      ms(span.toMs - span.fromMs),
+      ms(span.recoveryMs),
+      span.proof,
     ]),
   );
   const columns = ["episode", "at", "fault", "duration", "writes resumed after", "evidence"];
@@ -130,7 +135,8 @@ function faultTable({ episodes }: TimedOutcome): string {
 
 function calmTable({ calmChanges }: TimedOutcome): string {
   const rows = calmChanges.map(({ atMs, what, isFailover }): Cell[] => [
-    `${(atMs / 1000).toFixed(1)} s`, what,
+    `${(atMs / 1000).toFixed(1)} s`,
+    what,
     isFailover ? "false failover" : "return to the preferred replica",
   ]);
   return table("Leader changes without a fault", ["at", "what", "kind"], rows);

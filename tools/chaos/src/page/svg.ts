@@ -1,7 +1,11 @@
 /** Escapes text for use in HTML content and attributes. */
 export function escaped(text: string): string {
   const entities: Record<string, string> = {
-     "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;", "'": "&#39;",
+    "&": "&amp;",
+    "<": "&lt;",
+    ">": "&gt;",
+    '"': "&quot;",
+    "'": "&#39;",
   };
   return text.replace(/[&<>"']/g, (character) => entities[character] ?? character);
 }

@@ -28,7 +28,9 @@ export class Environment {
   readonly disks: ReadonlyMap<number, LoopDisk>;
   readonly #directory: string;
 
-  private constructor(parts: Pick<Environment, "cluster" | "network" | "disks"> & { directory: string }) {
+  private constructor(
+    parts: Pick<Environment, "cluster" | "network" | "disks"> & { directory: string },
+  ) {
     this.cluster = parts.cluster;
     this.network = parts.network;
     this.disks = parts.disks;
@@ -40,7 +42,8 @@ export class Environment {
     const needsDisks = kinds.some(({ needs }) => needs.includes("disks"));
     const disks = needsDisks ? await createDisks(join(directory, "disks")) : new Map();
     const cluster = await createCluster({
-       brokers, dataDirectory: join(directory, "cluster"),
+      brokers,
+      dataDirectory: join(directory, "cluster"),
       ...(hasProcfs() ? { proxy: network.createProxy } : {}),
       settings: {
         "sordini.log.durability": durability,

@@ -63,7 +63,9 @@ export class EpisodeRunner {
     const { load, view, clock } = this.#parts;
     const preparedFaults = await this.#prepareAll(episode);
     const spans = await Promise.allSettled(
-      episode.faults.map((fault, index) => this.#runFault(fault, preparedFaults[index] as PreparedFault)),
+      episode.faults.map((fault, index) =>
+        this.#runFault(fault, preparedFaults[index] as PreparedFault),
+      ),
     );
     const healedMs = clock.now();
     const everywhere = load.recoveryOf(load.partitionNumbers);
@@ -79,17 +81,18 @@ export class EpisodeRunner {
             .filter((span) => span.status === "fulfilled")
             .map(async ({ value: { recovery, ...span } }) => {
               const recoveryMs = await this.#recovered(recovery, span.text);
-              load.forget(recovery);
+              load.stopTracking(recovery);
               return { ...span, recoveryMs };
             }),
         ),
-         afterHealMs, rejoinMs: clock.now() - healedMs,
+        afterHealMs,
+        rejoinMs: clock.now() - healedMs,
       };
     } catch (error) {
       this.checkAlive(); // A crash is reported in preference to the timeout that it caused.
       throw error;
     } finally {
-      load.forget(everywhere);
+      load.stopTracking(everywhere);
     }
   }
 
@@ -133,7 +136,11 @@ export class EpisodeRunner {
     this.#note(`end of: ${prepared.text}: ${error?.message ?? healed.value}`);
     if (error !== null && !(error instanceof FaultMissed)) throw error;
     return {
-       kind: kind.name, text: prepared.text, fromMs, toMs, recovery,
+      kind: kind.name,
+      text: prepared.text,
+      fromMs,
+      toMs,
+      recovery,
       happened: error === null,
       proof: error?.message ?? healed.value ?? "",
     };

@@ -2,7 +2,7 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Client } from "@sordini/client";
+import { type Admin, Client } from "@sordini/client";
 import { ClusterLoad } from "../cluster-load.ts";
 import { ClusterView } from "../cluster-view.ts";
 import { faultKind } from "../faults/catalogue.ts";
@@ -99,9 +99,7 @@ class TimedRun {
     await Promise.all(cluster.nodes.map((node) => node.start()));
     await using client = new Client({ bootstrap: cluster.bootstrap, clientId: "chaos-nemesis" });
     const admin = client.admin();
-    const config = { "min.insync.replicas": "2" };
-    const replicationFactor = cluster.nodes.length;
-    await admin.createTopics([{ name: topic, partitions, replicationFactor, config }]);
+    await createTopic(admin, cluster.nodes.length);
 
     const clock = this.#clock;
     const where = { topic, partitions, history, clock };
@@ -134,10 +132,7 @@ class TimedRun {
       await clusterView.untilInSync(inSyncMsMax);
       // Corruption is injected into preferred leaders, so the readers must fetch from them.
       await admin.electLeaders();
-      view.log(`Reading back ${load.acknowledged} acknowledged records`);
-      for (const [index, bootstrap] of rotations(cluster.bootstrap, producers).entries()) {
-        await readEverything({ ...where, bootstrap, name: `reader-${index + 1}` });
-      }
+      await this.#readBack(load);
       await tail.stop();
       // Any corrupt replica that the readers found has been repaired by then.
       await clusterView.untilInSync(inSyncMsMax);
@@ -148,11 +143,36 @@ class TimedRun {
     const { sent, failed, lastFailure } = load;
     const { calmMs, calmChanges, partitions: leaders, controllers } = watch;
     return {
-       episodes: this.#episodes, idlePhases: this.#idlePhases, startMs, durationMs,
-       sent, failed, lastFailure, tailRestarts: tail.restarts, convergence,
-       calmMs, calmChanges, leaders, controllers,
-       seconds: this.#rate.secondsUntil(durationMs), abortError, readError,
+      episodes: this.#episodes,
+      idlePhases: this.#idlePhases,
+      startMs,
+      durationMs,
+      sent,
+      failed,
+      lastFailure,
+      tailRestarts: tail.restarts,
+      convergence,
+      calmMs,
+      calmChanges,
+      leaders,
+      controllers,
+      seconds: this.#rate.secondsUntil(durationMs),
+      abortError,
+      readError,
     };
+  }
+
+  /** Reads the whole topic once through each bootstrap broker. */
+  async #readBack(load: ClusterLoad): Promise<void> {
+    const { environment, history, view } = this.#parts;
+    const where = { topic, partitions, history, clock: this.#clock };
+    view.log(`Reading back ${load.acknowledged} acknowledged records`);
+    for (const [index, bootstrap] of rotations(
+      environment.cluster.bootstrap,
+      producers,
+    ).entries()) {
+      await readEverything({ ...where, bootstrap, name: `reader-${index + 1}` });
+    }
   }
 
   async #injectFaults(context: InjectionContext): Promise<void> {
@@ -165,7 +185,13 @@ class TimedRun {
     if (kinds.length === 0) return this.#calm(context, endMs - clock.now());
 
     const runner = new EpisodeRunner({
-       cluster, network, disks, view: clusterView, load, history, clock,
+      cluster,
+      network,
+      disks,
+      view: clusterView,
+      load,
+      history,
+      clock,
     });
     for (const episode of schedule(options.seed, kinds)) {
       await this.#calm(context, episode.calmMs);
@@ -192,6 +218,11 @@ interface InjectionContext {
   readonly load: ClusterLoad;
   readonly watch: LeaderWatch;
   readonly clusterView: ClusterView;
+}
+
+async function createTopic(admin: Admin, replicationFactor: number): Promise<void> {
+  const config = { "min.insync.replicas": "2" };
+  await admin.createTopics([{ name: topic, partitions, replicationFactor, config }]);
 }
 
 function describeEpisode(count: number, { faults, afterHealMs, rejoinMs }: EpisodeOutcome): string {

@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { mkdtempDisposableSync, readFileSync } from "node:fs";
+import { mkdtempDisposableSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -16,8 +16,6 @@ export interface OldVersion extends Disposable {
   readonly program: string;
   /** Creates a producer of the old SDK, because clients are upgraded after the brokers. */
   readonly openGenerator: OpenGenerator;
-  /** True if the old SDK has no idempotent producer. */
-  readonly mayDuplicate: boolean;
 }
 
 const run = promisify(execFile);
@@ -35,13 +33,10 @@ export async function installOldVersion(ref: string): Promise<OldVersion> {
     await run("npm", ["ci", "--omit=dev", "--ignore-scripts", "--no-audit"], { cwd });
     const load = createRequire(join(cwd, "package.json"));
     const sdk = load("@sordini/client") as { readonly Client: typeof Client };
-    const api = readFileSync(join(cwd, "proto/sordini/client/v1/client.proto"), "utf8");
-    const mayDuplicate = !api.includes("rpc InitProducer(");
     return {
       commit,
-      mayDuplicate,
       program: join(cwd, "packages/server/bin/server.js"),
-      openGenerator: (options) => ({ ...openSordini(options, sdk.Client), mayDuplicate }),
+      openGenerator: (options) => openSordini(options, sdk.Client),
       [Symbol.dispose]: () => directory.remove(),
     };
   } catch (error) {

@@ -32,7 +32,6 @@ const loadMsMax = 60_000;
 export async function runUpgrade(options: UpgradeOptions, view: LiveView): Promise<UpgradeReport> {
   view.log(`Installing ${options.from}`);
   using old = await installOldVersion(options.from);
-  if (old.mayDuplicate) view.log("The old SDK is not idempotent, so retries may be stored twice");
   const levels: number[] = [];
   let history = emptyHistory;
   const injectFaults = async (context: RunContext): Promise<void> => {
@@ -47,7 +46,10 @@ export async function runUpgrade(options: UpgradeOptions, view: LiveView): Promi
   };
   return await runUnderLoad(
     {
-       options, partitions, injectFaults, firstProgram: old.program,
+      options,
+      partitions,
+      injectFaults,
+      firstProgram: old.program,
       openGenerator: options.client === "sordini" ? old.openGenerator : undefined,
       report(outcome, verdict) {
         const [load, group] = [loadReportOf(outcome, verdict), checkGroup(history)];
@@ -101,7 +103,10 @@ async function roll(parts: Roll): Promise<void> {
 }
 
 /** A node that predates `metadata.version` returns UNSUPPORTED_VERSION. */
-const rejectionCodes: ReadonlySet<string> = new Set(["INVALID_UPDATE_VERSION", "UNSUPPORTED_VERSION"]);
+const rejectionCodes: ReadonlySet<string> = new Set([
+  "INVALID_UPDATE_VERSION",
+  "UNSUPPORTED_VERSION",
+]);
 
 /** Tries to finalize while an old node remains, which must be rejected or change nothing. */
 async function finalizeTooEarly(parts: Roll): Promise<void> {

@@ -76,7 +76,7 @@ function runningOf(load: ClusterLoad, view: ClusterView): Running {
     untilWritable: async () => {
       const recovery = load.recoveryOf(load.partitionNumbers);
       expect(await recovery.within(waitMsMax)).not.toBeNull();
-      load.forget(recovery);
+      load.stopTracking(recovery);
     },
   };
 }

@@ -96,7 +96,7 @@ describe.skipIf(!(await hasEngineFor("the compose files under faults")))("compos
     await annotate(summary);
   });
 
-  test("a node with a full volume leaves the ISR and rejoins once it has space", async (context) => {
+  test("a node with a full volume leaves the ISR until it has space", async (context) => {
     const small = { driver_opts: { type: "tmpfs", device: "tmpfs", o: "size=256m,uid=1000" } };
     await using project = new ComposeProject({ volumes: { "broker-3-data": small } });
     await project.up();

@@ -15,7 +15,9 @@ function directory(name: string): string {
 }
 
 test("a directory without logs is left alone", () => {
-  expect(corruptFile({ dataDirectory: directory("empty"), preferred: [] }, new Chance(1))).toBeNull();
+  expect(
+    corruptFile({ dataDirectory: directory("empty"), preferred: [] }, new Chance(1)),
+  ).toBeNull();
 });
 
 test("exactly one file is corrupted, and the result describes how", () => {
@@ -26,7 +28,8 @@ test("exactly one file is corrupted, and the result describes how", () => {
     mkdirSync(log);
     const paths = ["log", "index"].map((type) => join(log, `00000000000000000000.${type}`));
     for (const path of paths) writeFileSync(path, new Uint8Array(100));
-    const what = corruptFile({ dataDirectory: data, preferred: [2] }, new Chance(seed)) ?? "nothing";
+    const what =
+      corruptFile({ dataDirectory: data, preferred: [2] }, new Chance(seed)) ?? "nothing";
     const corrupted = paths.filter((path) => textOf(path) !== "\0".repeat(100));
     const types = corrupted.map((path) => path.split(".").at(-1));
     seen.add(`${types.join(",")}: ${/bit flipped|truncated|removed/.exec(what)?.[0]}`);

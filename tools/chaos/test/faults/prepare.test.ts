@@ -19,8 +19,13 @@ function context(changes: Partial<FaultContext> = {}): FaultContext {
   const nodes = nodeIds.map((nodeId) => ({ nodeId }));
   const cluster = { nodes, node: (nodeId: number) => nodes[nodeId - 1] } as unknown as Cluster;
   return {
-     cluster, network: new Network(), disks: new Map(), view: {} as ClusterView,
-     partitions: [partition(0, 1), partition(1, 2)], controllerId: 3, freeNodeIds: nodeIds,
+    cluster,
+    network: new Network(),
+    disks: new Map(),
+    view: {} as ClusterView,
+    partitions: [partition(0, 1), partition(1, 2)],
+    controllerId: 3,
+    freeNodeIds: nodeIds,
     ...changes,
   };
 }
@@ -29,12 +34,17 @@ test.each(faultKinds)("$name: preparing is deterministic and injects nothing", (
   for (let seed = 0; seed < 20; seed++) {
     const environment = context();
     const { text, nodeIds: taken, affected } = kind.prepare(environment, new Chance(seed));
-    expect(kind.prepare(context(), new Chance(seed))).toMatchObject({ text, nodeIds: taken, affected });
+    expect(kind.prepare(context(), new Chance(seed))).toMatchObject({
+      text,
+      nodeIds: taken,
+      affected,
+    });
     expect(text).not.toBe("");
     expect(affected.length).toBeGreaterThan(0);
     expect(taken.length > 0).toBe(kind.scope !== "links");
     for (const from of nodeIds) {
-      for (const to of nodeIds) expect(environment.network.link({ from, to }).conditions).toBe(normalConditions);
+      for (const to of nodeIds)
+        expect(environment.network.link({ from, to }).conditions).toBe(normalConditions);
     }
   }
 });
@@ -52,12 +62,17 @@ test.each(faultKinds.filter(({ scope }) => scope === "node"))(
 test("victims are picked from every role", () => {
   const roles = new Set<string>();
   for (let seed = 0; seed < 50; seed++) {
-    const { nodeId, as } = pickVictim(context(), new Chance(seed));
-    roles.add(as === "any" ? as : `${as} ${nodeId}`);
+    const { nodeId, chosenAs } = pickVictim(context(), new Chance(seed));
+    roles.add(chosenAs === "any" ? chosenAs : `${chosenAs} ${nodeId}`);
   }
   expect([...roles].toSorted()).toEqual([
-    "a follower 1", "a follower 2", "a follower 3", "a leader 1", "a leader 2",
-    "any", "controller 3",
+    "a follower 1",
+    "a follower 2",
+    "a follower 3",
+    "a leader 1",
+    "a leader 2",
+    "any",
+    "controller 3",
   ]);
 });
 

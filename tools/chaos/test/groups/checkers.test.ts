@@ -8,7 +8,12 @@ test("uncommitted records may be processed again after a crash", () => {
   const history = historyOf(`${readTwo}; log stored 0 1; a committed 0 1; a killed;
     b assigned 0 2; b processed 0 1; log stored 0 2`);
   expect(checkGroup(history)).toEqual({
-     processed: 2, repeated: 1, skipped: 0, commits: 2, regressions: 0, violations: [],
+    processed: 2,
+    repeated: 1,
+    skipped: 0,
+    commits: 2,
+    regressions: 0,
+    violations: [],
   });
 });
 

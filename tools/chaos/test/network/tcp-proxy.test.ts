@@ -19,7 +19,9 @@ class Environment {
     this.server = server;
     this.port = port;
     this.proxy = new TcpProxy({
-       nodeId: 1, port, targetPort: (server.address() as AddressInfo).port,
+      nodeId: 1,
+      port,
+      targetPort: (server.address() as AddressInfo).port,
       routeOf: () => Promise.resolve({ outbound: this.outbound, inbound: this.inbound }),
     });
     server.on("connection", (socket) => {

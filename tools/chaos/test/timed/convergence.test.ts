@@ -38,7 +38,9 @@ test("logs with different segment boundaries compare as equal", () => {
     replica(whole.subarray(0, 2_999_999), whole.subarray(2_999_999)),
   ];
   expect(compareReplicas(directories)).toEqual({
-     partitions: 1, bytes: 6_000_000, differences: [],
+    partitions: 1,
+    bytes: 6_000_000,
+    differences: [],
   });
 });
 

@@ -34,7 +34,7 @@ test("a calm-phase change is a failover unless it restores the preferred leader"
   expect(watch.partitions.get(0)?.map(({ nodeId }) => nodeId)).toEqual([1, 2, 1]);
 });
 
-test("changes during faults are recorded but not counted, and stale epochs are ignored", async () => {
+test("changes during faults do not count, and stale epochs are ignored", async () => {
   const { state, watch } = fakeCluster();
   watch.start();
   await watch.beginCalm();

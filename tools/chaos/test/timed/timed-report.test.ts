@@ -21,12 +21,22 @@ function violations(changes: Partial<TimedOutcome>): readonly string[] {
 test("a successful run has no violations", () => {
   const report = timedReportOf(timedOutcome(), goodHistory);
   expect(report).toMatchObject({
-     acknowledged: 1, lost: 0, kills: 1, faults: { kill: 1, pause: 1 }, episodes: 2,
-     leaderChanges: 1, falseFailovers: 0, failoverP50Ms: 150, violations: [],
+    acknowledged: 1,
+    lost: 0,
+    kills: 1,
+    faults: { kill: 1, pause: 1 },
+    episodes: 2,
+    leaderChanges: 1,
+    falseFailovers: 0,
+    failoverP50Ms: 150,
+    violations: [],
     recovery: {
       kill: {
-         count: 1, sinceFaultP50Ms: 150, sinceFaultP99Ms: 150,
-         sinceHealP50Ms: 10, sinceHealP99Ms: 10,
+        count: 1,
+        sinceFaultP50Ms: 150,
+        sinceFaultP99Ms: 150,
+        sinceHealP50Ms: 10,
+        sinceHealP99Ms: 10,
       },
     },
   });
@@ -78,6 +88,8 @@ test("false failovers fail a run without faults, and are only counted in other r
     "false failover: node 2 became the active controller, term 3",
   ]);
   expect(timedReportOf(timedOutcome({ calmChanges }), goodHistory)).toMatchObject({
-     leaderChangesWhileCalm: 2, falseFailovers: 1, violations: [],
+    leaderChangesWhileCalm: 2,
+    falseFailovers: 1,
+    violations: [],
   });
 });

@@ -7,7 +7,7 @@ import { apiVersionsRequest, lengthOf } from "./requests.ts";
 
 export const slowRequests: Attack = {
   name: "kafka-slow",
-  what: "200 connections send a 50 MB request at one byte per second",
+  description: "200 connections send a 50 MB request at one byte per second",
   run: async (target) => {
     const sockets = await openSockets(target.client, 200);
     for (const socket of sockets) void socket.write(lengthOf(50_000_000));
@@ -21,7 +21,7 @@ export const slowRequests: Attack = {
 
 export const idleClients: Attack = {
   name: "kafka-idle",
-  what: "2,000 connections send ApiVersions and then stay idle",
+  description: "2,000 connections send ApiVersions and then stay idle",
   run: async (target) => {
     const sockets: RawSocket[] = [];
     while (sockets.length < 2_000 && !isOver(target)) {
@@ -41,7 +41,7 @@ const periodMs = 20;
 
 export const connectionChurn: Attack = {
   name: "kafka-churn",
-  what: `${connectionsPerSecond} connections per second send ApiVersions and disconnect`,
+  description: `${connectionsPerSecond} connections per second send ApiVersions and disconnect`,
   run: async (target) => {
     let [opened, responded] = [0, 0];
     const connectOnce = async (): Promise<void> => {

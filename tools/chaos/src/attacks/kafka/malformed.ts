@@ -8,10 +8,14 @@ import { apiVersionsRequest, kafkaProduceRequest, lengthOf } from "./requests.ts
 const concurrentConnections = 20;
 
 /** Creates an attack that sends each payload on a new connection, and counts the closed ones. */
-function payloadAttack(name: string, what: string, buildPayloads: (target: Target) => Buffer[]): Attack {
+function payloadAttack(
+  name: string,
+  description: string,
+  buildPayloads: (target: Target) => Buffer[],
+): Attack {
   return {
     name,
-    what,
+    description,
     run: async (target) => {
       const payloads = buildPayloads(target);
       let [opened, closed] = [0, 0];
@@ -58,7 +62,7 @@ export const wrongLengths = payloadAttack(
 
 export const truncatedRequests: Attack = {
   name: "kafka-truncated",
-  what: "a produce request truncated at every possible length, one per connection",
+  description: "a produce request truncated at every possible length, one per connection",
   run: async (target) => {
     const request = kafkaProduceRequest(target, Buffer.alloc(300, 1));
     let [opened, closed] = [0, 0];

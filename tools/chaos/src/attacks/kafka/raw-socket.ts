@@ -23,7 +23,10 @@ export class RawSocket {
   }
 
   /** Connects, or returns null if the server refuses the connection. */
-  static open(endpoint: Endpoint, { reads = true, from }: SocketOptions = {}): Promise<RawSocket | null> {
+  static open(
+    endpoint: Endpoint,
+    { reads = true, from }: SocketOptions = {},
+  ): Promise<RawSocket | null> {
     const local = from === undefined ? {} : { localAddress: from };
     const socket = connect({ ...endpoint, ...local, noDelay: true });
     socket.on("error", () => undefined); // A "close" event follows.

@@ -39,7 +39,9 @@ export interface FetchOptions {
 /** Builds a Fetch request from the start of each partition that the target leads. */
 export function fetchRequest({ topic, partitions }: Target, options: FetchOptions): Buffer {
   const requested = partitions.map((partition) => ({
-     partition, fetchOffset: 0, partitionMaxBytes: 1 << 20,
+    partition,
+    fetchOffset: 0,
+    partitionMaxBytes: 1 << 20,
   }));
   const topics = [{ topic, partitions: requested }];
   return encode(apis.fetch, 11, { minBytes: 1, sessionId: 0, ...options, topics, rackId: "" });

@@ -20,7 +20,8 @@ const consumer = client.consumer({
       epoch: consumer.member?.epoch ?? -1,
     });
   },
-  onRevoked: (topicPartitions) => report({ kind: "released", partitions: numbersOf(topicPartitions) }),
+  onRevoked: (topicPartitions) =>
+    report({ kind: "released", partitions: numbersOf(topicPartitions) }),
   onLost: (topicPartitions) => {
     report({ kind: "released", partitions: numbersOf(topicPartitions) });
     report({ kind: "error", message: "The member lost its partitions" });
