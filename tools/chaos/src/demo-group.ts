@@ -60,7 +60,7 @@ async function injectFaults(group: Group, { cluster, client, view, total }: Demo
     group.until(`${share * total} flights are processed`, () => group.processed >= share * total);
   const [victim] = [add(), add(), add()];
   await group.untilBalanced();
-  view.log("\nReading the flights again with a consumer group of three processes");
+  view.log("\nConsuming the flights with a consumer group of three processes");
 
   await untilShare(0.4);
   view.log(`  kill -9 ${victim.name} after ${group.processed} flights`);

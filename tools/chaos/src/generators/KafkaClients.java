@@ -29,8 +29,8 @@ public class KafkaClients {
                         topic, partition, input.get("key").asText(), input.get("value").asText());
                 input.path("headers").properties().forEach(header -> record.headers().add(
                         header.getKey(), header.getValue().asText().getBytes(StandardCharsets.UTF_8)));
-                producer.send(record, (metadata, error) -> print(error == null
-                        ? Map.of("id", id, "partition", metadata.partition(), "offset", metadata.offset())
+                producer.send(record, (meta, error) -> print(error == null
+                        ? Map.of("id", id, "partition", meta.partition(), "offset", meta.offset())
                         : Map.of("id", id, "error", error.toString())));
             }
         }

@@ -35,13 +35,13 @@ threading.Thread(target=poll_forever, daemon=True).start()
 emit(ready=version()[0])
 for line in sys.stdin:
     record = json.loads(line)
-    partition_argument = {} if record.get("partition") is None else {"partition": record["partition"]}
+    routing = {} if record.get("partition") is None else {"partition": record["partition"]}
     producer.produce(
         topic,
         key=record["key"],
         value=record["value"],
         headers=record.get("headers"),
         on_delivery=on_delivery(record["id"]),
-        **partition_argument,
+        **routing,
     )
 producer.flush()

@@ -42,13 +42,10 @@ export function rowsOfVerdict(verdict: GroupVerdict): readonly Row[] {
   const { processed, skipped, repeated, commits, regressions } = verdict;
   return [
     [
-      "${processed} by the consumer group (${skipped} skipped, ${repeated} redelivered)",
-      `${processed} by the group: ${skipped} skipped, ${repeated} twice`,
+      "processed",
+      `${processed} by the consumer group (${skipped} skipped, ${repeated} redelivered)`,
     ],
-    [
-      "${commits} (${regressions} moved an offset backwards)",
-      `${commits}, of which ${regressions} went back`,
-    ],
+    ["commits", `${commits} (${regressions} moved an offset backwards)`],
   ];
 }
 

@@ -146,7 +146,7 @@ async function waitForLoad({ load, nemesis, options }: Roll): Promise<void> {
  * Connects to the broker on the active controller's node. Only that broker is certain to run the
  * controller's version, which forwarding an admin command requires (docs/adr/0034).
  */
-async function clientAtController({ client, cluster }: Stage): Promise<Client> {
+async function clientAtController({ client, cluster }: RunContext): Promise<Client> {
   const { leaderId } = await client.admin().describeQuorum();
   const index = cluster.nodes.findIndex(({ nodeId }) => nodeId === leaderId);
   return new Client({ bootstrap: cluster.bootstrap.split(",")[index] ?? cluster.bootstrap });
