@@ -151,7 +151,7 @@ function* ownersResumeAtCommits({ events }: GroupHistory): Generator<string> {
       const [expected = 0, first = 0] = [minimumOffsets.get(key), event.offsets[0]];
       minimumOffsets.delete(key);
       if (first >= expected) continue;
-      yield `${member} began partition ${event.partition} at ${first}, below the commit ${expected}`;
+      yield `${member} began partition ${event.partition} at ${first}, below commit ${expected}`;
     }
   }
 }

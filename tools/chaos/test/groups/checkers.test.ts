@@ -46,7 +46,7 @@ test.each([
   [`${readTwo}; a committed 0 2`, "commit 2 of partition 0, acknowledged to a, is lost"],
   [
     `${readTwo}; log stored 0 2; a committed 0 2; a killed; b assigned 0 2; b processed 0 1`,
-    "b began partition 0 at 1, below the commit 2",
+    "b began partition 0 at 1, below commit 2",
   ],
 ])("rejects %s", (text, violation) => {
   expect(checkGroup(historyOf(text)).violations).toEqual([expect.stringContaining(violation)]);
