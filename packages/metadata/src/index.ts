@@ -1,4 +1,8 @@
+export type * from "./admin/index.ts";
+export type { NamedFailure } from "./admin/topic-requests.ts";
 export * from "./apply.ts";
+export * from "./authorization.ts";
+export * from "./broker-commands.ts";
 export * from "./codec.ts";
 export * from "./commands.ts";
 export {
@@ -20,8 +24,10 @@ export * from "./metadata-version.ts";
 export * from "./persistent-list.ts";
 export * from "./persistent-map.ts";
 export * from "./placement.ts";
+export type { ReplicaAssignment } from "./plan/assignments.ts";
 export { checkConfigResource } from "./plan/configs.ts";
-export { plan, planInSteps } from "./plan/plan.ts";
+export type { Plan, PlanContext } from "./plan/draft.ts";
+export { plan, planInSteps } from "./planner.ts";
 export * from "./records.ts";
 export * from "./replay.ts";
 export * from "./session.ts";

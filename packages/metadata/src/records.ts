@@ -121,6 +121,12 @@ export interface ConfigResource {
   readonly name: string;
 }
 
+export interface ConfigPair {
+  readonly key: string;
+  /** Null selects the default, as if the key were absent. */
+  readonly value: string | null;
+}
+
 export interface ConfigSet {
   readonly kind: "configSet";
   readonly v: 1;

@@ -21,12 +21,15 @@ export const text: Shape<string> = (value) =>
   typeof value === "string" && value.isWellFormed() ? null : "must be a string";
 
 /** Accepts the integers from `min` to `max`, inclusive. */
-export function integer(min: number, max: number): Shape<number> {
+function integer(min: number, max: number): Shape<number> {
   return (value) =>
     typeof value === "number" && Number.isInteger(value) && value >= min && value <= max
       ? null
       : `must be an integer from ${min} to ${max}`;
 }
+
+export const int32 = integer(-(2 ** 31), 2 ** 31 - 1);
+export const uint32 = integer(0, 2 ** 32 - 1);
 
 export function oneOf<const T extends string>(...allowed: readonly T[]): Shape<T> {
   return (value) => (allowed.includes(value as T) ? null : `must be ${allowed.join(" or ")}`);

@@ -7,7 +7,12 @@ import {
   type Offset,
   type Timers,
 } from "@sordini/base";
-import type { AdminCommand, QuorumDescription, ReplyTo } from "@sordini/metadata";
+import {
+  type AdminCommand,
+  adminCommands,
+  type QuorumDescription,
+  type ReplyTo,
+} from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
 import { metadataCatchUpMsMax, reconnectDelayMsMin } from "../limits.ts";
 import type { ControllerClient } from "./controller-client.ts";
@@ -75,7 +80,7 @@ export class MetadataSync {
     const deadlineMs = clock.monotonicMs() + timeoutMs;
     const reply = await client.submit(command, timeoutMs, caller);
     if (isFailure(reply) || ("validateOnly" in command && command.validateOnly)) return reply;
-    if (!changesTopics(command)) {
+    if (!adminCommands[command.kind].changesTopics) {
       await this.catchUp();
       return reply;
     }
@@ -127,8 +132,4 @@ export class MetadataSync {
 
 interface Waiter {
   readonly end: (isCaughtUp: boolean) => void;
-}
-
-function changesTopics({ kind }: AdminCommand): boolean {
-  return kind === "createTopics" || kind === "deleteTopics" || kind === "createPartitions";
 }

@@ -1,5 +1,10 @@
 import { bounded, type ErrorName, type Failure, failure, type TopicId } from "@sordini/base";
-import type { ConfigResource } from "@sordini/metadata";
+import {
+  type AclOperation,
+  type PermissionChecks,
+  type Resource,
+  topicResource,
+} from "@sordini/metadata";
 import type { MetadataView } from "../api.ts";
 import type { Caller } from "../admission/caller.ts";
 
@@ -18,30 +23,6 @@ export interface Action {
   readonly isRequired: boolean;
 }
 
-/** Kafka's ACL operations. */
-export type AclOperation =
-  | "read"
-  | "write"
-  | "create"
-  | "delete"
-  | "alter"
-  | "describe"
-  | "clusterAction"
-  | "describeConfigs"
-  | "alterConfigs"
-  | "idempotentWrite";
-
-/** A resource that ACLs protect. */
-export interface Resource {
-  readonly type: "topic" | "group" | "cluster" | "transactionalId";
-  readonly name: string;
-}
-
-export const cluster: Resource = { type: "cluster", name: "kafka-cluster" };
-export const topic = (name: string): Resource => ({ type: "topic", name });
-export const group = (name: string): Resource => ({ type: "group", name });
-export const transactionalId = (name: string): Resource => ({ type: "transactionalId", name });
-
 const denialErrors: Readonly<Record<Resource["type"], ErrorName>> = {
   topic: "TOPIC_AUTHORIZATION_FAILED",
   group: "GROUP_AUTHORIZATION_FAILED",
@@ -50,7 +31,7 @@ const denialErrors: Readonly<Record<Resource["type"], ErrorName>> = {
 };
 
 /** The permissions of one caller, for the duration of one request. */
-export class Permissions {
+export class Permissions implements PermissionChecks {
   readonly metadata: MetadataView;
   readonly #authorizer: Authorizer;
   readonly #caller: Caller;
@@ -63,7 +44,6 @@ export class Permissions {
     this.metadata = metadata;
   }
 
-  /** Returns whether the caller has the permission. Use it for filters and for alternatives. */
   allows(operation: AclOperation, resource: Resource): boolean {
     return this.#authorizer.authorize(this.#caller, { operation, resource, isRequired: false });
   }
@@ -73,14 +53,13 @@ export class Permissions {
     return this.#authorizer.authorizeAny(this.#caller, operation, type);
   }
 
-  /** Returns Kafka's authorization error for the resource, or null if the caller is allowed. */
   check(operation: AclOperation, resource: Resource): Failure | null {
     return this.#check(operation, resource, resource.name);
   }
 
   /**
-   * Like `check`, for a topic that the request names by id. An unknown id is refused here, because
-   * the handler would wait for newer metadata and then serve a topic that was never authorized.
+   * An unknown id is refused here, because the handler would wait for newer metadata and then serve
+   * a topic that was never authorized.
    */
   checkTopicId(operation: AclOperation, topicId: TopicId): Failure | null {
     const name = this.metadata.topicName(topicId);
@@ -88,7 +67,7 @@ export class Permissions {
       return failure("UNKNOWN_TOPIC_ID", `Topic with id ${bounded(topicId)} not found`);
     }
     // The error shows the id, because the caller may not be allowed to know the name.
-    return this.#check(operation, topic(name), topicId);
+    return this.#check(operation, topicResource(name), topicId);
   }
 
   #check(operation: AclOperation, resource: Resource, shownName: string): Failure | null {
@@ -106,9 +85,4 @@ export class Permissions {
     this.#checked.set(key, denial);
     return denial;
   }
-}
-
-/** Returns the resource whose ACLs protect a config resource. Broker configs are the cluster's. */
-export function resourceOfConfig({ type, name }: ConfigResource): Resource {
-  return type === "topic" || type === "group" ? { type, name } : cluster;
 }

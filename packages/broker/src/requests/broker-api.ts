@@ -1,4 +1,5 @@
 import { type Failure, isFailure } from "@sordini/base";
+import { type AclOperation, type Resource, topicResource } from "@sordini/metadata";
 import type {
   CursorResult,
   FetchPartition,
@@ -8,7 +9,7 @@ import type {
 } from "../api.ts";
 import type { Call, Caller } from "../admission/caller.ts";
 import { adminOperations, changeQuorum } from "./admin-operations.ts";
-import { type AclOperation, Permissions, type Resource, topic } from "./authorizer.ts";
+import { Permissions } from "./authorizer.ts";
 import type { BrokerCore } from "./core.ts";
 import * as groupOperations from "./group-operations.ts";
 import * as metadataOperations from "./metadata-operations.ts";
@@ -122,7 +123,9 @@ function createListenerSupport(core: BrokerCore, { authorizer }: PipelineOptions
     resolveTopic(name, caller) {
       const found = view.topicState(name);
       if (authorizer === undefined || !isFailure<TopicState>(found)) return found;
-      return new Permissions(authorizer, caller, view).check("describe", topic(name)) ?? found;
+      return (
+        new Permissions(authorizer, caller, view).check("describe", topicResource(name)) ?? found
+      );
     },
     isAllowed: (caller, operation, resource) =>
       authorizer?.authorize(caller, { operation, resource, isRequired: false }) ?? true,

@@ -6,6 +6,14 @@ import type {
   ListedGroup,
   OffsetResult,
 } from "@sordini/coordinators";
+import {
+  clusterResource,
+  type Decision,
+  groupResource,
+  splitItems,
+  topicResource,
+  transactionalIdResource,
+} from "@sordini/metadata";
 import type {
   GroupRequest,
   MemberEvents,
@@ -14,9 +22,9 @@ import type {
   GroupOffsetsRequest,
   ReplyOf,
 } from "../groups/api.ts";
-import { cluster, group, type Permissions, topic, transactionalId } from "./authorizer.ts";
+import type { Permissions } from "./authorizer.ts";
 import { mapInSlices, type Operation, operation } from "./operation.ts";
-import { type Decision, eachItem, onGroup, type Rule, splitItems } from "./rules.ts";
+import { eachItem, onGroup, type Rule } from "./rules.ts";
 
 // The operations on consumer groups. `GroupsApi` documents their results and errors.
 
@@ -29,7 +37,10 @@ export interface CoordinatorKey {
 /** Finds the coordinator of a group, and its endpoint on the caller's listener. */
 export const findCoordinator = operation<CoordinatorKey, Endpoint & { readonly nodeId: NodeId }>({
   authorize: ({ type, key }, permissions) =>
-    permissions.check("describe", type === "group" ? group(key) : transactionalId(key)),
+    permissions.check(
+      "describe",
+      type === "group" ? groupResource(key) : transactionalIdResource(key),
+    ),
   async handle({ type, key }, { core, context }) {
     if (type === "transaction") return noTransactions;
     const nodeId = await core.groups.coordinatorOf(key, context);
@@ -61,18 +72,22 @@ export const deleteGroup = groupCommand<"deleteGroup">(onGroup("delete"));
 
 export const consumerHeartbeat = groupCommand<"consumerHeartbeat">(
   ({ groupId, subscribedTopicNames }, permissions) =>
-    permissions.check("read", group(groupId)) ??
-    checkAll(subscribedTopicNames ?? [], (name) => permissions.check("describe", topic(name))),
+    permissions.check("read", groupResource(groupId)) ??
+    checkAll(subscribedTopicNames ?? [], (name) =>
+      permissions.check("describe", topicResource(name)),
+    ),
 );
 
 export const commitOffsets = groupCommand<"commitOffsets">(
   (command, permissions) =>
-    permissions.check("read", group(command.groupId)) ?? readableOffsets(command, permissions),
+    permissions.check("read", groupResource(command.groupId)) ??
+    readableOffsets(command, permissions),
 );
 
 export const deleteOffsets = groupCommand<"deleteOffsets">(
   (command, permissions) =>
-    permissions.check("delete", group(command.groupId)) ?? readableOffsets(command, permissions),
+    permissions.check("delete", groupResource(command.groupId)) ??
+    readableOffsets(command, permissions),
 );
 
 /** Binds a member of a consumer group to a stream (`GroupsApi.openSession`). */
@@ -102,10 +117,12 @@ export const fetchOffsets = operation<
           .map((offsets, index) => {
             if (isFailure<readonly VisibleOffset[]>(offsets)) return offsets;
             if (requests[index]?.partitions === null) {
-              return offsets.filter((each) => permissions.allows("describe", topic(each.topic)));
+              return offsets.filter((each) =>
+                permissions.allows("describe", topicResource(each.topic)),
+              );
             }
             return offsets.map((each) => {
-              const denial = permissions.check("describe", topic(each.topic));
+              const denial = permissions.check("describe", topicResource(each.topic));
               return denial === null ? each : { ...each, topicId: null, committed: null, denial };
             });
           }),
@@ -143,7 +160,9 @@ export const listGroupsByPartition = operation<
 /** Describes each group in terms of the classic protocol. */
 export const describeGroups = operation<readonly string[], readonly (GroupDescription | Failure)[]>(
   {
-    authorize: eachItem((groupId, permissions) => permissions.check("describe", group(groupId))),
+    authorize: eachItem((groupId, permissions) =>
+      permissions.check("describe", groupResource(groupId)),
+    ),
     handle: (groupIds, { core, context }) => core.groups.describe(groupIds, context),
   },
 );
@@ -154,7 +173,9 @@ export const describeConsumerGroups = operation<
   readonly (ConsumerGroupDescription | Failure)[]
 >({
   authorize(groupIds, permissions) {
-    const groups = splitItems(groupIds, (groupId) => permissions.check("describe", group(groupId)));
+    const groups = splitItems(groupIds, (groupId) =>
+      permissions.check("describe", groupResource(groupId)),
+    );
     return {
       request: groups.allowed,
       amend: (results) =>
@@ -194,7 +215,7 @@ function readableOffsets<Command extends CommandOf<"commitOffsets" | "deleteOffs
 > {
   const { allowed, merge } = splitItems<Omit<OffsetResult, "failure">>(command.offsets, (offset) =>
     // The empty name stands for an unknown topic id, which the coordinator refuses.
-    offset.topic === "" ? null : permissions.check("read", topic(offset.topic)),
+    offset.topic === "" ? null : permissions.check("read", topicResource(offset.topic)),
   );
   if (allowed.length === command.offsets.length) return null;
   const replyWith = (results: readonly OffsetResult[]) => ({
@@ -206,8 +227,8 @@ function readableOffsets<Command extends CommandOf<"commitOffsets" | "deleteOffs
 }
 
 function visibleGroups(groups: readonly ListedGroup[], permissions: Permissions) {
-  if (permissions.allows("describe", cluster)) return groups;
-  return groups.filter(({ groupId }) => permissions.allows("describe", group(groupId)));
+  if (permissions.allows("describe", clusterResource)) return groups;
+  return groups.filter(({ groupId }) => permissions.allows("describe", groupResource(groupId)));
 }
 
 /** A group's description shows its assigned topics, so the caller must be allowed to see each. */

@@ -1,15 +1,18 @@
 import { type Failure, isFailure, type NodeId, type Offset, type TopicId } from "@sordini/base";
 import {
   checkTopicName,
+  clusterResource,
   type ConfigResource,
   type DescribedConfig,
   type QuorumDescription,
+  resourceOfConfig,
+  splitItems,
+  topicResource,
 } from "@sordini/metadata";
 import type { BrokerDescription, DirectoryDescription, MetadataView, TopicState } from "../api.ts";
 import { controllerTimeoutMs, entriesPerStepMax } from "../limits.ts";
-import { cluster, resourceOfConfig, topic } from "./authorizer.ts";
 import { mapInSlices, operation } from "./operation.ts";
-import { anyone, eachItem, onCluster, splitItems } from "./rules.ts";
+import { anyone, eachItem, onCluster } from "./rules.ts";
 
 // The operations that read the cluster's metadata and the state of this broker.
 
@@ -57,13 +60,13 @@ export const describeTopics = operation<
   authorize(request, permissions) {
     if (request.topics === null) {
       const isVisible = ({ name }: TopicSelector) =>
-        permissions.allows("describe", topic(name ?? ""));
+        permissions.allows("describe", topicResource(name ?? ""));
       return { request, amend: (topics) => topics.filter(isVisible) };
     }
     const { allowed, merge } = splitItems(request.topics, ({ name, topicId }) =>
       name === null
         ? permissions.checkTopicId("describe", topicId ?? "")
-        : permissions.check("describe", topic(name)),
+        : permissions.check("describe", topicResource(name)),
     );
     return {
       request: { ...request, topics: allowed },
@@ -89,7 +92,9 @@ export const describeTopics = operation<
 export const autoCreateTopics = operation<readonly string[], readonly (Failure | null)[]>({
   authorize: eachItem((name, permissions) => {
     if (!permissions.metadata.setting("auto.create.topics.enable")) return null;
-    return permissions.allows("create", cluster) ? null : permissions.check("create", topic(name));
+    return permissions.allows("create", clusterResource)
+      ? null
+      : permissions.check("create", topicResource(name));
   }),
   async handle(names, { core, context }) {
     await core.topicCreator.create(names, context.caller);

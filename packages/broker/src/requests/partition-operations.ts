@@ -1,5 +1,5 @@
 import { type EpochEnd, type Failure, failure, isFailure } from "@sordini/base";
-import type { PartitionRef } from "@sordini/metadata";
+import { clusterResource, type PartitionRef, transactionalIdResource } from "@sordini/metadata";
 import type {
   ActiveProducer,
   CursorResult,
@@ -20,7 +20,6 @@ import { entriesPerStepMax } from "../limits.ts";
 import { scheduleProduce } from "../produce/produce-slices.ts";
 import { findLeaderReplica } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
-import { cluster, transactionalId } from "./authorizer.ts";
 import { chunksOf, mapInSlices, operation } from "./operation.ts";
 import { eachItem, onTopicOf } from "./rules.ts";
 
@@ -190,9 +189,9 @@ export interface InitProducerRequest {
 /** Assigns a producer id and epoch. COORDINATOR_LOAD_IN_PROGRESS means that no id is free yet. */
 export const initProducer = operation<InitProducerRequest, ProducerIdentity>({
   authorize({ transactionalId: id }, permissions) {
-    if (id !== null) return permissions.check("write", transactionalId(id));
+    if (id !== null) return permissions.check("write", transactionalIdResource(id));
     if (permissions.allowsAny("write", "topic")) return null;
-    return permissions.check("idempotentWrite", cluster);
+    return permissions.check("idempotentWrite", clusterResource);
   },
   handle: (request, { core }) =>
     request.transactionalId === null ? core.producerIds.init(request.known) : noTransactions,

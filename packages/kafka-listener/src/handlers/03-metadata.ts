@@ -1,12 +1,12 @@
 import { errorCode, isFailure } from "@sordini/base";
 import {
-  clusterResource,
   mapInSlices,
   type MissingTopic,
   type TopicSelector,
   type TopicState,
   topicCreationsMax,
 } from "@sordini/broker";
+import { clusterResource } from "@sordini/metadata";
 import { isInternalTopic } from "@sordini/metadata";
 import { apis, operationsOmitted, type RequestOf, zeroUuid } from "@sordini/wire";
 import { ClosingError } from "../connections/closing-error.ts";

@@ -1,5 +1,5 @@
 import { failure } from "@sordini/base";
-import { clusterResource } from "@sordini/broker";
+import { clusterResource } from "@sordini/metadata";
 import { apis, operationsOmitted } from "@sordini/wire";
 import { authorizedOperationsOn } from "../translate/authorized-operations.ts";
 import { orClose, outcomeOf } from "../translate/outcome.ts";

@@ -1,4 +1,5 @@
-import type { AclOperation, Caller, ListenerSupport, Resource } from "@sordini/broker";
+import type { Caller, ListenerSupport } from "@sordini/broker";
+import type { AclOperation, Resource } from "@sordini/metadata";
 
 /** Kafka's number of each operation, which is its bit in `authorized_operations` (KIP-430). */
 const codes: Readonly<Record<AclOperation, number>> = {

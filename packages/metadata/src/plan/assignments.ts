@@ -1,9 +1,15 @@
 import { bounded, type Failure, failure, type NodeId } from "@sordini/base";
-import type { PlanContext, ReplicaAssignment } from "../commands.ts";
 import { counted } from "../counted.ts";
 import { brokersOf, type Image, isLive } from "../image.ts";
 import { placeReplicas } from "../placement.ts";
 import type { PartitionRecord } from "../records.ts";
+import type { PlanContext } from "./draft.ts";
+
+export interface ReplicaAssignment {
+  readonly partition: number;
+  /** The first replica is the preferred leader. */
+  readonly replicas: readonly NodeId[];
+}
 
 /** The replica lists of consecutive partitions. */
 export type Assignment = readonly (readonly NodeId[])[];

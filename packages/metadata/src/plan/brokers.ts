@@ -1,34 +1,29 @@
 import {
+  abbreviateDirectoryId,
   type BrokerEpoch,
-  type Failure,
   failure,
+  type Failure,
   isFailure,
   type NodeId,
-  abbreviateDirectoryId,
   type Steps,
   type Uuid,
 } from "@sordini/base";
 import type {
   FenceBroker,
   FenceBrokerReply,
-  Plan,
-  PlanContext,
   RegisterBroker,
   RegisterBrokerReply,
   ShutDownBroker,
   ShutDownBrokerReply,
   UnfenceBroker,
   UnfenceBrokerReply,
-  UnregisterBroker,
-  UnregisterBrokerReply,
-} from "../commands.ts";
+} from "../broker-commands.ts";
 import { type BrokerImage, type Image, isLive, leadershipsOf, replicasOn } from "../image.ts";
 import { registeredBrokersMax } from "../limits.ts";
-import { supportedLevelOf } from "../metadata-version.ts";
+import { metadataVersionOf, supportedLevelOf } from "../metadata-version.ts";
 import type { BrokerChanged, PartitionState } from "../records.ts";
-import { Draft } from "./draft.ts";
+import { Draft, type Plan, type PlanContext } from "./draft.ts";
 import { electOn, handOver, leaveAll } from "./leadership.ts";
-import { checkSupportedVersion } from "./metadata-version.ts";
 
 // The broker lifecycle: registered and fenced, unfenced, optionally shutting down, fenced again. A
 // fenced broker leads no partition and leaves every ISR that has another member. A restarted broker
@@ -83,6 +78,18 @@ export function* planRegisterBroker(
     supportedLevel,
   });
   return draft.plan({ kind: "registerBroker", brokerEpoch, remaining: 0 });
+}
+
+/** Rejects a broker that does not support the finalized level and would fail on newer records. */
+function checkSupportedVersion(image: Image, broker: RegisterBroker): Failure | null {
+  const finalized = metadataVersionOf(image);
+  const supported = supportedLevelOf(broker);
+  if (supported >= finalized) return null;
+  return failure(
+    "UNSUPPORTED_VERSION",
+    `Broker ${broker.brokerId} supports metadata.version up to ${supported}, but the cluster has ` +
+      `finalized ${finalized}: upgrade the broker`,
+  );
 }
 
 /** Checks whether the new process may replace `known`, the previous registration of its id. */
@@ -181,33 +188,6 @@ export function* planShutDownBroker(
     state.replicas.some(isSuccessor),
   );
   return draft.plan({ kind: "shutDownBroker", remaining, leadershipsLeft: waiting.length });
-}
-
-/**
- * Removes a broker permanently. Returns BROKER_ID_NOT_REGISTERED for an unknown broker, and
- * INVALID_REQUEST for one that is not fenced.
- */
-export function* planUnregisterBroker(
-  image: Image,
-  { brokerId }: UnregisterBroker,
-  context: PlanContext,
-): Steps<Plan<UnregisterBrokerReply> | Failure> {
-  const broker = image.brokers.get(brokerId);
-  if (broker === undefined) return notRegistered(brokerId);
-  if (!broker.fenced) {
-    return failure("INVALID_REQUEST", `Broker ${brokerId} is running: stop it first`);
-  }
-  const draft = new Draft(image);
-  const remaining = yield* leaveAll(draft, brokerId, context);
-  if (remaining === 0) {
-    draft.add({
-      kind: "brokerUnregistered",
-      v: 1,
-      brokerId,
-      brokerEpoch: broker.brokerEpoch,
-    });
-  }
-  return draft.plan({ kind: "unregisterBroker", remaining });
 }
 
 /** Returns the broker's registration, or BROKER_ID_NOT_REGISTERED or STALE_BROKER_EPOCH. */

@@ -1,9 +1,27 @@
-import type { Steps } from "@sordini/base";
-import type { CommandReply, Plan } from "../commands.ts";
+import type { Failure, Rng, Steps } from "@sordini/base";
 import type { Image } from "../image.ts";
 import { changesPerPlanMax, partitionsPerPlanMax, partitionsPerStepMax } from "../limits.ts";
 import type { MetadataRecord, PartitionChanged, PartitionRecord } from "../records.ts";
 import { replay, replayAll } from "../replay.ts";
+
+/** The result of planning. The caller commits `records` as one batch and then sends `reply`. */
+export interface Plan<R> {
+  readonly records: readonly MetadataRecord[];
+  readonly reply: R;
+  /** The image after the records have been replayed. */
+  readonly image: Image;
+}
+
+/** What a planning function returns. One with much work returns steps, so that it can yield. */
+export type PlanResult<R> = Plan<R> | Failure | Steps<Plan<R> | Failure>;
+
+/** The inputs of planning other than the image. */
+export interface PlanContext {
+  /** The source of randomness for topic ids and replica placement. */
+  readonly rng: Rng;
+  /** The settings from server.properties, by key. */
+  readonly staticConfigs: ReadonlyMap<string, string>;
+}
 
 /**
  * A plan under construction. Each record is replayed as it is added, so later decisions of the same
@@ -53,7 +71,7 @@ export class Draft {
   }
 
   /** Returns the finished plan. With `validateOnly`, the plan has the reply but no records. */
-  plan<R extends CommandReply>(reply: R, { validateOnly } = { validateOnly: false }): Plan<R> {
+  plan<R>(reply: R, { validateOnly } = { validateOnly: false }): Plan<R> {
     return validateOnly
       ? { records: [], reply, image: this.#before }
       : { records: this.#records, reply, image: this.#image };

@@ -4,10 +4,9 @@ import {
   type ConsumerGroupConfigKey,
   consumerGroupConfigs,
 } from "@sordini/configs";
-import type { ConfigPair } from "../commands.ts";
 import { type ConfigDefaults, groupConfigValue, serverConfigValue } from "../effective-configs.ts";
 import type { Image } from "../image.ts";
-import type { ConfigResource } from "../records.ts";
+import type { ConfigPair, ConfigResource } from "../records.ts";
 
 /** As in Kafka, a group may be configured before it exists, so any valid name is a resource. */
 export function checkGroupName(name: string): Failure | null {

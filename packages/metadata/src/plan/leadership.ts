@@ -1,10 +1,9 @@
 import type { NodeId, Steps } from "@sordini/base";
-import type { PlanContext } from "../commands.ts";
 import { type Image, isLive, replicasOn } from "../image.ts";
 import { partitionsPerStepMax } from "../limits.ts";
 import type { PartitionChanged, PartitionState } from "../records.ts";
 import { topicConfigValue } from "../effective-configs.ts";
-import type { Draft } from "./draft.ts";
+import type { Draft, PlanContext } from "./draft.ts";
 
 // Leader election and ISR maintenance. Three rules ensure that no acknowledged record is lost
 // (I16): only an ISR member becomes the leader, the last member stays in the ISR even when it is

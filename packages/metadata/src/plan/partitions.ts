@@ -5,13 +5,12 @@ import type {
   IsrChange,
   IsrChangeFailure,
   IsrMember,
-  Plan,
-} from "../commands.ts";
+} from "../broker-commands.ts";
 import { type Image, isLive, partitionOf } from "../image.ts";
 import { partitionsPerPlanMax } from "../limits.ts";
 import type { PartitionState } from "../records.ts";
 import { registeredProcess } from "./brokers.ts";
-import { Draft } from "./draft.ts";
+import { Draft, type Plan } from "./draft.ts";
 import { electClean, partitionChanged } from "./leadership.ts";
 
 /**

@@ -1,9 +1,9 @@
 import { assert, type Failure, isFailure } from "@sordini/base";
-import type { AllocateProducerIds, AllocateProducerIdsReply, Plan } from "../commands.ts";
+import type { AllocateProducerIds, AllocateProducerIdsReply } from "../broker-commands.ts";
 import type { Image } from "../image.ts";
 import { producerIdsPerBlock } from "../limits.ts";
 import { registeredProcess } from "./brokers.ts";
-import { Draft } from "./draft.ts";
+import { Draft, type Plan } from "./draft.ts";
 
 /** Allocates a block of unique producer ids. The broker may use it only after the commit (I29). */
 export function planAllocateProducerIds(

@@ -11,7 +11,7 @@ export default {
   breaks: ["B23"],
   edits: [
     {
-      file: "packages/metadata/src/plan/plan.ts",
+      file: "packages/metadata/src/planner.ts",
       fragment: "((yield* checkReadable(image, planned)) ?? planned)",
       replacement: "(checkReadable === null ? null : planned)",
     },

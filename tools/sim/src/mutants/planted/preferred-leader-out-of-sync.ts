@@ -6,7 +6,7 @@ export default {
   breaks: ["I16"],
   edits: [
     {
-      file: "packages/metadata/src/plan/elections.ts",
+      file: "packages/metadata/src/admin/elect-leaders.ts",
       fragment:
         "if (isr.includes(preferred) && mayLead(preferred)) return { leader: preferred, isr };",
       replacement:

@@ -7,8 +7,10 @@ export default {
   edits: [
     {
       file: "packages/broker/src/controller/metadata-sync.ts",
-      fragment: "if (!changesTopics(command)) {",
-      replacement: "if (changesTopics(command)) return reply;\n    if (!changesTopics(command)) {",
+      fragment: "if (!adminCommands[command.kind].changesTopics) {",
+      replacement:
+        "if (adminCommands[command.kind].changesTopics) return reply;\n    " +
+        "if (!adminCommands[command.kind].changesTopics) {",
     },
   ],
 } satisfies Mutant;

@@ -1,16 +1,51 @@
 import { type Failure, failure, type NodeId, quoted, type Steps } from "@sordini/base";
-import type {
-  ElectedLeader,
-  ElectionFailure,
-  ElectLeaders,
-  ElectLeadersReply,
-  Plan,
-} from "../commands.ts";
+import { clusterResource } from "../authorization.ts";
 import { type Image, isLive, partitionsOf, topicByName, topicsOf } from "../image.ts";
-import { changesPerPlanMax, partitionsPerPlanMax, partitionsPerStepMax } from "../limits.ts";
+import {
+  changesPerPlanMax,
+  forwardedEntriesMax,
+  partitionsPerPlanMax,
+  partitionsPerStepMax,
+} from "../limits.ts";
+import { Draft, type Plan } from "../plan/draft.ts";
+import { electClean, electUnclean, type Leadership, partitionChanged } from "../plan/leadership.ts";
 import type { PartitionState } from "../records.ts";
-import { Draft } from "./draft.ts";
-import { electClean, electUnclean, type Leadership, partitionChanged } from "./leadership.ts";
+import { int32, list, nullable, oneOf, struct, text } from "../shapes.ts";
+import type { AdminCommandDefinition } from "./definition.ts";
+
+export interface ElectLeaders {
+  readonly kind: "electLeaders";
+  /** `unclean` elects a replica outside the ISR if no ISR member is live. This can lose records. */
+  readonly election: "preferred" | "unclean";
+  /** Null selects all partitions. The reply then lists only those whose leader changed. */
+  readonly partitions: readonly TopicPartition[] | null;
+}
+
+export interface TopicPartition {
+  readonly topic: string;
+  readonly partition: number;
+}
+
+export interface ElectLeadersReply {
+  readonly kind: "electLeaders";
+  readonly results: readonly (ElectedLeader | ElectionFailure)[];
+}
+
+export interface ElectedLeader extends TopicPartition {
+  readonly leader: NodeId;
+}
+
+export interface ElectionFailure extends Failure, TopicPartition {}
+
+export const electLeaders: AdminCommandDefinition<ElectLeaders, ElectLeadersReply> = {
+  fields: {
+    election: oneOf("preferred", "unclean"),
+    partitions: nullable(list(struct({ topic: text, partition: int32 }), forwardedEntriesMax)),
+  },
+  authorize: (_, permissions) => permissions.check("alter", clusterResource),
+  plan: planElectLeaders,
+  changesTopics: false,
+};
 
 type Election = ElectLeaders["election"];
 
@@ -19,7 +54,7 @@ type Election = ElectLeaders["election"];
  * elects wherever needed, in order of topic and partition, up to `changesPerPlanMax` partitions. A
  * plan that reaches this limit may have left elections for the next one.
  */
-export function planElectLeaders(
+function planElectLeaders(
   image: Image,
   { election, partitions }: ElectLeaders,
 ): Plan<ElectLeadersReply> | Failure | Steps<Plan<ElectLeadersReply>> {

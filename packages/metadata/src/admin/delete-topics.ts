@@ -1,16 +1,73 @@
-import { bounded, type Failure, failure } from "@sordini/base";
-import type {
-  DeletedTopic,
-  DeleteTopicFailure,
-  DeleteTopics,
-  DeleteTopicsReply,
-  Plan,
-  PlanContext,
-} from "../commands.ts";
-import { type Image, type TopicImage, topicById, topicByName } from "../image.ts";
-import { partitionsPerPlanMax, itemsPerRequestMax } from "../limits.ts";
+import { bounded, type Failure, failure, type TopicId } from "@sordini/base";
+import {
+  clusterResource,
+  type Decision,
+  type PermissionChecks,
+  splitItems,
+  topicResource,
+} from "../authorization.ts";
+import { type Image, topicById, topicByName, type TopicImage } from "../image.ts";
+import { forwardedEntriesMax, itemsPerRequestMax, partitionsPerPlanMax } from "../limits.ts";
+import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
+import { list, text } from "../shapes.ts";
 import { unknownTopicName } from "../topic-names.ts";
-import { Draft } from "./draft.ts";
+import type { AdminCommandDefinition } from "./definition.ts";
+
+export interface DeleteTopics {
+  readonly kind: "deleteTopics";
+  readonly names: readonly string[];
+  readonly topicIds: readonly TopicId[];
+}
+
+/** The results for `names` come first, then those for `topicIds`, each in request order. */
+export interface DeleteTopicsReply {
+  readonly kind: "deleteTopics";
+  readonly topics: readonly (DeletedTopic | DeleteTopicFailure)[];
+}
+
+export interface DeletedTopic {
+  readonly name: string;
+  readonly topicId: TopicId;
+}
+
+/** The identifier that the request did not use is null. */
+export interface DeleteTopicFailure extends Failure {
+  readonly name: string | null;
+  readonly topicId: TopicId | null;
+}
+
+export const deleteTopics: AdminCommandDefinition<DeleteTopics, DeleteTopicsReply> = {
+  fields: { names: list(text, forwardedEntriesMax), topicIds: list(text, forwardedEntriesMax) },
+  authorize: authorizeDeleteTopics,
+  plan: planDeleteTopics,
+  changesTopics: true,
+};
+
+function authorizeDeleteTopics(
+  command: DeleteTopics,
+  permissions: PermissionChecks,
+): Decision<DeleteTopics, DeleteTopicsReply> {
+  if (permissions.allows("delete", clusterResource)) return null;
+  const names = splitItems(command.names, (name) =>
+    permissions.check("delete", topicResource(name)),
+  );
+  const ids = splitItems(command.topicIds, (id) => permissions.checkTopicId("delete", id));
+  const count = names.allowed.length;
+  return {
+    request: { ...command, names: names.allowed, topicIds: ids.allowed },
+    amend: ({ kind, topics }) => ({
+      kind,
+      topics: [
+        ...names.merge(topics, (name, denial) => ({ name, topicId: null, ...denial })),
+        ...ids.merge(topics.slice(count), (topicId, denial) => ({
+          name: null,
+          topicId,
+          ...denial,
+        })),
+      ],
+    }),
+  };
+}
 
 /** The name or id from the request, and the topic that it resolves to. */
 interface Mention {
@@ -23,7 +80,7 @@ interface Mention {
  * Deletes topics by name or by id. A topic that is recreated gets a new id, so requests that still
  * carry the old id can never reach it (I46).
  */
-export function planDeleteTopics(
+function planDeleteTopics(
   image: Image,
   { names, topicIds }: DeleteTopics,
   { staticConfigs }: PlanContext,

@@ -1,30 +1,24 @@
+import { type Failure, failure, isFailure, runToCompletion, type Steps } from "@sordini/base";
+import { checkRecord } from "./codec.ts";
 import {
-  type Failure,
-  failure,
-  isFailure,
-  type Steps,
-  unreachable,
-  runToCompletion,
-} from "@sordini/base";
-import { checkRecord } from "../codec.ts";
-import type { Command, Plan, PlanContext, ReplyTo } from "../commands.ts";
-import type { Image } from "../image.ts";
-import { partitionsPerStepMax } from "../limits.ts";
-import { checkConfigLevel, checkRecordLevel } from "../metadata-version.ts";
+  type AdminCommand,
+  adminCommands,
+  type Command,
+  type CommandReply,
+  type ReplyTo,
+} from "./commands.ts";
+import type { Image } from "./image.ts";
+import { partitionsPerStepMax } from "./limits.ts";
+import { checkConfigLevel, checkRecordLevel } from "./metadata-version.ts";
 import {
   planFenceBroker,
   planRegisterBroker,
   planShutDownBroker,
   planUnfenceBroker,
-  planUnregisterBroker,
-} from "./brokers.ts";
-import { planAlterConfigs } from "./configs.ts";
-import { planDeleteTopics } from "./delete-topics.ts";
-import { planElectLeaders } from "./elections.ts";
-import { planFinalizeMetadataVersion } from "./metadata-version.ts";
-import { planAlterPartition } from "./partitions.ts";
-import { planAllocateProducerIds } from "./producer-ids.ts";
-import { planCreatePartitions, planCreateTopics } from "./topics.ts";
+} from "./plan/brokers.ts";
+import type { Plan, PlanContext, PlanResult } from "./plan/draft.ts";
+import { planAlterPartition } from "./plan/partitions.ts";
+import { planAllocateProducerIds } from "./plan/producer-ids.ts";
 
 /**
  * Returns the records and the reply for `command`, without changing anything. The records take
@@ -56,12 +50,15 @@ export function* planInSteps<C extends Command>(
 }
 
 function isSteps(
-  planned: Plan | Failure | Steps<Plan | Failure>,
-): planned is Steps<Plan | Failure> {
+  planned: PlanResult<CommandReply>,
+): planned is Steps<Plan<CommandReply> | Failure> {
   return "next" in planned;
 }
 
-function* checkReadable(image: Image, { records, reply }: Plan): Steps<Failure | null> {
+function* checkReadable(
+  image: Image,
+  { records, reply }: Plan<CommandReply>,
+): Steps<Failure | null> {
   for (const [index, record] of records.entries()) {
     if (index % partitionsPerStepMax === 0 && index > 0) yield;
     const unsupported = checkRecordLevel(record.kind, image) ?? checkConfigLevel(record, image);
@@ -77,22 +74,8 @@ function planCommand(
   image: Image,
   command: Command,
   context: PlanContext,
-): Plan | Failure | Steps<Plan | Failure> {
+): PlanResult<CommandReply> {
   switch (command.kind) {
-    case "createTopics":
-      return planCreateTopics(image, command, context);
-    case "deleteTopics":
-      return planDeleteTopics(image, command, context);
-    case "createPartitions":
-      return planCreatePartitions(image, command, context);
-    case "alterConfigs":
-      return planAlterConfigs(image, command, context);
-    case "electLeaders":
-      return planElectLeaders(image, command);
-    case "unregisterBroker":
-      return planUnregisterBroker(image, command, context);
-    case "finalizeMetadataVersion":
-      return planFinalizeMetadataVersion(image, command);
     case "alterPartition":
       return planAlterPartition(image, command);
     case "allocateProducerIds":
@@ -106,6 +89,15 @@ function planCommand(
     case "shutDownBroker":
       return planShutDownBroker(image, command);
     default:
-      return unreachable(command);
+      return planAdminCommand(image, command, context);
   }
+}
+
+function planAdminCommand(
+  image: Image,
+  command: AdminCommand,
+  context: PlanContext,
+): PlanResult<CommandReply> {
+  // The compiler cannot tell that the definition for `command.kind` accepts this command.
+  return adminCommands[command.kind].plan(image, command as never, context);
 }

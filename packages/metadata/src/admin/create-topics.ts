@@ -1,46 +1,97 @@
 import {
-  type Failure,
   failure,
+  type Failure,
   isFailure,
   randomUuid,
   type Steps,
   type TopicId,
 } from "@sordini/base";
 import { storedValue } from "@sordini/configs";
-import type {
-  CreatedTopic,
-  CreatePartitions,
-  CreatePartitionsReply,
-  CreateTopics,
-  CreateTopicsReply,
-  GrownTopic,
-  NamedFailure,
-  NewPartitions,
-  NewTopic,
-  Plan,
-  PlanContext,
-} from "../commands.ts";
+import { clusterResource, topicResource } from "../authorization.ts";
 import { serverConfigValue } from "../effective-configs.ts";
-import { counted } from "../counted.ts";
-import { type Image, topicByName } from "../image.ts";
-import { partitionsPerPlanMax, partitionsPerStepMax, itemsPerRequestMax } from "../limits.ts";
+import type { Image } from "../image.ts";
+import { forwardedEntriesMax, itemsPerRequestMax, partitionsPerStepMax } from "../limits.ts";
 import {
-  checkNameCollision,
-  checkTopicName,
-  isInternalTopic,
-  quotedTopic,
-  unknownTopicName,
-} from "../topic-names.ts";
-import { type Assignment, assignManually, assignByPlacement, newPartition } from "./assignments.ts";
-import { checkCompactionLags, checkPairs } from "./configs.ts";
-import { Draft } from "./draft.ts";
+  assignByPlacement,
+  assignManually,
+  type Assignment,
+  newPartition,
+  type ReplicaAssignment,
+} from "../plan/assignments.ts";
+import { checkCompactionLags, checkPairs } from "../plan/configs.ts";
+import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
+import type { ConfigPair } from "../records.ts";
+import { boolean, int32, list, nullable, struct, text } from "../shapes.ts";
+import { checkNameCollision, checkTopicName, isInternalTopic } from "../topic-names.ts";
+import type { AdminCommandDefinition } from "./definition.ts";
+import {
+  assignmentsShape,
+  eachTopic,
+  isAtLeastOne,
+  type NamedFailure,
+  repeatedNames,
+  tooManyPartitions,
+} from "./topic-requests.ts";
+
+export interface CreateTopics {
+  readonly kind: "createTopics";
+  readonly topics: readonly NewTopic[];
+  /** If true, the request is validated but nothing is changed. */
+  readonly validateOnly: boolean;
+}
+
+export interface NewTopic {
+  readonly name: string;
+  /** -1 selects the default. It must be -1 if `assignments` is not empty. */
+  readonly partitions: number;
+  readonly replicationFactor: number;
+  /** If empty, the controller places the replicas. */
+  readonly assignments: readonly ReplicaAssignment[];
+  readonly configs: readonly ConfigPair[];
+}
+
+/** Results in the order of the request. */
+export interface CreateTopicsReply {
+  readonly kind: "createTopics";
+  readonly topics: readonly (CreatedTopic | NamedFailure)[];
+}
+
+export interface CreatedTopic {
+  readonly name: string;
+  /** Null if the request had `validateOnly`. */
+  readonly topicId: TopicId | null;
+  readonly partitions: number;
+  readonly replicationFactor: number;
+}
+
+export const createTopics: AdminCommandDefinition<CreateTopics, CreateTopicsReply> = {
+  fields: {
+    topics: list(
+      struct({
+        name: text,
+        partitions: int32,
+        replicationFactor: int32,
+        assignments: assignmentsShape,
+        configs: list(struct({ key: text, value: nullable(text) }), forwardedEntriesMax),
+      }),
+      forwardedEntriesMax,
+    ),
+    validateOnly: boolean,
+  },
+  authorize: (command, permissions) =>
+    permissions.allows("create", clusterResource)
+      ? null
+      : eachTopic(command, (name) => permissions.check("create", topicResource(name))),
+  plan: planCreateTopics,
+  changesTopics: true,
+};
 
 /**
  * Creates the valid topics and returns an error for each of the others. A request with too many
  * topics is rejected entirely, because even validating a million names would stall the controller
  * (B23).
  */
-export function* planCreateTopics(
+function* planCreateTopics(
   image: Image,
   { topics, validateOnly }: CreateTopics,
   context: PlanContext,
@@ -77,19 +128,6 @@ function* createTopic(
     partitions: assignment.length,
     replicationFactor: assignment[0]?.length ?? 0,
   };
-}
-
-function repeatedNames(topics: readonly { readonly name: string }[]): ReadonlyMap<string, Failure> {
-  const seen = new Set<string>();
-  const repeated = new Map<string, Failure>();
-  for (const { name } of topics) {
-    if (seen.has(name)) {
-      const message = `Topic ${quotedTopic(name)} appears more than once in the request`;
-      repeated.set(name, failure("INVALID_REQUEST", message));
-    }
-    seen.add(name);
-  }
-  return repeated;
 }
 
 function checkNewTopic(image: Image, topic: NewTopic): Failure | null {
@@ -147,20 +185,8 @@ function assignTopic(draft: Draft, topic: NewTopic, context: PlanContext): Assig
   return assignByPlacement(draft.image, { partitions, replicationFactor }, context);
 }
 
-function isAtLeastOne(count: number): boolean {
-  return Number.isSafeInteger(count) && count >= 1;
-}
-
 function orDefault(requested: number, defaultCount: number): number {
   return requested === -1 ? defaultCount : requested;
-}
-
-/** Without this limit, one request could crash each active controller in turn (B23). */
-function tooManyPartitions(): Failure {
-  return failure(
-    "POLICY_VIOLATION",
-    `A request can create at most ${partitionsPerPlanMax} partitions: split the request`,
-  );
 }
 
 function* addTopic(
@@ -180,69 +206,4 @@ function* addTopic(
     assignment.map((replicas, partition) => newPartition(image, { topicId, partition }, replicas)),
   );
   return topicId;
-}
-
-/** Adds partitions to topics. The number of partitions can never decrease. */
-export function* planCreatePartitions(
-  image: Image,
-  { topics, validateOnly }: CreatePartitions,
-  context: PlanContext,
-): Steps<Plan<CreatePartitionsReply> | Failure> {
-  if (topics.length > itemsPerRequestMax) {
-    return failure("POLICY_VIOLATION", `A request can change at most ${itemsPerRequestMax} topics`);
-  }
-  const draft = new Draft(image);
-  const repeated = repeatedNames(topics);
-  const results: (GrownTopic | NamedFailure)[] = [];
-  for (const request of topics) {
-    const { name, count } = request;
-    const failed = repeated.get(name) ?? (yield* growTopic(draft, request, context));
-    results.push(failed === null ? { name, partitions: count } : { ...failed, name });
-  }
-  return draft.plan({ kind: "createPartitions", topics: results }, { validateOnly });
-}
-
-function* growTopic(
-  draft: Draft,
-  { name, count, assignments }: NewPartitions,
-  context: PlanContext,
-): Steps<Failure | null> {
-  const topic = topicByName(draft.image, name);
-  if (topic === undefined) return unknownTopicName(name);
-  if (topic.internal) {
-    return failure(
-      "INVALID_TOPIC_EXCEPTION",
-      `Cannot add partitions to the internal topic '${name}': its keys would move`,
-    );
-  }
-  const firstPartition = topic.partitions.size;
-  const added = count - firstPartition;
-  if (!isAtLeastOne(added)) {
-    return failure(
-      "INVALID_PARTITIONS",
-      `Topic '${name}' already has ${counted(firstPartition, "partition")}: the new total ` +
-        `must be larger, not ${count}`,
-    );
-  }
-  if (added > draft.partitionsLeft) return tooManyPartitions();
-  if (assignments.length > 0 && assignments.length !== added) {
-    return failure(
-      "INVALID_REPLICA_ASSIGNMENT",
-      `The request adds ${counted(added, "partition")}, but assigns ${assignments.length}`,
-    );
-  }
-  const replicationFactor = topic.partitions.get(0)?.replicas.length ?? 0;
-  const assignment =
-    assignments.length > 0
-      ? assignManually(draft.image, assignments, { firstPartition, replicationFactor })
-      : assignByPlacement(draft.image, { partitions: added, replicationFactor }, context);
-  if (isFailure(assignment)) return assignment;
-  if (assignment.length > partitionsPerStepMax) yield;
-  const { image } = draft;
-  yield* draft.addPartitions(
-    assignment.map((replicas, i) =>
-      newPartition(image, { topicId: topic.topicId, partition: firstPartition + i }, replicas),
-    ),
-  );
-  return null;
 }

@@ -1,20 +1,41 @@
 import { type Failure, failure } from "@sordini/base";
-import type {
-  FinalizeMetadataVersion,
-  FinalizeMetadataVersionReply,
-  Plan,
-  RegisterBroker,
-} from "../commands.ts";
+import { clusterResource } from "../authorization.ts";
 import { brokersOf, type Image } from "../image.ts";
 import { metadataVersionOf, metadataVersionRecord, supportedLevelOf } from "../metadata-version.ts";
-import { Draft } from "./draft.ts";
+import { Draft, type Plan } from "../plan/draft.ts";
+import { boolean, optional, uint32 } from "../shapes.ts";
+import type { AdminCommandDefinition } from "./definition.ts";
+
+/** Raises `metadata.version` after all nodes are upgraded, enabling the records of that level. */
+export interface FinalizeMetadataVersion {
+  readonly kind: "finalizeMetadataVersion";
+  /** 0 selects the newest level that the active controller supports. The reply reports it. */
+  readonly level: number;
+  /** If true, the request is validated but nothing is changed. */
+  readonly validateOnly?: boolean;
+}
+
+export interface FinalizeMetadataVersionReply {
+  readonly kind: "finalizeMetadataVersion";
+  readonly level: number;
+}
+
+export const finalizeMetadataVersion: AdminCommandDefinition<
+  FinalizeMetadataVersion,
+  FinalizeMetadataVersionReply
+> = {
+  fields: { level: uint32, validateOnly: optional(boolean) },
+  authorize: (_, permissions) => permissions.check("alter", clusterResource),
+  plan: planFinalizeMetadataVersion,
+  changesTopics: false,
+};
 
 /**
  * Finalizes `level`. Every registered broker must support it, including brokers that are down,
  * because they may restart without an upgrade. Returns INVALID_UPDATE_VERSION otherwise. The active
  * controller checks the other controllers before it submits this command.
  */
-export function planFinalizeMetadataVersion(
+function planFinalizeMetadataVersion(
   image: Image,
   { level, validateOnly = false }: FinalizeMetadataVersion,
 ): Plan<FinalizeMetadataVersionReply> | Failure {
@@ -34,16 +55,4 @@ export function planFinalizeMetadataVersion(
   const draft = new Draft(image);
   if (level > finalized && !validateOnly) draft.add(metadataVersionRecord(level));
   return draft.plan({ kind: "finalizeMetadataVersion", level });
-}
-
-/** Rejects a broker that does not support the finalized level and would fail on newer records. */
-export function checkSupportedVersion(image: Image, broker: RegisterBroker): Failure | null {
-  const finalized = metadataVersionOf(image);
-  const supported = supportedLevelOf(broker);
-  if (supported >= finalized) return null;
-  return failure(
-    "UNSUPPORTED_VERSION",
-    `Broker ${broker.brokerId} supports metadata.version up to ${supported}, but the cluster has ` +
-      `finalized ${finalized}: upgrade the broker`,
-  );
 }

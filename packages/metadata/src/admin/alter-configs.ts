@@ -1,0 +1,237 @@
+import { type Failure, failure, isFailure } from "@sordini/base";
+import { checkConfig, configTypeOf, parseList, storedValue } from "@sordini/configs";
+import { type Decision, type PermissionChecks, resourceOfConfig } from "../authorization.ts";
+import { effectiveListValue } from "../effective-configs.ts";
+import { configResourceKey, configsOf, type Image } from "../image.ts";
+import { editedLengthPerPlanMax, forwardedEntriesMax, itemsPerRequestMax } from "../limits.ts";
+import { checkCompactionLags, checkConfigResource, checkPairs } from "../plan/configs.ts";
+import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
+import { checkGroupConfigs } from "../plan/group-configs.ts";
+import type { ConfigPair, ConfigResource } from "../records.ts";
+import {
+  boolean,
+  list,
+  nullable,
+  oneOf,
+  optional,
+  struct,
+  text,
+  type Validator,
+} from "../shapes.ts";
+import { isInternalTopic } from "../topic-names.ts";
+import type { AdminCommandDefinition } from "./definition.ts";
+
+/** Sets or deletes individual keys (KIP-339). Other keys of the resource are unchanged. */
+export interface AlterConfigs {
+  readonly kind: "alterConfigs";
+  readonly changes: readonly ConfigChange[];
+  /** For these resources, every key that `changes` omits is reset to its default. */
+  readonly replaced?: readonly ConfigResource[];
+  readonly validateOnly: boolean;
+}
+
+export interface ConfigChange {
+  readonly resource: ConfigResource;
+  readonly key: string;
+  /** Null resets the key to its default. */
+  readonly value: string | null;
+  /** Appends the items of `value` to the effective list, or subtracts them from it. */
+  readonly items?: "append" | "subtract";
+}
+
+/** One result per resource, in order of first mention. The changes to one resource are atomic. */
+export interface AlterConfigsReply {
+  readonly kind: "alterConfigs";
+  readonly results: readonly (AlteredConfigs | ConfigFailure)[];
+}
+
+export interface AlteredConfigs {
+  readonly resource: ConfigResource;
+}
+
+export interface ConfigFailure extends Failure {
+  readonly resource: ConfigResource;
+}
+
+/** The plan refuses an unknown resource type for that resource alone. */
+const resourceShape = struct<ConfigResource>({ type: text as Validator, name: text });
+
+export const alterConfigs: AdminCommandDefinition<AlterConfigs, AlterConfigsReply> = {
+  fields: {
+    changes: list(
+      struct<ConfigChange>({
+        resource: resourceShape,
+        key: text,
+        value: nullable(text),
+        items: optional(oneOf("append", "subtract")),
+      }),
+      forwardedEntriesMax,
+    ),
+    replaced: optional(list(resourceShape, forwardedEntriesMax)),
+    validateOnly: boolean,
+  },
+  authorize: authorizeAlterConfigs,
+  plan: planAlterConfigs,
+  changesTopics: false,
+};
+
+function authorizeAlterConfigs(
+  command: AlterConfigs,
+  permissions: PermissionChecks,
+): Decision<AlterConfigs, AlterConfigsReply> {
+  const { changes, replaced = [] } = command;
+  const denied = new Map<string, ConfigFailure>();
+  const isAllowed = (resource: ConfigResource): boolean => {
+    const denial = permissions.check("alterConfigs", resourceOfConfig(resource));
+    if (denial !== null) denied.set(`${resource.type} ${resource.name}`, { resource, ...denial });
+    return denial === null;
+  };
+  return {
+    request: {
+      ...command,
+      changes: changes.filter(({ resource }) => isAllowed(resource)),
+      replaced: replaced.filter(isAllowed),
+    },
+    amend: ({ kind, results }) => ({ kind, results: [...results, ...denied.values()] }),
+  };
+}
+
+/** Sets or deletes individual keys (KIP-339). One invalid key leaves its resource unchanged. */
+function planAlterConfigs(
+  image: Image,
+  command: AlterConfigs,
+  context: PlanContext,
+): Plan<AlterConfigsReply> | Failure {
+  if (!isSmallEnough(image, command)) {
+    const message = `A request can change at most ${itemsPerRequestMax} configurations`;
+    return failure("POLICY_VIOLATION", message);
+  }
+  const { changes, replaced = [], validateOnly } = command;
+  const draft = new Draft(image);
+  const named = [...changes.map(({ resource }) => resource), ...replaced];
+  const resources = new Map(named.map((resource) => [configResourceKey(resource), resource]));
+  const changesOf = Map.groupBy(changes, ({ resource }) => configResourceKey(resource));
+  const replacedIds = new Set(replaced.map(configResourceKey));
+  const edits = { context, lengthLeft: editedLengthPerPlanMax };
+  const results = [...resources].map(([id, resource]): AlteredConfigs | ConfigFailure => {
+    const pairs = pairsOf(image, { resource, changes: changesOf.get(id) ?? [] }, edits);
+    if (isFailure<readonly ConfigPair[]>(pairs)) return { ...pairs, resource };
+    const isReplaced = replacedIds.has(id) && !isOfInternalTopic(resource);
+    const current = configsOf(image, resource);
+    const resets = isReplaced ? resetsForOmittedKeys(pairs, current) : [];
+    const inconsistent = checkCompactionLags([...pairs, ...resets], current);
+    if (inconsistent !== null) return { ...inconsistent, resource };
+    for (const pair of [...pairs, ...resets]) setConfig(draft, resource, pair);
+    return { resource };
+  });
+  return draft.plan({ kind: "alterConfigs", results }, { validateOnly });
+}
+
+/** Each change becomes a record that every node must replay, so their number is bounded (B23). */
+function isSmallEnough(image: Image, { changes, replaced = [] }: AlterConfigs): boolean {
+  const requested = changes.length + replaced.length;
+  if (requested > itemsPerRequestMax) return false;
+  const resets = replaced.reduce((sum, resource) => sum + configsOf(image, resource).size, 0);
+  return requested + resets <= itemsPerRequestMax;
+}
+
+interface Alteration {
+  readonly resource: ConfigResource;
+  readonly changes: readonly ConfigChange[];
+}
+
+/** The state shared by all list edits of one request. */
+interface Edits {
+  readonly context: PlanContext;
+  lengthLeft: number;
+}
+
+/** Validates the changes to one resource and returns the values to store. */
+function pairsOf(
+  image: Image,
+  { resource, changes }: Alteration,
+  edits: Edits,
+): readonly ConfigPair[] | Failure {
+  const refused = checkConfigResource(image, resource);
+  if (refused !== null) return refused;
+  const pairs: ConfigPair[] = [];
+  for (const change of changes) {
+    const pair = change.items === undefined ? change : editedList(image, change, edits);
+    if (isFailure<ConfigPair>(pair)) return pair;
+    pairs.push(pair);
+  }
+  const invalid = checkPairs(resource.type, pairs);
+  if (invalid !== null) return invalid;
+  const stored = pairs.map(({ key, value }) => {
+    return { key, value: value === null ? null : storedValue(resource.type, { key, value }) };
+  });
+  if (resource.type === "group") {
+    return checkGroupConfigs(image, { resource, pairs: stored }, edits.context) ?? stored;
+  }
+  return checkStaysCompacted(resource, stored) ?? stored;
+}
+
+/** Replacing the configs of an internal topic must not reset those that the brokers rely on. */
+function isOfInternalTopic({ type, name }: ConfigResource): boolean {
+  return type === "topic" && isInternalTopic(name);
+}
+
+/** Internal topics must stay compacted, or retention would delete committed offsets. */
+function checkStaysCompacted(
+  resource: ConfigResource,
+  pairs: readonly ConfigPair[],
+): Failure | null {
+  const policy = pairs.find(({ key }) => key === "cleanup.policy");
+  if (policy === undefined || policy.value === "compact" || !isOfInternalTopic(resource))
+    return null;
+  const message = `cleanup.policy of the internal topic ${resource.name} must remain compact`;
+  return failure("INVALID_CONFIG", message);
+}
+
+function editedList(
+  image: Image,
+  { resource, key, value, items }: ConfigChange,
+  edits: Edits,
+): ConfigPair | Failure {
+  const unknown = checkConfig(resource.type, { key, value: null });
+  if (unknown !== null) return unknown;
+  if (configTypeOf(resource.type, key)?.type !== "list") {
+    return failure("INVALID_CONFIG", `Cannot append to or subtract from ${key}: it is not a list`);
+  }
+  const list =
+    edits.lengthLeft < 0 ? "" : effectiveListValue(image, { resource, key }, edits.context);
+  edits.lengthLeft -= list.length + (value ?? "").length;
+  if (edits.lengthLeft < 0) {
+    return failure(
+      "POLICY_VIOLATION",
+      `A request can edit lists of at most ${editedLengthPerPlanMax} characters in total: ` +
+        "split it into several requests",
+    );
+  }
+  const named = parseList(value ?? "");
+  const isNamed = new Set(named);
+  const before = parseList(list);
+  const after =
+    items === "append"
+      ? [...new Set([...before, ...named])]
+      : before.filter((item) => !isNamed.has(item));
+  return { key, value: after.join(",") };
+}
+
+/** Returns a reset for each key that is currently set and that `pairs` omits. */
+function resetsForOmittedKeys(
+  pairs: readonly ConfigPair[],
+  set: { keys(): Iterable<string> },
+): readonly ConfigPair[] {
+  const named = new Set(pairs.map(({ key }) => key));
+  return [...set.keys()]
+    .filter((key) => !named.has(key))
+    .sort()
+    .map((key) => ({ key, value: null }));
+}
+
+function setConfig(draft: Draft, resource: ConfigResource, { key, value }: ConfigPair): void {
+  const before = configsOf(draft.image, resource).get(key) ?? null;
+  if (before === value) return;
+  draft.add({ kind: "configSet", v: 1, resource, key, value });
+}

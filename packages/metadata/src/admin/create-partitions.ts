@@ -1,0 +1,128 @@
+import { type Failure, failure, isFailure, type Steps } from "@sordini/base";
+import { topicResource } from "../authorization.ts";
+import { counted } from "../counted.ts";
+import { type Image, topicByName } from "../image.ts";
+import { forwardedEntriesMax, itemsPerRequestMax, partitionsPerStepMax } from "../limits.ts";
+import {
+  assignByPlacement,
+  assignManually,
+  newPartition,
+  type ReplicaAssignment,
+} from "../plan/assignments.ts";
+import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
+import { boolean, int32, list, struct, text } from "../shapes.ts";
+import { unknownTopicName } from "../topic-names.ts";
+import type { AdminCommandDefinition } from "./definition.ts";
+import {
+  assignmentsShape,
+  eachTopic,
+  isAtLeastOne,
+  type NamedFailure,
+  repeatedNames,
+  tooManyPartitions,
+} from "./topic-requests.ts";
+
+export interface CreatePartitions {
+  readonly kind: "createPartitions";
+  readonly topics: readonly NewPartitions[];
+  readonly validateOnly: boolean;
+}
+
+export interface NewPartitions {
+  readonly name: string;
+  /** The total number of partitions after the change. */
+  readonly count: number;
+  /** The assignments of the new partitions only. If empty, the controller places the replicas. */
+  readonly assignments: readonly ReplicaAssignment[];
+}
+
+/** Results in the order of the request. */
+export interface CreatePartitionsReply {
+  readonly kind: "createPartitions";
+  readonly topics: readonly (GrownTopic | NamedFailure)[];
+}
+
+export interface GrownTopic {
+  readonly name: string;
+  /** The total number of partitions after the change. */
+  readonly partitions: number;
+}
+
+export const createPartitions: AdminCommandDefinition<CreatePartitions, CreatePartitionsReply> = {
+  fields: {
+    topics: list(
+      struct({ name: text, count: int32, assignments: assignmentsShape }),
+      forwardedEntriesMax,
+    ),
+    validateOnly: boolean,
+  },
+  authorize: (command, permissions) =>
+    eachTopic(command, (name) => permissions.check("alter", topicResource(name))),
+  plan: planCreatePartitions,
+  changesTopics: true,
+};
+
+/** Adds partitions to topics. The number of partitions can never decrease. */
+function* planCreatePartitions(
+  image: Image,
+  { topics, validateOnly }: CreatePartitions,
+  context: PlanContext,
+): Steps<Plan<CreatePartitionsReply> | Failure> {
+  if (topics.length > itemsPerRequestMax) {
+    return failure("POLICY_VIOLATION", `A request can change at most ${itemsPerRequestMax} topics`);
+  }
+  const draft = new Draft(image);
+  const repeated = repeatedNames(topics);
+  const results: (GrownTopic | NamedFailure)[] = [];
+  for (const request of topics) {
+    const { name, count } = request;
+    const failed = repeated.get(name) ?? (yield* growTopic(draft, request, context));
+    results.push(failed === null ? { name, partitions: count } : { ...failed, name });
+  }
+  return draft.plan({ kind: "createPartitions", topics: results }, { validateOnly });
+}
+
+function* growTopic(
+  draft: Draft,
+  { name, count, assignments }: NewPartitions,
+  context: PlanContext,
+): Steps<Failure | null> {
+  const topic = topicByName(draft.image, name);
+  if (topic === undefined) return unknownTopicName(name);
+  if (topic.internal) {
+    return failure(
+      "INVALID_TOPIC_EXCEPTION",
+      `Cannot add partitions to the internal topic '${name}': its keys would move`,
+    );
+  }
+  const firstPartition = topic.partitions.size;
+  const added = count - firstPartition;
+  if (!isAtLeastOne(added)) {
+    return failure(
+      "INVALID_PARTITIONS",
+      `Topic '${name}' already has ${counted(firstPartition, "partition")}: the new total ` +
+        `must be larger, not ${count}`,
+    );
+  }
+  if (added > draft.partitionsLeft) return tooManyPartitions();
+  if (assignments.length > 0 && assignments.length !== added) {
+    return failure(
+      "INVALID_REPLICA_ASSIGNMENT",
+      `The request adds ${counted(added, "partition")}, but assigns ${assignments.length}`,
+    );
+  }
+  const replicationFactor = topic.partitions.get(0)?.replicas.length ?? 0;
+  const assignment =
+    assignments.length > 0
+      ? assignManually(draft.image, assignments, { firstPartition, replicationFactor })
+      : assignByPlacement(draft.image, { partitions: added, replicationFactor }, context);
+  if (isFailure(assignment)) return assignment;
+  if (assignment.length > partitionsPerStepMax) yield;
+  const { image } = draft;
+  yield* draft.addPartitions(
+    assignment.map((replicas, i) =>
+      newPartition(image, { topicId: topic.topicId, partition: firstPartition + i }, replicas),
+    ),
+  );
+  return null;
+}

@@ -1,0 +1,19 @@
+import type { Decision, PermissionChecks } from "../authorization.ts";
+import type { Image } from "../image.ts";
+import type { PlanContext, PlanResult } from "../plan/draft.ts";
+import type { Fields } from "../shapes.ts";
+
+/** Everything that brokers and controllers need to know about one admin command (docs/adr/0034). */
+export interface AdminCommandDefinition<Command, Reply> {
+  /** The type of each field. The controller validates a forwarded command against them. */
+  readonly fields: Fields<Omit<Command, "kind">>;
+  /** Decides which part of the command the caller may run. The forwarding broker calls it. */
+  readonly authorize: (command: Command, permissions: PermissionChecks) => Decision<Command, Reply>;
+  /** Returns the records and the reply, without changing anything. The controller calls it. */
+  readonly plan: (image: Image, command: Command, context: PlanContext) => PlanResult<Reply>;
+  /**
+   * Whether the command creates or deletes topics or partitions. If so, the forwarding broker
+   * reports success only after it has replayed the change (`MetadataSync.submit`).
+   */
+  readonly changesTopics: boolean;
+}

@@ -1,0 +1,10 @@
+// This is the table of admin commands. Each file exports its types and one AdminCommandDefinition,
+// which is named after the command's `kind`. `commands.ts` derives everything else from this list.
+
+export * from "./alter-configs.ts";
+export * from "./create-partitions.ts";
+export * from "./create-topics.ts";
+export * from "./delete-topics.ts";
+export * from "./elect-leaders.ts";
+export * from "./finalize-metadata-version.ts";
+export * from "./unregister-broker.ts";

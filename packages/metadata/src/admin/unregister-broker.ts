@@ -1,0 +1,53 @@
+import { type Failure, failure, type NodeId, type Steps } from "@sordini/base";
+import { clusterResource } from "../authorization.ts";
+import type { Progress } from "../broker-commands.ts";
+import type { Image } from "../image.ts";
+import { notRegistered } from "../plan/brokers.ts";
+import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
+import { leaveAll } from "../plan/leadership.ts";
+import { int32 } from "../shapes.ts";
+import type { AdminCommandDefinition } from "./definition.ts";
+
+/** Removes a fenced broker permanently. Its replicas stay assigned to its id. */
+export interface UnregisterBroker {
+  readonly kind: "unregisterBroker";
+  readonly brokerId: NodeId;
+}
+
+export interface UnregisterBrokerReply extends Progress {
+  readonly kind: "unregisterBroker";
+}
+
+export const unregisterBroker: AdminCommandDefinition<UnregisterBroker, UnregisterBrokerReply> = {
+  fields: { brokerId: int32 },
+  authorize: (_, permissions) => permissions.check("alter", clusterResource),
+  plan: planUnregisterBroker,
+  changesTopics: false,
+};
+
+/**
+ * Removes a broker permanently. Returns BROKER_ID_NOT_REGISTERED for an unknown broker, and
+ * INVALID_REQUEST for one that is not fenced.
+ */
+function* planUnregisterBroker(
+  image: Image,
+  { brokerId }: UnregisterBroker,
+  context: PlanContext,
+): Steps<Plan<UnregisterBrokerReply> | Failure> {
+  const broker = image.brokers.get(brokerId);
+  if (broker === undefined) return notRegistered(brokerId);
+  if (!broker.fenced) {
+    return failure("INVALID_REQUEST", `Broker ${brokerId} is running: stop it first`);
+  }
+  const draft = new Draft(image);
+  const remaining = yield* leaveAll(draft, brokerId, context);
+  if (remaining === 0) {
+    draft.add({
+      kind: "brokerUnregistered",
+      v: 1,
+      brokerId,
+      brokerEpoch: broker.brokerEpoch,
+    });
+  }
+  return draft.plan({ kind: "unregisterBroker", remaining });
+}

@@ -1,0 +1,135 @@
+import type { BrokerEpoch, Epoch, Failure, NodeId, TopicId, Uuid } from "@sordini/base";
+import type { PartitionState } from "./records.ts";
+import type { Registration } from "./session.ts";
+
+// These are the commands that concern a broker's own state, and their replies. No client can send
+// them. The admin commands are in `admin/`.
+
+/** Commands that a broker sends on its own behalf. */
+export type LeaderCommand = AlterPartition | AllocateProducerIds;
+
+/** Commands that the controller submits when a broker registers, sends a heartbeat or times out. */
+export type BrokerCommand = RegisterBroker | UnfenceBroker | FenceBroker | ShutDownBroker;
+
+// --------------------------------------------------------------------------------- broker requests
+
+/** A leader proposes new in-sync replica sets (KIP-497). */
+export interface AlterPartition {
+  readonly kind: "alterPartition";
+  readonly brokerId: NodeId;
+  readonly brokerEpoch: BrokerEpoch;
+  /** Authenticates the sender, because only brokers and controllers know this id. */
+  readonly incarnationId: Uuid;
+  readonly changes: readonly IsrChange[];
+}
+
+export interface IsrChange {
+  readonly topicId: TopicId;
+  readonly partition: number;
+  readonly leaderEpoch: Epoch;
+  /** The partition epoch that the leader last saw: the change is a compare-and-set (I19). */
+  readonly partitionEpoch: number;
+  readonly isr: readonly IsrMember[];
+}
+
+/**
+ * A proposed ISR member, with the broker epoch under which it reported its log end offset
+ * (KIP-903). The epoch is -1 for a current member that has not yet reported to this leader.
+ */
+export interface IsrMember {
+  readonly brokerId: NodeId;
+  readonly brokerEpoch: BrokerEpoch;
+}
+
+/** Results in the order of the request. */
+export interface AlterPartitionReply {
+  readonly kind: "alterPartition";
+  readonly results: readonly (PartitionState | IsrChangeFailure)[];
+}
+
+export interface IsrChangeFailure extends Failure {
+  readonly topicId: TopicId;
+  readonly partition: number;
+  /** The committed state, on which the leader can base its next change. Null if unknown. */
+  readonly current: PartitionState | null;
+}
+
+export interface AllocateProducerIds {
+  readonly kind: "allocateProducerIds";
+  readonly brokerId: NodeId;
+  readonly brokerEpoch: BrokerEpoch;
+  /** Authenticates the sender, as in AlterPartition. */
+  readonly incarnationId: Uuid;
+}
+
+/** The `count` ids starting at `firstProducerId` are never allocated again (I29). */
+export interface AllocateProducerIdsReply {
+  readonly kind: "allocateProducerIds";
+  readonly firstProducerId: number;
+  readonly count: number;
+}
+
+// --------------------------------------------------------------------------------- broker sessions
+
+/**
+ * One batch of records is limited in size (B23), and `remaining` counts the partitions that did not
+ * fit. While it is above 0, submit the command again after this plan has committed. Submitting a
+ * finished command again is harmless.
+ */
+export interface Progress {
+  readonly remaining: number;
+}
+
+/** Registers a broker process. The controller validates the omitted fields before planning. */
+export interface RegisterBroker
+  extends Omit<
+    Registration,
+    "clusterId" | "metadataOffset" | "previousBrokerEpoch" | "recordedBrokerEpoch"
+  > {
+  readonly kind: "registerBroker";
+}
+
+export interface RegisterBrokerReply extends Progress {
+  readonly kind: "registerBroker";
+  /** -1 while `remaining` is above 0, because the broker is not registered yet. */
+  readonly brokerEpoch: BrokerEpoch;
+}
+
+/** Allows a broker that has caught up with the metadata log to lead partitions and join ISRs. */
+export interface UnfenceBroker {
+  readonly kind: "unfenceBroker";
+  readonly brokerId: NodeId;
+  readonly brokerEpoch: BrokerEpoch;
+}
+
+export interface UnfenceBrokerReply extends Progress {
+  readonly kind: "unfenceBroker";
+}
+
+/** Moves leadership off a broker and removes it from every ISR that has another member. */
+export interface FenceBroker {
+  readonly kind: "fenceBroker";
+  readonly brokerId: NodeId;
+  readonly brokerEpoch: BrokerEpoch;
+}
+
+export interface FenceBrokerReply extends Progress {
+  readonly kind: "fenceBroker";
+}
+
+/** Performs a controlled shutdown. Submit it on each heartbeat until `leadershipsLeft` is 0. */
+export interface ShutDownBroker {
+  readonly kind: "shutDownBroker";
+  readonly brokerId: NodeId;
+  readonly brokerEpoch: BrokerEpoch;
+}
+
+export interface ShutDownBrokerReply extends Progress {
+  readonly kind: "shutDownBroker";
+  /**
+   * The number of partitions that the broker still leads and that a live replica could take over
+   * once it is in sync. Partitions without another live replica are not counted, because waiting
+   * for them would not help. At 0, the broker may stop.
+   */
+  readonly leadershipsLeft: number;
+}
