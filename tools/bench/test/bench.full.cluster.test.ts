@@ -26,13 +26,13 @@ test("three rows of next to nothing: a JSON line each, then one object with all"
   expect(lines.at(-1)).toEqual({
     rows,
     calibration: expect.objectContaining({
-      ...{ loopbackMbPerS: figure, diskMbPerS: figure, crc32cGbPerS: figure },
-      ...{ memcpyGbPerS: figure, node: process.version, cpus: figure },
+       loopbackMbPerS: figure, diskMbPerS: figure, crc32cGbPerS: figure,
+       memcpyGbPerS: figure, node: process.version, cpus: figure,
     }),
   });
   expect(rows).toEqual([
     expect.objectContaining({
-      ...{ name: names[0], mbPerS: figure, recordsPerS: figure, p50Ms: figure, p99Ms: figure },
+       name: names[0], mbPerS: figure, recordsPerS: figure, p50Ms: figure, p99Ms: figure,
       clientCpuSPerGb: figure,
     }),
     expect.objectContaining({ name: names[1], mbPerS: figure, p50Ms: figure }),

@@ -3,14 +3,14 @@ import { chooseByName, parseBenchOptions, UsageError } from "../src/options.ts";
 
 test("defaults", () => {
   expect(parseBenchOptions([])).toEqual({
-    ...{ only: [], scale: 1, json: false, list: false, help: false },
+     only: [], scale: 1, json: false, list: false, help: false,
   });
 });
 
 test("everything given", () => {
   const args = ["--only", "a b", "--only", "c", "--scale", "0.5", "--json", "--list", "-h"];
   expect(parseBenchOptions(args)).toEqual({
-    ...{ only: ["a b", "c"], scale: 0.5, json: true, list: true, help: true },
+     only: ["a b", "c"], scale: 0.5, json: true, list: true, help: true,
   });
 });
 

@@ -26,7 +26,7 @@ test("floors: what was measured beside its limit", () => {
   const lines = floorsOf([{ ...rss, floors }]).split("\n");
   expect(lines.map((line) => line.split(/ {2,}/).at(-1)?.trim())).toEqual([
     "",
-    ...["met", "MISSED", "MISSED"],
+    "met", "MISSED", "MISSED",
   ]);
   expect(floorsOf([rss])).toBe("");
 });

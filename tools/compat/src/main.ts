@@ -54,7 +54,7 @@ async function main(): Promise<number> {
       const prepared = await client.prepare();
       print(`${client.name} ${prepared.version}`);
       return {
-        ...{ name: client.name, version: prepared.version },
+         name: client.name, version: prepared.version,
         results: await examine({ client, prepared, cluster, checks: asked, onResult: printResult }),
       };
     });

@@ -46,7 +46,7 @@ function isOfLibrary(report: ClientReport): boolean {
 }
 
 const marks: Readonly<Record<Result["outcome"], string>> = {
-  ...{ passed: "yes", failed: "**no**", unsupported: "–" },
+   passed: "yes", failed: "**no**", unsupported: "–",
 };
 
 /** What each client does, why something is not so, and whole programs. */

@@ -29,11 +29,11 @@ export interface PerfResult {
 export async function produce(test: PerfTest, settings: ProducerSettings): Promise<PerfResult> {
   const { address, topic, count } = test;
   const said = await run(test, [
-    ...["org.apache.kafka.tools.ProducerPerformance", "--topic", topic, "--throughput", "-1"],
-    ...["--record-size", `${settings.recordBytes}`, "--num-records", `${count}`],
-    ...["--producer-props", `bootstrap.servers=${address.host}:${address.port}`],
-    ...[`acks=${settings.acks}`, `enable.idempotence=${settings.isIdempotent}`],
-    ...["linger.ms=5", `batch.size=${floodBatchBytes}`],
+    "org.apache.kafka.tools.ProducerPerformance", "--topic", topic, "--throughput", "-1",
+    "--record-size", `${settings.recordBytes}`, "--num-records", `${count}`,
+    "--producer-props", `bootstrap.servers=${address.host}:${address.port}`,
+    `acks=${settings.acks}`, `enable.idempotence=${settings.isIdempotent}`,
+    "linger.ms=5", `batch.size=${floodBatchBytes}`,
   ]);
   return readProducerSummary(said, count);
 }
@@ -42,8 +42,8 @@ export async function produce(test: PerfTest, settings: ProducerSettings): Promi
 export async function consume(test: PerfTest): Promise<PerfResult> {
   const { address, topic, count } = test;
   const said = await run(test, [
-    ...["org.apache.kafka.tools.ConsumerPerformance", "--topic", topic, "--timeout", "60000"],
-    ...["--bootstrap-server", `${address.host}:${address.port}`, "--messages", `${count}`],
+    "org.apache.kafka.tools.ConsumerPerformance", "--topic", topic, "--timeout", "60000",
+    "--bootstrap-server", `${address.host}:${address.port}`, "--messages", `${count}`,
   ]);
   return readConsumerSummary(said, count);
 }

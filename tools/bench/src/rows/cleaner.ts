@@ -58,8 +58,8 @@ function measure(scale: number): Promise<Figures> {
     const cleanedBytes = Math.min(end * recordBytes, totalBytes * scale);
     return {
       ...noFigures,
-      ...{ mbPerS: cleanedBytes / 1000 / tookMs, rssMb },
-      ...{ p50Ms: beside.percentileMs(50), p99Ms: beside.percentileMs(99) },
+       mbPerS: cleanedBytes / 1000 / tookMs, rssMb,
+       p50Ms: beside.percentileMs(50), p99Ms: beside.percentileMs(99),
       details: [
         { what: "cleaned", measured: cleanedBytes / 1e6, unit: "MB" },
         { what: "left of the log", measured: sizeBytes / 1e6, unit: "MB" },

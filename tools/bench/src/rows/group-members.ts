@@ -48,7 +48,7 @@ function measure(scale: number): Promise<Figures> {
     const memory = thousandthsEach(sum(pids.map(rssMbOf)), idleMb);
     return {
       ...noFigures,
-      ...{ p50Ms: latency.percentileMs(50), p99Ms: latency.percentileMs(99) },
+       p50Ms: latency.percentileMs(50), p99Ms: latency.percentileMs(99),
       details: [
         { what: "resident memory a group", measured: memory, unit: "kB" },
         { what: "CPU a group", measured: thousandthsEach(cores, idleCores), unit: "ms/s" },

@@ -82,7 +82,7 @@ function measureCommits(scale: number, offsetsEach: number): Promise<Figures> {
     const each = cores === null ? null : (cores * 1e6) / recordsPerS;
     return {
       ...noFigures,
-      ...{ recordsPerS, p50Ms: latency.percentileMs(50), p99Ms: latency.percentileMs(99) },
+       recordsPerS, p50Ms: latency.percentileMs(50), p99Ms: latency.percentileMs(99),
       details: [
         { what: "CPU of all brokers", measured: cores, unit: "cores" },
         { what: "CPU a commit", measured: each, unit: "µs" },

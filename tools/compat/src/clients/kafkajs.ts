@@ -33,7 +33,7 @@ export const kafkajs: ClientUnderTest = {
 
 async function open(bootstrap: string): Promise<Adapter> {
   const options = {
-    ...{ clientId: "compat", brokers: bootstrap.split(","), logLevel: logLevel.NOTHING },
+     clientId: "compat", brokers: bootstrap.split(","), logLevel: logLevel.NOTHING,
   };
   const kafka = new Kafka({ ...options, retry: { retries: 20 } });
   const admin = kafka.admin({ retry: { retries: 5 } });
@@ -73,7 +73,7 @@ async function join(options: KafkaConfig, asked: Questions["join"]["asks"]) {
   // It looks for another coordinator once it has tried the old one as often as this, and no sooner.
   const kafka = new Kafka({ ...options, retry: { initialRetryTime: 100, retries: 5 } });
   const consumer = kafka.consumer({
-    ...{ groupId: group, sessionTimeout: sessionTimeoutMs, heartbeatInterval: heartbeatIntervalMs },
+     groupId: group, sessionTimeout: sessionTimeoutMs, heartbeatInterval: heartbeatIntervalMs,
   });
   let partitions: readonly number[] = [];
   const values: string[] = [];
@@ -117,7 +117,7 @@ async function produce(
   if (compression === undefined) throw new UnsupportedError(`${codec} is a plug-in`);
   const idempotent = acks === "all";
   const producer = kafka.producer({
-    ...{ createPartitioner: Partitioners.DefaultPartitioner, idempotent, maxInFlightRequests: 1 },
+     createPartitioner: Partitioners.DefaultPartitioner, idempotent, maxInFlightRequests: 1,
     retry: { retries: 20 },
   });
   await producer.connect();
@@ -125,7 +125,7 @@ async function produce(
   for (let from = 0; from < messages.length; from += messagesPerSend) {
     const some = messages.slice(from, from + messagesPerSend);
     await producer.send({
-      ...{ topic, compression, messages: some },
+       topic, compression, messages: some,
       acks: acks === "all" ? -1 : acks,
     });
   }
@@ -181,7 +181,7 @@ function settingsBy(admin: Admin): Partial<Adapter> {
     },
     getConfig: async ({ topic, name }) => {
       const { resources } = await admin.describeConfigs({
-        ...{ includeSynonyms: false, resources: [{ type, name: topic, configNames: [name] }] },
+         includeSynonyms: false, resources: [{ type, name: topic, configNames: [name] }],
       });
       return resources[0]?.configEntries[0]?.configValue ?? "";
     },

@@ -55,7 +55,7 @@ const complaintsMax = 2_000;
 const closeMsMax = 60_000;
 
 const allVerbs: Readonly<Record<Verb, true>> = {
-  ...{ produce: true, read: true, offsets: true, createTopic: true, deleteTopic: true },
-  ...{ addPartitions: true, countPartitions: true, deleteRecords: true, setConfig: true },
-  ...{ getConfig: true, listBrokers: true, join: true, progress: true, commit: true, lag: true },
+   produce: true, read: true, offsets: true, createTopic: true, deleteTopic: true,
+   addPartitions: true, countPartitions: true, deleteRecords: true, setConfig: true,
+   getConfig: true, listBrokers: true, join: true, progress: true, commit: true, lag: true,
 };

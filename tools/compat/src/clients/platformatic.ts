@@ -82,7 +82,7 @@ async function join(options: Options, asked: Questions["join"]["asks"]) {
   const { group, topic, protocol, instance } = asked;
   const timeouts = { sessionTimeout: sessionTimeoutMs, heartbeatInterval: heartbeatIntervalMs };
   const consumer = new Consumer({
-    ...{ ...options, groupId: group, autocommit: true, maxWaitTime: 500 },
+     ...options, groupId: group, autocommit: true, maxWaitTime: 500,
     retries: 5, // Once a second; then it looks for another coordinator, and no sooner.
     ...(protocol === "consumer" ? { groupProtocol: "consumer" } : timeouts),
     ...(protocol === "cooperative" ? { protocols: [cooperative] } : {}),
@@ -91,7 +91,7 @@ async function join(options: Options, asked: Questions["join"]["asks"]) {
   const values: string[] = [];
   const fetching = watchFetches(consumer);
   const stream = await consumer.consume({
-    ...{ topics: [topic], mode: "committed", fallbackMode: "earliest" },
+     topics: [topic], mode: "committed", fallbackMode: "earliest",
   });
   stream.on("data", ({ value }) => values.push(String(value)));
   return {
@@ -152,16 +152,15 @@ async function produce(options: Options, asked: Questions["produce"]["asks"]): P
   const { topic, records, codec: compression, acks } = asked;
   const producer = new Producer<string, string, string, string>({
     ...options,
-    ...{ serializers: stringSerializers, partitioner: compatibilityPartitioner },
-    ...{
+     serializers: stringSerializers, partitioner: compatibilityPartitioner,
+    
       autocreateTopics: true,
       compression,
       idempotent: acks === "all",
       acks: acks === "all" ? -1 : acks,
-    },
   });
   const messages = records.map(({ key, value, headers = {} }) => ({
-    ...{ topic, headers },
+     topic, headers,
     ...(key === null ? {} : { key }),
     ...(value === null ? {} : { value }),
   }));

@@ -17,8 +17,8 @@ import { surviving } from "./surviving.ts";
 
 /** What users do with a client, in the order of the report. */
 export const checks: readonly Check[] = [
-  ...[...producing, ...reading, ...sharing],
-  ...[...administering, ...surviving],
+  ...producing, ...reading, ...sharing,
+  ...administering, ...surviving,
 ];
 
 /** Broker settings that shorten the waits for compaction and for a dead group member. */

@@ -63,7 +63,7 @@ export const reading: readonly Check[] = [
       }
       const count = 100 * codecs.length;
       const found = await ask(surroundings, "read", {
-        ...{ topic, partition: 0, from: { offset: 0 }, count },
+         topic, partition: 0, from: { offset: 0 }, count,
       });
       same(
         found,

@@ -21,7 +21,7 @@ export const surviving: readonly Check[] = [
       });
       let isOver = false;
       const produced = ask(surroundings, "produce", {
-        ...{ topic, records, codec: "none", acks: "all" },
+         topic, records, codec: "none", acks: "all",
       }).finally(() => {
         isOver = true;
       });
