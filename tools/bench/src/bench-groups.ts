@@ -2,7 +2,7 @@ import { errorName, isRetriable } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { type BenchCluster, createTopic } from "./bench-cluster.ts";
 import { type Address, KafkaConnection } from "@sordini/compat/kafka-connection";
-import { until } from "./waiting.ts";
+import { until } from "./until.ts";
 
 export interface Coordinator extends Address {
   readonly nodeId: number;

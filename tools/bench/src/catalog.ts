@@ -8,7 +8,7 @@ import { failoverBenchmarks } from "./rows/failover.ts";
 import { groupMembersBenchmarks } from "./rows/group-members.ts";
 import { groupOffsetsBenchmarks } from "./rows/group-offsets.ts";
 import { idempotenceBenchmarks } from "./rows/idempotence.ts";
-import { knownProducersBenchmarks } from "./rows/known-producers.ts";
+import { knownProducersBenchmarks } from "./rows/producer-state.ts";
 import { manyPartitionsBenchmarks } from "./rows/many-partitions.ts";
 import { memoryBenchmarks } from "./rows/memory.ts";
 import { produceBenchmarks } from "./rows/produce.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { readConsumerSummary, readProducerSummary } from "../src/beside-kafka/perf-tools.ts";
+import { readConsumerSummary, readProducerSummary } from "../src/versus-kafka/perf-tools.ts";
 
 const progress =
   "900 records sent, 180.0 records/sec (0.18 MB/sec), 10.5 ms avg latency, 80.0 ms max latency.\n";

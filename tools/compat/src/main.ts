@@ -3,12 +3,12 @@
 import { spawnSync } from "node:child_process";
 import { parseArgs } from "node:util";
 import { startCluster } from "@sordini/testing";
-import { MissingRuntimeError } from "./client-port.ts";
+import { MissingRuntimeError } from "./adapter.ts";
 import { clients } from "./clients/clients.ts";
-import { brokerSettings, checks, examine, type Result } from "./exam/examine.ts";
+import { brokerSettings, checks, examine, type Result } from "./checks/run-checks.ts";
 import { knownFailures } from "./known-failures.ts";
 import { programs } from "./programs.ts";
-import { type ClientReport, record } from "./report.ts";
+import { type ClientReport, record } from "./results.ts";
 
 const help = `Runs unmodified Kafka clients against a real cluster and writes docs/compatibility.md.
 

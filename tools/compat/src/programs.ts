@@ -1,5 +1,5 @@
 import { kafkaVersion } from "./clients/java.ts";
-import type { Result } from "./exam/examine.ts";
+import type { Result } from "./checks/run-checks.ts";
 import { examineTools } from "./tools.ts";
 import { examineTutorials } from "./tutorials.ts";
 

@@ -5,8 +5,8 @@ import { run } from "./clients/install.ts";
 import { javaCommand } from "./clients/java.ts";
 import { kafkajs } from "./clients/kafkajs.ts";
 import { platformatic } from "./clients/platformatic.ts";
-import type { Result } from "./exam/examine.ts";
-import { ask } from "./exam/surroundings.ts";
+import type { Result } from "./checks/run-checks.ts";
+import { ask } from "./checks/context.ts";
 
 /** A command line of one of Kafka's shell tools. FILE is a file with `input`. */
 interface ToolCall {

@@ -7,9 +7,9 @@ import { createInterface } from "node:readline";
 import { type Admin, Kafka, logLevel } from "kafkajs";
 import { run } from "./clients/install.ts";
 import { confluentKafka, kafkaPython } from "./clients/python.ts";
-import { outcomeOf, type Result } from "./exam/examine.ts";
-import { equal } from "./exam/surroundings.ts";
-import { until } from "./exam/waiting.ts";
+import { outcomeOf, type Result } from "./checks/run-checks.ts";
+import { equal } from "./checks/context.ts";
+import { until } from "./checks/until.ts";
 
 /** What producer.py sends. */
 const messages = Array.from({ length: 30 }, (_, number) => `message ${number}`);

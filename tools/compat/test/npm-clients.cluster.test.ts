@@ -2,7 +2,7 @@ import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { kafkajs } from "../src/clients/kafkajs.ts";
 import { platformatic } from "../src/clients/platformatic.ts";
-import { brokerSettings, checks, examine } from "../src/exam/examine.ts";
+import { brokerSettings, checks, examine } from "../src/checks/run-checks.ts";
 
 // Checks that wait for a rebalance or a failover take seconds each. The quick tier leaves them to
 // the cluster tests of the Kafka listener and of the chaos package. `npm run compat` runs them all.

@@ -7,7 +7,7 @@ import type { Latency } from "../latency.ts";
 import { rssMbOf } from "../processes.ts";
 import { type Benchmark, type Figures, noFigures } from "../row.ts";
 import { SteadyLoad } from "../steady-load.ts";
-import { until } from "../waiting.ts";
+import { until } from "../until.ts";
 
 const topic = "compacted";
 const totalBytes = 2 ** 30;

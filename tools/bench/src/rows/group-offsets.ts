@@ -13,7 +13,7 @@ import { type Address, KafkaConnection } from "@sordini/compat/kafka-connection"
 import { Latency, median } from "../latency.ts";
 import { coresOf } from "../processes.ts";
 import { type Benchmark, type Figures, noFigures } from "../row.ts";
-import { until } from "../waiting.ts";
+import { until } from "../until.ts";
 
 const offsetsTopic = "__consumer_offsets";
 const groupCount = 1000;

@@ -4,7 +4,7 @@ import { type BenchCluster, createTopic, withCluster } from "../bench-cluster.ts
 import { busiestCpuPercent, rssMbOf } from "../processes.ts";
 import { type Benchmark, type Figures, type Floor, noFigures } from "../row.ts";
 import { SteadyLoad } from "../steady-load.ts";
-import { IdleProcess, LongestTurn, turnTellingLauncher } from "../turns.ts";
+import { IdleProcess, LongestTurn, turnTellingLauncher } from "../stalls.ts";
 
 const partitionCount = 10_000;
 const nodes = 3;

@@ -1,4 +1,4 @@
-import type { ClientUnderTest } from "../client-port.ts";
+import type { ClientUnderTest } from "../adapter.ts";
 import { franzGo, kafkaGo, sarama } from "./go.ts";
 import { kafkaClients } from "./java.ts";
 import { kafkajs } from "./kafkajs.ts";

@@ -1,7 +1,7 @@
 import { join } from "node:path";
-import type { ClientUnderTest, Partitioner } from "../client-port.ts";
+import type { ClientUnderTest, Partitioner } from "../adapter.ts";
 import { adaptersFolder, installFolder, run } from "./install.ts";
-import { openPiped } from "./piped.ts";
+import { openPiped } from "./stdio-adapter.ts";
 
 interface GoClient {
   readonly name: string;

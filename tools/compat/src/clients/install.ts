@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { MissingRuntimeError } from "../client-port.ts";
+import { MissingRuntimeError } from "../adapter.ts";
 
 const packageFolder = join(import.meta.dirname, "..", "..");
 

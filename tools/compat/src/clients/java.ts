@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { ClientUnderTest } from "../client-port.ts";
+import type { ClientUnderTest } from "../adapter.ts";
 import { adaptersFolder, installFolder, run } from "./install.ts";
-import { openPiped } from "./piped.ts";
+import { openPiped } from "./stdio-adapter.ts";
 
 /** As in `adapters/java/pom.xml`. */
 export const kafkaVersion = "4.3.1";

@@ -15,8 +15,8 @@ import {
   type Questions,
   sessionTimeoutMs,
   UnsupportedError,
-} from "../client-port.ts";
-import { openerApart } from "./apart.ts";
+} from "../adapter.ts";
+import { openerApart } from "./subprocess.ts";
 
 /** It reads through consumer groups only. */
 export const kafkajs: ClientUnderTest = {

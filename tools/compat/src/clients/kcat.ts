@@ -9,7 +9,7 @@ import {
   type SentRecord,
   sessionTimeoutMs,
   UnsupportedError,
-} from "../client-port.ts";
+} from "../adapter.ts";
 import { run } from "./install.ts";
 
 /** The program of Debian's package of that name. It has no words for administration. */

@@ -17,8 +17,8 @@ import {
   type Questions,
   type ReadRecord,
   sessionTimeoutMs,
-} from "../client-port.ts";
-import { openerApart } from "./apart.ts";
+} from "../adapter.ts";
+import { openerApart } from "./subprocess.ts";
 
 /** It reads by partition through a call that its streams are made of; those want a group. */
 export const platformatic: ClientUnderTest = {

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { clients } from "./clients/clients.ts";
-import { checks, type Result } from "./exam/examine.ts";
+import { checks, type Result } from "./checks/run-checks.ts";
 import { type Programs, programs } from "./programs.ts";
 
 /** What became of one client. */

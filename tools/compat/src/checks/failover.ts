@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { UnsupportedError } from "../client-port.ts";
-import { ask, type Check, createTopic, readAll, same, type Surroundings } from "./surroundings.ts";
+import { UnsupportedError } from "../adapter.ts";
+import { ask, type Check, createTopic, readAll, same, type Surroundings } from "./context.ts";
 
 /** So much that no client has sent it all when the first of it is there. */
 const recordCount = 20_000;

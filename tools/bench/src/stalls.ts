@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 
-const probe = fileURLToPath(new URL("./turn-probe.js", import.meta.url));
+const probe = fileURLToPath(new URL("./stall-probe.js", import.meta.url));
 
 /** For `launcher` of a cluster: its nodes tell of the long turns of their event loops. */
 export const turnTellingLauncher: readonly string[] = [

@@ -2,7 +2,7 @@
 // answers lines of JSON, as the adapters in other languages do.
 
 import { createInterface } from "node:readline";
-import { type ClientUnderTest, UnsupportedError } from "../client-port.ts";
+import { type ClientUnderTest, UnsupportedError } from "../adapter.ts";
 import { kafkajs } from "./kafkajs.ts";
 import { platformatic } from "./platformatic.ts";
 

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
-import { type Adapter, type Questions, UnsupportedError, type Verb } from "../client-port.ts";
+import { type Adapter, type Questions, UnsupportedError, type Verb } from "../adapter.ts";
 
 /** What an adapter in another language answers: a line of JSON for each line that it is given. */
 interface Line {

@@ -1,6 +1,6 @@
 import { join } from "node:path";
-import type { Adapter } from "../client-port.ts";
-import { openPiped } from "./piped.ts";
+import type { Adapter } from "../adapter.ts";
+import { openPiped } from "./stdio-adapter.ts";
 
 /** Opens a client from npm in a process of its own. */
 export function openerApart(name: string): (bootstrap: string) => Promise<Adapter> {

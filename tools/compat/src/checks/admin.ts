@@ -1,4 +1,4 @@
-import { ask, type Check, equal, recordsOf, type Surroundings } from "./surroundings.ts";
+import { ask, type Check, equal, recordsOf, type Surroundings } from "./context.ts";
 
 async function create(surroundings: Surroundings, partitions: number): Promise<void> {
   const { topic } = surroundings;

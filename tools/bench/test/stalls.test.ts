@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { expect, test } from "vitest";
-import { LongestTurn, turnTellingLauncher } from "../src/turns.ts";
+import { LongestTurn, turnTellingLauncher } from "../src/stalls.ts";
 
 test("only the lines of the probe count, the longest of them once", () => {
   const turns = new LongestTurn();

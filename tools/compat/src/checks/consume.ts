@@ -1,4 +1,4 @@
-import { codecs, type ReadRecord } from "../client-port.ts";
+import { codecs, type ReadRecord } from "../adapter.ts";
 import {
   ask,
   type Check,
@@ -8,8 +8,8 @@ import {
   recordsOf,
   same,
   type Surroundings,
-} from "./surroundings.ts";
-import { until } from "./waiting.ts";
+} from "./context.ts";
+import { until } from "./until.ts";
 
 /** By our own client, to one partition. */
 async function fill(surroundings: Surroundings, count: number): Promise<void> {

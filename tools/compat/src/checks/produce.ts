@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { codecs, type Partitioner, type SentRecord, UnsupportedError } from "../client-port.ts";
+import { codecs, type Partitioner, type SentRecord, UnsupportedError } from "../adapter.ts";
 import {
   ask,
   type Check,
@@ -9,7 +9,7 @@ import {
   recordsOf,
   same,
   type Surroundings,
-} from "./surroundings.ts";
+} from "./context.ts";
 
 /** Those of which the client has the codec. */
 async function produceIn(

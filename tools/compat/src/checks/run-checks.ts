@@ -7,13 +7,13 @@ import {
   type Prepared,
   sessionTimeoutMs,
   UnsupportedError,
-} from "../client-port.ts";
-import { administering } from "./administering.ts";
-import { producing } from "./producing.ts";
-import { reading } from "./reading.ts";
-import { sharing } from "./sharing.ts";
-import type { Check } from "./surroundings.ts";
-import { surviving } from "./surviving.ts";
+} from "../adapter.ts";
+import { administering } from "./admin.ts";
+import { producing } from "./produce.ts";
+import { reading } from "./consume.ts";
+import { sharing } from "./groups.ts";
+import type { Check } from "./context.ts";
+import { surviving } from "./failover.ts";
 
 /** What users do with a client, in the order of the report. */
 export const checks: readonly Check[] = [

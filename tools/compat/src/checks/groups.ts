@@ -3,10 +3,10 @@ import {
   type GroupProtocol,
   type Prepared,
   UnsupportedError,
-} from "../client-port.ts";
+} from "../adapter.ts";
 import { kafkajs } from "../clients/kafkajs.ts";
-import { ask, type Check, createTopic, equal, type Surroundings } from "./surroundings.ts";
-import { until } from "./waiting.ts";
+import { ask, type Check, createTopic, equal, type Surroundings } from "./context.ts";
+import { until } from "./until.ts";
 
 const partitions = [0, 1, 2, 3];
 

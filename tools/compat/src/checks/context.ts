@@ -8,8 +8,8 @@ import type {
   ReadRecord,
   SentRecord,
   Verb,
-} from "../client-port.ts";
-import { UnsupportedError } from "../client-port.ts";
+} from "../adapter.ts";
+import { UnsupportedError } from "../adapter.ts";
 
 /** What a check has in hand. */
 export interface Surroundings {
