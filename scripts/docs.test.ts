@@ -4,6 +4,8 @@ import { execFileSync } from "node:child_process";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, posix } from "node:path";
+import { compatibilityPage } from "@sordini/compat/compatibility-page";
+import { readResults } from "@sordini/compat/results";
 import { describe, expect, test, vi } from "vitest";
 import { cliPage, unknownWordsIn } from "./docs/cli-reference.ts";
 import { errorsPage } from "./docs/error-reference.ts";
@@ -50,6 +52,7 @@ test("the references are what `npm run gen` writes", () => {
   expect(read("docs/reference/sdk.md")).toBe(sdkPage());
   expect(read("docs/reference/testing.md")).toBe(testingPage());
   expect(read("docs/migrate/protocol-differences.md")).toBe(protocolDifferencesPage());
+  expect(read("docs/compatibility.md")).toBe(compatibilityPage(readResults()));
 });
 
 test("commands, options, scripts and paths that are mentioned in the text exist", () => {

@@ -2,6 +2,8 @@
 
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { compatibilityPage } from "@sordini/compat/compatibility-page";
+import { readResults } from "@sordini/compat/results";
 import { cliPage } from "./cli-reference.ts";
 import { errorsPage } from "./error-reference.ts";
 import { root } from "./pages.ts";
@@ -13,3 +15,4 @@ writeFileSync(join(root, "docs/reference/errors.md"), errorsPage());
 writeFileSync(join(root, "docs/reference/sdk.md"), sdkPage());
 writeFileSync(join(root, "docs/reference/testing.md"), testingPage());
 writeFileSync(join(root, "docs/migrate/protocol-differences.md"), protocolDifferencesPage());
+writeFileSync(join(root, "docs/compatibility.md"), compatibilityPage(readResults()));

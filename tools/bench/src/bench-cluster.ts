@@ -7,14 +7,15 @@ export type Durability = (typeof durabilities)[number];
 
 export interface BenchCluster {
   readonly cluster: Cluster;
-  /** Lives as long as the cluster. */
+  /** A client that is closed together with the cluster. */
   readonly client: Client;
   readonly pids: readonly number[];
 }
 
 /**
- * Three nodes of their own for one row, so that a row measured alone and one measured after others
- * are the same. They and their data are gone afterwards, also when the bench is interrupted.
+ * Calls `use` with a new cluster, of three nodes by default. Each benchmark gets its own cluster so
+ * that earlier ones cannot affect it. The nodes and their data are removed afterwards, even if the
+ * run is interrupted.
  */
 export async function withCluster<T>(
   use: (bench: BenchCluster) => Promise<T>,
@@ -25,13 +26,13 @@ export async function withCluster<T>(
     await using client = new Client({ bootstrap: cluster.bootstrap, clientId: "bench" });
     const pids = cluster.nodes.flatMap(({ pid }) => pid ?? []);
     const result = await use({ cluster, client, pids });
-    await cluster.stop(); // not killed, so that a profiler in its processes can write what it saw
+    await cluster.stop(); // A clean stop lets a profiler in the nodes write its output.
     return result;
   };
   return withStoppedCluster(started, options);
 }
 
-/** The same with nodes that are not started yet. */
+/** Like `withCluster`, but does not start the nodes. */
 export async function withStoppedCluster<T>(
   use: (cluster: Cluster) => Promise<T>,
   options: ClusterOptions = {},
@@ -43,22 +44,22 @@ export async function withStoppedCluster<T>(
   try {
     return await use(cluster);
   } catch (error) {
-    throw reasonOf(cluster) ?? error;
+    throw nodeExitError(cluster) ?? error;
   } finally {
     process.off("SIGINT", end);
     process.off("SIGTERM", end);
   }
 }
 
-/** A node that ended by itself explains what its clients saw, and matters more. */
-function reasonOf({ nodes }: Cluster): Error | undefined {
-  const ended = nodes.find(({ lastExit: ending }) => ending !== null && ending.signal === null);
-  if (ended === undefined) return undefined;
-  const words = readFileSync(ended.logFile, "utf8").split("\n").slice(-lastWordsMax).join("\n");
-  return new Error(`node ${ended.nodeId} ended with code ${ended.lastExit?.code}:\n${words}`);
+/** Returns an error with the log of a node that exited by itself, the likely cause of a failure. */
+function nodeExitError({ nodes }: Cluster): Error | undefined {
+  const exited = nodes.find(({ lastExit: exit }) => exit !== null && exit.signal === null);
+  if (exited === undefined) return undefined;
+  const logTail = readFileSync(exited.logFile, "utf8").split("\n").slice(-logTailLines).join("\n");
+  return new Error(`Node ${exited.nodeId} exited with code ${exited.lastExit?.code}:\n${logTail}`);
 }
 
-const lastWordsMax = 20;
+const logTailLines = 20;
 
 export interface TopicShape {
   readonly partitions: number;
@@ -66,7 +67,7 @@ export interface TopicShape {
   readonly durability: Durability;
 }
 
-/** Creates the topic of a row; returns its name. */
+/** Creates the benchmark's topic and returns its name. */
 export async function createTopic(client: Client, shape: TopicShape): Promise<string> {
   const { partitions, replicationFactor, durability } = shape;
   const config = { "sordini.durability": durability };

@@ -3,7 +3,7 @@ import { inspectRecords, noDecompression } from "@sordini/records";
 import { NodeFiles, systemCrc32c } from "@sordini/server";
 import { type LogConfig, type LogDirectory, openLogDirectory } from "@sordini/storage";
 
-/** A log directory alone, on the real disk. */
+/** Opens a log directory on the real disk, without a broker. */
 export async function openDirectory(
   directory: string,
   options: { durability: LogConfig["durability"]; onProgress: () => void },
@@ -21,7 +21,7 @@ export async function openDirectory(
       },
       crc32c: systemCrc32c,
       log: console,
-      inspector: { inspect: (batch, question) => inspectRecords(batch, question, noDecompression) },
+      inspector: { inspect: (batch, query) => inspectRecords(batch, query, noDecompression) },
     },
     rng: new Prng(Date.now()),
     directory,
@@ -39,7 +39,7 @@ export async function openDirectory(
   return opened;
 }
 
-/** Settings as brokers have them, for logs that keep everything. */
+/** Returns the broker's default log config, but with unlimited retention. */
 export function configWith(durability: LogConfig["durability"]): LogConfig {
   return {
     segmentBytesMax: 1 << 30,

@@ -8,7 +8,7 @@ export interface Coordinator extends Address {
   readonly nodeId: number;
 }
 
-/** A group of a row, with a connection of its own to its coordinator. */
+/** A consumer group with its own connection to its coordinator. */
 export interface BenchGroup {
   readonly groupId: string;
   readonly topic: string;
@@ -17,7 +17,10 @@ export interface BenchGroup {
   readonly connection: KafkaConnection;
 }
 
-/** Creates a topic and finds `count` groups' coordinators, loaded. Connections end with those. */
+/**
+ * Creates a topic, and connects `count` groups to their coordinators once those have loaded. The
+ * connections close when the cluster stops.
+ */
 export async function openGroups(
   { client }: BenchCluster,
   { count, partitions }: { readonly count: number; readonly partitions: number },
@@ -41,7 +44,7 @@ export async function openGroups(
   return groups;
 }
 
-/** Waits for a coordinator other than the node `deadId`. */
+/** Waits until the group has a coordinator other than the node `deadId`, and returns it. */
 export async function findCoordinator(
   seed: KafkaConnection,
   groupId: string,
@@ -49,40 +52,40 @@ export async function findCoordinator(
 ): Promise<Coordinator> {
   let found = { nodeId: -1, host: "", port: 0, errorCode: 0 };
   await until(`${groupId} has a coordinator`, async () => {
-    found = await seed.ask(apis.findCoordinator, 3, { key: groupId });
-    return isAnswered(found) && found.nodeId !== deadId;
+    found = await seed.request(apis.findCoordinator, 3, { key: groupId });
+    return isSuccess(found) && found.nodeId !== deadId;
   });
   return found;
 }
 
-/** All committed offsets of a group; waits while its coordinator loads. */
+/** Returns all committed offsets of a group. Retries while its coordinator is loading. */
 export async function fetchOffsets({ groupId, connection }: BenchGroup): Promise<number[]> {
   let offsets: number[] = [];
   await until(`${groupId} is loaded`, async () => {
-    const answer = await connection.ask(apis.offsetFetch, 7, { groupId, topics: null });
-    const partitions = answer.topics.flatMap((topic) => topic.partitions);
+    const response = await connection.request(apis.offsetFetch, 7, { groupId, topics: null });
+    const partitions = response.topics.flatMap((topic) => topic.partitions);
     offsets = partitions.map(({ committedOffset }) => committedOffset);
-    return isAnswered(answer);
+    return isSuccess(response);
   });
   return offsets;
 }
 
-/** The same offset for each partition of a group without members, in one request. */
+/** Commits one offset for every partition of an empty group, in a single request. */
 export async function commit(group: BenchGroup, committedOffset: number): Promise<void> {
   const { groupId, topic: name, connection } = group;
   const partitions = Array.from({ length: group.partitions }, (_, partitionIndex) => {
     return { partitionIndex, committedOffset, committedMetadata: "" };
   });
   const request = { groupId, memberId: "", topics: [{ name, partitions }] };
-  const { topics } = await connection.ask(apis.offsetCommit, 9, request);
-  const refused = topics.flatMap((each) => each.partitions).find((each) => each.errorCode !== 0);
-  if (refused !== undefined)
-    throw new Error(`commit of ${groupId}: ${errorName(refused.errorCode)}`);
+  const { topics } = await connection.request(apis.offsetCommit, 9, request);
+  const failed = topics.flatMap((each) => each.partitions).find((each) => each.errorCode !== 0);
+  if (failed !== undefined)
+    throw new Error(`OffsetCommit for ${groupId} failed: ${errorName(failed.errorCode)}`);
 }
 
-/** False: ask again. Throws for an error that will not pass. */
-function isAnswered({ errorCode }: { readonly errorCode: number }): boolean {
+/** Returns false for a retriable error, and throws for any other error. */
+function isSuccess({ errorCode }: { readonly errorCode: number }): boolean {
   if (errorCode === 0) return true;
   if (isRetriable(errorName(errorCode))) return false;
-  throw new Error(`a broker answers ${errorName(errorCode)}`);
+  throw new Error(`The broker returned ${errorName(errorCode)}`);
 }

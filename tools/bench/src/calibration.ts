@@ -9,30 +9,30 @@ import { Latency, rounded } from "./latency.ts";
 import { clientFlags } from "./tune-client.ts";
 
 /**
- * What the machine gives in the minute of the run, with nothing of Sordini in it. Two runs can only
- * be compared by their rows when these figures agree.
+ * The raw speed of the machine at the time of a run, measured without Sordini. The results of two
+ * runs are comparable only if their calibrations agree.
  */
 export interface Calibration {
-  /** One TCP connection, 1 MiB writes, received into a fixed buffer by another thread. */
+  /** The throughput of one TCP connection with 1 MiB writes, read by another thread. */
   readonly loopbackMbPerS: number;
-  /** 64 KiB write and fdatasync in turn, over a file that has its size already. */
+  /** The throughput of 64 KiB writes to a preallocated file, each followed by fdatasync. */
   readonly diskMbPerS: number;
   readonly diskSyncP50Ms: number;
-  /** 10^9 bytes a second, over 1 MiB that lies in the processor's cache. */
+  /** The checksum throughput in 10^9 bytes per second, over 1 MiB that is in the CPU cache. */
   readonly crc32cGbPerS: number;
   readonly memcpyGbPerS: number;
-  /** 1, 5 and 15 minutes. */
+  /** The load averages over 1, 5 and 15 minutes. */
   readonly loadAverage: readonly number[];
   readonly node: string;
   readonly cpus: number;
   readonly cpuModel: string;
-  /** What the client process, which is the bench itself, tells V8. */
+  /** The V8 flags of the benchmark process, which is the client. */
   readonly clientFlags: string;
 }
 
 const mebi = 1 << 20;
 
-/** Takes about a second. */
+/** Measures the machine, which takes about a second. */
 export async function calibrate(): Promise<Calibration> {
   const loadAverage = os.loadavg().map(rounded);
   const from = new Uint8Array(mebi).fill(7);
@@ -50,7 +50,7 @@ export async function calibrate(): Promise<Calibration> {
   };
 }
 
-/** For people, in two lines. */
+/** Formats a calibration as two lines of text. */
 export function describeCalibration(calibration: Calibration): string {
   const { loopbackMbPerS, diskMbPerS, diskSyncP50Ms, loadAverage } = calibration;
   const { crc32cGbPerS, memcpyGbPerS, node, cpus, cpuModel } = calibration;
@@ -77,7 +77,7 @@ async function loopbackMbPerS(mebibytes: number): Promise<number> {
     if (!socket.write(bytes)) await once(socket, "drain");
   }
   socket.end();
-  await closed; // by the other side, after it has read everything
+  await closed; // The receiver closes the connection once it has read everything.
   const seconds = (performance.now() - startedMs) / 1000;
   await sink.terminate();
   server.close();
@@ -111,7 +111,7 @@ function measureDisk(count: number): { diskMbPerS: number; diskSyncP50Ms: number
 }
 
 function gbPerS(mebibytes: number, work: () => void): number {
-  for (let i = 0; i < 50; i++) work(); // compiled, and in the cache
+  for (let i = 0; i < 50; i++) work(); // This warms up the JIT compiler and the CPU cache.
   const startedMs = performance.now();
   for (let i = 0; i < mebibytes; i++) work();
   return (mebibytes * mebi) / 1e6 / (performance.now() - startedMs);

@@ -8,13 +8,13 @@ import { failoverBenchmarks } from "./rows/failover.ts";
 import { groupMembersBenchmarks } from "./rows/group-members.ts";
 import { groupOffsetsBenchmarks } from "./rows/group-offsets.ts";
 import { idempotenceBenchmarks } from "./rows/idempotence.ts";
-import { knownProducersBenchmarks } from "./rows/producer-state.ts";
+import { producerStateBenchmarks } from "./rows/producer-state.ts";
 import { manyPartitionsBenchmarks } from "./rows/many-partitions.ts";
 import { memoryBenchmarks } from "./rows/memory.ts";
 import { produceBenchmarks } from "./rows/produce.ts";
 import { startBenchmarks } from "./rows/start.ts";
 
-/** All rows, in the order in which they are measured and printed. */
+/** All benchmarks, in the order in which they run. Each produces one row of the report. */
 export const benchmarks: readonly Benchmark[] = [
   ...produceBenchmarks,
   ...consumeBenchmarks,
@@ -26,7 +26,7 @@ export const benchmarks: readonly Benchmark[] = [
   ...failoverBenchmarks,
   ...manyPartitionsBenchmarks,
   ...idempotenceBenchmarks,
-  ...knownProducersBenchmarks,
+  ...producerStateBenchmarks,
   ...groupMembersBenchmarks,
   ...groupOffsetsBenchmarks,
   ...cleanerBenchmarks,

@@ -1,6 +1,5 @@
-// What a cleaner takes on this machine: `npm run bench:cleaning -- [directory] [MiB]`. One
-// JSON line a case: MB/s cleaned, the map's memory, how long turns of the event loop took, and how
-// long somebody waited meanwhile who wrote to the same log directory.
+// `npm run bench:cleaning`: measures the log cleaner's throughput and memory, and its effect on the
+// event loop and on a concurrent writer to the same log directory.
 
 import fs from "node:fs/promises";
 import path from "node:path";
@@ -11,16 +10,16 @@ import { tuneProcess } from "@sordini/server";
 import type { LogDirectory, PartitionLog } from "@sordini/storage";
 import { configWith, openDirectory } from "./bench-directory.ts";
 import { diskArguments } from "./disk-arguments.ts";
-import { KeyedBatches, Neighbour } from "./keyed-writers.ts";
+import { KeyedBatches, ConcurrentWriter } from "./keyed-writers.ts";
 import { rounded } from "./latency.ts";
 
 const usage = `Usage: npm run bench:cleaning -- [directory] [MiB]
 
-Compacts a log of that size (default: 1024) beside a writer, and prints a JSON line a case: MB/s
-cleaned, memory, and the writer's latency. Works in a folder of its own inside the directory
-(default: the system's temporary one), and removes it.
+Compacts a log of the given size (default: 1024 MiB) while another log is written to. Prints a JSON
+line per case with the MB/s cleaned, the memory used and the writer's latency. Uses a temporary
+subdirectory of the given directory (default: the system's temporary directory).
 `;
-const { folder, totalBytes } = diskArguments(usage, { mebibytes: 1024 });
+const { parentDirectory, totalBytes } = diskArguments(usage, { mebibytes: 1024 });
 
 tuneProcess();
 
@@ -33,7 +32,7 @@ const compaction = {
   deleteRetentionMs: 86_400_000,
 };
 
-const root = await fs.mkdtemp(path.join(folder, "sordini-bench-"));
+const root = await fs.mkdtemp(path.join(parentDirectory, "sordini-bench-"));
 try {
   for (const valueBytes of [1000, 100]) {
     const directory = path.join(root, String(valueBytes));
@@ -56,13 +55,13 @@ async function measure(valueBytes: number, directory: string): Promise<object> {
   }
   await opened.flush();
   const sizeBefore = log.sizeBytes;
-  const neighbour = new Neighbour(await createLog(opened, 1), { batches, progress });
-  const alone = await neighbour.beside(() => setTimeout(3000));
+  const writer = new ConcurrentWriter(await createLog(opened, 1), { batches, progress });
+  const baseline = await writer.writeDuring(() => setTimeout(3000));
   const delay = monitorEventLoopDelay({ resolution: 1 });
   delay.enable();
   const cpuBefore = process.cpuUsage();
   const startedMs = performance.now();
-  const beside = await neighbour.beside(() =>
+  const cleaning = await writer.writeDuring(() =>
     log.clean({
       highWatermark: log.durableEnd,
       producers: { has: () => true, needsBatch: () => false },
@@ -77,8 +76,8 @@ async function measure(valueBytes: number, directory: string): Promise<object> {
   delay.disable();
   const sizeAfter = log.sizeBytes;
   await opened.close();
-  if (beside.result === null) throw new Error("nothing was cleaned");
-  const { keyCount: keys, mapBytes } = beside.result;
+  if (cleaning.result === null) throw new Error("The cleaner found nothing to clean");
+  const { keyCount: keys, mapBytes } = cleaning.result;
   return {
     name: `clean ${totalBytes / mebibyte} MiB of ${valueBytes} B over ${keyCount} keys`,
     mbPerS: Math.round(sizeBefore / 1e6 / seconds),
@@ -88,10 +87,10 @@ async function measure(valueBytes: number, directory: string): Promise<object> {
     keys,
     mapMb: Math.round(mapBytes / 1e6),
     rssMb: Math.round(process.memoryUsage.rss() / 1e6),
-    syncedMsP99Alone: alone.p99Ms,
-    syncedMsP99: beside.p99Ms,
-    turnMsP99: rounded(delay.percentile(99) / 1e6),
-    turnMsMax: rounded(delay.max / 1e6),
+    syncedMsP99Baseline: baseline.p99Ms,
+    syncedMsP99: cleaning.p99Ms,
+    loopDelayMsP99: rounded(delay.percentile(99) / 1e6),
+    loopDelayMsMax: rounded(delay.max / 1e6),
   };
 }
 

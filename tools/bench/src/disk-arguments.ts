@@ -2,8 +2,9 @@ import { statSync } from "node:fs";
 import { tmpdir } from "node:os";
 
 /**
- * `[directory] [MiB]` of the benchmarks that write to one disk; the size only where it has a
- * default. Ends the process after `--help`, and with code 2 after anything else.
+ * Parses the `[directory] [MiB]` arguments of the disk benchmarks. The size is accepted only if
+ * `mebibytes` gives its default. Exits the process after `--help`, or with code 2 after an invalid
+ * argument.
  */
 export function diskArguments(usage: string, { mebibytes }: { readonly mebibytes?: number } = {}) {
   const args = process.argv.slice(2);
@@ -11,14 +12,14 @@ export function diskArguments(usage: string, { mebibytes }: { readonly mebibytes
     process.stdout.write(usage);
     process.exit(0);
   }
-  const refuse = (what: string): never => {
-    process.stderr.write(`${what}\n${usage}`);
+  const fail = (message: string): never => {
+    process.stderr.write(`${message}\n${usage}`);
     process.exit(2);
   };
-  const [folder = tmpdir(), size] = args;
-  if (args.length > (mebibytes === undefined ? 1 : 2)) refuse("too many arguments");
-  const isFolder = statSync(folder, { throwIfNoEntry: false })?.isDirectory() ?? false;
-  if (!isFolder) refuse(`${folder} is not a directory`);
-  if (size !== undefined && !/^[1-9]\d*$/.test(size)) refuse(`${size} is not a number of MiB`);
-  return { folder, totalBytes: Number(size ?? mebibytes ?? 0) * 2 ** 20 };
+  const [directory = tmpdir(), size] = args;
+  if (args.length > (mebibytes === undefined ? 1 : 2)) fail("Too many arguments");
+  const exists = statSync(directory, { throwIfNoEntry: false })?.isDirectory() ?? false;
+  if (!exists) fail(`${directory} is not a directory`);
+  if (size !== undefined && !/^[1-9]\d*$/.test(size)) fail(`${size} is not a number of MiB`);
+  return { parentDirectory: directory, totalBytes: Number(size ?? mebibytes ?? 0) * 2 ** 20 };
 }

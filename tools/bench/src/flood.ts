@@ -1,16 +1,16 @@
 import type { Client, Producer, ProducerOptions, SordiniError } from "@sordini/client";
 import type { Latency } from "./latency.ts";
 
-/** One of so many records is timed, so that timing costs the client nothing that one would see. */
+/** Only one in this many records is timed, which keeps the cost of timing negligible. */
 const timedOneIn = 64;
-/** Values made before the run and taken in turn: what is measured is the SDK, not their making. */
+/** The number of values that are allocated in advance, so that allocation is not measured. */
 const valueCount = 64;
-/** So many promises are awaited together where records are sent with a promise each. */
-const promisesAtOnce = 20_000;
+/** The number of `send` promises that are awaited together. */
+const promisesPerChunk = 20_000;
 
 export const floodBatchBytes = 256 << 10;
 
-/** As Kafka's producer is set in the runs beside: full batches, a short linger, room for many. */
+/** Returns a producer with the batch size, linger and buffer of the comparison with Kafka. */
 export function floodProducer(
   client: Client,
   options: Pick<ProducerOptions, "acks" | "idempotent">,
@@ -23,13 +23,13 @@ export interface Flood {
   readonly topic: string;
   readonly recordBytes: number;
   readonly count: number;
-  /** Gets the times from `enqueue` to acknowledgement; the wait in the buffer is part of them. */
+  /** Receives the latency from `enqueue` to the acknowledgement, including time in the buffer. */
   readonly latency?: Latency;
 }
 
 /**
- * Sends `count` records without keys as fast as they are taken, the quick way: `enqueue` and a
- * callback. Resolves once all are acknowledged, rejects when one was not.
+ * Sends `count` records without keys as fast as possible, using `enqueue` with a callback. Resolves
+ * once all are acknowledged, and rejects if any failed.
  */
 export async function flood(producer: Producer, options: Flood): Promise<void> {
   const { topic, recordBytes, count, latency } = options;
@@ -54,8 +54,8 @@ export async function flood(producer: Producer, options: Flood): Promise<void> {
   if (failure !== null) throw failure as SordiniError;
 }
 
-/** The same the convenient way: `send`, with up to two times `promisesAtOnce` under way. */
-export async function floodByPromises(producer: Producer, options: Flood): Promise<void> {
+/** Like `flood`, but uses `send`, with at most two chunks of promises in flight. */
+export async function floodWithPromises(producer: Producer, options: Flood): Promise<void> {
   const { topic, recordBytes, count, latency } = options;
   const records = makeRecords(recordBytes);
   const sendOne = (index: number): Promise<unknown> => producer.send(topic, records(index));
@@ -64,26 +64,26 @@ export async function floodByPromises(producer: Producer, options: Flood): Promi
     await sendOne(index);
     latency?.record(performance.now() - sentMs);
   };
-  let underWay: Promise<unknown> = Promise.resolve();
-  for (let sent = 0; sent < count; sent += promisesAtOnce) {
-    const length = Math.min(promisesAtOnce, count - sent);
+  let inFlight: Promise<unknown> = Promise.resolve();
+  for (let sent = 0; sent < count; sent += promisesPerChunk) {
+    const length = Math.min(promisesPerChunk, count - sent);
     const next = Promise.all(
       Array.from({ length }, (_, i) => (i % timedOneIn === 0 ? sendTimed : sendOne)(sent + i)),
     );
-    await underWay;
-    underWay = next;
+    await inFlight;
+    inFlight = next;
   }
-  await underWay;
+  await inFlight;
 }
 
-interface MadeRecord {
+interface GeneratedRecord {
   readonly value: Uint8Array;
 }
 
-/** The record to send in each place of a flood. */
-export function makeRecords(recordBytes: number): (index: number) => MadeRecord {
+/** Returns a function that gives the record to send at each index. */
+export function makeRecords(recordBytes: number): (index: number) => GeneratedRecord {
   const records = Array.from({ length: valueCount }, (_, index) => ({
     value: new Uint8Array(recordBytes).fill(index),
   }));
-  return (index) => records[index % valueCount] as MadeRecord;
+  return (index) => records[index % valueCount] as GeneratedRecord;
 }

@@ -1,3 +1,3 @@
 export { type Calibration, calibrate } from "./calibration.ts";
 export { benchmarks } from "./catalog.ts";
-export type { Benchmark, Figures, Row } from "./row.ts";
+export type { Benchmark, Metrics, Row } from "./row.ts";

@@ -5,7 +5,7 @@ import { systemCrc32c } from "@sordini/server";
 import type { PartitionLog } from "@sordini/storage";
 import { Latency, rounded } from "./latency.ts";
 
-/** Batches for a compacted log, of records of one size. */
+/** Generates batches of equally sized records with random keys, for a compacted log. */
 export class KeyedBatches {
   readonly #builder = new BatchBuilder({ bytesMax: 64 * 1024 });
   readonly #rng = new Prng(1);
@@ -20,7 +20,7 @@ export class KeyedBatches {
     this.#keyCount = keyCount;
   }
 
-  /** One of about so many bytes; its size. */
+  /** Appends a batch of about `bytesWanted` bytes, and returns its exact size. */
   append(to: PartitionLog, bytesWanted: number): number {
     const builder = this.#builder;
     builder.reset();
@@ -37,27 +37,27 @@ export class KeyedBatches {
   }
 }
 
-/** Somebody who writes 10 kB at a time to another log of the directory, and waits for each. */
-export class Neighbour {
+/** Appends 10 kB at a time to another log in the directory, and waits until each is durable. */
+export class ConcurrentWriter {
   readonly #log: PartitionLog;
   readonly #batches: KeyedBatches;
   readonly #progress: () => Promise<void>;
 
   constructor(
     log: PartitionLog,
-    using: {
+    dependencies: {
       readonly batches: KeyedBatches;
-      /** Resolves when something more is durable. */
+      /** Resolves when the directory has made more data durable. */
       readonly progress: () => Promise<void>;
     },
   ) {
     this.#log = log;
-    this.#batches = using.batches;
-    this.#progress = using.progress;
+    this.#batches = dependencies.batches;
+    this.#progress = dependencies.progress;
   }
 
-  /** How long he waits until the disk has what he wrote, as long as `work` takes. */
-  async beside<T>(work: () => Promise<T>): Promise<{ readonly result: T; readonly p99Ms: number }> {
+  /** Keeps writing while `work` runs. Returns its result and the p99 latency of the writes. */
+  async writeDuring<T>(work: () => Promise<T>): Promise<{ readonly result: T; readonly p99Ms: number }> {
     const latency = new Latency();
     const working = new AbortController();
     const writing = (async () => {

@@ -1,8 +1,8 @@
 import { createHistogram } from "node:perf_hooks";
 
-/** Waiting times, kept to three digits; tail and middle are read when all are in. */
+/** A histogram of latencies, with three significant digits. */
 export class Latency {
-  // In microseconds: the histogram takes whole numbers from 1 on.
+  // The values are microseconds, because the histogram accepts only positive integers.
   readonly #histogram = createHistogram();
 
   record(ms: number): void {
@@ -13,22 +13,22 @@ export class Latency {
     return this.#histogram.count;
   }
 
-  /** Null when nothing was recorded. */
+  /** Returns a percentile in milliseconds, or null if nothing was recorded. */
   percentileMs(percent: number): number | null {
     if (this.count === 0) return null;
     return this.#histogram.percentile(percent) / 1000;
   }
 }
 
-/** The middle of `values`, of which there must be one or more; the upper one of two middles. */
+/** Returns the median, or the upper of the two middle values. Throws if `values` is empty. */
 export function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
   const middle = sorted[sorted.length >> 1];
-  if (middle === undefined) throw new Error("nothing was measured");
+  if (middle === undefined) throw new Error("Cannot take the median of no values");
   return middle;
 }
 
-/** A number with as many digits as it is worth printing. */
+/** Rounds to three significant digits, or to an integer from 100 upwards. */
 export function rounded(value: number): number {
   if (value >= 100) return Math.round(value);
   return Number(value.toPrecision(3));

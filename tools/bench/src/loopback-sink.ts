@@ -1,5 +1,5 @@
-// The receiving thread of the loopback calibration: reads all that comes on one connection into one
-// buffer, and closes when the other side has closed.
+// The receiving thread of the loopback calibration. It reads one connection into a reused buffer
+// until the sender closes it.
 
 import net from "node:net";
 import { workerData } from "node:worker_threads";

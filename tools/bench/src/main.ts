@@ -1,11 +1,11 @@
-// `npm run bench`: see options.ts for what it takes, catalog.ts for what it measures.
+// `npm run bench`. options.ts defines the options, and catalog.ts lists the benchmarks.
 
 import "./tune-client.ts";
 import { type Calibration, calibrate, describeCalibration } from "./calibration.ts";
 import { benchmarks } from "./catalog.ts";
 import { chooseByName, help, parseBenchOptions, UsageError } from "./options.ts";
 import { type Benchmark, isMet, measureRow, type Row } from "./row.ts";
-import { detailsOf, floorsOf, tableOf } from "./table.ts";
+import { detailsOf, targetsOf, tableOf } from "./table.ts";
 
 process.exitCode = await main(process.argv.slice(2));
 
@@ -19,17 +19,17 @@ async function main(args: readonly string[]): Promise<number> {
     }
     const calibration = await calibrate();
     const rows = await measureAll(chosen, options.scale);
-    const isForPeople = process.stdout.isTTY && !options.json;
+    const isInteractive = process.stdout.isTTY && !options.json;
     const tables = [
       tableOf(rows),
       detailsOf(rows),
-      floorsOf(rows),
+      targetsOf(rows),
       describeCalibration(calibration),
     ];
     const report = `${tables.filter((table) => table !== "").join("\n")}\n`;
-    (isForPeople ? process.stdout : process.stderr).write(report);
+    (isInteractive ? process.stdout : process.stderr).write(report);
     if (options.json) print(JSON.stringify({ rows, calibration } satisfies Result));
-    const strict = rows.flatMap(({ floors = [] }) => floors.filter(({ isStrict }) => isStrict));
+    const strict = rows.flatMap(({ targets = [] }) => targets.filter(({ isStrict }) => isStrict));
     return rows.length === chosen.length && strict.every(isMet) ? 0 : 1;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
@@ -44,7 +44,9 @@ interface Result {
   readonly calibration: Calibration;
 }
 
-/** One row after the other; one that fails is told of and left out. */
+/**
+ * Runs the benchmarks in order. One that fails is reported on stderr and left out of the result.
+ */
 async function measureAll(chosen: readonly Benchmark[], scale: number): Promise<readonly Row[]> {
   const rows: Row[] = [];
   for (const { name, run } of chosen) {

@@ -1,9 +1,9 @@
 import { parseArgs, type ParseArgsOptionsConfig } from "node:util";
 
 export interface BenchOptions {
-  /** Names, or parts of names, of the rows to measure; empty for all. */
+  /** The full or partial names of the benchmarks to run. An empty list selects all. */
   readonly only: readonly string[];
-  /** Share of the full amount of work. */
+  /** The factor by which the amount of work is multiplied. */
   readonly scale: number;
   readonly json: boolean;
   readonly list: boolean;
@@ -12,32 +12,32 @@ export interface BenchOptions {
 
 export const quickScale = 1 / 3;
 
-export const help = `Measures a cluster on this machine: three server processes, one client process.
+export const help = `Benchmarks a cluster on this machine, with three servers and one client process.
 
 Usage: npm run bench [-- options]
 
 Options:
-  --only NAME    this row only, or all rows with NAME in their name; may be given more than once
-  --quick        a third of the work
-  --scale SHARE  another share of the work, above 0 to 10; default 1
-  --json         the last line of stdout is one JSON object: rows and calibration
-  --list         print the names of the rows
-  -h, --help     print this
+  --only NAME     Run only the benchmark NAME, or all whose name contains NAME; can be repeated
+  --quick         Do a third of the work
+  --scale FACTOR  Multiply the amount of work by FACTOR, at most 10 (default: 1)
+  --json          End stdout with one JSON object that has the rows and the calibration
+  --list          List the names of the benchmarks
+  -h, --help      Show this text
 
-Every finished row is a JSON line on stdout; a table follows at the end. Exits with 1 when a row
-could not be measured or kept an event loop for too long, with 2 for a wrong option.
+Prints a JSON line per benchmark on stdout, and a table at the end. Exits with 1 if a benchmark
+fails or a node's event loop stalls for too long, and with 2 for an invalid option.
 
 Examples:
   npm run bench -- --quick
   npm run bench -- --only "rf3 acks=all 1KiB fsync" --json
 `;
 
-/** The message says which option is wrong and what would be right. */
+/** Reports an invalid command-line option. */
 export class UsageError extends Error {
   override readonly name = "UsageError";
 }
 
-/** Throws UsageError. */
+/** Parses the arguments of `npm run bench`. Throws UsageError if they are invalid. */
 export function parseBenchOptions(args: readonly string[]): BenchOptions {
   const values = parseFlags(args, {
     only: { type: "string", multiple: true },
@@ -56,7 +56,10 @@ export function parseBenchOptions(args: readonly string[]): BenchOptions {
   };
 }
 
-/** The chosen ones of `all`, in their order. A full name means that one only. Throws UsageError. */
+/**
+ * Returns the entries of `all` that `only` selects, in their original order. An exact match takes
+ * precedence over partial ones. Throws UsageError if a name matches nothing.
+ */
 export function chooseByName<T extends { readonly name: string }>(
   all: readonly T[],
   only: readonly string[],
@@ -68,14 +71,14 @@ export function chooseByName<T extends { readonly name: string }>(
     const found = exact.length > 0 ? exact : all.filter(({ name }) => name.includes(wanted));
     if (found.length === 0) {
       const names = all.map(({ name }) => `\n  ${name}`).join("");
-      throw new UsageError(`--only ${wanted}: no row has that in its name; there are${names}`);
+      throw new UsageError(`--only ${wanted}: no benchmark matches. The benchmarks are:${names}`);
     }
     for (const each of found) chosen.add(each);
   }
   return all.filter((each) => chosen.has(each));
 }
 
-/** The values of the flags in `args`. Throws UsageError. */
+/** Returns the values of the flags in `args`. Throws UsageError if they are invalid. */
 export function parseFlags<const Options extends ParseArgsOptionsConfig>(
   args: readonly string[],
   options: Options,
@@ -87,10 +90,10 @@ export function parseFlags<const Options extends ParseArgsOptionsConfig>(
   }
 }
 
-/** The share of the work that `--scale` or `--quick` asks for. Throws UsageError. */
+/** Returns the scale factor that `--scale` or `--quick` selects. Throws UsageError if invalid. */
 export function scaleOf(text: string | undefined, isQuick: boolean): number {
   if (text === undefined) return isQuick ? quickScale : 1;
-  if (isQuick) throw new UsageError("--quick and --scale: give one of them");
+  if (isQuick) throw new UsageError("--quick and --scale cannot be used together");
   const scale = Number(text);
   if (text.trim() !== "" && scale > 0 && scale <= 10) return scale;
   throw new UsageError(`--scale ${text}: expected a number above 0, at most 10`);

@@ -1,5 +1,5 @@
-// A thread that does nothing but wait. An event loop's timers are a millisecond late, a wait for a
-// cell that nobody ever wakes is not, and costs no CPU meanwhile.
+// The thread that generates the ticks of a Pacer. It sleeps with `Atomics.wait`, which uses no CPU
+// and is precise, whereas event-loop timers fire about a millisecond late.
 
 import { parentPort, workerData } from "node:worker_threads";
 
@@ -15,7 +15,7 @@ for (let tick = 0; ; tick++) {
   parentPort?.postMessage(dueMs);
 }
 
-// The same clock in all threads, unlike `performance`.
+// Unlike `performance.now()`, this clock has the same origin in all threads.
 function nowMs(): number {
   return Number(process.hrtime.bigint()) / 1e6;
 }

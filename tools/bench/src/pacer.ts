@@ -1,14 +1,13 @@
 import { Worker } from "node:worker_threads";
 
-/** Milliseconds of the clock that `Pacer` tells its times in. */
+/** Returns the current time in milliseconds, on the clock that `Pacer` uses. */
 export function nowMs(): number {
   return Number(process.hrtime.bigint()) / 1e6;
 }
 
 /**
- * Calls `onTick` once a period with the time for which the tick was meant, which is what a latency
- * has to be counted from: whoever is late starts late, but is not forgiven (coordinated omission).
- * No tick is left out.
+ * Calls `onTick` once per period with the time at which the tick was due, and never skips a tick.
+ * Measuring latency from the due time avoids coordinated omission.
  */
 export class Pacer implements AsyncDisposable {
   readonly #worker: Worker;

@@ -1,34 +1,34 @@
 import { readFileSync } from "node:fs";
 import os from "node:os";
 
-// What the kernel knows of a running process, from /proc. Null where there is no /proc.
+// Reads the CPU time and memory of processes from /proc. Results are null on systems without /proc.
 
-/** Unit of the times in /proc/PID/stat: a hundredth of a second on all Linux that Node runs on. */
+/** The unit of the times in /proc/PID/stat, which is the same on every Linux that Node supports. */
 const ticksPerSecond = 100;
 const userTicksField = 11;
 const systemTicksField = 12;
-const endedUserTicksField = 13;
-const endedSystemTicksField = 14;
+const childUserTicksField = 13;
+const childSystemTicksField = 14;
 
-/** CPU seconds since a process began, all its threads, in user and system mode. */
+/** Returns the user and system CPU seconds that all threads of a process have used. */
 export function cpuSecondsOf(pid: number): number | null {
   return secondsIn(pid, [userTicksField, systemTicksField]);
 }
 
-/** CPU seconds of the children of this process that have ended. */
-export function endedChildrenSeconds(): number | null {
-  return secondsIn(process.pid, [endedUserTicksField, endedSystemTicksField]);
+/** Returns the CPU seconds used by the exited children of this process. */
+export function exitedChildrenSeconds(): number | null {
+  return secondsIn(process.pid, [childUserTicksField, childSystemTicksField]);
 }
 
 function secondsIn(pid: number, ticksFields: readonly number[]): number | null {
   const stat = readProc(`/proc/${pid}/stat`);
   if (stat === null) return null;
-  // The name, in parentheses, may hold anything: fields are counted from behind it.
+  // The process name in parentheses may contain spaces, so fields are counted from its end.
   const fields = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
   return ticksFields.reduce((sum, field) => sum + Number(fields[field]) / ticksPerSecond, 0);
 }
 
-/** Resident memory, 10^6 bytes. */
+/** Returns the resident memory of a process in MB (10^6 bytes). */
 export function rssMbOf(pid: number): number | null {
   const kibibytes = /^VmRSS:\s+(\d+) kB$/m.exec(readProc(`/proc/${pid}/status`) ?? "")?.[1];
   return kibibytes === undefined ? null : (Number(kibibytes) * 1024) / 1e6;
@@ -43,7 +43,7 @@ function readProc(path: string): string | null {
   }
 }
 
-/** What the busiest of some processes takes of one core during `pause`; null without /proc. */
+/** Returns the CPU usage of the busiest process during `pause`, in percent of one core. */
 export async function busiestCpuPercent(
   pids: readonly number[],
   pause: () => Promise<unknown>,
@@ -52,12 +52,12 @@ export async function busiestCpuPercent(
   const startedMs = performance.now();
   await pause();
   const seconds = (performance.now() - startedMs) / 1000;
-  const taken = before.map((from, index) => secondsSince(pids[index] as number, from));
-  if (taken.includes(null)) return null;
-  return (Math.max(...(taken as number[])) / seconds) * 100;
+  const used = before.map((from, index) => secondsSince(pids[index] as number, from));
+  if (used.includes(null)) return null;
+  return (Math.max(...(used as number[])) / seconds) * 100;
 }
 
-/** How many cores some processes keep busy together during `work`; null without /proc. */
+/** Returns the average number of cores that the processes use together during `work`. */
 export async function coresOf(
   pids: readonly number[],
   work: () => Promise<unknown>,
@@ -65,8 +65,8 @@ export async function coresOf(
   const before = pids.map(cpuSecondsOf);
   const startedMs = performance.now();
   await work();
-  const taken = sum(before.map((from, index) => secondsSince(pids[index] as number, from)));
-  return taken === null ? null : (taken * 1000) / (performance.now() - startedMs);
+  const used = sum(before.map((from, index) => secondsSince(pids[index] as number, from)));
+  return used === null ? null : (used * 1000) / (performance.now() - startedMs);
 }
 
 function secondsSince(pid: number, before: number | null): number | null {
@@ -74,7 +74,7 @@ function secondsSince(pid: number, before: number | null): number | null {
   return now === null || before === null ? null : now - before;
 }
 
-/** CPU seconds of the brokers and of this process, from its making on. */
+/** Measures the CPU time of the brokers and of this process since the meter was created. */
 export class CpuMeter {
   readonly #pids: readonly number[];
   readonly #brokersBefore: number | null;
@@ -85,7 +85,7 @@ export class CpuMeter {
     this.#brokersBefore = sum(pids.map(cpuSecondsOf));
   }
 
-  /** For each 10^9 of `bytes`. */
+  /** Returns the CPU seconds per 10^9 bytes, given the number of bytes processed. */
   perGb(bytes: number): { brokerCpuSPerGb: number | null; clientCpuSPerGb: number } {
     const { user, system } = process.cpuUsage(this.#clientBefore);
     const brokersNow = sum(this.#pids.map(cpuSecondsOf));
@@ -98,7 +98,7 @@ export class CpuMeter {
   }
 }
 
-/** Null when one of them is unknown. */
+/** Returns the sum, or null if any value is null. */
 export function sum(values: readonly (number | null)[]): number | null {
   return values.reduce(
     (total, value) => (total === null || value === null ? null : total + value),
@@ -107,23 +107,23 @@ export function sum(values: readonly (number | null)[]): number | null {
 }
 
 /**
- * How many cores other programs of this machine kept busy, from its making on. Everything that this
- * process starts must have ended before, or be one of `lasting`.
+ * Measures how many cores unrelated programs have used since the meter was created. A child of this
+ * process counts as unrelated unless it has exited or is listed in `longLivedPids`.
  */
-export class OthersMeter {
+export class BackgroundLoadMeter {
   readonly #startedMs = performance.now();
   readonly #busyBefore = busySeconds();
-  readonly #lasting: readonly number[];
+  readonly #longLivedPids: readonly number[];
   readonly #oursBefore: number | null;
 
-  constructor(lasting: readonly number[] = []) {
-    this.#lasting = lasting;
-    this.#oursBefore = ourSeconds(lasting);
+  constructor(longLivedPids: readonly number[] = []) {
+    this.#longLivedPids = longLivedPids;
+    this.#oursBefore = ourSeconds(longLivedPids);
   }
 
-  /** To a hundredth, which is all that the kernel's counters give; null without /proc. */
+  /** Returns the average number of cores, rounded to the precision of the kernel's counters. */
   cores(): number | null {
-    const ours = ourSeconds(this.#lasting);
+    const ours = ourSeconds(this.#longLivedPids);
     if (ours === null || this.#oursBefore === null) return null;
     const others = busySeconds() - this.#busyBefore - (ours - this.#oursBefore);
     const cores = (others * 1000) / (performance.now() - this.#startedMs);
@@ -138,7 +138,7 @@ function busySeconds(): number {
     .reduce((total, seconds) => total + seconds, 0);
 }
 
-/** Of this process, of its children that have ended, and of `lasting`. */
-function ourSeconds(lasting: readonly number[]): number | null {
-  return sum([...[process.pid, ...lasting].map(cpuSecondsOf), endedChildrenSeconds()]);
+/** Returns the CPU seconds of this process, its exited children and the given processes. */
+function ourSeconds(longLivedPids: readonly number[]): number | null {
+  return sum([...[process.pid, ...longLivedPids].map(cpuSecondsOf), exitedChildrenSeconds()]);
 }

@@ -1,50 +1,48 @@
 import os from "node:os";
 import { rounded } from "./latency.ts";
-import { OthersMeter } from "./processes.ts";
+import { BackgroundLoadMeter } from "./processes.ts";
 
-/** What a benchmark brought. Null: the figure makes no sense for it, or cannot be had here. */
-export interface Figures {
-  /** 10^6 bytes of record values a second. */
+/** The results of a benchmark. A metric is null if it does not apply or cannot be measured here. */
+export interface Metrics {
+  /** The throughput of record values, in 10^6 bytes per second. */
   readonly mbPerS: number | null;
   readonly recordsPerS: number | null;
   readonly p50Ms: number | null;
   readonly p99Ms: number | null;
-  /** CPU seconds of all brokers together for 10^9 bytes of record values; null without /proc. */
+  /** The CPU seconds of all brokers per 10^9 bytes of record values. */
   readonly brokerCpuSPerGb: number | null;
   readonly clientCpuSPerGb: number | null;
-  /** Slowest and fastest of the repetitions whose median is `mbPerS`. */
+  /** The slowest and fastest of the repetitions. `mbPerS` is their median. */
   readonly mbPerSMin?: number;
   readonly mbPerSMax?: number;
-  /** Resident memory of the largest node, 10^6 bytes. */
+  /** The resident memory of the largest node, in 10^6 bytes. */
   readonly rssMb?: number | null;
-  readonly floors?: readonly Floor[];
+  readonly targets?: readonly Target[];
   readonly details?: readonly Detail[];
 }
 
-/** A figure that only this row has, and for which there is no limit. */
+/** An additional metric of one benchmark, without a target. */
 export interface Detail {
   readonly what: string;
   readonly measured: number | null;
   readonly unit: string;
 }
 
-/** What a row promises: `measured` stays below `limit`. */
-export interface Floor {
+/** A performance target, which is met if `measured` is below `limit`. */
+export interface Target {
   readonly what: string;
   readonly measured: number;
   readonly limit: number;
   readonly unit: string;
-  /**
-   * Does not depend on what else the machine does: the bench fails where such a one is missed.
-   */
+  /** Whether a miss fails the run. This suits only metrics that other load cannot affect. */
   readonly isStrict?: boolean;
 }
 
-export function isMet({ measured, limit }: Floor): boolean {
+export function isMet({ measured, limit }: Target): boolean {
   return measured < limit;
 }
 
-export const noFigures: Figures = {
+export const noMetrics: Metrics = {
   mbPerS: null,
   recordsPerS: null,
   p50Ms: null,
@@ -53,35 +51,35 @@ export const noFigures: Figures = {
   clientCpuSPerGb: null,
 };
 
-export interface Row extends Figures {
+export interface Row extends Metrics {
   readonly name: string;
-  /** Of the minute before the row: the row before it is part of that. */
+  /** The load average of the minute before the benchmark, which includes the previous one. */
   readonly loadAverage: number;
-  /** Cores that programs other than the cluster and the bench kept busy; null without /proc. */
-  readonly othersCores: number | null;
+  /** The average number of cores that unrelated programs used during the benchmark. */
+  readonly backgroundCores: number | null;
 }
 
 export interface Benchmark {
   readonly name: string;
-  /** `scale` is the share of the full amount of work: 1, or less for a quick look. */
-  readonly run: (scale: number) => Promise<Figures>;
+  /** Runs the benchmark. `scale` multiplies the amount of work; 1 is a full run. */
+  readonly run: (scale: number) => Promise<Metrics>;
 }
 
 /**
- * What `measure` brings, rounded, and what else the machine did meanwhile. `lasting`: processes
- * that it uses, which run before and after it.
+ * Runs a benchmark and returns its rounded metrics, together with the machine's background load.
+ * `longLivedPids` lists the benchmark's processes that start before it and outlive it.
  */
 export async function measureRow(
   name: string,
-  measure: () => Promise<Figures>,
-  lasting: readonly number[] = [],
+  measure: () => Promise<Metrics>,
+  longLivedPids: readonly number[] = [],
 ): Promise<Row> {
   const loadAverage = os.loadavg()[0] ?? 0;
-  const others = new OthersMeter(lasting);
-  const measured = { ...(await measure()), loadAverage, othersCores: others.cores() };
-  const figures = Object.entries(measured).map(([key, value]) => [
+  const others = new BackgroundLoadMeter(longLivedPids);
+  const measured = { ...(await measure()), loadAverage, backgroundCores: others.cores() };
+  const metrics = Object.entries(measured).map(([key, value]) => [
     key,
     typeof value === "number" ? rounded(value) : value,
   ]);
-  return { name, ...Object.fromEntries(figures) };
+  return { name, ...Object.fromEntries(metrics) };
 }

@@ -1,12 +1,11 @@
-// Loaded into a process with `--import`: tells on stderr of every turn of its event loop that took
-// long. Plain JavaScript, since Node's stripper of types would cost the process 10 MB.
+// Reports event-loop stalls on stderr. A process loads this file with `--import`. It is plain
+// JavaScript because Node's type stripping would add 10 MB to the process.
 //
-// A timer that is late was kept waiting by one turn. Where other programs have the processor, every
-// timer is late; so a turn counts with the processor time of its thread, if that is less. It may
-// have been longer than what is told, by the period at most.
+// A late timer indicates a stall, but on a busy machine every timer is late. The probe therefore
+// reports the thread's CPU time if that is shorter. It may underestimate a stall by one period.
 
 const periodMs = 5;
-const toldMsMin = 2;
+const reportedMsMin = 2;
 
 let ranAtMs = performance.now();
 let cpuMs = threadCpuMs();
@@ -14,8 +13,8 @@ let cpuMs = threadCpuMs();
 setInterval(() => {
   const nowMs = performance.now();
   const nowCpuMs = threadCpuMs();
-  const turnMs = Math.min(nowMs - ranAtMs - periodMs, nowCpuMs - cpuMs);
-  if (turnMs >= toldMsMin) process.stderr.write(`${JSON.stringify({ turnMs })}\n`);
+  const stallMs = Math.min(nowMs - ranAtMs - periodMs, nowCpuMs - cpuMs);
+  if (stallMs >= reportedMsMin) process.stderr.write(`${JSON.stringify({ stallMs })}\n`);
   ranAtMs = nowMs;
   cpuMs = nowCpuMs;
 }, periodMs).unref();

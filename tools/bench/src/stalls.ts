@@ -4,23 +4,23 @@ import { fileURLToPath } from "node:url";
 
 const probe = fileURLToPath(new URL("./stall-probe.js", import.meta.url));
 
-/** For `launcher` of a cluster: its nodes tell of the long turns of their event loops. */
-export const turnTellingLauncher: readonly string[] = [
+/** A cluster `launcher` that makes each node report its event-loop stalls. */
+export const stallProbeLauncher: readonly string[] = [
   "env",
   `NODE_OPTIONS=${process.env.NODE_OPTIONS ?? ""} --import=${probe}`,
 ];
 
-/** The longest turn of some event loops since it was last taken. */
-export class LongestTurn {
+/** Tracks the longest stall that the probes of one or more processes have reported. */
+export class LongestStall {
   #ms = 0;
 
-  /** What such a process says on stderr; other lines are none of ours. */
-  hear(line: string): void {
-    const turnMs = /^\{"turnMs":([\d.]+)\}$/.exec(line)?.[1];
-    if (turnMs !== undefined) this.#ms = Math.max(this.#ms, Number(turnMs));
+  /** Handles a line of a process's stderr. Lines that are not from the probe are ignored. */
+  onLine(line: string): void {
+    const stallMs = /^\{"stallMs":([\d.]+)\}$/.exec(line)?.[1];
+    if (stallMs !== undefined) this.#ms = Math.max(this.#ms, Number(stallMs));
   }
 
-  /** Milliseconds; 0 where no turn was worth telling. */
+  /** Returns the longest stall in milliseconds since the previous call, or 0 if there was none. */
   take(): number {
     const ms = this.#ms;
     this.#ms = 0;
@@ -28,15 +28,15 @@ export class LongestTurn {
   }
 }
 
-/** What the machine does to a process that has nothing to do, as the probe sees it. */
+/** An idle process with the probe. Its stalls show how much noise the machine itself causes. */
 export class IdleProcess implements Disposable {
-  readonly turns = new LongestTurn();
+  readonly stalls = new LongestStall();
   readonly #child = spawn(process.execPath, ["--import", probe, "-e", "process.stdin.resume()"], {
     stdio: ["pipe", "ignore", "pipe"],
   });
 
   constructor() {
-    createInterface({ input: this.#child.stderr }).on("line", (line) => this.turns.hear(line));
+    createInterface({ input: this.#child.stderr }).on("line", (line) => this.stalls.onLine(line));
   }
 
   [Symbol.dispose](): void {

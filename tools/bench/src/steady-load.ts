@@ -8,29 +8,29 @@ const value = new Uint8Array(100).fill(7);
 export interface LoadedTopic {
   readonly name: string;
   readonly partitions: number;
-  /** Of every record; a compacted topic takes none without. */
+  /** The key of every record. A compacted topic requires one. */
   readonly key?: string;
 }
 
-/** 1,000 records a second, each to the next partition of a topic, from the making until `end`. */
+/** Produces 1,000 records per second round-robin to a topic's partitions, until `end` is called. */
 export class SteadyLoad implements AsyncDisposable {
-  /** From the moment for which a record was meant to its acknowledgement. */
+  /** The time from when each record was due until it was acknowledged. */
   readonly latency = new Latency();
   readonly #producer: Producer;
   readonly #pacer: Pacer;
   #sent = 0;
-  #forgivenUntilMs = 0;
+  #excludedUntilMs = 0;
   #failure: SordiniError | null = null;
 
   constructor(producer: Producer, topic: LoadedTopic) {
     this.#producer = producer;
     this.#pacer = new Pacer(periodMs, (dueMs) => {
       const partition = this.#sent++ % topic.partitions;
-      const isForgiven = dueMs < this.#forgivenUntilMs;
-      // Not by `enqueue`, which takes nothing while the topic is unknown or the buffer is full.
+      const isExcluded = dueMs < this.#excludedUntilMs;
+      // `enqueue` would reject the record while the topic is unknown or the buffer is full.
       producer.send(topic.name, { partition, value, key: topic.key ?? null }).then(
         () => {
-          if (!isForgiven) this.latency.record(nowMs() - dueMs);
+          if (!isExcluded) this.latency.record(nowMs() - dueMs);
         },
         (error: unknown) => {
           this.#failure ??= error as SordiniError;
@@ -39,19 +39,19 @@ export class SteadyLoad implements AsyncDisposable {
     });
   }
 
-  /** Records that are meant for the next `ms` do not count. */
-  forgive(ms: number): void {
-    this.#forgivenUntilMs = nowMs() + ms;
+  /** Excludes the records that are due in the next `ms` milliseconds from the latency. */
+  excludeNext(ms: number): void {
+    this.#excludedUntilMs = nowMs() + ms;
   }
 
-  /** Resolves when all records are acknowledged, rejects when one was not. */
+  /** Stops sending and waits for all acknowledgements. Rejects if any record failed. */
   async end(): Promise<void> {
     await this[Symbol.asyncDispose]();
     await this.#producer.flush();
     if (this.#failure !== null) throw this.#failure;
   }
 
-  /** Sends no more. */
+  /** Stops sending. */
   [Symbol.asyncDispose](): Promise<void> {
     return this.#pacer[Symbol.asyncDispose]();
   }

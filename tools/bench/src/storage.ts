@@ -1,7 +1,5 @@
-// What a log directory takes on this machine: `node tools/bench/src/storage.ts [directory]`. One
-// JSON line a case: MB/s until all is durable, and CPU seconds of the process (system time and the
-// thread pool included) per 10^9 bytes. At most `inFlightBytes` are queued, as a broker would have
-// it.
+// `npm run bench:storage`: measures the write throughput of a log directory. The CPU time includes
+// system time and the thread pool. As in a broker, at most `inFlightBytes` are queued.
 
 import fs from "node:fs/promises";
 import path from "node:path";
@@ -12,11 +10,11 @@ import type { LogConfig, LogDirectory, PartitionLog } from "@sordini/storage";
 import { configWith, openDirectory } from "./bench-directory.ts";
 import { diskArguments } from "./disk-arguments.ts";
 
-const { folder } = diskArguments(`Usage: npm run bench:storage -- [directory]
+const { parentDirectory } = diskArguments(`Usage: npm run bench:storage -- [directory]
 
-Appends up to 1 GiB to a log directory, with few and many partitions, with and without fsync, and
-prints a JSON line a case: MB/s until all is durable, and CPU seconds per GB. Works in a folder
-of its own inside the directory (default: the system's temporary one), and removes it.
+Appends up to 1 GiB to a log directory, with few and many partitions, with and without fsync. Prints
+a JSON line per case with the MB/s until all data is durable, and the CPU seconds per GB. Uses a
+temporary subdirectory of the given directory (default: the system's temporary directory).
 `);
 
 tuneProcess();
@@ -26,24 +24,24 @@ const inFlightBytes = 32 * 1024 * 1024;
 interface Case {
   readonly name: string;
   readonly partitions: number;
-  readonly runBytes: number;
+  readonly batchBytes: number;
   readonly totalBytes: number;
   readonly durability: LogConfig["durability"];
 }
 
 const mebibyte = 1024 * 1024;
 const cases: readonly Case[] = [
-  { partitions: 3, runBytes: 256 * 1024, totalBytes: 1024 * mebibyte },
-  { partitions: 1000, runBytes: 4096, totalBytes: 256 * mebibyte },
+  { partitions: 3, batchBytes: 256 * 1024, totalBytes: 1024 * mebibyte },
+  { partitions: 1000, batchBytes: 4096, totalBytes: 256 * mebibyte },
 ].flatMap((shape) =>
   (["fsync", "page-cache"] as const).map((durability) => ({
     ...shape,
     durability,
-    name: `${shape.partitions} x ${shape.runBytes / 1024} KiB ${durability}`,
+    name: `${shape.partitions} x ${shape.batchBytes / 1024} KiB ${durability}`,
   })),
 );
 
-const root = await fs.mkdtemp(path.join(folder, "sordini-bench-"));
+const root = await fs.mkdtemp(path.join(parentDirectory, "sordini-bench-"));
 try {
   for (const [index, each] of cases.entries()) {
     const directory = path.join(root, String(index));
@@ -55,14 +53,14 @@ try {
 }
 
 async function measure(
-  { name, partitions, runBytes, totalBytes, durability }: Case,
+  { name, partitions, batchBytes, totalBytes, durability }: Case,
   directory: string,
 ): Promise<object> {
   let wake: () => void = () => undefined;
   const opened = await openDirectory(directory, { durability, onProgress: () => wake() });
   const logs = await createLogs(opened, { partitions, durability });
-  const batch = batchOf(runBytes);
-  const frames = Array.from({ length: 4 * (inFlightBytes / runBytes) }, () => batch.slice());
+  const batch = batchOf(batchBytes);
+  const frames = Array.from({ length: 4 * (inFlightBytes / batchBytes) }, () => batch.slice());
 
   const cpuBefore = process.cpuUsage();
   const startedMs = performance.now();
@@ -103,7 +101,7 @@ async function createLogs(
   return Promise.all(creations);
 }
 
-/** A batch of one record, as long as wanted to a few bytes. */
+/** Returns a batch with one record, within a few bytes of `sizeBytes`. */
 function batchOf(sizeBytes: number): Uint8Array {
   const builder = new BatchBuilder({ bytesMax: 2 * sizeBytes });
   builder.append({ value: new Uint8Array(sizeBytes - 80).fill(7) }, 1_700_000_000_000);

@@ -15,10 +15,10 @@ const columns: readonly Column[] = [
   { title: "brokers CPU s/GB", of: ({ brokerCpuSPerGb }) => brokerCpuSPerGb },
   { title: "client CPU s/GB", of: ({ clientCpuSPerGb }) => clientCpuSPerGb },
   { title: "RSS MB", of: ({ rssMb }) => rssMb },
-  { title: "others' cores", of: ({ othersCores }) => othersCores },
+  { title: "other cores", of: ({ backgroundCores }) => backgroundCores },
 ];
 
-/** The rows in aligned columns under their titles; "-" where there is no figure. */
+/** Formats the rows as a table, with "-" for a missing metric. */
 export function tableOf(rows: readonly Row[]): string {
   return inColumns([
     columns.map(({ title }) => title),
@@ -26,20 +26,20 @@ export function tableOf(rows: readonly Row[]): string {
   ]);
 }
 
-/** What the rows promise, and whether they keep it; empty when they promise nothing. */
-export function floorsOf(rows: readonly Row[]): string {
-  const floors = rows.flatMap((row) => row.floors ?? []);
-  if (floors.length === 0) return "";
-  const lines = floors.map((floor) => [
-    floor.what,
-    `${rounded(floor.measured)} ${floor.unit}`,
-    `< ${rounded(floor.limit)} ${floor.unit}`,
-    isMet(floor) ? "met" : "MISSED",
+/** Formats the rows' targets and whether each was met. Returns "" if there are none. */
+export function targetsOf(rows: readonly Row[]): string {
+  const targets = rows.flatMap((row) => row.targets ?? []);
+  if (targets.length === 0) return "";
+  const lines = targets.map((target) => [
+    target.what,
+    `${rounded(target.measured)} ${target.unit}`,
+    `< ${rounded(target.limit)} ${target.unit}`,
+    isMet(target) ? "met" : "MISSED",
   ]);
-  return inColumns([["floor", "measured", "limit", ""], ...lines]);
+  return inColumns([["target", "measured", "limit", ""], ...lines]);
 }
 
-/** The figures that have no column; empty when there are none. */
+/** Formats the rows' additional metrics. Returns "" if there are none. */
 export function detailsOf(rows: readonly Row[]): string {
   const lines = rows.flatMap(({ name, details = [] }) =>
     details.map(({ what, measured, unit }) => [
@@ -59,7 +59,7 @@ function inColumns(cells: readonly (readonly string[])[]): string {
     .join("\n");
 }
 
-// Names to the left, numbers to the right.
+// Names are aligned left and numbers right.
 function aligned(cell: string, at: { index: number; widths: readonly number[] }): string {
   const width = at.widths[at.index] as number;
   return at.index === 0 ? cell.padEnd(width) : cell.padStart(width);

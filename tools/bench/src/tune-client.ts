@@ -1,6 +1,5 @@
-// The first import of the bench: the same setting of V8 that a server makes for itself, because a
-// client that moves as many bytes pays as much for Node 24's collections without it. An application
-// may do the same (README).
+// Sets the V8 flag that servers also use, and so must be the benchmark's first import. Without the
+// flag, Node 24 collects garbage too often in any process that allocates many Buffers (see README).
 
 import { setFlagsFromString } from "node:v8";
 

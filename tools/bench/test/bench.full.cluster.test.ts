@@ -4,13 +4,13 @@ import { promisify } from "node:util";
 import { expect, test } from "vitest";
 
 const main = fileURLToPath(new URL("../src/main.ts", import.meta.url));
-const figure = expect.any(Number);
+const metric = expect.any(Number);
 
 function bench(...args: readonly string[]): Promise<{ stdout: string; stderr: string }> {
   return promisify(execFile)(process.execPath, [main, ...args]);
 }
 
-test("three rows of next to nothing: a JSON line each, then one object with all", async () => {
+test("a small run prints a JSON line per benchmark and then a summary object", async () => {
   const names = [
     "rf3 acks=all 1KiB fsync",
     "rf3 acks=all 100B fsync Kafka's protocol",
@@ -26,22 +26,22 @@ test("three rows of next to nothing: a JSON line each, then one object with all"
   expect(lines.at(-1)).toEqual({
     rows,
     calibration: expect.objectContaining({
-       loopbackMbPerS: figure, diskMbPerS: figure, crc32cGbPerS: figure,
-       memcpyGbPerS: figure, node: process.version, cpus: figure,
+       loopbackMbPerS: metric, diskMbPerS: metric, crc32cGbPerS: metric,
+       memcpyGbPerS: metric, node: process.version, cpus: metric,
     }),
   });
   expect(rows).toEqual([
     expect.objectContaining({
-       name: names[0], mbPerS: figure, recordsPerS: figure, p50Ms: figure, p99Ms: figure,
-      clientCpuSPerGb: figure,
+       name: names[0], mbPerS: metric, recordsPerS: metric, p50Ms: metric, p99Ms: metric,
+      clientCpuSPerGb: metric,
     }),
-    expect.objectContaining({ name: names[1], mbPerS: figure, p50Ms: figure }),
-    expect.objectContaining({ name: names[2], mbPerS: figure, p50Ms: null, p99Ms: null }),
+    expect.objectContaining({ name: names[1], mbPerS: metric, p50Ms: metric }),
+    expect.objectContaining({ name: names[2], mbPerS: metric, p50Ms: null, p99Ms: null }),
   ]);
   expect(stderr).toContain("records/s");
 });
 
-test("an option that is not there: 2, and what is wrong", async () => {
+test("an unknown option is reported and exits with code 2", async () => {
   await expect(bench("--fast")).rejects.toMatchObject({
     code: 2,
     stderr: expect.stringContaining("bench: Unknown option '--fast'"),

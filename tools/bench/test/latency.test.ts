@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { Latency, median, rounded } from "../src/latency.ts";
 
-test("percentiles of the times that were recorded, to three digits", () => {
+test("percentiles have three significant digits", () => {
   const latency = new Latency();
   for (let ms = 1; ms <= 1000; ms++) latency.record(ms);
   expect(latency.count).toBe(1000);
@@ -9,11 +9,11 @@ test("percentiles of the times that were recorded, to three digits", () => {
   expect(latency.percentileMs(99)).toBeCloseTo(990, -1);
 });
 
-test("nothing recorded is null, not zero", () => {
+test("the percentile of an empty histogram is null", () => {
   expect(new Latency().percentileMs(50)).toBeNull();
 });
 
-test("a time below the unit counts as one unit", () => {
+test("a latency below one microsecond counts as one microsecond", () => {
   const latency = new Latency();
   latency.record(0);
   expect(latency.percentileMs(100)).toBe(0.001);
@@ -27,8 +27,8 @@ test.each([
   expect(median(values)).toBe(expected);
 });
 
-test("no median of nothing", () => {
-  expect(() => median([])).toThrow("nothing was measured");
+test("the median of an empty list throws", () => {
+  expect(() => median([])).toThrow("Cannot take the median of no values");
 });
 
 test.each([

@@ -1,20 +1,20 @@
 import { expect, test } from "vitest";
 import { chooseByName, parseBenchOptions, UsageError } from "../src/options.ts";
 
-test("defaults", () => {
+test("options have defaults", () => {
   expect(parseBenchOptions([])).toEqual({
      only: [], scale: 1, json: false, list: false, help: false,
   });
 });
 
-test("everything given", () => {
+test("every option is parsed", () => {
   const args = ["--only", "a b", "--only", "c", "--scale", "0.5", "--json", "--list", "-h"];
   expect(parseBenchOptions(args)).toEqual({
      only: ["a b", "c"], scale: 0.5, json: true, list: true, help: true,
   });
 });
 
-test("--quick is a third", () => {
+test("--quick does a third of the work", () => {
   expect(parseBenchOptions(["--quick"]).scale).toBeCloseTo(1 / 3);
 });
 
@@ -23,10 +23,10 @@ test.each([
   [["--scale", "all"], "--scale all: expected a number above 0, at most 10"],
   [["--scale", ""], "--scale : expected a number above 0, at most 10"],
   [["--scale", "11"], "--scale 11: expected a number above 0, at most 10"],
-  [["--quick", "--scale", "1"], "--quick and --scale: give one of them"],
+  [["--quick", "--scale", "1"], "--quick and --scale cannot be used together"],
   [["--onyl", "a"], "Unknown option '--onyl'"],
   [["consume"], "Unexpected argument 'consume'"],
-])("%j is refused", (args, message) => {
+])("%j is rejected", (args, message) => {
   expect(() => parseBenchOptions(args)).toThrow(UsageError);
   expect(() => parseBenchOptions(args)).toThrow(message);
 });
@@ -34,17 +34,17 @@ test.each([
 const rows = ["rf3 fsync", "rf3 fsync 1000 partitions", "consume"].map((name) => ({ name }));
 
 test.each([
-  ["none: all", [], ["rf3 fsync", "rf3 fsync 1000 partitions", "consume"]],
-  ["a full name: that one only", ["rf3 fsync"], ["rf3 fsync"]],
-  ["a part of a name", ["rf3"], ["rf3 fsync", "rf3 fsync 1000 partitions"]],
-  ["several: in the order of the rows", ["consume", "rf3 fsync"], ["rf3 fsync", "consume"]],
-  ["twice the same", ["cons", "consume"], ["consume"]],
-])("--only, %s", (_case, only, expected) => {
+  ["no name selects all", [], ["rf3 fsync", "rf3 fsync 1000 partitions", "consume"]],
+  ["a full name selects only that benchmark", ["rf3 fsync"], ["rf3 fsync"]],
+  ["a partial name selects every match", ["rf3"], ["rf3 fsync", "rf3 fsync 1000 partitions"]],
+  ["several names keep the catalog's order", ["consume", "rf3 fsync"], ["rf3 fsync", "consume"]],
+  ["a benchmark is selected only once", ["cons", "consume"], ["consume"]],
+])("--only: %s", (_case, only, expected) => {
   expect(chooseByName(rows, only).map(({ name }) => name)).toEqual(expected);
 });
 
-test("--only with nothing to find names what there is", () => {
+test("--only lists the benchmarks if none matches", () => {
   expect(() => chooseByName(rows, ["rf5"])).toThrow(
-    "--only rf5: no row has that in its name; there are\n  rf3 fsync\n",
+    "--only rf5: no benchmark matches. The benchmarks are:\n  rf3 fsync\n",
   );
 });

@@ -7,10 +7,10 @@ const produced =
   `${progress}1000 records sent, 216.783316 records/sec (0.21 MB/sec), 33.29 ms avg latency, ` +
   "54.00 ms max latency, 36 ms 50th, 51 ms 95th, 53 ms 99th, 54 ms 99.9th.\n";
 
-test("of the producer tool the summary counts, not a line of its progress", () => {
+test("the producer tool's summary is parsed and its progress lines are ignored", () => {
   const result = { recordsPerS: 216.783316, p50Ms: 36, p99Ms: 53 };
   expect(readProducerSummary(produced, 1000)).toEqual(result);
-  expect(() => readProducerSummary(progress, 900)).toThrow("not all 900 records were sent");
+  expect(() => readProducerSummary(progress, 900)).toThrow("did not send all 900 records");
 });
 
 const consumed =
@@ -20,12 +20,12 @@ const consumed =
   "2026-01-01 10:00:00:000, 2026-01-01 10:00:04:000, " +
   "1.0, 0.25, 1000, 250.0, 3000, 1000, 1.0, 1000.5\n";
 
-test("the time in which the consumer tool joins its group does not count", () => {
+test("the consumer tool's rate excludes the time to join the group", () => {
   expect(readConsumerSummary(consumed, 1000).recordsPerS).toBe(1000.5);
 });
 
-test("a tool that gave up on some records has measured nothing", () => {
-  expect(() => readProducerSummary(produced, 1001)).toThrow("not all 1001 records were sent");
-  expect(() => readConsumerSummary(consumed, 1001)).toThrow("not all 1001 records were read");
-  expect(() => readConsumerSummary("", 1)).toThrow("not all 1 records were read");
+test("a run with missing records is an error", () => {
+  expect(() => readProducerSummary(produced, 1001)).toThrow("did not send all 1001 records");
+  expect(() => readConsumerSummary(consumed, 1001)).toThrow("did not read all 1001 records");
+  expect(() => readConsumerSummary("", 1)).toThrow("did not read all 1 records");
 });

@@ -2,30 +2,30 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { createInterface } from "node:readline";
 import { expect, test } from "vitest";
-import { LongestTurn, turnTellingLauncher } from "../src/stalls.ts";
+import { LongestStall, stallProbeLauncher } from "../src/stalls.ts";
 
-test("only the lines of the probe count, the longest of them once", () => {
-  const turns = new LongestTurn();
-  for (const line of ['{"turnMs":3.5}', '{"turnMs":12.25}', '{"level":30}', '{"turnMs":4}']) {
-    turns.hear(line);
+test("take returns the longest reported stall and resets it", () => {
+  const stalls = new LongestStall();
+  for (const line of ['{"stallMs":3.5}', '{"stallMs":12.25}', '{"level":30}', '{"stallMs":4}']) {
+    stalls.onLine(line);
   }
-  expect(turns.take()).toBe(12.25);
-  expect(turns.take()).toBe(0);
+  expect(stalls.take()).toBe(12.25);
+  expect(stalls.take()).toBe(0);
 });
 
 test.runIf(process.platform !== "win32")(
-  "a process tells of a turn that kept it busy",
+  "the probe reports a stall of the event loop",
   async () => {
     const work = `setTimeout(() => {
     const begin = process.threadCpuUsage().user;
     while (process.threadCpuUsage().user - begin < 50_000);
     setTimeout(() => {}, 20);
   }, 20);`;
-    const [env, ...words] = [...turnTellingLauncher, process.execPath, "-e", work];
-    const child = spawn(env, words, { stdio: ["ignore", "ignore", "pipe"] });
-    const turns = new LongestTurn();
-    createInterface({ input: child.stderr }).on("line", (line) => turns.hear(line));
+    const [env, ...args] = [...stallProbeLauncher, process.execPath, "-e", work];
+    const child = spawn(env, args, { stdio: ["ignore", "ignore", "pipe"] });
+    const stalls = new LongestStall();
+    createInterface({ input: child.stderr }).on("line", (line) => stalls.onLine(line));
     await once(child, "close");
-    expect(turns.take()).toBeGreaterThan(40);
+    expect(stalls.take()).toBeGreaterThan(40);
   },
 );

@@ -1,4 +1,4 @@
-"""The words of src/client-port.ts over standard input and output, for adapters in Python."""
+"""Shared code of the Python adapters. src/clients/stdio-adapter.ts describes the protocol."""
 
 import json
 import sys
@@ -6,12 +6,15 @@ import threading
 
 
 class Unsupported(Exception):
-    """The library has no way to do it."""
+    """The client lacks a feature. The message names the feature."""
 
 
-# As in src/client-port.ts.
+# These must match src/adapter.ts.
 SESSION_TIMEOUT_MS = 6_000
 HEARTBEAT_INTERVAL_MS = 1_000
+
+# The names under which a missing rebalance protocol is reported.
+PROTOCOL_FEATURES = {"cooperative": "cooperative rebalancing", "consumer": "the KIP-848 protocol"}
 
 
 def encoded(value):
@@ -23,23 +26,23 @@ def text(value):
 
 
 class Member:
-    """A consumer of a group that reads in the background, and leaves when the adapter ends."""
+    """A group member that consumes in a background thread until the adapter exits."""
 
     current = None
 
     def __init__(self, consumer, values_of):
-        """`values_of` polls the consumer for a moment and gives the values that came."""
+        """`values_of` polls the consumer briefly and returns the values that it received."""
         self.consumer, self.values_of = consumer, values_of
-        self.partitions, self.values, self.error, self.is_over = [], [], None, False
+        self.partitions, self.values, self.error, self.is_stopped = [], [], None, False
         self.thread = threading.Thread(target=self.read, daemon=True)
         self.thread.start()
         Member.current = self
 
     def read(self):
         try:
-            while not self.is_over:
+            while not self.is_stopped:
                 self.values += self.values_of(self.consumer)
-                self.partitions = [place.partition for place in self.consumer.assignment()]
+                self.partitions = [assigned.partition for assigned in self.consumer.assignment()]
             self.consumer.close()
         except Exception as error:
             self.error = error
@@ -54,22 +57,24 @@ class Member:
     @staticmethod
     def leave():
         if Member.current is not None:
-            Member.current.is_over = True
+            Member.current.is_stopped = True
             Member.current.thread.join()
 
 
-def answer_lines(verbs):
-    """Calls the verb that each line names with what else stands in the line."""
+def serve(operations):
+    """Handles one request per line of stdin, and leaves the group at the end of the input."""
     for line in sys.stdin:
-        asked = json.loads(line)
-        verb = verbs.get(asked.pop("do"))
-        try:
-            if verb is None:
-                raise Unsupported("there is no call for it")
-            answer = {"answer": verb(**asked)}
-        except Unsupported as error:
-            answer = {"unsupported": str(error)}
-        except Exception as error:  # whatever a library throws is its answer
-            answer = {"error": f"{type(error).__name__}: {error}"}
-        print(json.dumps(answer), flush=True)
+        print(json.dumps(handle(operations, json.loads(line))), flush=True)
     Member.leave()
+
+
+def handle(operations, request):
+    name = request.pop("operation")
+    if name not in operations:
+        return {"untested": f"The adapter does not implement {name}."}
+    try:
+        return {"result": operations[name](**request)}
+    except Unsupported as error:
+        return {"unsupported": str(error)}
+    except Exception as error:
+        return {"error": f"{type(error).__name__}: {error}"}

@@ -1,4 +1,4 @@
-"""The adapter for aiokafka. It implements the operations of src/client-port.ts."""
+"""The adapter for aiokafka. It implements the operations of src/adapter.ts."""
 
 import asyncio
 import sys
@@ -10,12 +10,13 @@ from aiokafka.admin import AIOKafkaAdminClient, NewPartitions, NewTopic, Records
 from aiokafka.admin.config_resource import ConfigResource, ConfigResourceType
 from aiokafka.errors import for_code
 
-from answering import (
+from adapter_protocol import (
     HEARTBEAT_INTERVAL_MS,
+    PROTOCOL_FEATURES,
     SESSION_TIMEOUT_MS,
     Member,
     Unsupported,
-    answer_lines,
+    serve,
     encoded,
     text,
 )
@@ -105,7 +106,7 @@ class BlockingConsumer:
 
 async def join(group, topic, protocol, instance):
     if protocol != "classic":
-        raise Unsupported(f"it does not implement the {protocol} rebalance protocol")
+        raise Unsupported(PROTOCOL_FEATURES[protocol])
     consumer = AIOKafkaConsumer(
         topic,
         **bootstrap,
@@ -185,7 +186,7 @@ async def list_brokers():
         return [broker["node_id"] for broker in (await admin.describe_cluster())["brokers"]]
 
 
-answer_lines(
+serve(
     {
         "produce": blocking(produce),
         "read": blocking(read),

@@ -1,4 +1,4 @@
-"""Confluent's Python client, which wraps librdkafka, as the exam asks for it (src/client-port.ts)."""
+"""The adapter for confluent-kafka. It implements the operations of src/adapter.ts."""
 
 import sys
 
@@ -13,14 +13,14 @@ from confluent_kafka.admin import (
     ResourceType,
 )
 
-from answering import HEARTBEAT_INTERVAL_MS, SESSION_TIMEOUT_MS, Member, answer_lines, text
+from adapter_protocol import HEARTBEAT_INTERVAL_MS, SESSION_TIMEOUT_MS, Member, serve, text
 
 bootstrap = {"bootstrap.servers": sys.argv[1]}
 admin = AdminClient(bootstrap)
 
 
 def only(futures):
-    """The result of the one thing that was asked for."""
+    """Waits for the only future of an admin request and returns its result."""
     (future,) = futures.values()
     return future.result(timeout=30)
 
@@ -44,22 +44,21 @@ def produce(topic, records, codec, acks):
                 producer.poll(0.1)
         producer.poll(0)
     if producer.flush(120) > 0 or errors:
-        raise RuntimeError(f"not delivered: {errors[:1]}")
+        raise RuntimeError(f"Some records were not delivered: {errors[:1]}")
 
 
 def read(topic, partition, count, **start):
     consumer = Consumer({**bootstrap, "group.id": "none", "enable.auto.commit": False})
-    place = start["from"]
-    offset = place.get("offset")
+    offset = start["from"].get("offset")
     if offset is None:
-        moment = TopicPartition(topic, partition, place["timeMs"])
-        offset = consumer.offsets_for_times([moment], timeout=30)[0].offset
+        query = TopicPartition(topic, partition, start["from"]["timeMs"])
+        offset = consumer.offsets_for_times([query], timeout=30)[0].offset
     consumer.assign([TopicPartition(topic, partition, offset)])
     found = []
     while len(found) < count:
         message = consumer.poll(30)
         if message is None:
-            raise RuntimeError(f"only {len(found)} records came")
+            raise RuntimeError(f"Received only {len(found)} of {count} records")
         if message.error():
             raise RuntimeError(str(message.error()))
         headers = {name: text(value) for name, value in message.headers() or []}
@@ -123,7 +122,7 @@ def set_config(topic, name, value):
     only(admin.incremental_alter_configs([resource]))
 
 
-answer_lines(
+serve(
     {
         "produce": produce,
         "read": read,

@@ -1,4 +1,4 @@
-"""The adapter for kafka-python. It implements the operations of src/client-port.ts.
+"""The adapter for kafka-python. It implements the operations of src/adapter.ts.
 
 It also runs with version 2.0.2 of 2020, which is still widely installed. That version has no
 idempotence, static membership, cooperative rebalancing or DeleteRecords, and it does not retry.
@@ -11,12 +11,13 @@ from kafka import KafkaConsumer, KafkaProducer, OffsetAndMetadata, TopicPartitio
 from kafka.admin import ConfigResource, ConfigResourceType, KafkaAdminClient, NewPartitions, NewTopic
 from kafka.coordinator.assignors.range import RangePartitionAssignor
 
-from answering import (
+from adapter_protocol import (
     HEARTBEAT_INTERVAL_MS,
+    PROTOCOL_FEATURES,
     SESSION_TIMEOUT_MS,
     Member,
     Unsupported,
-    answer_lines,
+    serve,
     encoded,
     text,
 )
@@ -48,12 +49,13 @@ def produce(topic, records, codec, acks):
 
 def read(topic, partition, count, **start):
     consumer = KafkaConsumer(**bootstrap, consumer_timeout_ms=30_000)
-    place = TopicPartition(topic, partition)
+    topic_partition = TopicPartition(topic, partition)
     offset = start["from"].get("offset")
     if offset is None:
-        offset = consumer.offsets_for_times({place: start["from"]["timeMs"]})[place].offset
-    consumer.assign([place])
-    consumer.seek(place, offset)
+        timestamps = {topic_partition: start["from"]["timeMs"]}
+        offset = consumer.offsets_for_times(timestamps)[topic_partition].offset
+    consumer.assign([topic_partition])
+    consumer.seek(topic_partition, offset)
     found = []
     for message in consumer:
         headers = {name: text(value) for name, value in message.headers}
@@ -63,7 +65,7 @@ def read(topic, partition, count, **start):
             break
     consumer.close()
     if len(found) < count:
-        raise RuntimeError(f"only {len(found)} records came")
+        raise RuntimeError(f"Received only {len(found)} of {count} records")
     return found
 
 
@@ -76,9 +78,9 @@ if not IS_LEGACY:
 
 def join(group, topic, protocol, instance):
     if protocol not in assignors:
-        raise Unsupported(f"it does not implement the {protocol} rebalance protocol")
+        raise Unsupported(PROTOCOL_FEATURES[protocol])
     if IS_LEGACY and instance is not None:
-        raise Unsupported("it does not implement static membership")
+        raise Unsupported("static membership")
     static_membership = {} if instance is None else {"group_instance_id": instance}
     consumer = KafkaConsumer(
         topic,
@@ -117,9 +119,9 @@ def lag(group, topic):
 
 def offsets(topic, partition):
     consumer = KafkaConsumer(**bootstrap)
-    place = TopicPartition(topic, partition)
-    earliest = consumer.beginning_offsets([place])[place]
-    latest = consumer.end_offsets([place])[place]
+    topic_partition = TopicPartition(topic, partition)
+    earliest = consumer.beginning_offsets([topic_partition])[topic_partition]
+    latest = consumer.end_offsets([topic_partition])[topic_partition]
     consumer.close()
     return {"earliest": earliest, "latest": latest}
 
@@ -134,7 +136,7 @@ def topic_config(topic, **configs):
 
 def delete_records(topic, partition, offset):
     if IS_LEGACY:
-        raise Unsupported("it does not implement DeleteRecords")
+        raise Unsupported("DeleteRecords")
     admin.delete_records({TopicPartition(topic, partition): offset})
 
 
@@ -152,7 +154,7 @@ def get_config(topic, name):
     return described["topic"][topic][name]["value"]
 
 
-answer_lines(
+serve(
     {
         "produce": produce,
         "read": read,

@@ -1,7 +1,7 @@
-// What the exam asks of a client, in words that every client has: an adapter turns them into calls
-// of its own. Adapters in other languages read the same words as JSON from their standard input.
+// The operations that the checks perform with a client. Each client has an adapter that translates
+// them into calls of its own API. Adapters in other languages read them as JSON lines on stdin.
 
-/** Keys, values and headers are text here; null is Kafka's null. */
+/** A record whose key, value and headers are text. A null key or value is Kafka's null. */
 export interface SentRecord {
   readonly key: string | null;
   readonly value: string | null;
@@ -15,85 +15,86 @@ export interface ReadRecord extends SentRecord {
 export const codecs = ["none", "gzip", "snappy", "lz4", "zstd"] as const;
 export type Codec = (typeof codecs)[number];
 
-/** What is asked, and what comes back. */
-export interface Questions {
+/** The request and response type of each operation. */
+export interface Operations {
   /**
-   * Sends all records, as many at a time as the client likes, and answers once all are
-   * acknowledged. With acks "all" the client is idempotent, if it can be.
+   * Sends the records and responds once all are acknowledged. The client chooses the batching. With
+   * acks "all", the producer is idempotent if the client supports that.
    */
   readonly produce: {
-    readonly asks: {
+    readonly request: {
       readonly topic: string;
       readonly records: readonly SentRecord[];
       readonly codec: Codec;
       readonly acks: 0 | 1 | "all";
     };
-    readonly answers: null;
+    readonly response: null;
   };
-  /** `count` records of one partition from an offset on, or from the first one of a time on. */
+  /** Seeks to an offset or a timestamp in one partition, and reads `count` records. */
   readonly read: {
-    readonly asks: {
+    readonly request: {
       readonly topic: string;
       readonly partition: number;
       readonly from: { readonly offset: number } | { readonly timeMs: number };
       readonly count: number;
     };
-    readonly answers: readonly ReadRecord[];
+    readonly response: readonly ReadRecord[];
   };
-  /** Where a partition begins and ends. */
+  /** Returns the earliest and latest offset of a partition. */
   readonly offsets: {
-    readonly asks: { readonly topic: string; readonly partition: number };
-    readonly answers: { readonly earliest: number; readonly latest: number };
+    readonly request: { readonly topic: string; readonly partition: number };
+    readonly response: { readonly earliest: number; readonly latest: number };
   };
   readonly createTopic: {
-    readonly asks: {
+    readonly request: {
       readonly topic: string;
       readonly partitions: number;
       readonly replicationFactor: number;
     };
-    readonly answers: null;
+    readonly response: null;
   };
-  readonly deleteTopic: { readonly asks: { readonly topic: string }; readonly answers: null };
+  readonly deleteTopic: { readonly request: { readonly topic: string }; readonly response: null };
   /** `partitions` is the new total. */
   readonly addPartitions: {
-    readonly asks: { readonly topic: string; readonly partitions: number };
-    readonly answers: null;
+    readonly request: { readonly topic: string; readonly partitions: number };
+    readonly response: null;
   };
   readonly countPartitions: {
-    readonly asks: { readonly topic: string };
-    readonly answers: number;
+    readonly request: { readonly topic: string };
+    readonly response: number;
   };
-  /** Those below `offset`. */
+  /** Deletes the records below `offset`. */
   readonly deleteRecords: {
-    readonly asks: { readonly topic: string; readonly partition: number; readonly offset: number };
-    readonly answers: null;
+    readonly request: { readonly topic: string; readonly partition: number; readonly offset: number };
+    readonly response: null;
   };
   readonly setConfig: {
-    readonly asks: { readonly topic: string; readonly name: string; readonly value: string };
-    readonly answers: null;
+    readonly request: { readonly topic: string; readonly name: string; readonly value: string };
+    readonly response: null;
   };
   readonly getConfig: {
-    readonly asks: { readonly topic: string; readonly name: string };
-    readonly answers: string;
+    readonly request: { readonly topic: string; readonly name: string };
+    readonly response: string;
   };
   /**
-   * Becomes a member of a group, and reads for it until the adapter closes: from the first record
-   * on where the group has not said how far it is. What was read is committed. Once an adapter.
+   * Joins a group and consumes in the background, with automatic commits, until the adapter is
+   * closed. Without a committed offset the member starts at the earliest one. An adapter can join
+   * only once.
    */
   readonly join: {
-    readonly asks: {
+    readonly request: {
       readonly group: string;
       readonly topic: string;
       readonly protocol: GroupProtocol;
-      /** A name under which it may come back before it is missed (KIP-345). */
+      /** The `group.instance.id` of a static member (KIP-345). */
       readonly instance: string | null;
     };
-    readonly answers: null;
+    readonly response: null;
   };
-  /** The partitions that the member has now, and the values that it has read since it joined. */
+  /** Returns the member's current assignment and the values that it has consumed. */
   readonly progress: {
-    readonly asks: object;
-    readonly answers: {
+    readonly request: object;
+    readonly response: {
       readonly partitions: readonly number[];
       readonly values: readonly string[];
     };
@@ -103,66 +104,79 @@ export interface Questions {
    * partition 0, and leaves.
    */
   readonly commit: {
-    readonly asks: { readonly group: string; readonly topic: string; readonly offset: number };
-    readonly answers: null;
+    readonly request: { readonly group: string; readonly topic: string; readonly offset: number };
+    readonly response: null;
   };
-  /** Records of partition 0 after the group's committed offset. */
+  /** Returns the group's lag in partition 0. */
   readonly lag: {
-    readonly asks: { readonly group: string; readonly topic: string };
-    readonly answers: number;
+    readonly request: { readonly group: string; readonly topic: string };
+    readonly response: number;
   };
-  /** The ids of the brokers. */
-  readonly listBrokers: { readonly asks: object; readonly answers: readonly number[] };
+  /** Returns the broker ids. */
+  readonly listBrokers: { readonly request: object; readonly response: readonly number[] };
 }
 
 /**
- * Who assigns: a member of the group, to all that have stopped for it; a member, while the others
- * read on (KIP-429); the group's coordinator (KIP-848).
+ * The rebalance protocol: eager classic, cooperative classic (KIP-429), or the consumer protocol,
+ * in which the coordinator assigns the partitions (KIP-848).
  */
 export type GroupProtocol = "classic" | "cooperative" | "consumer";
 
-/** How soon a member of a classic group counts as dead: the least that brokers allow. */
+/** The session timeout of group members. It is the lowest that brokers allow by default. */
 export const sessionTimeoutMs = 6_000;
 export const heartbeatIntervalMs = 1_000;
 
-export type Verb = keyof Questions;
+export type OperationName = keyof Operations;
 
-/** A client at work. A verb that it lacks is one that the library has no call for. */
+/** A connected client. Checks that need an omitted operation are reported as not tested. */
 export type Adapter = {
-  readonly [V in Verb]?: (asked: Questions[V]["asks"]) => Promise<Questions[V]["answers"]>;
+  readonly [V in OperationName]?: (request: Operations[V]["request"]) => Promise<Operations[V]["response"]>;
 } & {
-  /** A member leaves its group. */
+  /** Leaves the group, if any, and disconnects. */
   close(): Promise<void>;
-  /** It ends without a word, as a process does that crashes. */
+  /** Kills the client's process, so that it does not leave its group. */
   kill?(): void;
 };
 
-/** How a client chooses the partition of a key. */
+/** The hash function with which a client maps keys to partitions. */
 export type Partitioner = "murmur2" | "crc32" | "fnv1a";
 
-/** One client library, or one program. */
+/** A client library or command-line client. */
 export interface ClientUnderTest {
   readonly name: string;
   readonly partitioner: Partitioner;
   /** Whether the library has an idempotent producer. Without one, a retry may store a duplicate. */
   readonly isIdempotent: boolean;
-  /** Installs what it needs. Rejects with a MissingRuntimeError where that cannot be. */
-  prepare(): Promise<Prepared>;
+  /** Installs the client. Rejects with a MissingRuntimeError if its runtime is not installed. */
+  prepare(): Promise<PreparedClient>;
 }
 
-export interface Prepared {
+export interface PreparedClient {
   readonly version: string;
   open(bootstrap: string): Promise<Adapter>;
-  /** In a process of its own, where `open` gives none. */
-  openApart?(bootstrap: string): Promise<Adapter>;
+  /** Opens the client in a child process. It is defined only if `open` runs in this process. */
+  openInSubprocess?(bootstrap: string): Promise<Adapter>;
 }
 
-/** The library has no way to do this: nothing that a broker could be blamed for. */
+/**
+ * Reports that the client does not implement a feature. The message names the feature, and appears
+ * in docs/compatibility.md after "lacks". Verify it against the client's source or documentation.
+ */
 export class UnsupportedError extends Error {
   override readonly name = "UnsupportedError";
 }
 
-/** Its client is skipped, and the report says so. */
+/** Reports that the adapter does not exercise a feature. The message is a sentence that says why. */
+export class NotTestedError extends Error {
+  override readonly name = "NotTestedError";
+}
+
+/** Reports that a program such as `go` is not installed. The clients that need it are skipped. */
 export class MissingRuntimeError extends Error {
   override readonly name = "MissingRuntimeError";
+}
+
+/** Returns the error for an operation that an adapter omits. */
+export function missingOperation(operation: string): NotTestedError {
+  return new NotTestedError(`The adapter does not implement ${operation}.`);
 }

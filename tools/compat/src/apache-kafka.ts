@@ -114,7 +114,7 @@ function exitError(nodeId: number, log: string): Error {
 /** Returns 0 while the node is starting and refuses connections. */
 async function countBrokers(address: Address): Promise<number> {
   using connection = new KafkaConnection(address);
-  return await connection.ask(apis.metadata, 12, { topics: [] }).then(
+  return await connection.request(apis.metadata, 12, { topics: [] }).then(
     ({ brokers }) => brokers.length,
     () => 0,
   );

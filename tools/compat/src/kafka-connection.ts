@@ -19,7 +19,7 @@ export class KafkaConnection implements Disposable {
   #failure: Error;
 
   constructor({ host, port }: Address) {
-    this.#failure = new Error(`the connection to ${host}:${port} is closed`);
+    this.#failure = new Error(`The connection to ${host}:${port} is closed`);
     this.#socket = connect({ host, port, noDelay: true });
     this.#socket.on("data", (chunk: Buffer) => this.#read(chunk));
     this.#socket.on("error", (error) => (this.#failure = error));
@@ -33,7 +33,7 @@ export class KafkaConnection implements Disposable {
   }
 
   /** Sends a request and decodes its response. Rejects if the connection closes first. */
-  async ask<A extends Api>(
+  async request<A extends Api>(
     api: A,
     apiVersion: number,
     request: Parameters<typeof encodeRequest<A>>[2],
@@ -43,7 +43,7 @@ export class KafkaConnection implements Disposable {
     return decodeResponse(api, apiVersion, frame).response;
   }
 
-  /** Like `ask`, for an encoded request. Returns the response frame without its size. */
+  /** Sends an encoded request, and returns the response frame without its size prefix. */
   exchange(frame: Uint8Array): Promise<Uint8Array> {
     if (this.#socket.destroyed) return Promise.reject(this.#failure);
     const response = Promise.withResolvers<Uint8Array>();

@@ -1,8 +1,8 @@
-/** What does not pass yet, and why. This list only gets shorter: what passes must leave it. */
+/** The checks that are expected to fail. A listed check that passes fails the run. */
 export const knownFailures: readonly KnownFailure[] = [];
 
 export interface KnownFailure {
   readonly client: string;
   readonly check: string;
-  readonly why: string;
+  readonly reason: string;
 }

@@ -1,24 +1,26 @@
-// `npm run compat`: Kafka's own clients, unmodified, against three real brokers.
+// `npm run compat`: runs unmodified Kafka clients and tools against a cluster of three brokers.
 
 import { spawnSync } from "node:child_process";
+import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { startCluster } from "@sordini/testing";
 import { MissingRuntimeError } from "./adapter.ts";
 import { clients } from "./clients/clients.ts";
-import { brokerSettings, checks, examine, type Result } from "./checks/run-checks.ts";
+import { brokerSettings, checks, runChecks, type Result } from "./checks/run-checks.ts";
 import { knownFailures } from "./known-failures.ts";
+import { compatibilityPage } from "./page/compatibility-page.ts";
 import { programs } from "./programs.ts";
-import { type ClientReport, record } from "./results.ts";
+import { type ClientReport, storeResults } from "./results.ts";
 
 const help = `Runs unmodified Kafka clients against a real cluster and writes docs/compatibility.md.
 
 Usage: npm run compat -- [options]
 
-  --client NAME   only this one: ${[...clients, ...programs].map(({ name }) => name).join(", ")}
-  --check TEXT    only checks whose name has this text
-  --help
+  --client NAME   Run only this client: ${[...clients, ...programs].map(({ name }) => name).join(", ")}
+  --check TEXT    Run only the checks whose name contains TEXT
+  --help          Show this text
 
-What was not asked this time stays as it was.
+Checks that do not run keep their previous results in tools/compat/results.json.
 `;
 
 const { values } = parseArgs({
@@ -31,7 +33,7 @@ const { values } = parseArgs({
 if (values.help) process.stdout.write(help);
 else process.exitCode = Math.max(await main(), runDocumentation());
 
-/** A full run includes the documentation's code blocks: some need Python or containers. */
+/** A full run also tests the documentation's examples, because some need Python or containers. */
 function runDocumentation(): number {
   if (Object.keys(values).length > 0) return 0;
   return spawnSync("npm", ["run", "docs:examples"], { stdio: "inherit" }).status ?? 1;
@@ -40,10 +42,10 @@ function runDocumentation(): number {
 async function main(): Promise<number> {
   const { client: only, check = "" } = values;
   const chosen = clients.filter(({ name }) => only === undefined || name === only);
-  const isWhole = only === undefined && check === "";
-  const chosenPrograms = programs.filter(({ name }) => isWhole || name === only);
-  const asked = checks.filter(({ name }) => name.includes(check));
-  if (chosen.length + chosenPrograms.length === 0 || asked.length === 0) {
+  const isFullRun = only === undefined && check === "";
+  const chosenPrograms = programs.filter(({ name }) => isFullRun || name === only);
+  const chosenChecks = checks.filter(({ name }) => name.includes(check));
+  if (chosen.length + chosenPrograms.length === 0 || chosenChecks.length === 0) {
     process.stderr.write(help);
     return 2;
   }
@@ -55,7 +57,7 @@ async function main(): Promise<number> {
       print(`${client.name} ${prepared.version}`);
       return {
          name: client.name, version: prepared.version,
-        results: await examine({ client, prepared, cluster, checks: asked, onResult: printResult }),
+        results: await runChecks({ client, prepared, cluster, checks: chosenChecks, onResult: printResult }),
       };
     });
     if (report !== null) reports.push(report);
@@ -63,14 +65,15 @@ async function main(): Promise<number> {
   for (const each of chosenPrograms) {
     const { name, version } = each;
     print(`${name} ${version}`);
-    const results = await orSkipped(name, () => each.examine(cluster.bootstrap, printResult));
+    const results = await orSkipped(name, () => each.run(cluster.bootstrap, printResult));
     if (results !== null) reports.push({ name, version, results });
   }
-  record(reports);
-  return surprisesIn(reports).length === 0 ? 0 : 1;
+  const page = compatibilityPage(storeResults(reports));
+  writeFileSync(new URL("../../../docs/compatibility.md", import.meta.url), page);
+  return unexpectedOutcomes(reports).length === 0 ? 0 : 1;
 }
 
-/** Null, and said aloud, where a runtime is missing. */
+/** Runs `work`. If a runtime is missing, prints that the client is skipped and returns null. */
 async function orSkipped<T>(name: string, work: () => Promise<T>): Promise<T | null> {
   try {
     return await work();
@@ -81,22 +84,22 @@ async function orSkipped<T>(name: string, work: () => Promise<T>): Promise<T | n
   }
 }
 
-function printResult({ outcome, check, why }: Result): void {
-  print(`  ${outcome}: ${check}${why === null ? "" : `: ${why}`}`);
+function printResult({ outcome, check, reason }: Result): void {
+  print(`  ${outcome}: ${check}${reason === null ? "" : `: ${reason}`}`);
 }
 
-/** Failures that are not known, and known ones that are gone. */
-function surprisesIn(reports: readonly ClientReport[]): readonly string[] {
-  const surprises = reports.flatMap(({ name, results }) =>
+/** Prints and returns the unexpected failures, and the known failures that now pass. */
+function unexpectedOutcomes(reports: readonly ClientReport[]): readonly string[] {
+  const messages = reports.flatMap(({ name, results }) =>
     results.flatMap(({ check, outcome }) => {
       const isKnown = knownFailures.some((each) => each.client === name && each.check === check);
       if (isKnown === (outcome === "failed")) return [];
-      const what = isKnown ? "passes now: take it from the known failures" : "failed";
+      const what = isKnown ? "no longer fails; remove it from known-failures.ts" : "failed";
       return [`${name}, ${check}: ${what}`];
     }),
   );
-  for (const surprise of surprises) print(surprise);
-  return surprises;
+  for (const message of messages) print(message);
+  return messages;
 }
 
 function print(line: string): void {

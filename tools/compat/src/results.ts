@@ -1,100 +1,40 @@
-import { existsSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { clients } from "./clients/clients.ts";
+import { readFileSync, writeFileSync } from "node:fs";
 import { checks, type Result } from "./checks/run-checks.ts";
-import { type Programs, programs } from "./programs.ts";
+import { clients } from "./clients/clients.ts";
+import { programs } from "./programs.ts";
 
-/** What became of one client. */
+/** The latest results of one client or program suite. */
 export interface ClientReport {
   readonly name: string;
   readonly version: string;
   readonly results: readonly Result[];
 }
 
-const packageFolder = join(import.meta.dirname, "..");
-/** What each client did when it was last examined. */
-const resultsFile = join(packageFolder, "results.json");
-const documentFile = join(packageFolder, "..", "..", "docs", "compatibility.md");
+const resultsFile = new URL("../results.json", import.meta.url);
 
-/** Puts results in the place of earlier ones of the same clients, and writes the document. */
-export function record(reports: readonly ClientReport[]): void {
-  const known = existsSync(resultsFile)
-    ? (JSON.parse(readFileSync(resultsFile, "utf8")) as readonly ClientReport[])
-    : [];
-  const all = [...clients, ...programs].flatMap(({ name }) => {
-    const isOfClient = (report: ClientReport): boolean => report.name === name;
-    return renewed(known.find(isOfClient), reports.find(isOfClient)) ?? [];
-  });
-  writeFileSync(resultsFile, `${JSON.stringify(all, null, 2)}\n`);
-  writeFileSync(documentFile, documentOf(all));
+/** Returns the contents of results.json. */
+export function readResults(): readonly ClientReport[] {
+  return JSON.parse(readFileSync(resultsFile, "utf8")) as readonly ClientReport[];
 }
 
-/** What was not asked this time is as it was; programs are always run all together. */
-function renewed(before?: ClientReport, after?: ClientReport): ClientReport | undefined {
-  if (before === undefined || after === undefined || !isOfLibrary(after)) {
-    return after ?? before;
-  }
+/** Merges the reports of a run into results.json, and returns its new contents. */
+export function storeResults(reports: readonly ClientReport[]): readonly ClientReport[] {
+  const stored = readResults();
+  const merged = [...clients, ...programs].flatMap(({ name }) => {
+    const hasName = (report: ClientReport): boolean => report.name === name;
+    return merge(stored.find(hasName), reports.find(hasName)) ?? [];
+  });
+  writeFileSync(resultsFile, `${JSON.stringify(merged, null, 2)}\n`);
+  return merged;
+}
+
+/** A client keeps the results of checks that did not run. A program suite always runs in full. */
+function merge(before?: ClientReport, after?: ClientReport): ClientReport | undefined {
+  if (before === undefined || after === undefined) return after ?? before;
+  if (programs.some(({ name }) => name === after.name)) return after;
   const results = checks.flatMap(({ name }) => {
-    const isOfCheck = ({ check }: Result): boolean => check === name;
-    return after.results.find(isOfCheck) ?? before.results.find(isOfCheck) ?? [];
+    const hasName = ({ check }: Result): boolean => check === name;
+    return after.results.find(hasName) ?? before.results.find(hasName) ?? [];
   });
   return { ...after, results };
-}
-
-function isOfLibrary(report: ClientReport): boolean {
-  return clients.some(({ name }) => name === report.name);
-}
-
-const marks: Readonly<Record<Result["outcome"], string>> = {
-   passed: "yes", failed: "**no**", unsupported: "–",
-};
-
-/** What each client does, why something is not so, and whole programs. */
-function documentOf(all: readonly ClientReport[]): string {
-  const reports = all.filter(isOfLibrary);
-  const notes = reports.flatMap(({ name, results }) => {
-    const missing = results.filter(({ outcome }) => outcome !== "passed");
-    const byReason = Map.groupBy(missing, ({ why }) => why ?? "");
-    return [...byReason].map(([why, ofReason]) => {
-      return `- ${name}: ${why} (${ofReason.map(({ check }) => check).join("; ")})`;
-    });
-  });
-  return [
-    "# Compatibility",
-    "",
-    "Made by `npm run compat`, which runs unmodified clients against three real brokers. In their",
-    "bootstrap list the first address is one where nobody listens. –: the client cannot do it.",
-    "",
-    row(["", ...reports.map(({ name, version }) => `${name} ${version}`)]),
-    row(["---", ...reports.map(() => ":-:")]),
-    ...checks.map(({ name }) =>
-      row([
-        name,
-        ...reports.map(({ results }) => {
-          const result = results.find(({ check }) => check === name);
-          return result === undefined ? "not tried" : marks[result.outcome];
-        }),
-      ]),
-    ),
-    "",
-    ...notes,
-    "",
-    ...programs.flatMap((each) => sectionOf(each, all)),
-  ].join("\n");
-}
-
-function sectionOf({ name, title, label }: Programs, all: readonly ClientReport[]): string[] {
-  const { version = "not tried", results = [] } = all.find((each) => each.name === name) ?? {};
-  return [
-    version === "" ? `## ${title}` : `## ${title}, ${version}`,
-    "",
-    row(["", ""]),
-    row(["---", ":-:"]),
-    ...results.map(({ check, outcome }) => row([label(check), marks[outcome]])),
-    "",
-  ];
-}
-
-function row(cells: readonly string[]): string {
-  return `| ${cells.join(" | ")} |`;
 }

@@ -6,17 +6,22 @@ import { javaCommand } from "./clients/java.ts";
 import { kafkajs } from "./clients/kafkajs.ts";
 import { platformatic } from "./clients/platformatic.ts";
 import type { Result } from "./checks/run-checks.ts";
-import { ask } from "./checks/context.ts";
+import { invoke } from "./checks/context.ts";
 
-/** A command line of one of Kafka's shell tools. FILE is a file with `input`. */
+/** An invocation of one of Kafka's shell tools. */
 interface ToolCall {
-  /** As a user types it; the bootstrap server is SERVER, or follows where that is missing. */
+  /**
+   * The command line. SERVER stands for the bootstrap servers, which are otherwise appended, and
+   * FILE for a file that contains `input`.
+   */
   readonly line: string;
+  /** The pattern that the tool's stdout must match. */
   readonly prints: RegExp;
+  /** The text for stdin and for FILE. */
   readonly input?: string;
 }
 
-/** By script, as the scripts have them. */
+/** The main class that each script starts. */
 const classes: Readonly<Record<string, string>> = {
   "kafka-broker-api-versions.sh": "org.apache.kafka.tools.BrokerApiVersionsCommand",
   "kafka-topics.sh": "org.apache.kafka.tools.TopicCommand",
@@ -37,18 +42,18 @@ const classes: Readonly<Record<string, string>> = {
   "kafka-cluster.sh": "org.apache.kafka.tools.ClusterTool",
 };
 
-const below = { partitions: [{ topic: "shop", partition: 0, offset: 1 }], version: 1 };
+const deleteRecordsSpec = { partitions: [{ topic: "shop", partition: 0, offset: 1 }], version: 1 };
 
 const groupsTool = "kafka-consumer-groups.sh";
 const reset = `${groupsTool} --reset-offsets --group us`;
 
-/** Groups with a member that reads the topic "till" while the tools run. */
+/** The groups that have an active member, which consumes the topic "till" while the tools run. */
 const activeGroups = [
   { group: "old", client: kafkajs, protocol: "classic" },
   { group: "new", client: platformatic, protocol: "consumer" },
 ] as const;
 
-/** In this order: later ones stand on what earlier ones did. */
+/** The order matters, because later calls depend on the effects of earlier ones. */
 const calls: readonly ToolCall[] = [
   { line: "kafka-broker-api-versions.sh", prints: /Produce\(0\): 0 to 13/ },
   { line: "kafka-topics.sh --create --topic shop --partitions 1", prints: /Created topic/ },
@@ -116,7 +121,7 @@ const calls: readonly ToolCall[] = [
   },
   {
     line: "kafka-delete-records.sh --offset-json-file FILE",
-    input: JSON.stringify(below),
+    input: JSON.stringify(deleteRecordsSpec),
     prints: /low_watermark: 1/,
   },
   { line: "kafka-topics.sh --alter --topic shop --partitions 2", prints: /^$/ },
@@ -140,8 +145,8 @@ const calls: readonly ToolCall[] = [
   { line: "kafka-topics.sh --delete --topic shop", prints: /^$/ },
 ];
 
-/** Runs Kafka's own shell tools. Rejects with a MissingRuntimeError where there is no Java. */
-export async function examineTools(
+/** Runs Kafka's shell tools. Rejects with a MissingRuntimeError if Java is not installed. */
+export async function runTools(
   bootstrap: string,
   onResult: (result: Result) => void,
 ): Promise<readonly Result[]> {
@@ -151,8 +156,8 @@ export async function examineTools(
     const adapter = await (await client.prepare()).open(bootstrap);
     members.defer(() => adapter.close());
     const topic = { topic: "till", partitions: 2, replicationFactor: 3 };
-    if (index === 0) await ask({ adapter }, "createTopic", topic);
-    await ask({ adapter }, "join", { group, topic: topic.topic, protocol, instance: null });
+    if (index === 0) await invoke({ adapter }, "createTopic", topic);
+    await invoke({ adapter }, "join", { group, topic: topic.topic, protocol, instance: null });
   }
   const results: Result[] = [];
   for (const call of calls) {
@@ -163,42 +168,42 @@ export async function examineTools(
   return results;
 }
 
-interface Surroundings {
+interface ToolContext {
   readonly java: readonly string[];
   readonly bootstrap: string;
 }
 
 async function outcomeOf(
   { line, prints, input = "" }: ToolCall,
-  { java, bootstrap }: Surroundings,
+  { java, bootstrap }: ToolContext,
 ): Promise<Result> {
-  const folder = mkdtempSync(join(tmpdir(), "sordini-compat-"));
-  const file = join(folder, "input");
+  const directory = mkdtempSync(join(tmpdir(), "sordini-compat-"));
+  const file = join(directory, "input");
   writeFileSync(file, input);
-  const whole = line.includes("SERVER") ? line : `${line} --bootstrap-server SERVER`;
-  const [script = "", ...words] = whole
+  const commandLine = line.includes("SERVER") ? line : `${line} --bootstrap-server SERVER`;
+  const [script = "", ...args] = commandLine
     .replace("FILE", file)
     .replace("SERVER", bootstrap)
     .split(" ");
   const [program = "", ...options] = java;
   try {
-    const said = await run(program, [...options, classes[script] ?? script, ...words], {
+    const output = await run(program, [...options, classes[script] ?? script, ...args], {
       input,
       timeoutMs: toolMsMax,
     });
-    const isExpected = prints.test(said.trim());
+    const isExpected = prints.test(output.trim());
     return {
       check: line,
       outcome: isExpected ? "passed" : "failed",
-      why: isExpected ? null : said.slice(0, saidMax),
+      reason: isExpected ? null : output.slice(0, outputLengthMax),
     };
   } catch (error) {
-    return { check: line, outcome: "failed", why: (error as Error).message.slice(-saidMax) };
+    return { check: line, outcome: "failed", reason: (error as Error).message.slice(-outputLengthMax) };
   } finally {
-    rmSync(folder, { recursive: true });
+    rmSync(directory, { recursive: true });
   }
 }
 
-const saidMax = 500;
-/** Some never end where they are refused. */
+const outputLengthMax = 500;
+/** The time after which a tool is killed. Some tools retry forever after an error. */
 const toolMsMax = 60_000;

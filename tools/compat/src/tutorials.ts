@@ -1,5 +1,5 @@
-// The first programs of somebody who learns Kafka, in `tutorials/`: default settings, no error
-// handling, one process each. They are judged by what they print.
+// Runs the beginner's programs in `tutorials/` and checks their output. They use default settings
+// and have no error handling.
 
 import { spawn } from "node:child_process";
 import { join } from "node:path";
@@ -8,26 +8,26 @@ import { type Admin, Kafka, logLevel } from "kafkajs";
 import { run } from "./clients/install.ts";
 import { confluentKafka, kafkaPython } from "./clients/python.ts";
 import { outcomeOf, type Result } from "./checks/run-checks.ts";
-import { equal } from "./checks/context.ts";
+import { assertEqual } from "./checks/context.ts";
 import { until } from "./checks/until.ts";
 
-/** What producer.py sends. */
+/** The values that producer.py sends. */
 const messages = Array.from({ length: 30 }, (_, number) => `message ${number}`);
 const programMsMax = 60_000;
 const stderrMax = 500;
 
 const lessons: Readonly<Record<string, (lesson: Lesson) => Promise<void>>> = {
-  "send to a topic that nobody has created, read it from the start": async (lesson) => {
+  "produce to an auto-created topic and consume it": async (lesson) => {
     await lesson.run("producer.py");
     await readEverythingOnce(await lesson.startGroup("one", 1));
   },
-  "seek to an offset, and to the beginning": async (lesson) => {
+  "seek to an offset and to the beginning": async (lesson) => {
     await lesson.run("producer.py");
-    equal(await lesson.run("seek.py"), "message 20\nmessage 0\n");
+    assertEqual(await lesson.run("seek.py"), "message 20\nmessage 0\n");
   },
-  "three consumers on three partitions": (lesson) => share(lesson, [1, 1, 1]),
-  "five consumers on three partitions: two are idle": (lesson) => share(lesson, [0, 0, 1, 1, 1]),
-  "two groups each see everything": async (lesson) => {
+  "three consumers on three partitions": (lesson) => consumeInGroup(lesson, [1, 1, 1]),
+  "five consumers on three partitions, two of them idle": (lesson) => consumeInGroup(lesson, [0, 0, 1, 1, 1]),
+  "two groups each receive every record": async (lesson) => {
     await lesson.createTopic(3);
     const groups = await Promise.all([lesson.startGroup("one", 1), lesson.startGroup("two", 2)]);
     await lesson.run("producer.py");
@@ -36,7 +36,7 @@ const lessons: Readonly<Record<string, (lesson: Lesson) => Promise<void>>> = {
 };
 
 /** Runs every lesson with both libraries. Rejects with a MissingRuntimeError without Python. */
-export async function examineTutorials(
+export async function runTutorials(
   bootstrap: string,
   onResult: (result: Result) => void,
 ): Promise<readonly Result[]> {
@@ -46,9 +46,9 @@ export async function examineTutorials(
   const results: Result[] = [];
   for (const client of [kafkaPython, confluentKafka]) {
     const options = { python: await client.python(), library: client.name, bootstrap, admin };
-    for (const [name, teach] of Object.entries(lessons)) {
+    for (const [name, runLesson] of Object.entries(lessons)) {
       using lesson = new Lesson({ ...options, topic: `lesson-${results.length}` });
-      const result = await outcomeOf(`${client.name}: ${name}`, teach(lesson));
+      const result = await outcomeOf(`${client.name}: ${name}`, runLesson(lesson));
       results.push(result);
       onResult(result);
     }
@@ -56,36 +56,38 @@ export async function examineTutorials(
   return results;
 }
 
-/** `expected`: how many partitions each consumer reads, in ascending order. */
-async function share(lesson: Lesson, expected: readonly number[]): Promise<void> {
+/**
+ * Runs one group on three partitions. `expected` lists each member's partition count, ascending.
+ */
+async function consumeInGroup(lesson: Lesson, expected: readonly number[]): Promise<void> {
   await lesson.createTopic(3);
   const consumers = await lesson.startGroup("one", expected.length);
   await lesson.run("producer.py");
   await readEverythingOnce(consumers);
   const counts = consumers.map(({ partitions }) => partitions.size);
-  equal(
+  assertEqual(
     counts.toSorted((a, b) => a - b),
     expected,
   );
 }
 
-async function readEverythingOnce(consumers: readonly Printed[]): Promise<void> {
+async function readEverythingOnce(consumers: readonly ConsumerOutput[]): Promise<void> {
   const read = () => consumers.flatMap(({ values }) => values);
   await until(
-    () => `everything is read ${stderrOf(consumers)}`,
+    () => `all records are consumed ${stderrOf(consumers)}`,
     async () => read().length >= messages.length,
   );
-  equal(read().toSorted(), messages.toSorted());
+  assertEqual(read().toSorted(), messages.toSorted());
 }
 
 /** What a consumer.py has printed so far. */
-interface Printed {
+interface ConsumerOutput {
   readonly partitions: Set<string>;
   readonly values: string[];
   stderr: string;
 }
 
-function stderrOf(consumers: readonly Printed[]): string {
+function stderrOf(consumers: readonly ConsumerOutput[]): string {
   return consumers.map(({ stderr }) => stderr).join("");
 }
 
@@ -97,7 +99,7 @@ interface LessonOptions {
   readonly admin: Admin;
 }
 
-/** The programs of one library on one topic. Disposal ends the consumers. */
+/** Runs the programs of one library on one topic. Disposing of it kills the consumers. */
 class Lesson implements Disposable {
   readonly #options: LessonOptions;
   readonly #consumers = new DisposableStack();
@@ -111,13 +113,13 @@ class Lesson implements Disposable {
     await admin.createTopics({ topics: [{ topic, numPartitions }] });
   }
 
-  /** Runs a program to its end; resolves to what it printed. */
+  /** Runs a program until it exits, and returns its stdout. */
   run(program: string): Promise<string> {
     return run(this.#options.python, this.#argumentsOf(program), { timeoutMs: programMsMax });
   }
 
-  /** Resolves once the group is stable with `size` members. */
-  async startGroup(name: string, size: number): Promise<readonly Printed[]> {
+  /** Starts `size` consumers and waits until their group is stable. */
+  async startGroup(name: string, size: number): Promise<readonly ConsumerOutput[]> {
     const { admin, topic } = this.#options;
     const group = `${topic}-${name}`;
     const consumers = Array.from({ length: size }, () => this.#startConsumer(group));
@@ -135,10 +137,10 @@ class Lesson implements Disposable {
     this.#consumers.dispose();
   }
 
-  #startConsumer(group: string): Printed {
+  #startConsumer(group: string): ConsumerOutput {
     const child = spawn(this.#options.python, [...this.#argumentsOf("consumer.py"), group]);
     this.#consumers.defer(() => void child.kill("SIGKILL"));
-    const printed: Printed = { partitions: new Set(), values: [], stderr: "" };
+    const printed: ConsumerOutput = { partitions: new Set(), values: [], stderr: "" };
     child.stderr.on("data", (data) => {
       printed.stderr = `${printed.stderr}${data}`.slice(-stderrMax);
     });

@@ -30,7 +30,7 @@ test("different error codes hide the other fields of the same result", () => {
   ]);
 });
 
-test("a request that only one side has asks for a new recording", () => {
+test("a request that is missing from the recording is reported", () => {
   const sordini = [{ api: "Fetch", version: 4, label: "new", response: {} }];
   expect(findDifferences({ kafka: [], sordini })).toEqual([
     expect.stringContaining("npm run compat:diff"),

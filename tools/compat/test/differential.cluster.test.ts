@@ -22,7 +22,7 @@ test("responses equal Kafka's recorded ones in every API and version that is ser
   expect({ unexpected, stale }).toEqual({ unexpected: [], stale: [] });
 
   using connection = new KafkaConnection(address);
-  const { apiKeys } = await connection.ask(apis.apiVersions, 0, {});
+  const { apiKeys } = await connection.request(apis.apiVersions, 0, {});
   const served = apiKeys.flatMap(({ apiKey, minVersion, maxVersion }) => {
     const api = apiByKey.get(apiKey);
     // Produce announces versions that it does not serve (KAFKA-18659).
@@ -30,6 +30,12 @@ test("responses equal Kafka's recorded ones in every API and version that is ser
     return Array.from({ length: maxVersion - first + 1 }, (_, i) => `${api?.name} v${first + i}`);
   });
   expect(served.filter((each) => !compared.has(each))).toEqual([]);
+
+  // docs/compatibility.md takes its table of versions from the schemas, so all must be served.
+  const described = Object.values(apis).flatMap(({ name, versions: [first, last] }) => {
+    return Array.from({ length: last - first + 1 }, (_, i) => `${name} v${first + i}`);
+  });
+  expect(served.toSorted()).toEqual(described.toSorted());
 }, 300_000);
 
 test("every recording belongs to a scenario", () => {

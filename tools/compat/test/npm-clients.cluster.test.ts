@@ -2,14 +2,16 @@ import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, inject, test } from "vitest";
 import { kafkajs } from "../src/clients/kafkajs.ts";
 import { platformatic } from "../src/clients/platformatic.ts";
-import { brokerSettings, checks, examine } from "../src/checks/run-checks.ts";
+import { failoverChecks } from "../src/checks/failover.ts";
+import { groupChecks } from "../src/checks/groups.ts";
+import { brokerSettings, checks, runChecks } from "../src/checks/run-checks.ts";
 
 // Checks that wait for a rebalance or a failover take seconds each. The quick tier leaves them to
 // the cluster tests of the Kafka listener and of the chaos package. `npm run compat` runs them all.
-const groupChecks = ["shares partitions out in a group", "goes on where its group has stopped"];
-const selected = checks.filter(({ name }) => {
-  if (inject("tier") === "quick") return !/group|killed/.test(name);
-  return !name.includes("group") || groupChecks.includes(name);
+const basicGroupChecks = ["Consumer group rebalance", "Resume from committed offsets"];
+const selected = checks.filter((check) => {
+  if (inject("tier") === "quick") return ![...groupChecks, ...failoverChecks].includes(check);
+  return !groupChecks.includes(check) || basicGroupChecks.includes(check.name);
 });
 
 let cluster: Cluster;
@@ -19,8 +21,8 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.close());
 
-test.each([kafkajs, platformatic])("$name does what its users do", async (client) => {
-  const results = await examine({
+test.each([kafkajs, platformatic])("$name passes the compatibility checks", async (client) => {
+  const results = await runChecks({
     client,
     prepared: await client.prepare(),
     cluster,

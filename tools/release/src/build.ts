@@ -1,29 +1,29 @@
 import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { bundle } from "./bundle.ts";
-import { installedFolder, readManifest, root } from "./checkout.ts";
+import { installedDirectory, readManifest, root } from "./checkout.ts";
 import { writeLaunchers } from "./launchers.ts";
 import { thirdPartyLicenses } from "./licenses.ts";
 import { supportedNodes } from "./node-version.ts";
 import type { Product } from "./products.ts";
 
-/** Fills `folder`, which is new or empty, with exactly what `npm pack` is to take. */
-export async function buildProduct(product: Product, folder: string): Promise<void> {
-  const licenses = thirdPartyLicenses(await bundle(product, folder));
-  if (product.kind === "program") await writeLaunchers(product, folder);
-  if (licenses !== "") writeFileSync(join(folder, "THIRD-PARTY-LICENSES"), licenses);
-  copyFileSync(join(root, "LICENSE"), join(folder, "LICENSE"));
-  copyFileSync(join(installedFolder(product.name), "README.md"), join(folder, "README.md"));
-  writeFileSync(join(folder, "package.json"), `${JSON.stringify(manifestOf(product), null, 2)}\n`);
+/** Builds a package into `directory`, which must be empty or absent, ready for `npm pack`. */
+export async function buildProduct(product: Product, directory: string): Promise<void> {
+  const licenses = thirdPartyLicenses(await bundle(product, directory));
+  if (product.kind === "program") await writeLaunchers(product, directory);
+  if (licenses !== "") writeFileSync(join(directory, "THIRD-PARTY-LICENSES"), licenses);
+  copyFileSync(join(root, "LICENSE"), join(directory, "LICENSE"));
+  copyFileSync(join(installedDirectory(product.name), "README.md"), join(directory, "README.md"));
+  writeFileSync(join(directory, "package.json"), `${JSON.stringify(manifestOf(product), null, 2)}\n`);
   if (product.kind === "library") {
-    // On demand: the image is built without the compiler installed.
+    // This import is lazy because the container image is built without the TypeScript compiler.
     const { writeDeclarations } = await import("./declarations.ts");
-    await writeDeclarations(product, folder);
+    await writeDeclarations(product, directory);
   }
 }
 
 function manifestOf({ name, dependencies, entryFields }: Product): object {
-  const { version, description, license } = readManifest(installedFolder(name));
+  const { version, description, license } = readManifest(installedDirectory(name));
   return {
     name,
     version,
@@ -33,7 +33,7 @@ function manifestOf({ name, dependencies, entryFields }: Product): object {
     engines: { node: supportedNodes },
     ...entryFields,
     dependencies: Object.fromEntries(
-      dependencies.map((each) => [each, readManifest(installedFolder(each)).version]),
+      dependencies.map((each) => [each, readManifest(installedDirectory(each)).version]),
     ),
   };
 }

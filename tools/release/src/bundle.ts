@@ -6,33 +6,33 @@ import type { Product } from "./products.ts";
 import { relocation } from "./relocation.ts";
 
 /**
- * Writes a product's JavaScript and source maps to `folder/lib`. What the sources load on demand
- * stays a file of its own. Resolves to the paths of all modules that went in; rejects on a warning.
+ * Writes a product's JavaScript and source maps to `directory/lib`. Dynamic imports become separate
+ * chunks. Returns the paths of all bundled modules, and rejects on any warning.
  */
-export async function bundle(product: Product, folder: string): Promise<string[]> {
+export async function bundle(product: Product, directory: string): Promise<string[]> {
   const isProgram = product.kind === "program";
   const { output } = await build({
     cwd: root,
     input: product.entries,
     platform: "node",
     tsconfig: false,
-    // Of classic-level only the file that finds its binary stays outside: see `levelBinding`.
+    // classic-level is bundled, except for the file that locates its binary (see `levelBinding`).
     external: [
       ...product.dependencies.filter((name) => name !== "classic-level"),
       "./code-cache.js",
     ],
     makeAbsoluteExternalsRelative: false,
-    // The same codecs, with their WebAssembly inside instead of in a file beside them.
+    // This variant of the codecs embeds its WebAssembly instead of loading a separate file.
     resolve: { alias: { "@platformatic/wasm-utils$": "@platformatic/wasm-utils/bundled" } },
     transform: { target: `node${oldestNode}` },
-    plugins: [leaveOut(product), levelBinding(), relocation()],
-    // That pass gives up with a warning where a package is imported both at once and on demand.
+    plugins: [stubModules(product), levelBinding(), relocation()],
+    // This optimization warns if a package is imported both statically and dynamically.
     experimental: { chunkOptimization: { avoidRedundantChunkLoads: !isProgram } },
     checks: { pluginTimings: false, ineffectiveDynamicImport: false },
     onLog: failOnWarning,
     output: {
-      dir: join(folder, "lib"),
-      // A program is entered by its launcher, whose cache of bytecode V8 offers for scripts only.
+      dir: join(directory, "lib"),
+      // Programs are CommonJS because their launcher caches bytecode, which needs `vm.Script`.
       format: isProgram ? "cjs" : "esm",
       entryFileNames: isProgram ? "[name]-main.js" : "[name].js",
       dynamicImportInCjs: false,
@@ -40,8 +40,8 @@ export async function bundle(product: Product, folder: string): Promise<string[]
       assetFileNames: "[name]-[hash][extname]",
       chunkFileNames: (chunk) => `${chunkName(chunk)}-[hash].js`,
       banner: ({ isEntry }) => (isEntry && !isProgram ? nodeVersionCheck(product) : ""),
-      // Node keeps a module's text in memory, at two bytes a character unless all are Latin-1.
-      // Names and lines stay, for stack traces.
+      // Node keeps a module's source in memory, at two bytes per character unless it is all
+      // Latin-1. Names and line breaks are preserved for stack traces.
       minify: {
         compress: false,
         mangle: false,
@@ -50,23 +50,23 @@ export async function bundle(product: Product, folder: string): Promise<string[]
       comments: !isProgram,
       sourcemap: true,
       sourcemapExcludeSources: isProgram,
-      // The same bytes wherever the checkout and the output are.
+      // Relative paths make the output independent of where the checkout is.
       sourcemapPathTransform: (source, map) => relative(root, resolve(dirname(map), source)),
     },
   });
   return output.flatMap((file) => (file.type === "chunk" ? file.moduleIds : []));
 }
 
-/** An import that cannot be resolved is only a warning to the bundler. */
+/** Turns warnings into errors, because the bundler only warns about an unresolved import. */
 export const failOnWarning: NonNullable<InputOptions["onLog"]> = (level, log, handle) =>
   handle(level === "warn" ? "error" : level, log);
 
-function leaveOut({ leftOut }: Product): Plugin {
-  const texts = new Map(Object.entries(leftOut).map(([path, text]) => [join(root, path), text]));
-  return { name: "leave-out", load: (id) => texts.get(id) ?? null };
+function stubModules({ stubs }: Product): Plugin {
+  const texts = new Map(Object.entries(stubs).map(([path, text]) => [join(root, path), text]));
+  return { name: "stub-modules", load: (id) => texts.get(id) ?? null };
 }
 
-/** `storage` rather than `src`, for whoever reads a stack trace. */
+/** Names a chunk after its package instead of `src`, which makes stack traces readable. */
 function chunkName({ name, moduleIds }: PreRenderedChunk): string {
   if (name !== "src") return name;
   return /([\w-]+)(?:[\\/]build)?[\\/]src[\\/]index\./.exec(moduleIds.at(-1) ?? "")?.[1] ?? name;

@@ -4,7 +4,7 @@ import { dirname, join, posix, resolve } from "node:path";
 /** The root of the repository. */
 export const root = resolve(import.meta.dirname, "../../..");
 
-/** What the build reads of a package.json. */
+/** The fields of a package.json that the build reads. */
 export interface Manifest {
   readonly name: string;
   readonly version: string;
@@ -15,23 +15,23 @@ export interface Manifest {
   readonly optionalDependencies?: Readonly<Record<string, string>>;
 }
 
-/** The package.json in `folder`. */
-export function readManifest(folder: string): Manifest {
-  return JSON.parse(readFileSync(join(folder, "package.json"), "utf8")) as Manifest;
+/** Reads the package.json in `directory`. */
+export function readManifest(directory: string): Manifest {
+  return JSON.parse(readFileSync(join(directory, "package.json"), "utf8")) as Manifest;
 }
 
-/** Where `npm ci` has put a library or linked a workspace. */
-export function installedFolder(name: string): string {
+/** Returns the directory in which `npm ci` has installed a library or linked a workspace. */
+export function installedDirectory(name: string): string {
   return join(root, "node_modules", name);
 }
 
-/** Each name by which a workspace can be imported, with its source from the root. */
+/** Maps each import specifier of the workspaces to its source file, relative to the root. */
 export function workspaceEntries(): ReadonlyMap<string, string> {
   const entries = new Map<string, string>();
-  for (const folder of globSync("packages/*/package.json", { cwd: root }).map(dirname)) {
-    const { name, exports = {} } = readManifest(join(root, folder));
+  for (const directory of globSync("packages/*/package.json", { cwd: root }).map(dirname)) {
+    const { name, exports = {} } = readManifest(join(root, directory));
     for (const [subpath, source] of Object.entries(exports)) {
-      entries.set(posix.join(name, subpath), join(folder, source));
+      entries.set(posix.join(name, subpath), join(directory, source));
     }
   }
   return entries;

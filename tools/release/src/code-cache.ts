@@ -1,6 +1,6 @@
-// Runs in the bundled program, not in the build: it loads the program's files. Node's own cache
-// holds what is compiled when a file is read, which is little, since V8 compiles a function when it
-// is first called. This one is also taken after the program has run for a while (docs/adr/0008).
+// The module loader of the bundled program, which caches V8 bytecode. V8 compiles a function on its
+// first call, so Node's compile cache, which is filled when a file is loaded, contains little. This
+// cache is also written after the program has run for a while (docs/adr/0008).
 import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire, getCompileCacheDir } from "node:module";
 import { dirname, join } from "node:path";
@@ -8,11 +8,12 @@ import { debuglog } from "node:util";
 import { Script } from "node:vm";
 import { crc32 } from "node:zlib";
 
-/** How much of a file's bytecode the cache has. */
+/** How much of a file is cached: nothing, the code run while loading, or all code used so far. */
 const extents = { none: 0, loaded: 1, used: 2 } as const;
 
 /**
- * Before the bytecode stand its extent and, since V8 checks none, a CRC-32 of source and bytecode.
+ * The size of a cache file's header: the extent, and a CRC-32 of the source and the bytecode. V8
+ * does not verify a checksum itself.
  */
 const headerBytes = 5;
 
@@ -24,20 +25,21 @@ interface Loaded {
   extent: number;
 }
 
-/** With NODE_DEBUG=sordini. */
+/** Prints only if NODE_DEBUG=sordini is set. */
 const debug = debuglog("sordini");
 const loaded = new Map<string, Loaded>();
 
 /**
- * Runs the CommonJS file at `path`, and those beside it that it requires. The cache lies in Node's
- * own, which has a folder for each user, version and set of flags; if that is off, so is this.
+ * Runs the CommonJS file at `path` and the sibling files that it requires. Bytecode is stored in
+ * Node's compile cache directory, which is specific to the user, Node version and V8 flags. If
+ * Node's cache is disabled, so is this one.
  */
 export function run(path: string): void {
   const cache = getCompileCacheDir();
-  const ofNode = createRequire(path);
-  // Node applies source maps only to what it has loaded itself.
-  if (cache === undefined || process.sourceMapsEnabled) return void ofNode(path);
-  const folder = dirname(path);
+  const nodeRequire = createRequire(path);
+  // Node applies source maps only to modules that its temporaryFile loader has loaded.
+  if (cache === undefined || process.sourceMapsEnabled) return void nodeRequire(path);
+  const directory = dirname(path);
   const load = (file: string): unknown => {
     const known = loaded.get(file);
     if (known !== undefined) return known.module.exports;
@@ -45,25 +47,25 @@ export function run(path: string): void {
     loaded.set(file, fresh);
     fresh.script.runInThisContext()(
       fresh.module.exports,
-      requireBeside,
+      requireSibling,
       fresh.module,
       file,
-      folder,
+      directory,
     );
     return fresh.module.exports;
   };
-  const requireBeside = (name: string): unknown =>
-    name.startsWith("./") && name !== "./code-cache.js" ? load(join(folder, name)) : ofNode(name);
+  const requireSibling = (name: string): unknown =>
+    name.startsWith("./") && name !== "./code-cache.js" ? load(join(directory, name)) : nodeRequire(name);
   process.once("exit", cacheLoadedCode);
   load(path);
 }
 
-/** Stores the bytecode of files of which the cache has none. */
+/** Stores the bytecode of the files that are not cached yet. */
 export function cacheLoadedCode(): void {
   keep(extents.loaded);
 }
 
-/** Stores the bytecode of all functions that have run, unless an earlier process has. */
+/** Stores the bytecode of all functions that have run, unless an earlier process has done so. */
 export function cacheExecutedCode(): void {
   keep(extents.used);
 }
@@ -81,15 +83,15 @@ function compile(filename: string, cache: string): Loaded {
       cachedData: stored?.subarray(headerBytes),
     },
   );
-  const isTaken = stored !== null && script.cachedDataRejected === false;
-  const extent = isTaken ? stored.readUInt8(0) : extents.none;
+  const isAccepted = stored !== null && script.cachedDataRejected === false;
+  const extent = isAccepted ? stored.readUInt8(0) : extents.none;
   debug("bytecode of %s: %s", filename, Object.keys(extents)[extent]);
   return { module: { exports: {} }, script, sourceCrc, cacheFile, extent };
 }
 
-/** Null: there is none, or it is damaged. */
+/** Returns the contents of a cache file, or null if it is missing or corrupt. */
 function read(cacheFile: string, sourceCrc: number): Buffer | null {
-  const stored = unlessRefused(() => readFileSync(cacheFile));
+  const stored = ignoringIoErrors(() => readFileSync(cacheFile));
   if (stored === null || stored.length <= headerBytes) return null;
   return stored.readUInt32BE(1) === crc32(stored.subarray(headerBytes), sourceCrc) ? stored : null;
 }
@@ -101,20 +103,20 @@ function keep(extent: number): void {
     const stored = Buffer.concat([Buffer.alloc(headerBytes), each.script.createCachedData()]);
     stored.writeUInt8(extent);
     stored.writeUInt32BE(crc32(stored.subarray(headerBytes), each.sourceCrc), 1);
-    const own = `${each.cacheFile}.${process.pid}`; // others start at the same time
-    unlessRefused(() => {
+    const temporaryFile = `${each.cacheFile}.${process.pid}`; // Other processes may be writing the same file.
+    ignoringIoErrors(() => {
       try {
-        writeFileSync(own, stored, { flag: "wx", mode: 0o600 });
-        renameSync(own, each.cacheFile);
+        writeFileSync(temporaryFile, stored, { flag: "wx", mode: 0o600 });
+        renameSync(temporaryFile, each.cacheFile);
       } finally {
-        rmSync(own, { force: true });
+        rmSync(temporaryFile, { force: true });
       }
     });
   }
 }
 
-/** A cache that is missing, read-only or on a full disk costs time and nothing else. */
-function unlessRefused<T>(action: () => T): T | null {
+/** Returns null on an I/O error. A missing, read-only or full cache only slows down the start. */
+function ignoringIoErrors<T>(action: () => T): T | null {
   try {
     return action();
   } catch (error) {

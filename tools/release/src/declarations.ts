@@ -5,17 +5,19 @@ import { join } from "node:path";
 import { build, type Plugin } from "rolldown";
 import { dts } from "rolldown-plugin-dts";
 import { failOnWarning } from "./bundle.ts";
-import { installedFolder, root, workspaceEntries } from "./checkout.ts";
+import { installedDirectory, root, workspaceEntries } from "./checkout.ts";
 import type { Product } from "./products.ts";
 
-/** So that `AsyncDisposable` is known whatever `lib` the user's project names. */
+/**
+ * This reference defines `AsyncDisposable` regardless of the `lib` setting of the user's project.
+ */
 const references = '/// <reference lib="esnext.disposable" />';
 
 /**
- * Writes one `.d.ts` for each entry of a library to `folder/lib`: tsc declares every source, and
- * the bundler keeps what the entry exposes. Rejects on a type error.
+ * Writes one `.d.ts` file per entry of a library to `directory/lib`. tsc emits declarations for
+ * every source, and the bundler keeps those that the entry exposes. Rejects on a type error.
  */
-export async function writeDeclarations({ entries }: Product, folder: string): Promise<void> {
+export async function writeDeclarations({ entries }: Product, directory: string): Promise<void> {
   using scratch = mkdtempDisposableSync(join(tmpdir(), "sordini-declarations-"));
   declareSources(Object.values(entries), scratch.path);
   const declared = (source: string): string => join(scratch.path, source.replace(/ts$/, "d.ts"));
@@ -39,7 +41,7 @@ export async function writeDeclarations({ entries }: Product, folder: string): P
     plugins: [workspaces, dts({ dtsOnly: true, generator: "oxc", tsconfig: false })],
     checks: { pluginTimings: false },
     onLog: failOnWarning,
-    output: { dir: join(folder, "lib"), postBanner: references },
+    output: { dir: join(directory, "lib"), postBanner: references },
   });
 }
 
@@ -54,14 +56,14 @@ function declareSources(sources: readonly string[], outDir: string): void {
       stripInternal: true,
       rootDir: root,
       outDir,
-      typeRoots: [installedFolder("@types")],
-      // What tsc finds by way of node_modules it takes for a library, and does not declare.
+      typeRoots: [installedDirectory("@types")],
+      // tsc emits no declarations for files that it resolves through node_modules.
       paths: Object.fromEntries(
         [...workspaceEntries()].map(([name, path]) => [name, [join(root, path)]]),
       ),
     },
   };
   writeFileSync(join(outDir, "tsconfig.json"), JSON.stringify(project));
-  const tsc = join(installedFolder("typescript"), "bin/tsc");
+  const tsc = join(installedDirectory("typescript"), "bin/tsc");
   execFileSync(process.execPath, [tsc, "--project", outDir], { stdio: "inherit" });
 }

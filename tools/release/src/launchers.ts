@@ -6,9 +6,9 @@ import { root } from "./checkout.ts";
 import { nodeVersionCheck } from "./node-version.ts";
 import type { Product } from "./products.ts";
 
-/** Writes the files by which a program is started, and the loader that they share. */
-export async function writeLaunchers(product: Product, folder: string): Promise<void> {
-  const lib = join(folder, "lib");
+/** Writes a program's executable entry files and the module loader that they share. */
+export async function writeLaunchers(product: Product, directory: string): Promise<void> {
+  const lib = join(directory, "lib");
   await build({
     cwd: root,
     input: ["packages/server/bin/enable-compile-cache.js", "tools/release/src/code-cache.ts"],

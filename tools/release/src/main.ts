@@ -9,7 +9,7 @@ const help = `Usage: npm run build [-- --standalone]
 
 Empties dist/, then builds and packs sordini, @sordini/client and @sordini/testing there.
 
-  --standalone  only dist/standalone: sordini with its native libraries, as the image has it
+  --standalone  Build only dist/standalone: sordini and its native libraries, for the image
 `;
 
 const output = join(root, "dist");
@@ -28,6 +28,6 @@ if (option === "") {
 } else if (option === "--help" || option === "-h") {
   process.stdout.write(help);
 } else {
-  process.stderr.write(`build: ${option} is not an option\n${help}`);
+  process.stderr.write(`build: unknown option ${option}\n${help}`);
   process.exitCode = 2;
 }

@@ -1,22 +1,25 @@
 import type { Product } from "./products.ts";
 
-/** The first Node with zstd, in which any of Kafka's clients may write (docs/adr/0008). */
+/** The first Node version with zstd, which any Kafka client may use (docs/adr/0008). */
 export const oldestNode = "22.15.0";
 
-/** For `engines` of package.json. */
+/** The `engines.node` range of the published packages. */
 export const supportedNodes = `^${oldestNode} || >=24`;
 
-/** JavaScript for the top of an entry: on another Node a program exits and a library throws. */
+/**
+ * Returns code for the top of an entry file. On an unsupported Node version it makes a program exit
+ * and a library throw.
+ */
 export function nodeVersionCheck({ name, kind }: Product): string {
   const [major, minor] = oldestNode.split(".");
-  const needs = `${name} needs Node 24 or newer, or ${major} from ${major}.${minor} on`;
+  const needs = `${name} requires Node ${major}.${minor} or a later ${major}.x, or Node 24 or newer`;
   const sentence = `"${needs}; this is Node " + process.versions.node + "."`;
-  const refusal =
+  const rejection =
     kind === "program"
       ? `console.error(${sentence}); process.exit(1);`
       : `throw new Error(${sentence});`;
   return `{
   const [major, minor] = process.versions.node.split(".").map(Number);
-  if (major < 24 && !(major === ${major} && minor >= ${minor})) { ${refusal} }
+  if (major < 24 && !(major === ${major} && minor >= ${minor})) { ${rejection} }
 }`;
 }

@@ -1,22 +1,22 @@
-/** A package that users install. Whatever it imports and does not depend on is bundled into it. */
+/** A published package. Every import that is not listed in `dependencies` is bundled into it. */
 export interface Product {
-  /** Its name on npm, and that of the workspace with its version, description and README. */
+  /** The npm name. The workspace of that name supplies the version, description and README. */
   readonly name: string;
-  /** Its folder in the build's output. */
-  readonly folder: string;
-  /** A library is imported and has types; a program owns its process. */
+  /** The subdirectory of the build output. */
+  readonly directory: string;
+  /** A library is imported and has type declarations. A program runs as its own process. */
   readonly kind: "library" | "program";
-  /** Name of a file in `lib/`, without `.js`, to its source, from the root of the repository. */
+  /** Maps each entry in `lib/`, without `.js`, to its source file relative to the repository. */
   readonly entries: Readonly<Record<string, string>>;
-  /** Left for npm to install, at the versions of the lockfile. */
+  /** The packages that npm installs with it, pinned to the versions in the lockfile. */
   readonly dependencies: readonly string[];
-  /** Modules that it has no use for, each with the text that takes its place. */
-  readonly leftOut: Readonly<Record<string, string>>;
-  /** The fields of package.json that say how it is entered. */
+  /** Maps each module that the package does not need to the source text that replaces it. */
+  readonly stubs: Readonly<Record<string, string>>;
+  /** The fields of package.json that define the entry points. */
   readonly entryFields: Readonly<Record<string, unknown>>;
 }
 
-// No "import" condition: `require` takes the same module, so there is one SordiniError to catch.
+// There is no "import" condition, so `require` loads the same module and the same SordiniError.
 const libraryFields = {
   type: "module",
   main: "./lib/index.js",
@@ -27,18 +27,20 @@ const libraryFields = {
   },
 };
 
-/** The command and the server. Only native code stays outside: each file to load costs a start. */
+/**
+ * The CLI and the server. Only native code is external, because each extra file slows the start.
+ */
 export const sordini: Product = {
   name: "sordini",
-  folder: "sordini",
+  directory: "sordini",
   kind: "program",
   entries: { sordini: "packages/cli/bin/sordini.js", server: "packages/server/bin/server.js" },
   dependencies: ["@node-rs/crc32", "classic-level"],
-  leftOut: {
-    // These are there to run TypeScript sources.
+  stubs: {
+    // These modules are needed only to run from TypeScript sources.
     "packages/server/src/own-sources.ts": "export function resolveOwnSources() {}",
     "packages/server/bin/needs-type-stripping.js": "",
-    // The launchers see to these.
+    // The launchers set up the compile cache instead.
     "packages/server/bin/enable-compile-cache.js": "",
     "packages/server/src/compile-cache.ts":
       'export { cacheLoadedCode, cacheExecutedCode } from "./code-cache.js";',
@@ -51,31 +53,31 @@ export const sordini: Product = {
 };
 
 /**
- * The SDK. protobufjs is bundled on purpose: we switch its `Long` off (rpc/src/numbers.ts), and a
- * copy that we shared with the user's program would round that program's 64-bit integers.
+ * The SDK. protobufjs is bundled on purpose, because rpc/src/numbers.ts disables its `Long`
+ * support. A copy shared with the user's program would round that program's 64-bit integers.
  */
 export const client: Product = {
   name: "@sordini/client",
-  folder: "client",
+  directory: "client",
   kind: "library",
   entries: { index: "packages/client/src/index.ts" },
   dependencies: ["@grpc/grpc-js", "@node-rs/crc32"],
-  // Only servers use these. Tree shaking would drop their code, but not the files that they name.
-  leftOut: {
+  // Only servers use these. Tree shaking would drop their code, but not the files they refer to.
+  stubs: {
     "packages/rpc/src/descriptors.ts": "export let readDescriptorSet;",
     "packages/compression/src/inspector-thread.ts": "export let InspectorThread;",
   },
   entryFields: libraryFields,
 };
 
-/** `startCluster`, which spawns the server of `sordini`. */
+/** The test helpers. Their `startCluster` spawns the server of the `sordini` package. */
 export const testing: Product = {
   name: "@sordini/testing",
-  folder: "testing",
+  directory: "testing",
   kind: "library",
   entries: { index: "packages/testing/src/index.ts" },
   dependencies: ["sordini"],
-  leftOut: {},
+  stubs: {},
   entryFields: libraryFields,
 };
 

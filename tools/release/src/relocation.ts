@@ -1,14 +1,14 @@
-// Code that finds a file by where it lies itself is wrong once it is bundled. Each such place is
-// listed here. One of ours that is not listed fails the build, rather than a user's first large
-// compressed batch.
+// Code that locates a file relative to its own path breaks when it is bundled, so this plugin
+// rewrites each such expression. An expression that is not listed here fails the build, instead of
+// failing later for a user.
 import { readFileSync } from "node:fs";
 import { basename, dirname, isAbsolute, join } from "node:path";
 import type { Plugin, PluginContext } from "rolldown";
 
-/** No replacement has a line break, so the lines of source maps stay true. */
+/** A rewrite of source text. It must not add line breaks, which would invalidate source maps. */
 interface Rewrite {
   readonly pattern: RegExp;
-  /** `file` is the pattern's first group, as a path from the module in which it was found. */
+  /** Returns the new text. `file` is the pattern's first group, resolved against the module. */
   readonly replace: (file: string, context: PluginContext) => string;
 }
 
@@ -18,7 +18,7 @@ const ownRewrites: readonly Rewrite[] = [
     replace: (file, context) => `new URL("./${emit(file, context)}", import.meta.url)`,
   },
   {
-    // lib/ is as deep in a built package as src/ is in a workspace.
+    // lib/ has the same depth in a built package as src/ has in a workspace.
     pattern: /new URL\("(\.\.\/package\.json)", import\.meta\.url\)/g,
     replace: () => `new URL("../package.json", import.meta.url)`,
   },
@@ -35,7 +35,7 @@ const reflectionRewrite: Rewrite = {
   replace: (file, context) => `path.join(import.meta.dirname, "${emit(file, context)}")`,
 };
 
-/** Rewrites those places, and puts the files that they name beside the bundle. */
+/** Returns the plugin that applies the rewrites and emits the files that they refer to. */
 export function relocation(): Plugin {
   return {
     name: "relocation",
@@ -48,7 +48,7 @@ export function relocation(): Plugin {
         const rest = rewrites.reduce((text, { pattern }) => text.replaceAll(pattern, ""), source);
         const unknown = /.*(import\.meta|__dirname).*/.exec(rest)?.[0].trim();
         if (unknown !== undefined) {
-          this.error(`${id}: \`${unknown}\` would be wrong in a bundle: list it in relocation.ts`);
+          this.error(`${id}: \`${unknown}\` would break in a bundle; add it to relocation.ts`);
         }
         let code = source;
         for (const { pattern, replace } of rewrites) {
@@ -62,7 +62,7 @@ export function relocation(): Plugin {
   };
 }
 
-/** A source is the entry of a thread or a process, anything else is data. Returns its new name. */
+/** Emits a script as a separate entry point, or any other file as an asset. Returns its name. */
 function emit(file: string, context: PluginContext): string {
   if (!/\.[jt]s$/.test(file)) {
     const asset = { type: "asset", name: basename(file), source: readFileSync(file) } as const;

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { buildProduct } from "./build.ts";
 import { type Product, products } from "./products.ts";
 
-/** What `npm publish` would upload. */
+/** A packed package, as `npm publish` would upload it. */
 export interface Tarball {
   readonly product: Product;
   readonly path: string;
@@ -19,10 +19,10 @@ interface PackReport {
   readonly files: readonly { readonly path: string }[];
 }
 
-/** Builds every product into a folder of its own in `output`, and packs it beside that folder. */
+/** Builds each product into a subdirectory of `output`, and packs it into `output`. */
 export async function buildTarballs(output: string): Promise<Tarball[]> {
-  for (const product of products) await buildProduct(product, join(output, product.folder));
-  const args = ["pack", "--json", ...products.map(({ folder }) => `./${folder}`)];
+  for (const product of products) await buildProduct(product, join(output, product.directory));
+  const args = ["pack", "--json", ...products.map(({ directory }) => `./${directory}`)];
   const json = execFileSync("npm", args, { cwd: output, encoding: "utf8" });
   const reports = Object.values(JSON.parse(json) as Record<string, PackReport>);
   return reports.map(({ filename, size, unpackedSize, files }, index) => ({

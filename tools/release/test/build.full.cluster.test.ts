@@ -9,26 +9,26 @@ import type * as Testing from "@sordini/testing";
 import { Kafka, logLevel } from "kafkajs";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { buildProduct } from "../src/build.ts";
-import { installedFolder, root } from "../src/checkout.ts";
+import { installedDirectory, root } from "../src/checkout.ts";
 import * as products from "../src/products.ts";
 import { buildTesting } from "../src/standalone.ts";
 import { UserShell } from "./user-shell.ts";
 
-// What bundling can break: everything that is loaded on demand, or found by its path. Without the
-// registry, and so part of `npm run test:full`; tarballs.packed.test.ts installs the real thing.
+// These tests cover what bundling can break: code that is loaded lazily or located by its path.
+// They need no registry. tarballs.packed.test.ts installs the actual tarballs.
 
-let folder: string;
+let directory: string;
 let sdk: typeof Sdk;
 let testing: typeof Testing;
 let cluster: Testing.Cluster;
 
 beforeAll(async () => {
-  folder = mkdtempSync(join(tmpdir(), "sordini-build-"));
-  const load = createRequire(import.meta.url); // by Node, not by vitest
-  testing = load(await buildTesting(folder)) as typeof Testing;
-  await buildProduct(products.client, join(folder, "client"));
-  symlinkSync(installedFolder(""), join(folder, "client/node_modules"));
-  sdk = load(join(folder, "client")) as typeof Sdk;
+  directory = mkdtempSync(join(tmpdir(), "sordini-build-"));
+  const load = createRequire(import.meta.url); // This bypasses vitest's module loader.
+  testing = load(await buildTesting(directory)) as typeof Testing;
+  await buildProduct(products.client, join(directory, "client"));
+  symlinkSync(installedDirectory(""), join(directory, "client/node_modules"));
+  sdk = load(join(directory, "client")) as typeof Sdk;
   cluster = await testing.startCluster({
     brokers: 1,
     settings: { "sordini.grpc.reflection": "true" },
@@ -36,17 +36,17 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   await cluster?.close();
-  rmSync(folder, { recursive: true });
+  rmSync(directory, { recursive: true });
 });
 
-test.each(["lz4", "zstd"] as const)("a large %s batch passes the broker's thread", async (name) => {
+test.each(["lz4", "zstd"] as const)("a worker thread validates a large %s batch", async (name) => {
   await using client = new sdk.Client({ bootstrap: cluster.bootstrap });
   await client.admin().createTopics([{ name, partitions: 1 }]);
   const sent = client.producer({ compression: name }).send(name, { value: "x".repeat(200_000) });
   expect(await sent).toMatchObject({ offset: 0 });
 });
 
-test("Kafka's protocol is loaded for its first client", async () => {
+test("the Kafka listener is loaded for its first client", async () => {
   const admin = new Kafka({ brokers: [cluster.bootstrap], logLevel: logLevel.NOTHING }).admin();
   onTestFinished(() => admin.disconnect());
   await admin.connect();
@@ -61,30 +61,31 @@ test.each(["v1", "v1alpha"])("reflection %s finds its schemas", async (version) 
     ":path": `/grpc.reflection.${version}.ServerReflection/ServerReflectionInfo`,
     "content-type": "application/grpc",
   });
-  call.end(Buffer.from([0, 0, 0, 0, 2, 0x3a, 0])); // one frame: field 7, list_services: ""
+  // One gRPC frame with an empty list_services (field 7).
+  call.end(Buffer.from([0, 0, 0, 0, 2, 0x3a, 0]));
   expect(String(await once(call, "data"))).toContain("sordini.client.v1.ClientService");
 });
 
-test("a server that is killed as soon as it serves leaves the next one its bytecode", async () => {
-  const cache = join(folder, "compile-cache");
+test("a server that is killed right after starting has already cached its bytecode", async () => {
+  const cache = join(directory, "compile-cache");
   const launcher = ["env", `NODE_COMPILE_CACHE=${cache}`];
   await (await testing.startCluster({ brokers: 1, launcher })).close();
   expect(readdirSync(cache, { recursive: true }).length).toBeGreaterThan(10);
 });
 
-test("the command reaches the cluster", () => {
+test("the CLI connects to the cluster", () => {
   const command = ["node_modules/sordini/lib/sordini.js", "-b", cluster.bootstrap];
-  const { stdout } = new UserShell(folder).run("node", ...command, "cluster", "info");
+  const { stdout } = new UserShell(directory).run("node", ...command, "cluster", "info");
   expect(stdout).toContain(cluster.bootstrap.split(":")[1]);
 });
 
-test.each(["client", "node_modules/sordini"])("%s names no path of this machine", (built) => {
-  const lib = join(folder, built, "lib");
+test.each(["client", "node_modules/sordini"])("%s contains no path of the build machine", (built) => {
+  const lib = join(directory, built, "lib");
   const namesRoot = (file: string) => readFileSync(join(lib, file)).includes(`${root}/packages`);
   expect(readdirSync(lib).filter(namesRoot)).toEqual([]);
 });
 
-test("bundled libraries bring their licenses", () => {
-  const text = readFileSync(join(folder, "node_modules/sordini/THIRD-PARTY-LICENSES"), "utf8");
+test("the licenses of bundled libraries are included", () => {
+  const text = readFileSync(join(directory, "node_modules/sordini/THIRD-PARTY-LICENSES"), "utf8");
   expect(text).toMatch(/^pino \S+ \(MIT\)\n\nThe MIT License/m);
 });

@@ -5,30 +5,30 @@ import { expect, test } from "vitest";
 import { root } from "../src/checkout.ts";
 import { installNode, UserShell } from "./user-shell.ts";
 
-// A newcomer's first minutes, on what is committed.
+// These tests follow a new contributor's first steps in a clone of the committed files.
 
 function freshClone(version: string, { scratch }: { scratch: string }): UserShell {
   const shell = new UserShell(join(scratch, "clone"), { node: installNode(version, { scratch }) });
-  shell.quietly("git", "-c", "advice.detachedHead=false", "clone", "--quiet", root, ".");
+  shell.runCleanly("git", "-c", "advice.detachedHead=false", "clone", "--quiet", root, ".");
   return shell;
 }
 
 test.each([
   { version: "20", options: [] },
   { version: "22", options: [] },
-  // .npmrc silences npm's warnings. Under the Node that the tools run on, it must have none.
+  // .npmrc silences npm's warnings, but there must be none on the Node version that the tools use.
   { version: "24", options: ["--loglevel=warn"] },
-])("npm ci && npm run demo warn of nothing under Node $version", ({ version, options }) => {
+])("npm ci && npm run demo print no warnings on Node $version", ({ version, options }) => {
   using scratch = mkdtempDisposableSync(join(tmpdir(), "sordini-clone-"));
   const shell = freshClone(version, { scratch: scratch.path });
-  expect(shell.quietly("npm", "ci", ...options)).not.toMatch(/warn/i);
+  expect(shell.runCleanly("npm", "ci", ...options)).not.toMatch(/warn/i);
   const { status, stdout, stderr } = shell.run("npm", "run", "demo");
-  const printed = stdout.replaceAll(/^> .*$/gm, ""); // npm repeats the script, flags included
+  const printed = stdout.replaceAll(/^> .*$/gm, ""); // npm echoes the script, including its flags.
   expect(printed + stderr).not.toMatch(/warn/i);
   expect({ status, stdout, stderr }).toMatchObject({ status: 0 });
 });
 
-test("sources that are started with Node 20 by hand say so in one sentence", () => {
+test("running the sources directly on Node 20 fails with a one-line message", () => {
   using scratch = mkdtempDisposableSync(join(tmpdir(), "sordini-clone-"));
   const shell = new UserShell(root, { node: installNode("20", { scratch: scratch.path }) });
   for (const entry of ["packages/cli/bin/sordini.js", "packages/server/bin/server.js"]) {

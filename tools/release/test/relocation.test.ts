@@ -9,10 +9,10 @@ test.each([
   "console.log(import.meta.dirname);",
   'console.log(new URL("../data/table.json", import.meta.url));',
   'console.log(import.meta.resolve("@sordini/base"));',
-])("the build refuses %s", async (line) => {
-  using folder = mkdtempDisposableSync(join(tmpdir(), "sordini-relocation-"));
-  const input = join(folder.path, "main.js");
+])("the build rejects %s", async (line) => {
+  using directory = mkdtempDisposableSync(join(tmpdir(), "sordini-relocation-"));
+  const input = join(directory.path, "main.js");
   writeFileSync(input, line);
   const built = build({ input, write: false, plugins: [relocation()] });
-  await expect(built).rejects.toThrow(`\`${line}\` would be wrong in a bundle`);
+  await expect(built).rejects.toThrow(`\`${line}\` would break in a bundle`);
 });

@@ -1,6 +1,8 @@
-// What users write. Texts, since they are compiled and run in a user's folder and not in this one.
+// Sample user programs. They are strings because the tests compile and run them in another project.
 
-/** Every codec, in batches that are large enough for the broker's thread; then a node dies. */
+/**
+ * Produces with every codec, in batches large enough for the worker thread, and kills the leader.
+ */
 export const moduleProgram = `
 import { readFileSync } from "node:fs";
 import { Client, string } from "@sordini/client";
@@ -22,14 +24,14 @@ for await (const record of consumer.subscribe([topic])) {
   if (record.value === value) console.log(record.offset, record.key);
 }
 await client.close();
-// A warning of Node or V8 would be a line that is not JSON.
+// A warning from Node or V8 would be a log line that is not JSON.
 for (const { logFile } of cluster.nodes) {
   for (const line of readFileSync(logFile, "utf8").trim().split("\\n")) JSON.parse(line);
 }
 await cluster.close();
 `;
 
-/** Also the installed command, against the same cluster. */
+/** Uses the packages from CommonJS, and runs the installed CLI against the same cluster. */
 export const commonJsProgram = `
 const { execSync } = require("node:child_process");
 const { Client, SordiniError } = require("@sordini/client");

@@ -11,15 +11,17 @@ export interface Outcome {
 
 const commandMsMax = 300_000;
 
-/** A terminal of somebody who has npm, one version of Node, and nothing of this checkout. */
+/**
+ * A user's shell, with npm and one version of Node but without access to this checkout's modules.
+ */
 export class UserShell {
-  readonly #folder: string;
+  readonly #directory: string;
   readonly #environment: NodeJS.ProcessEnv;
 
-  /** Makes `folder`. `node` is the path of a binary. */
-  constructor(folder: string, { node = process.execPath } = {}) {
-    mkdirSync(folder, { recursive: true });
-    this.#folder = folder;
+  /** Creates the working directory. `node` is the path of the Node binary to use. */
+  constructor(directory: string, { node = process.execPath } = {}) {
+    mkdirSync(directory, { recursive: true });
+    this.#directory = directory;
     const { PATH = "", ...others } = process.env;
     const path = PATH.split(delimiter).filter((each) => !each.includes("node_modules"));
     const own = Object.entries(others).filter(([name]) => !/^(npm_|NODE_PATH|VITEST)/.test(name));
@@ -32,32 +34,32 @@ export class UserShell {
 
   write(name: string, content: string | object): void {
     const text = typeof content === "string" ? content : JSON.stringify(content);
-    writeFileSync(join(this.#folder, name), text);
+    writeFileSync(join(this.#directory, name), text);
   }
 
   run(command: string, ...args: string[]): Outcome {
-    const options = { cwd: this.#folder, env: this.#environment, timeout: commandMsMax };
+    const options = { cwd: this.#directory, env: this.#environment, timeout: commandMsMax };
     const { error, status, stdout, stderr } = spawnSync(command, args, options);
     if (error !== undefined) throw error;
     return { status, stdout: String(stdout), stderr: String(stderr) };
   }
 
-  /** The stdout of a command that must succeed without a word on stderr. */
-  quietly(command: string, ...args: string[]): string {
+  /** Runs a command and returns its stdout. Throws if it fails or writes to stderr. */
+  runCleanly(command: string, ...args: string[]): string {
     const { status, stdout, stderr } = this.run(command, ...args);
     if (status === 0 && stderr === "") return stdout;
-    throw new Error(`${command} ended with ${status}\nstdout: ${stdout}\nstderr: ${stderr}`);
+    throw new Error(`${command} exited with ${status}\nstdout: ${stdout}\nstderr: ${stderr}`);
   }
 }
 
-/** Installs a Node from npm below `scratch`, and returns the path of its binary. */
+/** Installs a Node version from npm under `scratch`, and returns the path of its binary. */
 export function installNode(version: string, { scratch }: { scratch: string }): string {
   if (process.versions.node.startsWith(`${version}.`)) return process.execPath;
-  const folder = join(scratch, `node-${version}`);
-  const shell = new UserShell(folder);
+  const directory = join(scratch, `node-${version}`);
+  const shell = new UserShell(directory);
   shell.write("package.json", { dependencies: { node: version }, allowScripts: { node: true } });
-  shell.quietly("npm", "install");
-  const node = join(folder, "node_modules/node/bin/node");
-  expect(new UserShell(folder, { node }).quietly("node", "--version")).toContain(`v${version}`);
+  shell.runCleanly("npm", "install");
+  const node = join(directory, "node_modules/node/bin/node");
+  expect(new UserShell(directory, { node }).runCleanly("node", "--version")).toContain(`v${version}`);
   return node;
 }

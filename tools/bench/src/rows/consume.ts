@@ -3,11 +3,11 @@ import { createTopic, withCluster } from "../bench-cluster.ts";
 import { flood, floodProducer } from "../flood.ts";
 import { median } from "../latency.ts";
 import { CpuMeter } from "../processes.ts";
-import { type Benchmark, type Figures, noFigures } from "../row.ts";
+import { type Benchmark, type Metrics, noMetrics } from "../row.ts";
 
 interface ConsumeShape {
   readonly recordBytes: 100 | 1024;
-  /** What one pass reads, at full scale. */
+  /** The bytes that one pass reads at scale 1. */
   readonly totalBytes: number;
 }
 
@@ -25,8 +25,8 @@ export const consumeBenchmarks: readonly Benchmark[] = [
   },
 ];
 
-/** One consumer reads a topic of three partitions from its start, after a pass that warms up. */
-function measure({ recordBytes, totalBytes }: ConsumeShape, scale: number): Promise<Figures> {
+/** Reads a topic of three partitions from the beginning with one consumer, after a warm-up pass. */
+function measure({ recordBytes, totalBytes }: ConsumeShape, scale: number): Promise<Metrics> {
   const count = Math.ceil((totalBytes * scale) / recordBytes);
   return withCluster(async ({ client, pids }) => {
     const shape = { partitions: 3, replicationFactor: 1, durability: "page-cache" } as const;
@@ -42,7 +42,7 @@ function measure({ recordBytes, totalBytes }: ConsumeShape, scale: number): Prom
     }
     const recordsPerS = median(rates);
     return {
-      ...noFigures,
+      ...noMetrics,
       mbPerS: (recordsPerS * recordBytes) / 1e6,
       recordsPerS,
       ...cpu.perGb(count * passes * recordBytes),
@@ -58,7 +58,7 @@ interface Expected {
   readonly count: number;
 }
 
-/** Looks at each value, as a program would. Throws when not all that was written is read. */
+/** Reads the topic and accesses every value. Throws if it does not read the expected bytes. */
 async function readAll(client: Client, { topic, recordBytes, count }: Expected): Promise<void> {
   await using consumer: Consumer = client.consumer({ from: "earliest", stopAtEnd: true });
   let bytes = 0;
@@ -66,5 +66,5 @@ async function readAll(client: Client, { topic, recordBytes, count }: Expected):
     for (const { value } of batch) bytes += value?.length ?? 0;
   }
   if (bytes === count * recordBytes) return;
-  throw new Error(`${bytes} bytes were read, ${count * recordBytes} were written`);
+  throw new Error(`Read ${bytes} bytes, but ${count * recordBytes} were written`);
 }

@@ -3,14 +3,14 @@ import { createTopic, durabilities, type Durability, withCluster } from "../benc
 import { Latency } from "../latency.ts";
 import { nowMs, Pacer } from "../pacer.ts";
 import { CpuMeter } from "../processes.ts";
-import type { Benchmark, Figures } from "../row.ts";
+import type { Benchmark, Metrics } from "../row.ts";
 
 const recordBytes = 1024;
-/** Ten records a millisecond, handed over together. */
+/** The producer enqueues ten records every millisecond. */
 const ticksPerS = 1000;
 const recordsPerTick = 10;
 const measuredS = 12;
-/** Read, but not counted. */
+/** Records of the warm-up are consumed but not measured. */
 const warmUpS = 4;
 
 export const endToEndBenchmarks: readonly Benchmark[] = durabilities.map((durability) => ({
@@ -19,10 +19,10 @@ export const endToEndBenchmarks: readonly Benchmark[] = durabilities.map((durabi
 }));
 
 /**
- * Records at a steady rate, acks=all; from the moment for which a record was meant until the
- * consumer of the same process has it. The moment is written into the value.
+ * Produces at a steady rate with acks=all, and measures the time from when a record was due until a
+ * consumer in the same process receives it. Each value contains its due time.
  */
-function measure(durability: Durability, scale: number): Promise<Figures> {
+function measure(durability: Durability, scale: number): Promise<Metrics> {
   const warmUpCount = Math.ceil(warmUpS * scale * ticksPerS) * recordsPerTick;
   const count = warmUpCount + Math.ceil(measuredS * scale * ticksPerS) * recordsPerTick;
   return withCluster(async ({ client, pids }) => {
@@ -56,7 +56,9 @@ function measure(durability: Durability, scale: number): Promise<Figures> {
   });
 }
 
-/** Resolves once all are acknowledged, rejects at the first that is not. */
+/**
+ * Sends records at the steady rate. Resolves once all are acknowledged, and rejects if any fails.
+ */
 async function sendPaced(
   producer: Producer,
   { topic, count }: { readonly topic: string; readonly count: number },
@@ -73,7 +75,7 @@ async function sendPaced(
   let sent = 0;
   await using _pacer = new Pacer(1000 / ticksPerS, (tickMs) => {
     for (let i = 0; i < recordsPerTick; i++) dueTimes.push(tickMs);
-    // What the producer had no room for goes out now, with the time for which it was meant.
+    // Records that did not fit into the producer's buffer earlier keep their original due time.
     for (; sent < Math.min(count, dueTimes.length); sent++) {
       view.setFloat64(0, dueTimes[sent] as number);
       if (!producer.enqueue(topic, { value }, onDelivery)) return;
@@ -85,7 +87,7 @@ async function sendPaced(
 interface PacedRecords {
   readonly topic: string;
   readonly count: number;
-  /** `index` counts from 1. */
+  /** Is called for each record. `index` starts at 1. */
   readonly onRecord: (dueMs: number, index: number) => void;
 }
 
@@ -94,7 +96,7 @@ async function readPaced(consumer: Consumer, records: PacedRecords): Promise<voi
   let index = 0;
   for await (const batch of consumer.batches([topic])) {
     for (const { value } of batch) {
-      if (value === null) throw new Error("a record came back without its value");
+      if (value === null) throw new Error("Received a record without a value");
       const dueMs = new DataView(value.buffer, value.byteOffset).getFloat64(0);
       onRecord(dueMs, ++index);
     }

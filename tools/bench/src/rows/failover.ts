@@ -2,13 +2,13 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Admin, Producer, SordiniError } from "@sordini/client";
 import { type BenchCluster, createTopic, withCluster } from "../bench-cluster.ts";
 import { Latency } from "../latency.ts";
-import { type Benchmark, type Figures, noFigures } from "../row.ts";
+import { type Benchmark, type Metrics, noMetrics } from "../row.ts";
 
 const killCount = 20;
 const nodes = 3;
-/** Between two records: as dense as the answer should be exact. */
+/** The interval between records, which is also the resolution of the measurement. */
 const sendEveryMs = 2;
-const lookPauseMs = 20;
+const pollMs = 20;
 const recoveryMsMax = 60_000;
 
 export const failoverBenchmarks: readonly Benchmark[] = [
@@ -16,11 +16,11 @@ export const failoverBenchmarks: readonly Benchmark[] = [
 ];
 
 /**
- * SIGKILL of the process that leads a partition, every third time of the one that is the active
- * controller too, until the first record that was sent after the kill is acknowledged with
- * acks=all. Between kills the node comes back, the ISRs fill up and preferred leaders lead again.
+ * Kills a partition leader with SIGKILL, and measures the time until a record sent afterwards is
+ * acknowledged with acks=all. Every third victim is also the active controller. Between kills the
+ * node restarts, rejoins the ISRs and takes back its preferred partitions.
  */
-function measure(kills: number): Promise<Figures> {
+function measure(kills: number): Promise<Metrics> {
   return withCluster(async (bench) => {
     const { client, cluster } = bench;
     const shape = { partitions: nodes, replicationFactor: nodes, durability: "fsync" } as const;
@@ -29,7 +29,7 @@ function measure(kills: number): Promise<Figures> {
     const producer = client.producer({ acks: "all" });
     const times = new Latency();
     for (let round = 0; round < kills; round++) {
-      await settled(admin, topic);
+      await untilRecovered(admin, topic);
       const { leaderId: controller } = await admin.describeQuorum();
       const others = cluster.nodes.map(({ nodeId }) => nodeId).filter((id) => id !== controller);
       const victim = round % 3 === 2 ? controller : (others[round % others.length] as number);
@@ -39,7 +39,7 @@ function measure(kills: number): Promise<Figures> {
       times.record(ms);
       await cluster.node(victim).start();
     }
-    return { ...noFigures, p50Ms: times.percentileMs(50), p99Ms: times.percentileMs(99) };
+    return { ...noMetrics, p50Ms: times.percentileMs(50), p99Ms: times.percentileMs(99) };
   });
 }
 
@@ -53,9 +53,9 @@ interface Kill {
 async function killOne({ cluster }: BenchCluster, kill: Kill): Promise<number> {
   const { admin, producer, topic, victim } = kill;
   const [description] = await admin.describeTopics([topic]);
-  const led = description?.partitions.find(({ leader }) => leader === victim);
-  if (led === undefined) throw new Error(`node ${victim} leads no partition`);
-  const { partition } = led;
+  const ledPartition = description?.partitions.find(({ leader }) => leader === victim);
+  if (ledPartition === undefined) throw new Error(`Node ${victim} leads no partition`);
+  const { partition } = ledPartition;
   await producer.send(topic, { partition, value: "before" });
   const died = cluster.node(victim).kill();
   const killedMs = performance.now();
@@ -64,7 +64,7 @@ async function killOne({ cluster }: BenchCluster, kill: Kill): Promise<number> {
   return acknowledgedMs - killedMs;
 }
 
-/** Sends records without waiting for the ones before, until the first is acknowledged. */
+/** Keeps sending records, and returns the time at which the first is acknowledged. */
 async function firstAcknowledged(
   producer: Producer,
   { topic, partition }: { readonly topic: string; readonly partition: number },
@@ -74,19 +74,19 @@ async function firstAcknowledged(
     if (error === null) first.resolve(performance.now());
     else first.reject(error);
   };
-  const offering = setInterval(() => {
+  const sendTimer = setInterval(() => {
     producer.enqueue(topic, { partition, value: "after" }, onDelivery);
   }, sendEveryMs);
   try {
     return await first.promise;
   } finally {
-    clearInterval(offering);
+    clearInterval(sendTimer);
     await producer.flush();
   }
 }
 
-/** Resolves once every replica is in sync and every partition led by its preferred leader. */
-async function settled(admin: Admin, topic: string): Promise<void> {
+/** Waits until every replica is in sync and every partition has its preferred leader. */
+async function untilRecovered(admin: Admin, topic: string): Promise<void> {
   const deadlineMs = performance.now() + recoveryMsMax;
   while (performance.now() < deadlineMs) {
     const [description] = await admin.describeTopics([topic]);
@@ -94,7 +94,7 @@ async function settled(admin: Admin, topic: string): Promise<void> {
     const inSync = partitions.every(({ isr }) => isr.length === nodes);
     if (inSync && partitions.every(({ leader, replicas }) => leader === replicas[0])) return;
     if (inSync) await admin.electLeaders();
-    await sleep(lookPauseMs);
+    await sleep(pollMs);
   }
-  throw new Error(`after ${recoveryMsMax} ms not every replica was in sync again`);
+  throw new Error(`The cluster did not recover within ${recoveryMsMax} ms`);
 }

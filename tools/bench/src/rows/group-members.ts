@@ -7,12 +7,12 @@ import { type BenchGroup, openGroups } from "../bench-groups.ts";
 import { KafkaConnection } from "@sordini/compat/kafka-connection";
 import { Latency } from "../latency.ts";
 import { coresOf, rssMbOf, sum } from "../processes.ts";
-import { type Benchmark, type Figures, noFigures } from "../row.ts";
+import { type Benchmark, type Metrics, noMetrics } from "../row.ts";
 
 const groupCount = 1000;
 const groupSize = 5;
 const partitionsEach = 2;
-/** The brokers' default. */
+/** The broker's default heartbeat interval. */
 const heartbeatIntervalMs = 5_000;
 const roundsToBalanceMax = 10;
 
@@ -21,10 +21,10 @@ export const groupMembersBenchmarks: readonly Benchmark[] = [
 ];
 
 /**
- * What stable groups (KIP-848) cost all three nodes together, beyond what these take when idle.
- * Each member has a connection, which is counted, and sends heartbeats, whose times are the row's.
+ * Measures the memory and CPU that stable KIP-848 groups add to an idle cluster, summed over its
+ * three nodes. This includes one connection per member. The latencies are those of heartbeats.
  */
-function measure(scale: number): Promise<Figures> {
+function measure(scale: number): Promise<Metrics> {
   return withCluster(async (bench) => {
     const { pids } = bench;
     const count = Math.ceil(groupCount * scale);
@@ -35,7 +35,7 @@ function measure(scale: number): Promise<Figures> {
       Array.from({ length: groupSize }, () => new Member(group)),
     );
     for (let round = 0; members.some(({ owned }) => owned !== partitionsEach); round++) {
-      if (round === roundsToBalanceMax) throw new Error("the groups do not become balanced");
+      if (round === roundsToBalanceMax) throw new Error("The groups did not finish rebalancing");
       await heartbeatAll(members, new Latency());
     }
     const latency = new Latency();
@@ -47,17 +47,17 @@ function measure(scale: number): Promise<Figures> {
       now === null || idle === null ? null : ((now - idle) * 1000) / count;
     const memory = thousandthsEach(sum(pids.map(rssMbOf)), idleMb);
     return {
-      ...noFigures,
+      ...noMetrics,
        p50Ms: latency.percentileMs(50), p99Ms: latency.percentileMs(99),
       details: [
-        { what: "resident memory a group", measured: memory, unit: "kB" },
-        { what: "CPU a group", measured: thousandthsEach(cores, idleCores), unit: "ms/s" },
+        { what: "resident memory per group", measured: memory, unit: "kB" },
+        { what: "CPU per group", measured: thousandthsEach(cores, idleCores), unit: "ms/s" },
       ],
     };
   });
 }
 
-/** Spread over one interval, as those of independent members are. */
+/** Sends one heartbeat per member, spread evenly over the heartbeat interval. */
 async function heartbeatAll(members: readonly Member[], latency: Latency): Promise<void> {
   await Promise.all(
     members.map(async (member, index) => {
@@ -71,7 +71,7 @@ async function heartbeatAll(members: readonly Member[], latency: Latency): Promi
 
 type Heartbeat = RequestOf<typeof apis.consumerGroupHeartbeat>;
 
-/** Takes what it is assigned, and reads nothing. */
+/** A group member that accepts its assignment but does not fetch. */
 class Member {
   readonly #group: BenchGroup;
   readonly #memberId = randomUUID();
@@ -83,12 +83,12 @@ class Member {
     this.#group = group;
   }
 
-  /** How many partitions it has. */
+  /** The number of assigned partitions. */
   get owned(): number {
     return this.#assignment.flatMap(({ partitions }) => partitions).length;
   }
 
-  /** The first one joins. A new assignment is acknowledged at once. */
+  /** Sends a heartbeat, the first of which joins the group, and acknowledges any new assignment. */
   async heartbeat(): Promise<void> {
     const subscription = { subscribedTopicNames: [this.#group.topic], rebalanceTimeoutMs: 300_000 };
     const join = this.#epoch === 0 ? { ...subscription, topicPartitions: [] } : {};
@@ -96,15 +96,15 @@ class Member {
     while (isAssigned) isAssigned = await this.#send({ topicPartitions: this.#assignment });
   }
 
-  /** Resolves to whether the answer had an assignment. */
+  /** Sends one request and returns whether the response had an assignment. */
   async #send(changes: Partial<Heartbeat>): Promise<boolean> {
     const { groupId, coordinator } = this.#group;
     this.#connection ??= new KafkaConnection(coordinator);
     const request = { groupId, memberId: this.#memberId, memberEpoch: this.#epoch, ...changes };
-    const answer = await this.#connection.ask(apis.consumerGroupHeartbeat, 1, request);
-    if (answer.errorCode !== 0) throw new Error(`${groupId}: ${errorName(answer.errorCode)}`);
-    this.#epoch = answer.memberEpoch;
-    this.#assignment = answer.assignment?.topicPartitions ?? this.#assignment;
-    return answer.assignment !== null;
+    const response = await this.#connection.request(apis.consumerGroupHeartbeat, 1, request);
+    if (response.errorCode !== 0) throw new Error(`${groupId}: ${errorName(response.errorCode)}`);
+    this.#epoch = response.memberEpoch;
+    this.#assignment = response.assignment?.topicPartitions ?? this.#assignment;
+    return response.assignment !== null;
   }
 }

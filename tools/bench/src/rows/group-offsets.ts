@@ -12,15 +12,15 @@ import {
 import { type Address, KafkaConnection } from "@sordini/compat/kafka-connection";
 import { Latency, median } from "../latency.ts";
 import { coresOf } from "../processes.ts";
-import { type Benchmark, type Figures, noFigures } from "../row.ts";
+import { type Benchmark, type Metrics, noMetrics } from "../row.ts";
 import { until } from "../until.ts";
 
 const offsetsTopic = "__consumer_offsets";
 const groupCount = 1000;
-/** Partitions of each group where many offsets are wanted. */
+/** The partitions per group in the benchmarks that need many offsets. */
 const partitions = 100;
-const requestsAtOnce = 100;
-const takeovers = 3;
+const concurrentRequests = 100;
+const failovers = 3;
 const commitsPerSecond = 10_000;
 const warmUpSeconds = 3;
 const commitSeconds = 10;
@@ -29,30 +29,32 @@ const offsetsPartitions = 50;
 const segmentMs = 2_000;
 
 export const groupOffsetsBenchmarks: readonly Benchmark[] = [
-  { name: `groups: takeover of ${groupCount * partitions} offsets`, run: measureTakeover },
+  { name: `groups: failover with ${groupCount * partitions} offsets`, run: measureFailover },
   ...[10, 1].map((each) => ({
-    name: `groups: ${commitsPerSecond} commits/s, ${each} a request`,
+    name: `groups: ${commitsPerSecond} commits/s, ${each} per request`,
     run: (scale: number) => measureCommits(scale, each),
   })),
   { name: "groups: disk after 10M commits", run: measureSize },
 ];
 
-/** The worst case: all offsets are in one partition, so one broker loads them before it answers. */
-function measureTakeover(scale: number): Promise<Figures> {
-  const run = async (bench: BenchCluster): Promise<Figures> => {
+/**
+ * Measures the worst case, in which the new coordinator must load all offsets from one partition.
+ */
+function measureFailover(scale: number): Promise<Metrics> {
+  const run = async (bench: BenchCluster): Promise<Metrics> => {
     const groups = await openGroups(bench, { count: Math.ceil(groupCount * scale), partitions });
     await commitAll(groups, 1);
     const times: number[] = [];
-    while (times.length < takeovers) times.push(await takeOver(bench, groups.at(-1) as BenchGroup));
+    while (times.length < failovers) times.push(await failOver(bench, groups.at(-1) as BenchGroup));
     const measured = median(times);
-    const floor = { what: "a coordinator takes over", measured, limit: 1000, unit: "ms" };
-    return { ...noFigures, p50Ms: measured, p99Ms: Math.max(...times), floors: [floor] };
+    const target = { what: "coordinator failover", measured, limit: 1000, unit: "ms" };
+    return { ...noMetrics, p50Ms: measured, p99Ms: Math.max(...times), targets: [target] };
   };
   return withCluster(run, { settings: { "offsets.topic.num.partitions": "1" } });
 }
 
-/** Milliseconds from SIGKILL of a coordinator until the next one has told a group's offsets. */
-async function takeOver({ client, cluster }: BenchCluster, group: BenchGroup): Promise<number> {
+/** Kills the coordinator, and returns the milliseconds until its successor serves the offsets. */
+async function failOver({ client, cluster }: BenchCluster, group: BenchGroup): Promise<number> {
   const admin = client.admin();
   const describe = async () => (await admin.describeTopics([offsetsTopic]))[0]?.partitions[0];
   await until("every replica is in sync", async () => (await describe())?.isr.length === 3);
@@ -64,13 +66,13 @@ async function takeOver({ client, cluster }: BenchCluster, group: BenchGroup): P
   using connection = new KafkaConnection(await findCoordinator(seed, group.groupId, node.nodeId));
   const { length } = await fetchOffsets({ ...group, connection });
   const tookMs = performance.now() - killedMs;
-  if (length !== partitions) throw new Error(`${length} of ${partitions} offsets are left`);
+  if (length !== partitions) throw new Error(`Only ${length} of ${partitions} offsets survived`);
   await node.start();
   return tookMs;
 }
 
-/** Each offset counts as a commit. Every group has its own connection. */
-function measureCommits(scale: number, offsetsEach: number): Promise<Figures> {
+/** Measures a steady commit rate. Each offset counts as one commit. */
+function measureCommits(scale: number, offsetsEach: number): Promise<Metrics> {
   return withCluster(async (bench) => {
     const groups = await openGroups(bench, { count: groupCount, partitions: offsetsEach });
     await commitSteadily(groups, warmUpSeconds * scale, new Latency());
@@ -81,19 +83,19 @@ function measureCommits(scale: number, offsetsEach: number): Promise<Figures> {
     const recordsPerS = (latency.count * offsetsEach * 1000) / (performance.now() - startedMs);
     const each = cores === null ? null : (cores * 1e6) / recordsPerS;
     return {
-      ...noFigures,
+      ...noMetrics,
        recordsPerS, p50Ms: latency.percentileMs(50), p99Ms: latency.percentileMs(99),
       details: [
         { what: "CPU of all brokers", measured: cores, unit: "cores" },
-        { what: "CPU a commit", measured: each, unit: "µs" },
+        { what: "CPU per commit", measured: each, unit: "µs" },
       ],
     };
   });
 }
 
 /**
- * Each group has at most one request in flight. Times count from when it was due; what is overdue
- * at the end is not sent, and shows as a lower rate.
+ * Commits at a fixed rate, with at most one request in flight per group. Latency counts from when a
+ * request was due. Requests that are overdue at the end are dropped, which lowers the rate.
  */
 async function commitSteadily(groups: readonly BenchGroup[], seconds: number, latency: Latency) {
   const startedMs = performance.now();
@@ -112,17 +114,17 @@ async function commitSteadily(groups: readonly BenchGroup[], seconds: number, la
 }
 
 /**
- * The size of one replica. With Kafka's defaults, 50 partitions and segments of 100 MiB, everything
- * is still in active segments, which are never cleaned. So these are closed at the end, by one more
- * commit with a short `segment.ms`, to see what the cleaner leaves.
+ * Measures the size of one replica of the offsets topic. With Kafka's defaults of 50 partitions and
+ * 100 MiB segments, all data is still in active segments, which are never cleaned. To show the
+ * compacted size too, a last commit with a short `segment.ms` rolls the segments.
  */
-function measureSize(scale: number): Promise<Figures> {
+function measureSize(scale: number): Promise<Metrics> {
   const cleaned = new Set<string>();
   const onLogLine = (nodeId: number, line: string): void => {
     if (nodeId !== 1 || !line.includes("Cleaned a log")) return;
     cleaned.add((JSON.parse(line) as { readonly partition: string }).partition);
   };
-  const run = async (bench: BenchCluster): Promise<Figures> => {
+  const run = async (bench: BenchCluster): Promise<Metrics> => {
     const groups = await openGroups(bench, { count: groupCount, partitions });
     const rounds = Math.ceil((commitsOnDisk * scale) / (groupCount * partitions));
     const startedMs = performance.now();
@@ -134,15 +136,15 @@ function measureSize(scale: number): Promise<Figures> {
       .admin()
       .alterConfigs([{ resource, key: "segment.ms", value: `${segmentMs}` }]);
     await sleep(segmentMs);
-    const closers = groups.map((group) => ({ ...group, partitions: 1 }));
-    await commitAll(closers, rounds);
+    const singlePartitionGroups = groups.map((group) => ({ ...group, partitions: 1 }));
+    await commitAll(singlePartitionGroups, rounds);
     await until("every partition is cleaned", () => cleaned.size === offsetsPartitions);
     return {
-      ...noFigures,
+      ...noMetrics,
       recordsPerS: (rounds * groupCount * partitions) / seconds,
       details: [
         { what: "with default segments", measured: byDefault, unit: "MB" },
-        { what: "closed and cleaned", measured: await offsetsTopicMb(bench), unit: "MB" },
+        { what: "after rolling and cleaning", measured: await offsetsTopicMb(bench), unit: "MB" },
       ],
     };
   };
@@ -152,16 +154,16 @@ function measureSize(scale: number): Promise<Figures> {
 async function offsetsTopicMb({ client, cluster }: BenchCluster): Promise<number> {
   const [topic] = await client.admin().describeTopics([offsetsTopic]);
   const files = globSync(join(cluster.node(1).dataDirectory, `${topic?.topicId}-*`, "*"));
-  if (files.length === 0) throw new Error(`node 1 has no files of ${offsetsTopic}`);
-  // The cleaner may remove a file meanwhile.
+  if (files.length === 0) throw new Error(`Node 1 has no files of ${offsetsTopic}`);
+  // The cleaner may delete a file after it was listed.
   const sizes = files.map((file) => statSync(file, { throwIfNoEntry: false })?.size ?? 0);
   return sizes.reduce((total, size) => total + size, 0) / 1e6;
 }
 
 async function commitAll(groups: readonly BenchGroup[], offset: number): Promise<void> {
-  const left = groups.values();
+  const remaining = groups.values();
   const work = async (): Promise<void> => {
-    for (const group of left) await commit(group, offset);
+    for (const group of remaining) await commit(group, offset);
   };
-  await Promise.all(Array.from({ length: requestsAtOnce }, work));
+  await Promise.all(Array.from({ length: concurrentRequests }, work));
 }

@@ -2,55 +2,55 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Admin, SordiniError, type TopicDescription } from "@sordini/client";
 import { type BenchCluster, createTopic, withCluster } from "../bench-cluster.ts";
 import { busiestCpuPercent, rssMbOf } from "../processes.ts";
-import { type Benchmark, type Figures, type Floor, noFigures } from "../row.ts";
+import { type Benchmark, type Metrics, type Target, noMetrics } from "../row.ts";
 import { SteadyLoad } from "../steady-load.ts";
-import { IdleProcess, LongestTurn, turnTellingLauncher } from "../stalls.ts";
+import { IdleProcess, LongestStall, stallProbeLauncher } from "../stalls.ts";
 
 const partitionCount = 10_000;
 const nodes = 3;
-/** Nodes that have just started still load and compile. */
+/** The time for new nodes to finish loading and compiling code. */
 const warmUpMs = 1000;
-/** After the topic was made there are checkpoints to write and garbage to collect. */
+/** The time for checkpoints and garbage collection after the topic is created. */
 const settleMs = 5000;
 const idleMs = 10_000;
-/** Under load: before the kill, after it, and after the return of the node. */
+/** The duration of each phase under load: before the kill, after it, and after the restart. */
 const loadedMs = 10_000;
-/** Records of the second in which a node dies may take longer. */
+/** Records that are due within this time after the kill are excluded from the latency. */
 const failoverMs = 1000;
-const lookPauseMs = 50;
+const pollMs = 50;
 const recoveryMsMax = 120_000;
-const turnMsMax = 20;
+const stallMsMax = 20;
 
 export const manyPartitionsBenchmarks: readonly Benchmark[] = [
   { name: `${partitionCount} partitions rf3`, run: measure },
 ];
 
 /**
- * What costs by the partition, and not by the change, shows here: ten thousand of them are made,
- * left alone, written to one after the other at a leisurely rate, and moved when a node dies.
+ * Measures costs that grow with the number of partitions. It creates 10,000 partitions, leaves them
+ * idle, writes to them round-robin at a low rate, and then kills a node.
  */
-async function measure(scale: number): Promise<Figures> {
+async function measure(scale: number): Promise<Metrics> {
   const trial = new Trial(scale);
   using idle = new IdleProcess();
-  const figures = await withCluster(
+  const metrics = await withCluster(
     async (bench) => {
       await trial.create(bench);
       const rssMb = await trial.watchIdle(bench);
       return { rssMb, ...(await trial.fail(bench)) };
     },
-    { launcher: turnTellingLauncher, onLogLine: (_, line) => trial.turns.hear(line) },
+    { launcher: stallProbeLauncher, onLogLine: (_, line) => trial.stalls.onLine(line) },
   );
-  const limit = turnMsMax + idle.turns.take();
-  const turn = { what: "longest turn", measured: trial.turnMs, limit, unit: "ms", isStrict: true };
-  return { ...noFigures, ...figures, floors: [...trial.floors, turn] };
+  const limit = stallMsMax + idle.stalls.take();
+  const stall = { what: "longest event-loop stall", measured: trial.stallMs, limit, unit: "ms", isStrict: true };
+  return { ...noMetrics, ...metrics, targets: [...trial.targets, stall] };
 }
 
-/** One run through the phases; each tells on stderr what it found. */
+/** Runs the phases of the benchmark, and prints the results of each on stderr. */
 class Trial {
-  readonly turns = new LongestTurn();
-  readonly floors: Floor[] = [];
-  /** The longest turn of any phase, but for nodes that start: they serve nobody yet. */
-  turnMs = 0;
+  readonly stalls = new LongestStall();
+  readonly targets: Target[] = [];
+  /** The longest stall of any phase. Node startup is excluded, because it delays no client. */
+  stallMs = 0;
   readonly #scale: number;
   readonly #topic: { readonly name: string; readonly partitions: number };
 
@@ -59,12 +59,12 @@ class Trial {
     this.#topic = { name: "bench", partitions: Math.ceil(partitionCount * scale) };
   }
 
-  /** Until every partition's leader answers. The nodes have done it all once before. */
+  /** Times the creation until every leader serves requests, after a small topic as a warm-up. */
   async create({ client }: BenchCluster): Promise<void> {
     await client.admin().createTopics([{ name: "first", partitions: nodes }]);
     await client.producer({ acks: "all" }).send("first", { value: "first" });
     await sleep(warmUpMs);
-    this.turns.take();
+    this.stalls.take();
     const { partitions } = this.#topic;
     const createdMs = await timed(async () => {
       await createTopic(client, { partitions, replicationFactor: nodes, durability: "fsync" });
@@ -80,21 +80,21 @@ class Trial {
     const rssMb = Math.max(...pids.map((pid) => rssMbOf(pid) ?? 0));
     this.#note({ what: "idle CPU", measured: cpuPercent, limit: 3, unit: "% a node" });
     this.#note({ what: "idle RSS", measured: rssMb, limit: 250, unit: "MB a node" });
-    this.#endPhase("idleness");
+    this.#endPhase("idle");
     return rssMb;
   }
 
-  /** A node is killed and comes back, all under load; then it stops and starts once more. */
-  async fail(bench: BenchCluster): Promise<Pick<Figures, "p50Ms" | "p99Ms">> {
+  /** Kills and restarts a node under load, and then restarts it cleanly. */
+  async fail(bench: BenchCluster): Promise<Pick<Metrics, "p50Ms" | "p99Ms">> {
     const { client, cluster } = bench;
     const { leaderId: controller } = await client.admin().describeQuorum();
     const victim = cluster.nodes.find(({ nodeId }) => nodeId !== controller);
-    if (victim === undefined) throw new Error("there is only one node");
+    if (victim === undefined) throw new Error("The benchmark needs more than one node");
     await using load = new SteadyLoad(client.producer({ acks: "all" }), this.#topic);
     await this.#pause(loadedMs);
     this.#endPhase("load");
 
-    load.forgive(failoverMs);
+    load.excludeNext(failoverMs);
     const movedMs = await timed(async () => {
       await victim.kill();
       await this.#until(bench, ({ leader }) => leader !== null && leader !== victim.nodeId);
@@ -107,10 +107,11 @@ class Trial {
     await this.#pause(loadedMs);
     await load.end();
     const p50Ms = load.latency.percentileMs(50);
-    const p99Ms = load.latency.percentileMs(99) ?? Number.NaN; // a run too short: not met
+    // Without samples, NaN misses the target.
+    const p99Ms = load.latency.percentileMs(99) ?? Number.NaN;
     this.#note({ what: "p99 of 1,000 records/s", measured: p99Ms, limit: 20, unit: "ms" });
     await this.#until(bench, ({ isr }) => isr.length === nodes);
-    this.#endPhase("return");
+    this.#endPhase("recovery");
 
     const stoppedMs = await timed(() => victim.stop());
     process.stderr.write(`clean stop: ${stoppedMs.toFixed(0)} ms\n`);
@@ -121,13 +122,13 @@ class Trial {
   async #start(node: BenchCluster["cluster"]["nodes"][number], what: string): Promise<void> {
     this.#endPhase(`before the ${what}`);
     this.#note({ what, measured: await timed(() => node.start()), limit: 5000, unit: "ms" });
-    process.stderr.write(`start: longest turn ${this.turns.take().toFixed(1)} ms\n`);
+    process.stderr.write(`start: longest stall ${this.stalls.take().toFixed(1)} ms\n`);
   }
 
-  #until({ client }: BenchCluster, isSo: (partition: Partition) => boolean): Promise<void> {
+  #until({ client }: BenchCluster, condition: (partition: Partition) => boolean): Promise<void> {
     return untilTrue(async () => {
       const [topic] = await client.admin().describeTopics([this.#topic.name]);
-      return topic?.partitions.every(isSo) === true;
+      return topic?.partitions.every(condition) === true;
     });
   }
 
@@ -135,15 +136,15 @@ class Trial {
     return sleep(ms * Math.min(1, this.#scale));
   }
 
-  #note(floor: Floor): void {
-    this.floors.push(floor);
-    process.stderr.write(`${floor.what}: ${floor.measured.toFixed(1)} ${floor.unit}\n`);
+  #note(target: Target): void {
+    this.targets.push(target);
+    process.stderr.write(`${target.what}: ${target.measured.toFixed(1)} ${target.unit}\n`);
   }
 
   #endPhase(name: string): void {
-    const ms = this.turns.take();
-    this.turnMs = Math.max(this.turnMs, ms);
-    process.stderr.write(`${name}: longest turn ${ms.toFixed(1)} ms\n`);
+    const ms = this.stalls.take();
+    this.stallMs = Math.max(this.stallMs, ms);
+    process.stderr.write(`${name}: longest stall ${ms.toFixed(1)} ms\n`);
   }
 }
 
@@ -155,17 +156,17 @@ async function areServed(admin: Admin, topic: string): Promise<boolean> {
     return true;
   } catch (error) {
     if (!(error instanceof SordiniError) || !error.retriable) throw error;
-    return false; // the SDK has waited for as long as one call may take
+    return false; // The SDK has used up the timeout of one call.
   }
 }
 
-async function untilTrue(look: () => Promise<boolean>): Promise<void> {
+async function untilTrue(condition: () => Promise<boolean>): Promise<void> {
   const deadlineMs = performance.now() + recoveryMsMax;
   while (performance.now() < deadlineMs) {
-    if (await look()) return;
-    await sleep(lookPauseMs);
+    if (await condition()) return;
+    await sleep(pollMs);
   }
-  throw new Error(`after ${recoveryMsMax} ms the partitions were not what they should be`);
+  throw new Error(`The partitions did not reach the expected state within ${recoveryMsMax} ms`);
 }
 
 async function timed(action: () => Promise<unknown>): Promise<number> {

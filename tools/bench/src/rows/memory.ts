@@ -2,9 +2,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type BenchCluster, createTopic, withCluster } from "../bench-cluster.ts";
 import { flood, floodProducer } from "../flood.ts";
 import { busiestCpuPercent, rssMbOf } from "../processes.ts";
-import { type Benchmark, type Figures, noFigures } from "../row.ts";
+import { type Benchmark, type Metrics, noMetrics } from "../row.ts";
 
-/** After the start nodes still elect, compile and tidy up. */
+/** The time for new nodes to finish elections, compilation and garbage collection. */
 const settleMs = 5000;
 const idleMs = 10_000;
 const sampleMs = 100;
@@ -16,8 +16,8 @@ export const memoryBenchmarks: readonly Benchmark[] = [
   { name: "rss loaded", run: measureLoaded },
 ];
 
-/** A cluster that has taken one record and then nothing for a while. */
-function measureIdle(scale: number): Promise<Figures> {
+/** Measures a cluster that has received one record and has been idle since. */
+function measureIdle(scale: number): Promise<Metrics> {
   return withCluster(async (bench) => {
     const topic = await createReplicatedTopic(bench);
     await bench.client.producer({ acks: "all" }).send(topic, { value: "only" });
@@ -26,22 +26,22 @@ function measureIdle(scale: number): Promise<Figures> {
       sleep(idleMs * Math.min(1, scale)),
     );
     const rssMb = largestRssMb(bench);
-    const floors = [
+    const targets = [
       { what: "idle CPU", measured: cpuPercent, limit: 0.5, unit: "% a node" },
       { what: "idle RSS", measured: rssMb, limit: 90, unit: "MB a node" },
-    ].flatMap(({ measured, ...floor }) => (measured === null ? [] : [{ ...floor, measured }]));
-    return { ...noFigures, rssMb, floors };
+    ].flatMap(({ measured, ...target }) => (measured === null ? [] : [{ ...target, measured }]));
+    return { ...noMetrics, rssMb, targets };
   });
 }
 
-/** The most that a node held at any moment while it took all that a client can send. */
-function measureLoaded(scale: number): Promise<Figures> {
+/** Measures the peak memory of any node while one client produces as fast as it can. */
+function measureLoaded(scale: number): Promise<Metrics> {
   return withCluster(async (bench) => {
     const topic = await createReplicatedTopic(bench);
-    let most = largestRssMb(bench);
+    let peakMb = largestRssMb(bench);
     const sampling = setInterval(() => {
       const now = largestRssMb(bench);
-      if (now !== null) most = Math.max(most ?? 0, now);
+      if (now !== null) peakMb = Math.max(peakMb ?? 0, now);
     }, sampleMs);
     try {
       const count = Math.ceil((loadBytes * scale) / recordBytes);
@@ -49,7 +49,7 @@ function measureLoaded(scale: number): Promise<Figures> {
     } finally {
       clearInterval(sampling);
     }
-    return { ...noFigures, rssMb: most };
+    return { ...noMetrics, rssMb: peakMb };
   });
 }
 

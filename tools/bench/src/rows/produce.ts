@@ -1,20 +1,20 @@
 import type { Client } from "@sordini/client";
 import { createTopic, type Durability, withCluster } from "../bench-cluster.ts";
-import { type Flood, flood, floodByPromises, floodProducer } from "../flood.ts";
-import { floodByKafka } from "../kafka-flood.ts";
+import { type Flood, flood, floodWithPromises, floodProducer } from "../flood.ts";
+import { floodWithKafkaProtocol } from "../kafka-flood.ts";
 import { Latency, median } from "../latency.ts";
 import { CpuMeter } from "../processes.ts";
-import type { Benchmark, Figures } from "../row.ts";
+import type { Benchmark, Metrics } from "../row.ts";
 
 export interface ProduceShape {
   readonly replicationFactor: 1 | 3;
   readonly recordBytes: 100 | 1024;
   readonly durability: Durability;
   readonly partitions: number;
-  /** What is measured, at full scale. Half a repetition more is sent before, to warm up. */
+  /** The bytes that are measured at scale 1. Half a repetition is sent first as a warm-up. */
   readonly totalBytes: number;
-  /** Other than the SDK with callbacks: with a promise a record, or by Kafka's protocol. */
-  readonly way?: "send()" | "Kafka's protocol";
+  /** How records are sent. The default is the SDK's `enqueue` with a callback. */
+  readonly method?: "send()" | "Kafka's protocol";
 }
 
 const repetitions = 3;
@@ -31,10 +31,14 @@ export const produceBenchmarks: readonly Benchmark[] = [
     ({ replicationFactor }) => replicationFactor === 3,
   ),
   {
-    ...({ replicationFactor: 1, durability: "page-cache", way: "send()" } as const),
-    ...({ recordBytes: 100, partitions: 3, totalBytes: 200 * mebi } as const),
-  },
-  ...plainShapes.map((shape) => ({ ...shape, way: "Kafka's protocol" }) as const),
+    replicationFactor: 1,
+    durability: "page-cache",
+    method: "send()",
+    recordBytes: 100,
+    partitions: 3,
+    totalBytes: 200 * mebi,
+  } as const,
+  ...plainShapes.map((shape) => ({ ...shape, method: "Kafka's protocol" }) as const),
 ].map((shape: ProduceShape) => ({ name: nameOf(shape), run: (scale) => measure(shape, scale) }));
 
 function shapes(
@@ -50,15 +54,15 @@ function shapes(
 }
 
 function nameOf(shape: ProduceShape): string {
-  const { replicationFactor, recordBytes, durability, partitions, way } = shape;
+  const { replicationFactor, recordBytes, durability, partitions, method } = shape;
   const acks = replicationFactor === 1 ? "acks=1" : "acks=all";
   const size = recordBytes === 1024 ? "1KiB" : `${recordBytes}B`;
   const spread = partitions === 3 ? "" : ` ${partitions} partitions`;
-  const how = way === undefined ? "" : ` ${way}`;
-  return `rf${replicationFactor} ${acks} ${size} ${durability}${spread}${how}`;
+  const suffix = method === undefined ? "" : ` ${method}`;
+  return `rf${replicationFactor} ${acks} ${size} ${durability}${spread}${suffix}`;
 }
 
-function measure(shape: ProduceShape, scale: number): Promise<Figures> {
+function measure(shape: ProduceShape, scale: number): Promise<Metrics> {
   const { recordBytes } = shape;
   const count = Math.ceil((shape.totalBytes * scale) / recordBytes / repetitions);
   return withCluster(async ({ client, pids }) => {
@@ -87,10 +91,10 @@ function measure(shape: ProduceShape, scale: number): Promise<Figures> {
 }
 
 function senderOf(client: Client, shape: ProduceShape): (records: Flood) => Promise<void> {
-  const { replicationFactor, way } = shape;
-  if (way === "Kafka's protocol") {
-    return (records) => floodByKafka(client, replicationFactor === 1 ? 1 : -1, records);
+  const { replicationFactor, method } = shape;
+  if (method === "Kafka's protocol") {
+    return (records) => floodWithKafkaProtocol(client, replicationFactor === 1 ? 1 : -1, records);
   }
   const producer = floodProducer(client, { acks: replicationFactor === 1 ? 1 : "all" });
-  return (records) => (way === "send()" ? floodByPromises : flood)(producer, records);
+  return (records) => (method === "send()" ? floodWithPromises : flood)(producer, records);
 }

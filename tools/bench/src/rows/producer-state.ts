@@ -1,28 +1,28 @@
 import { Client } from "@sordini/client";
 import { createTopic, withCluster } from "../bench-cluster.ts";
-import { type Benchmark, type Figures, noFigures } from "../row.ts";
+import { type Benchmark, type Metrics, noMetrics } from "../row.ts";
 
 const producerCount = 10_000;
-/** Each batch is one record. */
+/** The batches per producer. Each has one record. */
 const batchesEach = 100;
-const producersAtOnce = 250;
-const answerMsMax = 1000;
+const concurrentProducers = 250;
+const responseMsMax = 1000;
 
-export const knownProducersBenchmarks: readonly Benchmark[] = [
-  { name: `${producerCount} known producers`, run: measure },
+export const producerStateBenchmarks: readonly Benchmark[] = [
+  { name: `producer state of ${producerCount} producers`, run: measure },
 ];
 
 /**
- * A million batches of ten thousand producers lie in one partition, and its node is killed: how
- * long, once it serves again, until it answers the first producer that wants to be told from them?
+ * Measures the recovery of producer state. It writes a million batches from 10,000 producers to one
+ * partition, kills and restarts the broker, and times the first idempotent produce.
  */
-function measure(scale: number): Promise<Figures> {
+function measure(scale: number): Promise<Metrics> {
   return withCluster(
     async ({ client, cluster }) => {
       const shape = { partitions: 1, replicationFactor: 1, durability: "page-cache" } as const;
       const topic = await createTopic(client, shape);
-      for (let left = producerCount * scale; left > 0; left -= producersAtOnce) {
-        await Promise.all(Array.from({ length: producersAtOnce }, () => write(client, topic)));
+      for (let remaining = producerCount * scale; remaining > 0; remaining -= concurrentProducers) {
+        await Promise.all(Array.from({ length: concurrentProducers }, () => write(client, topic)));
       }
       const node = cluster.node(1);
       await node.kill();
@@ -31,8 +31,8 @@ function measure(scale: number): Promise<Figures> {
       await using next = new Client({ bootstrap: cluster.bootstrap, clientId: "next" });
       await next.producer().send(topic, { value: "first" });
       const measured = performance.now() - startedMs;
-      const first = { what: "first answer", measured, limit: answerMsMax, unit: "ms" };
-      return { ...noFigures, p50Ms: measured, floors: [first] };
+      const first = { what: "first produce after the restart", measured, limit: responseMsMax, unit: "ms" };
+      return { ...noMetrics, p50Ms: measured, targets: [first] };
     },
     { brokers: 1 },
   );
@@ -40,7 +40,7 @@ function measure(scale: number): Promise<Figures> {
 
 async function write(client: Client, topic: string): Promise<void> {
   await using producer = client.producer({ batchBytes: 128 });
-  const value = "x".repeat(60); // two of them are more than a batch
+  const value = "x".repeat(60); // Two such records do not fit into one batch.
   await producer.sendMany(
     topic,
     Array.from({ length: batchesEach }, () => ({ value })),

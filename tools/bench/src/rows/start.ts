@@ -1,7 +1,7 @@
 import { Client } from "@sordini/client";
 import { createTopic, withStoppedCluster } from "../bench-cluster.ts";
 import { median } from "../latency.ts";
-import { type Benchmark, type Figures, noFigures } from "../row.ts";
+import { type Benchmark, type Metrics, noMetrics } from "../row.ts";
 
 const repetitions = 5;
 
@@ -9,15 +9,15 @@ export const startBenchmarks: readonly Benchmark[] = [
   { name: "start 3 nodes", run: (scale) => measure(Math.ceil(repetitions * Math.min(1, scale))) },
 ];
 
-/** `p50Ms` is the median, `p99Ms` the slowest of so few. */
-async function measure(count: number): Promise<Figures> {
-  await startOnce(); // the first one reads the programs from the disk, and compiles them
+/** Reports the median start time as p50, and the slowest as p99. */
+async function measure(count: number): Promise<Metrics> {
+  await startOnce(); // The first start fills the page cache and the compile cache.
   const times: number[] = [];
   for (let i = 0; i < count; i++) times.push(await startOnce());
-  return { ...noFigures, p50Ms: median(times), p99Ms: Math.max(...times) };
+  return { ...noMetrics, p50Ms: median(times), p99Ms: Math.max(...times) };
 }
 
-/** From the spawn of three processes without data to a topic's first record on all three. */
+/** Returns the milliseconds from spawning three empty nodes until a first record is replicated. */
 function startOnce(): Promise<number> {
   return withStoppedCluster(async (cluster) => {
     const startedMs = performance.now();

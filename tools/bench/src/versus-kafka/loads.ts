@@ -2,21 +2,21 @@ import { randomUUID } from "node:crypto";
 import { errorName } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { type Address, KafkaConnection } from "@sordini/compat/kafka-connection";
-import { CpuMeter, endedChildrenSeconds } from "../processes.ts";
-import type { Figures } from "../row.ts";
+import { CpuMeter, exitedChildrenSeconds } from "../processes.ts";
+import type { Metrics } from "../row.ts";
 import { consume, type PerfResult, produce, type ProducerSettings } from "./perf-tools.ts";
 
-/** What Kafka's tools are asked to do with a new topic of three partitions. */
+/** A workload for Kafka's perf tools, on a new topic with three partitions. */
 export interface Load extends ProducerSettings {
   readonly name: string;
   readonly replicationFactor: 1 | 3;
-  /** Records, at full scale. */
+  /** The number of records at scale 1. */
   readonly count: number;
-  /** What is measured is reading them again. */
+  /** Whether to measure consuming the records instead of producing them. */
   readonly isRead?: boolean;
 }
 
-const lone = { replicationFactor: 1, acks: "1", isIdempotent: false } as const;
+const unreplicated = { replicationFactor: 1, acks: "1", isIdempotent: false } as const;
 const replicated = { replicationFactor: 3, acks: "all", isIdempotent: false } as const;
 const large = { recordBytes: 1024, count: 1_200_000 } as const;
 const small = { recordBytes: 100, count: 6_000_000 } as const;
@@ -25,12 +25,12 @@ export const loads: readonly Load[] = [
   { name: "rf3 acks=all 1KiB", ...replicated, ...large },
   { name: "rf3 acks=all 1KiB idempotent", ...replicated, ...large, isIdempotent: true },
   { name: "rf3 acks=all 100B", ...replicated, ...small },
-  { name: "rf1 acks=1 1KiB", ...lone, ...large },
-  { name: "rf1 acks=1 100B", ...lone, ...small },
-  { name: "consume 1KiB", ...lone, ...large, isRead: true },
+  { name: "rf1 acks=1 1KiB", ...unreplicated, ...large },
+  { name: "rf1 acks=1 100B", ...unreplicated, ...small },
+  { name: "consume 1KiB", ...unreplicated, ...large, isRead: true },
 ];
 
-/** A cluster that speaks Kafka's protocol, and how its topics are set. */
+/** A cluster to measure, and the config to use for its topics. */
 export interface Contender {
   readonly name: string;
   readonly address: Address;
@@ -44,17 +44,17 @@ export interface Run {
   readonly scale: number;
 }
 
-/** Runs a load once, on a topic that is gone afterwards. The client's CPU is that of the tool. */
-export async function measure(load: Load, { classPath, contender, scale }: Run): Promise<Figures> {
+/** Runs a load once on a temporary topic. The client CPU time is that of the perf tool. */
+export async function measure(load: Load, { classPath, contender, scale }: Run): Promise<Metrics> {
   await using topic = await createTopic(contender, load);
   const { address, pids } = contender;
   const test = { classPath, address, topic: topic.name, count: Math.ceil(load.count * scale) };
   if (load.isRead === true) await produce(test, load);
   const bytes = test.count * load.recordBytes;
   const cpu = new CpuMeter(pids);
-  const toolsBefore = endedChildrenSeconds();
+  const toolsBefore = exitedChildrenSeconds();
   const result: PerfResult = await (load.isRead === true ? consume(test) : produce(test, load));
-  const toolsAfter = endedChildrenSeconds();
+  const toolsAfter = exitedChildrenSeconds();
   return {
     ...result,
     mbPerS: (result.recordsPerS * load.recordBytes) / 1e6,
@@ -72,17 +72,18 @@ async function createTopic({ address, topicConfig }: Contender, { replicationFac
   const configs = Object.entries(topicConfig).map(([key, value]) => ({ name: key, value }));
   const topics = [{ name, numPartitions: 3, replicationFactor, assignments: [], configs }];
   using connection = new KafkaConnection(address);
-  const created = await connection.ask(apis.createTopics, 7, { topics, timeoutMs });
-  throwIfRefused(name, created.topics);
+  const created = await connection.request(apis.createTopics, 7, { topics, timeoutMs });
+  throwOnError(name, created.topics);
   const remove = async (): Promise<void> => {
-    using last = new KafkaConnection(address);
-    const deleted = await last.ask(apis.deleteTopics, 5, { topicNames: [name], timeoutMs });
-    throwIfRefused(name, deleted.responses);
+    using cleanupConnection = new KafkaConnection(address);
+    const deleted = await cleanupConnection.request(apis.deleteTopics, 5, { topicNames: [name], timeoutMs });
+    throwOnError(name, deleted.responses);
   };
   return { name, [Symbol.asyncDispose]: remove };
 }
 
-function throwIfRefused(topic: string, answers: readonly { readonly errorCode: number }[]): void {
-  const refused = answers.find(({ errorCode }) => errorCode !== 0);
-  if (refused !== undefined) throw new Error(`topic ${topic}: ${errorName(refused.errorCode)}`);
+function throwOnError(topic: string, responses: readonly { readonly errorCode: number }[]): void {
+  const failed = responses.find(({ errorCode }) => errorCode !== 0);
+  if (failed === undefined) return;
+  throw new Error(`The request for topic ${topic} failed: ${errorName(failed.errorCode)}`);
 }

@@ -1,4 +1,4 @@
-// `npm run bench:kafka`: Kafka's own perf tools against Apache Kafka and against us, in turn.
+// `npm run bench:kafka`: runs Kafka's perf tools alternately against Apache Kafka and Sordini.
 
 import { kafkaClassPath, kafkaVersion } from "@sordini/compat/java";
 import { durabilities, withCluster } from "../bench-cluster.ts";
@@ -11,20 +11,20 @@ import { detailsOf, tableOf } from "../table.ts";
 import { startApacheKafka } from "@sordini/compat/apache-kafka";
 import { type Contender, type Load, loads, measure } from "./loads.ts";
 
-const help = `Runs Kafka's own perf tools against three nodes of Apache Kafka and three of
-Sordini, in turn. Needs Java 17 or newer, and Maven, which fetches Kafka ${kafkaVersion} once.
+const help = `Runs Kafka's perf tools alternately against three Apache Kafka nodes and three
+Sordini nodes. Needs Java 17 or newer, and Maven to download Kafka ${kafkaVersion} once.
 
 Usage: npm run bench:kafka [-- options]
 
 Options:
-  --only NAME    this load only, or all with NAME in their name; may be given more than once
-  --rounds N     runs of each load against each cluster, of which the median counts; default 3
-  --scale SHARE  another share of the work, above 0 to 10; default 1
-  -h, --help     print this
+  --only NAME     Run only the loads whose name contains NAME; can be repeated
+  --rounds N      Run each load N times per cluster and report the median (default: 3)
+  --scale FACTOR  Multiply the amount of work by FACTOR, at most 10 (default: 1)
+  -h, --help      Show this text
 
 Loads: ${loads.map(({ name }) => `\n  ${name}`).join("")}
 
-Every run is a JSON line on stdout; a table follows on stderr.
+Prints a JSON line per run on stdout, and then a table on stderr.
 `;
 
 interface Options {
@@ -42,7 +42,7 @@ try {
   process.exit(error instanceof UsageError ? 2 : 1);
 }
 
-/** Null: help is asked for. */
+/** Returns null if the user requested help. */
 function parseOptions(): Options | null {
   const values = parseFlags(process.argv.slice(2), {
     only: { type: "string", multiple: true },
@@ -58,7 +58,9 @@ function parseOptions(): Options | null {
   return { chosen, rounds: Number(values.rounds), scale: scaleOf(values.scale, false) };
 }
 
-/** The report. Both clusters run all the time, and one of them is idle. */
+/**
+ * Runs the loads and returns the report. Both clusters stay up, but only one is loaded at a time.
+ */
 async function compare({ chosen, rounds, scale }: Options): Promise<string> {
   const classPath = await kafkaClassPath();
   const calibration = await calibrate();
@@ -75,32 +77,32 @@ async function compare({ chosen, rounds, scale }: Options): Promise<string> {
       return { name: `Sordini ${durability}`, address, pids, topicConfig };
     });
     const contenders: readonly Contender[] = [theirs, ...ours];
-    // Both compile their code while they run.
+    // This run warms up the JIT compilers of both clusters.
     for (const contender of contenders.slice(0, 2)) {
       await measure(loads[0] as Load, { classPath, contender, scale });
     }
     const measured: Row[] = [];
     for (const load of chosen) {
-      measured.push(...(await inTurn(load, contenders, { classPath, rounds, scale })));
+      measured.push(...(await alternate(load, contenders, { classPath, rounds, scale })));
     }
     return measured;
   });
   return `${[tableOf(rows), detailsOf(rows), describeCalibration(calibration)].join("\n")}\n`;
 }
 
-/** A row for each contender: its median run, and how that stands to the first contender's. */
-async function inTurn(
+/** Returns the median run of each contender, with its throughput relative to the first one. */
+async function alternate(
   load: Load,
   contenders: readonly Contender[],
   { classPath, rounds, scale }: Omit<Options, "chosen"> & { readonly classPath: string },
 ): Promise<readonly Row[]> {
   const runs = new Map(contenders.map((contender) => [contender, [] as Row[]]));
-  const everybody = [...new Set(contenders.flatMap(({ pids }) => pids))];
+  const allPids = [...new Set(contenders.flatMap(({ pids }) => pids))];
   for (let round = 0; round < rounds; round++) {
     for (const [contender, rows] of runs) {
       const run = { classPath, contender, scale };
       const name = `${load.name}, ${contender.name}`;
-      const row = await measureRow(name, () => measure(load, run), everybody);
+      const row = await measureRow(name, () => measure(load, run), allPids);
       process.stdout.write(`${JSON.stringify(row)}\n`);
       rows.push(row);
     }
@@ -108,7 +110,7 @@ async function inTurn(
   const [first, ...others] = [...runs.values()].map(medianRun) as [Row, ...Row[]];
   const compared = others.map((row) => {
     const measured = (row.mbPerS as number) / (first.mbPerS as number);
-    return { ...row, details: [{ what: "beside Kafka", measured, unit: "times" }] };
+    return { ...row, details: [{ what: "relative to Kafka", measured, unit: "times" }] };
   });
   return [first, ...compared];
 }

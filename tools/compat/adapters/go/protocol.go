@@ -1,10 +1,10 @@
-// Package compat has the words of src/client-port.ts over standard input and output, for adapters in Go.
+// Package compat is the shared code of the Go adapters. src/clients/stdio-adapter.ts describes the
+// protocol, and src/adapter.ts the operations.
 package compat
 
 import (
 	"bufio"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"os"
 	"strings"
@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// Record is one of produce or read; a nil key or value is Kafka's null.
+// Record is a record to produce or a record that was read. A nil key or value is Kafka's null.
 type Record struct {
 	Offset  int64             `json:"offset"`
 	Key     *string           `json:"key"`
@@ -20,15 +20,15 @@ type Record struct {
 	Headers map[string]string `json:"headers,omitempty"`
 }
 
-// Start is an offset, or else a time.
+// Start is the position to read from: Offset if it is set, and otherwise TimeMs.
 type Start struct {
 	Offset *int64 `json:"offset"`
 	TimeMs int64  `json:"timeMs"`
 }
 
-// Asked is a line of standard input: the verb, and what that verb needs.
-type Asked struct {
-	Do                string   `json:"do"`
+// Request is one line of stdin. It has the fields of all operations.
+type Request struct {
+	Operation         string   `json:"operation"`
 	Topic             string   `json:"topic"`
 	Records           []Record `json:"records"`
 	Codec             string   `json:"codec"`
@@ -46,88 +46,98 @@ type Asked struct {
 	Instance          *string  `json:"instance"`
 }
 
-// Of a member of a classic group, as in src/client-port.ts.
+// The timing of classic group members. It must match src/adapter.ts.
 const (
 	SessionTimeout    = 6 * time.Second
 	HeartbeatInterval = time.Second
 )
 
-// Progress is what a member has, and what it has read.
+// Progress holds a member's assignment and the values that it has consumed.
 type Progress struct {
 	mutex      sync.Mutex
 	partitions []int32
 	values     []string
 }
 
-// Assigned replaces the partitions that the member has.
+// Assigned replaces the member's assignment.
 func (progress *Progress) Assigned(partitions []int32) {
 	progress.mutex.Lock()
 	defer progress.mutex.Unlock()
 	progress.partitions = append([]int32{}, partitions...)
 }
 
-// Read adds a value.
+// Read records a consumed value.
 func (progress *Progress) Read(value []byte) {
 	progress.mutex.Lock()
 	defer progress.mutex.Unlock()
 	progress.values = append(progress.values, string(value))
 }
 
-// Answer is what the verb of that name says.
-func (progress *Progress) Answer(Asked) (any, error) {
+// Report implements the "progress" operation.
+func (progress *Progress) Report(Request) (any, error) {
 	progress.mutex.Lock()
 	defer progress.mutex.Unlock()
 	partitions, values := append([]int32{}, progress.partitions...), append([]string{}, progress.values...)
 	return map[string]any{"partitions": partitions, "values": values}, nil
 }
 
-// ErrUnsupported says that the library has no way to do it.
-var ErrUnsupported = errors.New("there is no call for it")
+// Unsupported is the error for a feature that the client lacks. Its text names the feature.
+type Unsupported string
 
-// Verbs are what the adapter can do, by name.
-type Verbs map[string]func(Asked) (any, error)
+func (feature Unsupported) Error() string { return string(feature) }
 
-// Offsets answers the verb of that name.
+// NotTested is the error for a feature that the adapter does not exercise. Its text says why.
+type NotTested string
+
+func (reason NotTested) Error() string { return string(reason) }
+
+// Operations maps the name of each operation to its implementation.
+type Operations map[string]func(Request) (any, error)
+
+// Offsets is the result of the "offsets" operation.
 type Offsets struct {
 	Earliest int64 `json:"earliest"`
 	Latest   int64 `json:"latest"`
 }
 
-// Bootstrap is the list of addresses that the adapter was started with.
+// Bootstrap returns the bootstrap addresses from the command line.
 func Bootstrap() []string { return strings.Split(os.Args[1], ",") }
 
-// AnswerLines calls the verb that each line names, until there are no more.
-func AnswerLines(verbs Verbs) {
+// Serve handles one request per line until stdin ends.
+func Serve(operations Operations) {
 	lines := bufio.NewReader(os.Stdin)
 	for {
 		line, err := lines.ReadBytes('\n')
 		if err != nil {
 			return
 		}
-		fmt.Println(answerTo(line, verbs))
+		fmt.Println(handle(line, operations))
 	}
 }
 
-func answerTo(line []byte, verbs Verbs) string {
-	var asked Asked
-	if err := json.Unmarshal(line, &asked); err != nil {
-		return written("error", err.Error())
+func handle(line []byte, operations Operations) string {
+	var request Request
+	if err := json.Unmarshal(line, &request); err != nil {
+		return encodeLine("error", err.Error())
 	}
-	verb, ok := verbs[asked.Do]
+	operation, ok := operations[request.Operation]
 	if !ok {
-		return written("unsupported", ErrUnsupported.Error())
+		return encodeLine("untested", "The adapter does not implement "+request.Operation+".")
 	}
-	answer, err := verb(asked)
-	if errors.Is(err, ErrUnsupported) {
-		return written("unsupported", err.Error())
+	result, err := operation(request)
+	switch err.(type) {
+	case nil:
+		return encodeLine("result", result)
+	case Unsupported:
+		return encodeLine("unsupported", err.Error())
+	case NotTested:
+		return encodeLine("untested", err.Error())
+	default:
+		return encodeLine("error", err.Error())
 	}
-	if err != nil {
-		return written("error", err.Error())
-	}
-	return written("answer", answer)
 }
 
-func written(name string, value any) string {
+func encodeLine(name string, value any) string {
 	text, err := json.Marshal(map[string]any{name: value})
 	if err != nil {
 		panic(err)

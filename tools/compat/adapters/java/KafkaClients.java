@@ -31,7 +31,7 @@ import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** The Java client as the exam asks for it (src/client-port.ts). */
+/** The adapter for Apache Kafka's Java client. It implements the operations of src/adapter.ts. */
 public class KafkaClients {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static String bootstrap;
@@ -43,16 +43,16 @@ public class KafkaClients {
         admin = Admin.create(common());
         var lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (var line = lines.readLine(); line != null; line = lines.readLine()) {
-            System.out.println(answerTo(line));
+            System.out.println(handle(line));
         }
         if (member != null) member.leave();
         admin.close(Duration.ZERO);
     }
 
-    private static String answerTo(String line) throws Exception {
+    private static String handle(String line) throws Exception {
         try {
-            var answer = answer(JSON.readTree(line));
-            return JSON.writeValueAsString(answer == null ? Map.of() : Map.of("answer", answer));
+            var result = perform(JSON.readTree(line));
+            return JSON.writeValueAsString(result == null ? Map.of() : Map.of("result", result));
         } catch (Exception error) {
             return JSON.writeValueAsString(Map.of("error", error.toString()));
         }
@@ -64,60 +64,60 @@ public class KafkaClients {
         return properties;
     }
 
-    private static Object answer(JsonNode asked) throws Exception {
-        var topic = asked.path("topic").asText();
-        var place = new TopicPartition(topic, asked.path("partition").asInt());
+    private static Object perform(JsonNode request) throws Exception {
+        var topic = request.path("topic").asText();
+        var partition = new TopicPartition(topic, request.path("partition").asInt());
         var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
-        var name = asked.path("name").asText();
-        return switch (asked.get("do").asText()) {
-            case "produce" -> produce(topic, asked);
-            case "read" -> read(place, asked);
-            case "offsets" -> offsets(place);
+        var name = request.path("name").asText();
+        return switch (request.get("operation").asText()) {
+            case "produce" -> produce(topic, request);
+            case "read" -> read(partition, request);
+            case "offsets" -> offsets(partition);
             case "createTopic" -> {
-                var factor = (short) asked.get("replicationFactor").asInt();
-                var created = new NewTopic(topic, asked.get("partitions").asInt(), factor);
+                var factor = (short) request.get("replicationFactor").asInt();
+                var created = new NewTopic(topic, request.get("partitions").asInt(), factor);
                 yield admin.createTopics(List.of(created)).all().get();
             }
             case "deleteTopic" -> admin.deleteTopics(List.of(topic)).all().get();
             case "addPartitions" -> {
-                var total = NewPartitions.increaseTo(asked.get("partitions").asInt());
+                var total = NewPartitions.increaseTo(request.get("partitions").asInt());
                 yield admin.createPartitions(Map.of(topic, total)).all().get();
             }
             case "countPartitions" -> admin.describeTopics(List.of(topic))
                     .allTopicNames().get().get(topic).partitions().size();
             case "deleteRecords" -> {
-                var below = RecordsToDelete.beforeOffset(asked.get("offset").asLong());
-                yield admin.deleteRecords(Map.of(place, below)).all().get();
+                var below = RecordsToDelete.beforeOffset(request.get("offset").asLong());
+                yield admin.deleteRecords(Map.of(partition, below)).all().get();
             }
             case "setConfig" -> {
-                var entry = new ConfigEntry(name, asked.get("value").asText());
+                var entry = new ConfigEntry(name, request.get("value").asText());
                 var changes = List.of(new AlterConfigOp(entry, AlterConfigOp.OpType.SET));
                 yield admin.incrementalAlterConfigs(Map.of(resource, changes)).all().get();
             }
             case "getConfig" -> admin.describeConfigs(List.of(resource))
                     .all().get().get(resource).get(name).value();
             case "join" -> {
-                member = new Member(asked.get("group").asText(), topic, membership(asked));
+                member = new Member(request.get("group").asText(), topic, membership(request));
                 member.start();
                 yield null;
             }
             case "progress" -> member.progress();
-            case "commit" -> commit(place, asked);
-            case "lag" -> lag(place, asked);
+            case "commit" -> commit(partition, request);
+            case "lag" -> lag(partition, request);
             case "listBrokers" -> admin.describeCluster().nodes().get().stream().map(Node::id).toList();
-            default -> throw new IllegalArgumentException("unknown: " + asked);
+            default -> throw new IllegalArgumentException("Unknown operation: " + request);
         };
     }
 
-    private static Object produce(String topic, JsonNode asked) throws Exception {
+    private static Object produce(String topic, JsonNode request) throws Exception {
         var properties = common();
-        properties.put("acks", asked.get("acks").asText());
-        properties.put("enable.idempotence", asked.get("acks").asText().equals("all"));
-        properties.put("compression.type", asked.get("codec").asText());
+        properties.put("acks", request.get("acks").asText());
+        properties.put("enable.idempotence", request.get("acks").asText().equals("all"));
+        properties.put("compression.type", request.get("codec").asText());
         var text = new StringSerializer();
         try (var producer = new KafkaProducer<>(properties, text, text)) {
             var sent = new ArrayList<Future<RecordMetadata>>();
-            for (var each : asked.get("records")) {
+            for (var each : request.get("records")) {
                 var key = each.get("key").textValue();
                 var sending = new ProducerRecord<>(topic, key, each.get("value").textValue());
                 each.path("headers").fields().forEachRemaining(header -> sending.headers()
@@ -133,38 +133,38 @@ public class KafkaClients {
         return consumer(Map.of());
     }
 
-    private static KafkaConsumer<String, String> consumer(Map<String, String> more) {
+    private static KafkaConsumer<String, String> consumer(Map<String, String> extra) {
         var text = new StringDeserializer();
         var properties = common();
-        properties.putAll(more);
+        properties.putAll(extra);
         return new KafkaConsumer<>(properties, text, text);
     }
 
-    private static Map<String, String> membership(JsonNode asked) {
-        var protocol = asked.get("protocol").asText();
+    private static Map<String, String> membership(JsonNode request) {
+        var protocol = request.get("protocol").asText();
         var properties = new HashMap<String, String>();
         if (protocol.equals("consumer")) {
             properties.put("group.protocol", "consumer");
         } else {
-            // As in src/client-port.ts.
+            // These must match src/adapter.ts.
             properties.putAll(Map.of("session.timeout.ms", "6000", "heartbeat.interval.ms", "1000"));
         }
         if (protocol.equals("cooperative")) {
             properties.put("partition.assignment.strategy", CooperativeStickyAssignor.class.getName());
         }
-        if (!asked.get("instance").isNull()) {
-            properties.put("group.instance.id", asked.get("instance").asText());
+        if (!request.get("instance").isNull()) {
+            properties.put("group.instance.id", request.get("instance").asText());
         }
         return properties;
     }
 
-    /** Reads for a group in the background. */
+    /** A group member that consumes in a background thread. */
     private static class Member extends Thread {
         private final KafkaConsumer<String, String> consumer;
         private final List<String> values = new ArrayList<>();
         private List<Integer> partitions = List.of();
         private Exception error;
-        private volatile boolean isOver;
+        private volatile boolean isStopped;
 
         Member(String group, String topic, Map<String, String> membership) {
             var properties = new HashMap<>(membership);
@@ -176,7 +176,7 @@ public class KafkaClients {
         @Override
         public void run() {
             try (consumer) {
-                while (!isOver) read(consumer.poll(Duration.ofMillis(100)));
+                while (!isStopped) read(consumer.poll(Duration.ofMillis(100)));
             } catch (Exception failed) {
                 fail(failed);
             }
@@ -197,66 +197,66 @@ public class KafkaClients {
         }
 
         void leave() throws InterruptedException {
-            isOver = true;
+            isStopped = true;
             join();
         }
     }
 
-    private static KafkaConsumer<String, String> manualConsumer(JsonNode asked) {
-        var group = asked.get("group").asText();
+    private static KafkaConsumer<String, String> manualConsumer(JsonNode request) {
+        var group = request.get("group").asText();
         return consumer(Map.of("group.id", group, "enable.auto.commit", "false", "auto.offset.reset", "earliest"));
     }
 
-    private static Object commit(TopicPartition place, JsonNode asked) {
-        try (var consumer = manualConsumer(asked)) {
-            consumer.subscribe(List.of(place.topic()));
-            if (consumer.poll(Duration.ofSeconds(60)).isEmpty()) throw new IllegalStateException("no record came");
-            consumer.commitSync(Map.of(place, new OffsetAndMetadata(asked.get("offset").asLong())));
+    private static Object commit(TopicPartition partition, JsonNode request) {
+        try (var consumer = manualConsumer(request)) {
+            consumer.subscribe(List.of(partition.topic()));
+            if (consumer.poll(Duration.ofSeconds(60)).isEmpty()) throw new IllegalStateException("Received no record");
+            consumer.commitSync(Map.of(partition, new OffsetAndMetadata(request.get("offset").asLong())));
             return null;
         }
     }
 
-    private static Object lag(TopicPartition place, JsonNode asked) {
-        try (var consumer = manualConsumer(asked)) {
-            consumer.assign(List.of(place));
-            return consumer.endOffsets(List.of(place)).get(place) - consumer.position(place);
+    private static Object lag(TopicPartition partition, JsonNode request) {
+        try (var consumer = manualConsumer(request)) {
+            consumer.assign(List.of(partition));
+            return consumer.endOffsets(List.of(partition)).get(partition) - consumer.position(partition);
         }
     }
 
-    private static Object read(TopicPartition place, JsonNode asked) {
+    private static Object read(TopicPartition partition, JsonNode request) {
         try (var consumer = consumer()) {
-            consumer.assign(List.of(place));
-            var from = asked.get("from");
+            consumer.assign(List.of(partition));
+            var from = request.get("from");
             var offset = from.has("offset")
                     ? from.get("offset").asLong()
-                    : consumer.offsetsForTimes(Map.of(place, from.get("timeMs").asLong())).get(place).offset();
-            consumer.seek(place, offset);
+                    : consumer.offsetsForTimes(Map.of(partition, from.get("timeMs").asLong())).get(partition).offset();
+            consumer.seek(partition, offset);
             var found = new ArrayList<Map<String, Object>>();
-            var count = asked.get("count").asInt();
+            var count = request.get("count").asInt();
             while (found.size() < count) {
                 var records = consumer.poll(Duration.ofSeconds(30));
-                if (records.isEmpty()) throw new IllegalStateException("only " + found.size() + " records came");
-                records.forEach(each -> found.add(shown(each)));
+                if (records.isEmpty()) throw new IllegalStateException("Received only " + found.size() + " records");
+                records.forEach(each -> found.add(toJson(each)));
             }
             return found.subList(0, count);
         }
     }
 
-    private static Map<String, Object> shown(ConsumerRecord<String, String> read) {
-        var shown = new HashMap<String, Object>();
-        shown.put("offset", read.offset());
-        shown.put("key", read.key());
-        shown.put("value", read.value());
+    private static Map<String, Object> toJson(ConsumerRecord<String, String> read) {
+        var fields = new HashMap<String, Object>();
+        fields.put("offset", read.offset());
+        fields.put("key", read.key());
+        fields.put("value", read.value());
         var headers = new LinkedHashMap<String, String>();
         for (Header each : read.headers()) headers.put(each.key(), new String(each.value(), StandardCharsets.UTF_8));
-        shown.put("headers", headers);
-        return shown;
+        fields.put("headers", headers);
+        return fields;
     }
 
-    private static Object offsets(TopicPartition place) {
+    private static Object offsets(TopicPartition partition) {
         try (var consumer = consumer()) {
-            var earliest = consumer.beginningOffsets(List.of(place)).get(place);
-            return Map.of("earliest", earliest, "latest", consumer.endOffsets(List.of(place)).get(place));
+            var earliest = consumer.beginningOffsets(List.of(partition)).get(partition);
+            return Map.of("earliest", earliest, "latest", consumer.endOffsets(List.of(partition)).get(partition));
         }
     }
 }

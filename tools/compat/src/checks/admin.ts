@@ -1,62 +1,62 @@
-import { ask, type Check, equal, recordsOf, type Surroundings } from "./context.ts";
+import { invoke, type Check, assertEqual, recordsOf, type CheckContext } from "./context.ts";
 
-async function create(surroundings: Surroundings, partitions: number): Promise<void> {
-  const { topic } = surroundings;
-  await ask(surroundings, "createTopic", { topic, partitions, replicationFactor: 3 });
+async function create(context: CheckContext, partitions: number): Promise<void> {
+  const { topic } = context;
+  await invoke(context, "createTopic", { topic, partitions, replicationFactor: 3 });
 }
 
-export const administering: readonly Check[] = [
+export const adminChecks: readonly Check[] = [
   {
-    name: "creates, describes, enlarges and deletes topics",
-    async run(surroundings) {
-      const { topic, admin } = surroundings;
-      await create(surroundings, 3);
-      equal(await ask(surroundings, "countPartitions", { topic }), 3);
-      await ask(surroundings, "addPartitions", { topic, partitions: 5 });
+    name: "Create, describe, expand and delete topics",
+    async run(context) {
+      const { topic, admin } = context;
+      await create(context, 3);
+      assertEqual(await invoke(context, "countPartitions", { topic }), 3);
+      await invoke(context, "addPartitions", { topic, partitions: 5 });
       const [described] = await admin.describeTopics([topic]);
-      equal(described?.partitions.length, 5);
-      await ask(surroundings, "deleteTopic", { topic });
-      const left = await admin.listTopics();
-      if (left.some(({ name }) => name === topic)) throw new Error("the topic is still there");
+      assertEqual(described?.partitions.length, 5);
+      await invoke(context, "deleteTopic", { topic });
+      const topics = await admin.listTopics();
+      if (topics.some(({ name }) => name === topic)) throw new Error("The deleted topic is still listed");
     },
   },
   {
-    name: "is told that a topic exists, or does not",
-    async run(surroundings) {
-      const { topic } = surroundings;
-      await create(surroundings, 1);
-      await refused("created twice", create(surroundings, 1));
-      const nobody = { topic: `${topic}-nobody` };
-      await refused("deleted, which is missing", ask(surroundings, "deleteTopic", nobody));
+    name: "Errors for existing and unknown topics",
+    async run(context) {
+      const { topic } = context;
+      await create(context, 1);
+      await assertRejects("Creating an existing topic", create(context, 1));
+      const unknown = { topic: `${topic}-unknown` };
+      await assertRejects("Deleting an unknown topic", invoke(context, "deleteTopic", unknown));
     },
   },
   {
-    name: "deletes records",
-    async run(surroundings) {
-      const { topic, sordini, admin } = surroundings;
-      await create(surroundings, 1);
+    name: "Delete records",
+    async run(context) {
+      const { topic, sordini, admin } = context;
+      await create(context, 1);
       await using producer = sordini.producer();
       await producer.sendMany(topic, recordsOf(10));
-      await ask(surroundings, "deleteRecords", { topic, partition: 0, offset: 7 });
+      await invoke(context, "deleteRecords", { topic, partition: 0, offset: 7 });
       const [listed] = await admin.listOffsets([{ topic, partition: 0 }], "earliest");
-      equal(listed?.offset, 7);
+      assertEqual(listed?.offset, 7);
     },
   },
   {
-    name: "changes and shows settings",
-    async run(surroundings) {
-      const { topic } = surroundings;
-      await create(surroundings, 1);
+    name: "Alter and describe topic configs",
+    async run(context) {
+      const { topic } = context;
+      await create(context, 1);
       const name = "retention.ms";
-      await ask(surroundings, "setConfig", { topic, name, value: "86400000" });
-      equal(await ask(surroundings, "getConfig", { topic, name }), "86400000");
+      await invoke(context, "setConfig", { topic, name, value: "86400000" });
+      assertEqual(await invoke(context, "getConfig", { topic, name }), "86400000");
     },
   },
   {
-    name: "lists the brokers",
-    async run(surroundings) {
-      const brokers = await ask(surroundings, "listBrokers", {});
-      equal(
+    name: "List brokers",
+    async run(context) {
+      const brokers = await invoke(context, "listBrokers", {});
+      assertEqual(
         brokers.toSorted((a, b) => a - b),
         [1, 2, 3],
       );
@@ -64,10 +64,7 @@ export const administering: readonly Check[] = [
   },
 ];
 
-async function refused(what: string, call: Promise<unknown>): Promise<void> {
-  const isRefused = await call.then(
-    () => false,
-    () => true,
-  );
-  if (!isRefused) throw new Error(`a topic could be ${what}`);
+async function assertRejects(action: string, call: Promise<unknown>): Promise<void> {
+  const [{ status }] = await Promise.allSettled([call]);
+  if (status === "fulfilled") throw new Error(`${action} succeeded, but should have failed`);
 }

@@ -1,34 +1,34 @@
 import { codecs, type ReadRecord } from "../adapter.ts";
 import {
-  ask,
+  invoke,
   type Check,
   createTopic,
-  equal,
+  assertEqual,
   readAll,
   recordsOf,
-  same,
-  type Surroundings,
+  assertSameRecords,
+  type CheckContext,
 } from "./context.ts";
 import { until } from "./until.ts";
 
-/** By our own client, to one partition. */
-async function fill(surroundings: Surroundings, count: number): Promise<void> {
-  const { sordini, topic } = surroundings;
-  await createTopic(surroundings, 1);
+/** Creates a topic with one partition and fills it through Sordini's SDK. */
+async function fill(context: CheckContext, count: number): Promise<void> {
+  const { sordini, topic } = context;
+  await createTopic(context, 1);
   await using producer = sordini.producer();
   const records = recordsOf(count).map((record, i) => ({ ...record, timestampMs: timeOf(i) }));
   await producer.sendMany(topic, records);
 }
 
-/** A second apart, the last one now. */
+/** The timestamp of the first record. The others follow at intervals of one second. */
 const startMs = Date.now() - 100_000;
 function timeOf(index: number): number {
   return startMs + 1000 * index;
 }
 
 /** Overwrites one key in 20 batches, and waits until the cleaner has removed the old values. */
-async function fillAndCompact(surroundings: Surroundings): Promise<void> {
-  const { sordini, admin, topic } = surroundings;
+async function fillAndCompact(context: CheckContext): Promise<void> {
+  const { sordini, admin, topic } = context;
   const config = {
     "cleanup.policy": "compact",
     "segment.ms": "200",
@@ -42,7 +42,7 @@ async function fillAndCompact(surroundings: Surroundings): Promise<void> {
     () => "the cleaner removed the old values",
     async () => {
       await segmentRoller.send(topic, { key: "other", value: "rolls the segment" });
-      return (await readAll(surroundings)).filter(({ key }) => key === "k").length === 1;
+      return (await readAll(context)).filter(({ key }) => key === "k").length === 1;
     },
   );
 }
@@ -51,56 +51,56 @@ function offsetsOf(records: readonly ReadRecord[]): readonly number[] {
   return records.map(({ offset }) => offset);
 }
 
-export const reading: readonly Check[] = [
+export const consumeChecks: readonly Check[] = [
   {
-    name: "reads every codec",
-    async run(surroundings) {
-      const { sordini, topic } = surroundings;
-      await createTopic(surroundings, 1);
+    name: "Consume all compression codecs",
+    async run(context) {
+      const { sordini, topic } = context;
+      await createTopic(context, 1);
       for (const compression of codecs) {
         await using producer = sordini.producer({ compression });
         await producer.sendMany(topic, recordsOf(100, compression));
       }
       const count = 100 * codecs.length;
-      const found = await ask(surroundings, "read", {
+      const found = await invoke(context, "read", {
          topic, partition: 0, from: { offset: 0 }, count,
       });
-      same(
+      assertSameRecords(
         found,
         codecs.flatMap((codec) => recordsOf(100, codec)),
       );
     },
   },
   {
-    name: "reads from an offset and from a time",
-    async run(surroundings) {
-      await fill(surroundings, 50);
-      const { topic } = surroundings;
+    name: "Seek by offset and by timestamp",
+    async run(context) {
+      await fill(context, 50);
+      const { topic } = context;
       const read = async (from: { offset: number } | { timeMs: number }) =>
-        offsetsOf(await ask(surroundings, "read", { topic, partition: 0, from, count: 2 }));
-      equal(await read({ offset: 20 }), [20, 21]);
-      equal(await read({ timeMs: timeOf(30) - 1 }), [30, 31]);
+        offsetsOf(await invoke(context, "read", { topic, partition: 0, from, count: 2 }));
+      assertEqual(await read({ offset: 20 }), [20, 21]);
+      assertEqual(await read({ timeMs: timeOf(30) - 1 }), [30, 31]);
     },
   },
   {
-    name: "reads a compacted topic",
-    async run(surroundings) {
-      await fillAndCompact(surroundings);
-      const { topic } = surroundings;
+    name: "Consume a compacted topic",
+    async run(context) {
+      await fillAndCompact(context);
+      const { topic } = context;
       const from = { offset: 0 };
-      const [first] = await ask(surroundings, "read", { topic, partition: 0, from, count: 1 });
-      equal([first?.offset, first?.value], [19, "value 19"]);
+      const [first] = await invoke(context, "read", { topic, partition: 0, from, count: 1 });
+      assertEqual([first?.offset, first?.value], [19, "value 19"]);
     },
   },
   {
-    name: "knows where a partition begins and ends",
-    async run(surroundings) {
-      await fill(surroundings, 50);
-      const { topic, admin } = surroundings;
+    name: "List earliest and latest offsets",
+    async run(context) {
+      await fill(context, 50);
+      const { topic, admin } = context;
       await admin.deleteRecords([{ topic, partition: 0, beforeOffset: 10 }]);
-      const place = { topic, partition: 0 };
-      const { earliest, latest } = await ask(surroundings, "offsets", place);
-      equal([earliest, latest], [10, 50]);
+      const topicPartition = { topic, partition: 0 };
+      const { earliest, latest } = await invoke(context, "offsets", topicPartition);
+      assertEqual([earliest, latest], [10, 50]);
     },
   },
 ];

@@ -3,58 +3,63 @@ import type { Cluster } from "@sordini/testing";
 import type {
   Adapter,
   ClientUnderTest,
-  Prepared,
-  Questions,
+  PreparedClient,
+  Operations,
   ReadRecord,
   SentRecord,
-  Verb,
+  OperationName,
 } from "../adapter.ts";
-import { UnsupportedError } from "../adapter.ts";
+import { missingOperation } from "../adapter.ts";
 
-/** What a check has in hand. */
-export interface Surroundings {
+/** The cluster and the clients that a check works with. */
+export interface CheckContext {
   readonly client: ClientUnderTest;
   readonly adapter: Adapter;
-  /** Another one in its own process, by default of the same client; closed after the check. */
-  readonly openAnother: (library?: Prepared) => Promise<Adapter>;
+  /**
+   * Opens another adapter in its own process, by default for the client under test. It is closed
+   * after the check.
+   */
+  readonly openAnother: (library?: PreparedClient) => Promise<Adapter>;
   readonly cluster: Cluster;
-  /** Our own client, which looks at what the other one did. */
+  /** Sordini's SDK, with which checks prepare data and verify what the client did. */
   readonly sordini: Client;
   readonly admin: Admin;
-  /** Of this check alone; nobody has created it. */
+  /** A topic name that is unique to this check. The topic does not exist yet. */
   readonly topic: string;
 }
 
-/** One thing that users do. Rejects with what was wrong. */
+/** A test of one feature. `run` rejects if the feature does not work. */
 export interface Check {
   readonly name: string;
-  run(surroundings: Surroundings): Promise<void>;
+  run(context: CheckContext): Promise<void>;
 }
 
-export async function ask<V extends Verb>(
-  { adapter }: Pick<Surroundings, "adapter">,
-  verb: V,
-  asked: Questions[V]["asks"],
-): Promise<Questions[V]["answers"]> {
-  const call = adapter[verb];
-  if (call === undefined) throw new UnsupportedError("there is no call for it");
-  return call(asked as never);
+/** Performs an operation with an adapter. Throws NotTestedError if the adapter omits it. */
+export async function invoke<V extends OperationName>(
+  { adapter }: Pick<CheckContext, "adapter">,
+  operation: V,
+  request: Operations[V]["request"],
+): Promise<Operations[V]["response"]> {
+  const call = adapter[operation];
+  if (call === undefined) throw missingOperation(operation);
+  return call(request as never);
 }
 
-/** By our own client. */
+/** Creates the check's topic through Sordini's SDK. */
 export async function createTopic(
-  { admin, topic: name }: Surroundings,
+  { admin, topic: name }: CheckContext,
   partitions: number,
 ): Promise<void> {
   await admin.createTopics([{ name, partitions, replicationFactor: 3 }]);
 }
 
+/** Returns `count` records with the same key and numbered values. */
 export function recordsOf(count: number, key: string | null = "k"): readonly SentRecord[] {
   return Array.from({ length: count }, (_, i) => ({ key, value: `value ${i}` }));
 }
 
-/** All records of the topic as our own client reads them, by partition and offset. */
-export async function readAll({ sordini, topic }: Surroundings): Promise<readonly FoundRecord[]> {
+/** Reads the whole topic through Sordini's SDK, sorted by partition and offset. */
+export async function readAll({ sordini, topic }: CheckContext): Promise<readonly FoundRecord[]> {
   await using consumer = sordini.consumer({ from: "earliest", stopAtEnd: true });
   const found: FoundRecord[] = [];
   for await (const { partition, offset, key, value, headers } of consumer.subscribe([topic])) {
@@ -74,27 +79,30 @@ function textOf(bytes: Uint8Array | null): string | null {
   return bytes === null ? null : Buffer.from(bytes).toString();
 }
 
-/** Throws with the first difference. */
-export function same(found: readonly SentRecord[], expected: readonly SentRecord[]): void {
-  if (found.length !== expected.length) {
-    throw new Error(`${found.length} records, where ${expected.length} should be`);
+/** Throws an error that describes the first difference between two lists of records. */
+export function assertSameRecords(
+  actual: readonly SentRecord[],
+  expected: readonly SentRecord[],
+): void {
+  if (actual.length !== expected.length) {
+    throw new Error(`Expected ${expected.length} records, but got ${actual.length}`);
   }
   for (const [index, record] of expected.entries()) {
-    const [is, should] = [wordsOf(found[index] as SentRecord), wordsOf(record)];
-    if (is !== should)
-      throw new Error(`record ${index} is ${cut(is)}, and should be ${cut(should)}`);
+    assertEqual(contentOf(actual[index] as SentRecord), contentOf(record), `Record ${index}`);
   }
 }
 
-function wordsOf({ key, value, headers = {} }: SentRecord): string {
-  return JSON.stringify([key, value, Object.entries(headers)]);
+/** Throws unless both values have the same JSON. */
+export function assertEqual(actual: unknown, expected: unknown, subject = "The result"): void {
+  if (JSON.stringify(actual) === JSON.stringify(expected)) return;
+  throw new Error(`${subject} is ${abbreviate(actual)}, but should be ${abbreviate(expected)}`);
 }
 
-function cut(words: string): string {
-  return words.length > 100 ? `${words.slice(0, 100)}...` : words;
+function contentOf({ key, value, headers = {} }: SentRecord): unknown {
+  return [key, value, Object.entries(headers)];
 }
 
-export function equal(found: unknown, expected: unknown): void {
-  const [is, should] = [JSON.stringify(found), JSON.stringify(expected)];
-  if (is !== should) throw new Error(`${cut(is)}, and should be ${cut(should)}`);
+function abbreviate(value: unknown): string {
+  const text = JSON.stringify(value) ?? "undefined";
+  return text.length > 100 ? `${text.slice(0, 100)}...` : text;
 }

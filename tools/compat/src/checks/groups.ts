@@ -1,11 +1,6 @@
-import {
-  type Adapter,
-  type GroupProtocol,
-  type Prepared,
-  UnsupportedError,
-} from "../adapter.ts";
+import { type Adapter, type GroupProtocol, NotTestedError, type PreparedClient } from "../adapter.ts";
 import { kafkajs } from "../clients/kafkajs.ts";
-import { ask, type Check, createTopic, equal, type Surroundings } from "./context.ts";
+import { invoke, type Check, createTopic, assertEqual, type CheckContext } from "./context.ts";
 import { until } from "./until.ts";
 
 const partitions = [0, 1, 2, 3];
@@ -19,191 +14,191 @@ class Member {
   }
 
   async partitions(): Promise<readonly number[]> {
-    return (await ask(this, "progress", {})).partitions;
+    return (await invoke(this, "progress", {})).partitions;
   }
 
   async values(): Promise<readonly string[]> {
-    return (await ask(this, "progress", {})).values;
+    return (await invoke(this, "progress", {})).values;
   }
 }
 
 interface Membership {
   readonly protocol: GroupProtocol;
   readonly instance?: string;
-  /** For another group than the check's own. */
+  /** The group to join. By default it is the check's own group. */
   readonly group?: string;
-  /** For another client than the one that is examined. */
-  readonly library?: Prepared;
+  /** The client to use. By default it is the client under test. */
+  readonly library?: PreparedClient;
 }
 
 async function join(
-  { openAnother, topic }: Surroundings,
+  { openAnother, topic }: CheckContext,
   { protocol, instance, library, group = groupOf(topic) }: Membership,
 ): Promise<Member> {
   const adapter = await openAnother(library);
-  await ask({ adapter }, "join", { group, topic, protocol, instance: instance ?? null });
+  await invoke({ adapter }, "join", { group, topic, protocol, instance: instance ?? null });
   return new Member(adapter);
 }
 
-/** What users of groups lean on, over one of the protocols. */
+/** Returns the checks that run with both the classic and the KIP-848 protocol. */
 function checksOf(protocol: GroupProtocol, suffix: string): readonly Check[] {
-  const enter = (surroundings: Surroundings) => join(surroundings, { protocol });
+  const addMember = (context: CheckContext) => join(context, { protocol });
   return [
-    shares(protocol, suffix),
+    rebalanceCheck(protocol, `Consumer group rebalance${suffix}`),
     {
-      name: `goes on where its group has stopped${suffix}`,
-      async run(surroundings) {
-        await createTopic(surroundings, partitions.length);
-        const before = await send(surroundings, "before");
-        const first = await enter(surroundings);
-        await haveRead([first], before);
+      name: `Resume from committed offsets${suffix}`,
+      async run(context) {
+        await createTopic(context, partitions.length);
+        const before = await send(context, "before");
+        const first = await addMember(context);
+        await untilConsumed([first], before);
         await first.adapter.close();
-        const after = await send(surroundings, "after");
-        const second = await enter(surroundings);
-        await haveRead([second], after);
-        equal((await second.values()).toSorted(), after.toSorted());
+        const after = await send(context, "after");
+        const second = await addMember(context);
+        await untilConsumed([second], after);
+        assertEqual((await second.values()).toSorted(), after.toSorted());
       },
     },
     {
-      name: `takes over from a member of its group that died${suffix}`,
-      async run(surroundings) {
-        await createTopic(surroundings, partitions.length);
-        const [heir, dying] = [await enter(surroundings), await enter(surroundings)];
-        await shareOut([heir, dying]);
-        kill(dying);
-        const sent = await send(surroundings, "a");
-        await haveRead([heir], sent);
-        await shareOut([heir]);
+      name: `Rebalance after a member crashes${suffix}`,
+      async run(context) {
+        await createTopic(context, partitions.length);
+        const [survivor, crashing] = [await addMember(context), await addMember(context)];
+        await untilBalanced([survivor, crashing]);
+        kill(crashing);
+        const sent = await send(context, "a");
+        await untilConsumed([survivor], sent);
+        await untilBalanced([survivor]);
       },
     },
     {
-      name: `reads on when its group's coordinator is killed${suffix}`,
-      async run(surroundings) {
-        await createTopic(surroundings, partitions.length);
-        const members = [await enter(surroundings), await enter(surroundings)];
-        await shareOut(members);
-        const coordinator = surroundings.cluster.node(await coordinatorOf(surroundings));
+      name: `Group coordinator failover${suffix}`,
+      async run(context) {
+        await createTopic(context, partitions.length);
+        const members = [await addMember(context), await addMember(context)];
+        await untilBalanced(members);
+        const coordinator = context.cluster.node(await coordinatorOf(context));
         await coordinator.kill();
         try {
-          await haveRead(members, await send(surroundings, "a"));
-          await shareOut(members);
+          await untilConsumed(members, await send(context, "a"));
+          await untilBalanced(members);
         } finally {
           await coordinator.start();
         }
       },
     },
     {
-      name: `finds its partitions again in its group, under its name${suffix}`,
-      async run(surroundings) {
-        await createTopic(surroundings, partitions.length);
-        const enterAs = (instance: string) => join(surroundings, { protocol, instance });
-        const [staying, leaving] = [await enterAs("staying"), await enterAs("leaving")];
-        await shareOut([staying, leaving]);
+      name: `Static membership${suffix}`,
+      async run(context) {
+        await createTopic(context, partitions.length);
+        const addStaticMember = (instance: string) => join(context, { protocol, instance });
+        const [staying, leaving] = [await addStaticMember("staying"), await addStaticMember("leaving")];
+        await untilBalanced([staying, leaving]);
         const before = await leaving.partitions();
         await leaving.adapter.close();
-        const back = await enterAs("leaving");
-        await shareOut([staying, back]);
-        equal(inOrder(await back.partitions()), inOrder(before));
-        await haveRead([staying, back], await send(surroundings, "a"));
+        const restarted = await addStaticMember("leaving");
+        await untilBalanced([staying, restarted]);
+        assertEqual(sorted(await restarted.partitions()), sorted(before));
+        await untilConsumed([staying, restarted], await send(context, "a"));
       },
     },
   ];
 }
 
-function shares(protocol: GroupProtocol, suffix: string): Check {
+function rebalanceCheck(protocol: GroupProtocol, name: string): Check {
   return {
-    name: `shares partitions out in a group${suffix}`,
-    async run(surroundings) {
-      await createTopic(surroundings, partitions.length);
-      const enter = () => join(surroundings, { protocol });
-      const members = [await enter(), await enter()];
-      await shareOut(members);
-      const sent = await send(surroundings, "a");
-      await haveRead(members, sent);
-      equal((await readBy(members)).length, sent.length);
+    name,
+    async run(context) {
+      await createTopic(context, partitions.length);
+      const addMember = () => join(context, { protocol });
+      const members = [await addMember(), await addMember()];
+      await untilBalanced(members);
+      const sent = await send(context, "a");
+      await untilConsumed(members, sent);
+      assertEqual((await consumedBy(members)).length, sent.length);
       await members.pop()?.adapter.close();
-      await shareOut(members);
+      await untilBalanced(members);
     },
   };
 }
 
-function inOrder(numbers: readonly number[]): readonly number[] {
+function sorted(numbers: readonly number[]): readonly number[] {
   return numbers.toSorted((a, b) => a - b);
 }
 
 function kill({ adapter }: Member): void {
-  if (adapter.kill === undefined) throw new UnsupportedError("it cannot be killed");
+  if (adapter.kill === undefined) throw new NotTestedError("The adapter cannot be killed.");
   adapter.kill();
 }
 
-export const sharing: readonly Check[] = [
+export const groupChecks: readonly Check[] = [
   ...checksOf("classic", ""),
-  shares("cooperative", ", in steps (KIP-429)"),
+  rebalanceCheck("cooperative", "Cooperative rebalancing (KIP-429)"),
   {
-    name: "reads what other groups read, and waits for a part in its group",
-    async run(surroundings) {
-      await createTopic(surroundings, 1);
-      const enter = (group: string) => join(surroundings, { protocol: "classic", group });
-      const name = groupOf(surroundings.topic);
-      const [one, two] = [await enter(name), await enter(name)];
-      const other = await enter(`${name}-too`);
+    name: "Independent groups and idle members",
+    async run(context) {
+      await createTopic(context, 1);
+      const addMember = (group: string) => join(context, { protocol: "classic", group });
+      const name = groupOf(context.topic);
+      const [one, two] = [await addMember(name), await addMember(name)];
+      const other = await addMember(`${name}-too`);
       await until(
         () => "one of two members has the only partition",
         async () => {
-          const parts = await Promise.all([one, two].map((member) => member.partitions()));
-          return parts.flat().length === 1;
+          const assignments = await Promise.all([one, two].map((member) => member.partitions()));
+          return assignments.flat().length === 1;
         },
       );
-      const sent = await send(surroundings, "a");
-      await Promise.all([haveRead([one, two], sent), haveRead([other], sent)]);
+      const sent = await send(context, "a");
+      await Promise.all([untilConsumed([one, two], sent), untilConsumed([other], sent)]);
     },
   },
   {
-    name: "commits an offset for its group by hand, and computes the lag",
-    async run(surroundings) {
-      await createTopic(surroundings, 1);
+    name: "Manual offset commit and consumer lag",
+    async run(context) {
+      await createTopic(context, 1);
       const offset = 40;
-      const left = (await send(surroundings, "a")).slice(offset);
-      const place = { topic: surroundings.topic, group: groupOf(surroundings.topic) };
-      await ask(surroundings, "commit", { ...place, offset });
-      equal(await ask(surroundings, "lag", place), left.length);
-      const next = await join(surroundings, { protocol: "classic" });
-      await haveRead([next], left);
-      equal(await next.values(), left);
+      const remaining = (await send(context, "a")).slice(offset);
+      const target = { topic: context.topic, group: groupOf(context.topic) };
+      await invoke(context, "commit", { ...target, offset });
+      assertEqual(await invoke(context, "lag", target), remaining.length);
+      const next = await join(context, { protocol: "classic" });
+      await untilConsumed([next], remaining);
+      assertEqual(await next.values(), remaining);
     },
   },
   ...checksOf("consumer", " (KIP-848)"),
   {
-    name: "changes the protocol of its group member by member (KIP-848)",
-    run: (surroundings) => upgrade(surroundings, { protocol: "classic" }),
+    name: "Online upgrade of a classic group (KIP-848)",
+    run: (context) => upgrade(context, { protocol: "classic" }),
   },
   {
-    name: "upgrades a classic group of kafkajs (KIP-848)",
-    async run(surroundings) {
-      await upgrade(surroundings, { protocol: "classic", library: await kafkajs.prepare() });
+    name: "Online upgrade of a kafkajs group (KIP-848)",
+    async run(context) {
+      await upgrade(context, { protocol: "classic", library: await kafkajs.prepare() });
     },
   },
 ];
 
-/** A member of the consumer protocol joins a classic one; both read; the classic one leaves. */
-async function upgrade(surroundings: Surroundings, classic: Membership): Promise<void> {
-  await createTopic(surroundings, partitions.length);
-  const old = await join(surroundings, classic);
-  await shareOut([old]);
-  const renewed = await join(surroundings, { protocol: "consumer" });
-  await shareOut([old, renewed]);
-  await haveRead([old, renewed], await send(surroundings, "a"));
+/** Adds a KIP-848 member to a classic group, lets both consume, and removes the classic member. */
+async function upgrade(context: CheckContext, classic: Membership): Promise<void> {
+  await createTopic(context, partitions.length);
+  const old = await join(context, classic);
+  await untilBalanced([old]);
+  const upgraded = await join(context, { protocol: "consumer" });
+  await untilBalanced([old, upgraded]);
+  await untilConsumed([old, upgraded], await send(context, "a"));
   await old.adapter.close();
-  await shareOut([renewed]);
-  await haveRead([renewed], await send(surroundings, "b"));
+  await untilBalanced([upgraded]);
+  await untilConsumed([upgraded], await send(context, "b"));
 }
 
 function groupOf(topic: string): string {
   return `readers-of-${topic}`;
 }
 
-/** As many records as have some for every partition. */
-async function send({ sordini, topic }: Surroundings, name: string): Promise<readonly string[]> {
+/** Produces enough keyed records to reach every partition, and returns their values. */
+async function send({ sordini, topic }: CheckContext, name: string): Promise<readonly string[]> {
   await using producer = sordini.producer();
   const values = Array.from({ length: 100 }, (_, i) => `${name} ${i}`);
   await producer.sendMany(
@@ -213,37 +208,37 @@ async function send({ sordini, topic }: Surroundings, name: string): Promise<rea
   return values;
 }
 
-/** Resolves when each member has its part, and all together have everything once. */
-function shareOut(members: readonly Member[]): Promise<void> {
-  let parts: readonly (readonly number[])[] = [];
-  const what = () => `the partitions are shared out, which is so far ${JSON.stringify(parts)}`;
+/** Waits until the partitions are assigned evenly, each to exactly one member. */
+function untilBalanced(members: readonly Member[]): Promise<void> {
+  let assignments: readonly (readonly number[])[] = [];
+  const what = () => `the group is balanced (last assignment: ${JSON.stringify(assignments)})`;
   return until(what, async () => {
-    parts = await Promise.all(members.map((member) => member.partitions()));
-    const isFair = parts.every(({ length }) => length === partitions.length / members.length);
-    return isFair && new Set(parts.flat()).size === partitions.length;
+    assignments = await Promise.all(members.map((member) => member.partitions()));
+    const isEven = assignments.every(({ length }) => length === partitions.length / members.length);
+    return isEven && new Set(assignments.flat()).size === partitions.length;
   });
 }
 
-async function readBy(members: readonly Member[]): Promise<readonly string[]> {
+async function consumedBy(members: readonly Member[]): Promise<readonly string[]> {
   return (await Promise.all(members.map((member) => member.values()))).flat();
 }
 
-function haveRead(members: readonly Member[], values: readonly string[]): Promise<void> {
+function untilConsumed(members: readonly Member[], values: readonly string[]): Promise<void> {
   return until(
-    () => "everything is read",
+    () => "all records are consumed",
     async () => {
-      const found = new Set(await readBy(members));
+      const found = new Set(await consumedBy(members));
       return values.every((value) => found.has(value));
     },
   );
 }
 
-/** The leader of the partition that Java's hash of the group's name chooses. */
-async function coordinatorOf({ admin, topic }: Surroundings): Promise<number> {
+/** Returns the group's coordinator: the leader of the offsets partition that its id hashes to. */
+async function coordinatorOf({ admin, topic }: CheckContext): Promise<number> {
   const [described] = await admin.describeTopics(["__consumer_offsets"]);
   const all = described?.partitions ?? [];
-  const hash = Buffer.from(groupOf(topic)).reduce((sum, letter) => {
-    return (Math.imul(sum, 31) + letter) | 0;
+  const hash = Buffer.from(groupOf(topic)).reduce((sum, byte) => {
+    return (Math.imul(sum, 31) + byte) | 0;
   }, 0);
   return all.find(({ partition }) => partition === Math.abs(hash) % all.length)?.leader ?? -1;
 }

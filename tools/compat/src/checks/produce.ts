@@ -1,91 +1,91 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { codecs, type Partitioner, type SentRecord, UnsupportedError } from "../adapter.ts";
+import { codecs, NotTestedError, type Partitioner, type SentRecord } from "../adapter.ts";
 import {
-  ask,
+  invoke,
   type Check,
   createTopic,
-  equal,
+  assertEqual,
   readAll,
   recordsOf,
-  same,
-  type Surroundings,
+  assertSameRecords,
+  type CheckContext,
 } from "./context.ts";
 
-/** Those of which the client has the codec. */
-async function produceIn(
-  surroundings: Surroundings,
+/** Produces with a codec and returns the records sent, or none if the codec is not built in. */
+async function produceWithCodec(
+  context: CheckContext,
   codec: (typeof codecs)[number],
   records: readonly SentRecord[],
 ): Promise<readonly SentRecord[]> {
-  const { topic } = surroundings;
+  const { topic } = context;
   try {
-    await ask(surroundings, "produce", { topic, records, codec, acks: "all" });
+    await invoke(context, "produce", { topic, records, codec, acks: "all" });
     return records;
   } catch (error) {
-    if (error instanceof UnsupportedError) return [];
+    if (error instanceof NotTestedError) return [];
     throw new Error(`${codec}: ${(error as Error).message}`, { cause: error });
   }
 }
 
-/** Where each client puts a key of twelve partitions: by its own rule, or other clients lose it. */
-const placesOfKeys: Readonly<Record<Partitioner, Readonly<Record<string, number>>>> = {
+/** The partition of each key, out of 12, under each partitioner. */
+const expectedPartitions: Readonly<Record<Partitioner, Readonly<Record<string, number>>>> = {
   murmur2: { foobar: 6, abc: 3, kafka: 4 },
   crc32: { foobar: 5, abc: 6, kafka: 11 },
   fnv1a: { foobar: 0, abc: 11, kafka: 5 },
 };
 
-export const producing: readonly Check[] = [
+export const produceChecks: readonly Check[] = [
   {
-    name: "produces to a new topic, in every codec that it has",
-    async run(surroundings) {
+    name: "Produce with each built-in codec",
+    async run(context) {
       const expected: SentRecord[] = [];
       for (const codec of codecs) {
-        expected.push(...(await produceIn(surroundings, codec, recordsOf(100, codec))));
+        expected.push(...(await produceWithCodec(context, codec, recordsOf(100, codec))));
       }
-      same(await readAll(surroundings), expected);
+      assertSameRecords(await readAll(context), expected);
     },
   },
   {
-    name: "produces with acks 0 and 1",
-    async run(surroundings) {
-      const { topic } = surroundings;
-      await createTopic(surroundings, 1);
+    name: "Produce with acks=0 and acks=1",
+    async run(context) {
+      const { topic } = context;
+      await createTopic(context, 1);
       const records = recordsOf(10);
       for (const acks of [1, 0] as const) {
-        await ask(surroundings, "produce", { topic, records, codec: "none", acks });
+        await invoke(context, "produce", { topic, records, codec: "none", acks });
       }
-      // Nobody says when those of acks=0 are there.
+      // There is no response with acks=0, so the check polls for the records.
       for (let tries = 0; tries < 50; tries++) {
-        if ((await readAll(surroundings)).length === 2 * records.length) return;
+        if ((await readAll(context)).length === 2 * records.length) return;
         await sleep(100);
       }
-      same(await readAll(surroundings), [...records, ...records]);
+      assertSameRecords(await readAll(context), [...records, ...records]);
     },
   },
   {
-    name: "puts each key where its own rule says",
-    async run(surroundings) {
-      const { topic, client } = surroundings;
-      await createTopic(surroundings, 12);
-      const expected = placesOfKeys[client.partitioner];
+    name: "Partition by key",
+    async run(context) {
+      const { topic, client } = context;
+      await createTopic(context, 12);
+      const expected = expectedPartitions[client.partitioner];
       const records = Object.keys(expected).map((key) => ({ key, value: key }));
-      await ask(surroundings, "produce", { topic, records, codec: "none", acks: "all" });
-      for (const { key, partition } of await readAll(surroundings)) {
-        equal([key, partition], [key, expected[key ?? ""]]);
+      await invoke(context, "produce", { topic, records, codec: "none", acks: "all" });
+      for (const { key, partition } of await readAll(context)) {
+        assertEqual([key, partition], [key, expected[key ?? ""]]);
       }
     },
   },
   {
-    name: "sends headers, no key, no value, and 900 kB",
-    async run(surroundings) {
+    name: "Headers, null keys, tombstones, large records",
+    async run(context) {
       const records = [
         { key: null, value: "no key", headers: { a: "1", b: "" } },
         { key: "deleted", value: null },
         { key: "large", value: "x".repeat(900_000) },
       ];
-      const { topic } = surroundings;
-      await ask(surroundings, "produce", { topic, records, codec: "none", acks: "all" });
-      same(await readAll(surroundings), records);
+      const { topic } = context;
+      await invoke(context, "produce", { topic, records, codec: "none", acks: "all" });
+      assertSameRecords(await readAll(context), records);
     },
   },
 ];

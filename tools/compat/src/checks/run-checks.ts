@@ -4,21 +4,22 @@ import {
   type Adapter,
   type ClientUnderTest,
   heartbeatIntervalMs,
-  type Prepared,
+  NotTestedError,
+  type PreparedClient,
   sessionTimeoutMs,
   UnsupportedError,
 } from "../adapter.ts";
-import { administering } from "./admin.ts";
-import { producing } from "./produce.ts";
-import { reading } from "./consume.ts";
-import { sharing } from "./groups.ts";
+import { adminChecks } from "./admin.ts";
+import { produceChecks } from "./produce.ts";
+import { consumeChecks } from "./consume.ts";
+import { groupChecks } from "./groups.ts";
 import type { Check } from "./context.ts";
-import { surviving } from "./failover.ts";
+import { failoverChecks } from "./failover.ts";
 
-/** What users do with a client, in the order of the report. */
+/** All checks, in the order of the rows in docs/compatibility.md. */
 export const checks: readonly Check[] = [
-  ...producing, ...reading, ...sharing,
-  ...administering, ...surviving,
+  ...produceChecks, ...consumeChecks, ...groupChecks,
+  ...adminChecks, ...failoverChecks,
 ];
 
 /** Broker settings that shorten the waits for compaction and for a dead group member. */
@@ -30,25 +31,28 @@ export const brokerSettings = {
 
 export interface Result {
   readonly check: string;
-  readonly outcome: "passed" | "failed" | "unsupported";
-  /** Why it did not pass. */
-  readonly why: string | null;
+  /** "unsupported" means that the client lacks the feature, "untested" that its adapter does. */
+  readonly outcome: "passed" | "failed" | "unsupported" | "untested";
+  /** The reason why the check did not pass. */
+  readonly reason: string | null;
 }
 
-export interface ExamOptions {
+export interface RunChecksOptions {
   readonly client: ClientUnderTest;
-  readonly prepared: Prepared;
+  readonly prepared: PreparedClient;
   readonly cluster: Cluster;
   readonly checks: readonly Check[];
   readonly onResult?: (result: Result) => void;
 }
 
-/** Nobody listens there: each client has to find the cluster by the other addresses. */
+/**
+ * An address without a listener. It comes first in the bootstrap list, which clients must survive.
+ */
 const deadAddress = "127.0.0.1:1";
 const checkMsMax = 180_000;
 
-/** Asks one client to do all that users do. Never rejects for what the client does. */
-export async function examine(options: ExamOptions): Promise<readonly Result[]> {
+/** Runs checks with one client. A check that fails is reported in its result and does not throw. */
+export async function runChecks(options: RunChecksOptions): Promise<readonly Result[]> {
   const { client, prepared, cluster, onResult } = options;
   await using sordini = new Client({ bootstrap: cluster.bootstrap });
   await using admin = sordini.admin();
@@ -59,12 +63,12 @@ export async function examine(options: ExamOptions): Promise<readonly Result[]> 
     const adapter = await prepared.open(bootstrap);
     const others: Adapter[] = [];
     const openAnother = async (library = prepared): Promise<Adapter> => {
-      const other = await (library.openApart?.(bootstrap) ?? library.open(bootstrap));
+      const other = await (library.openInSubprocess?.(bootstrap) ?? library.open(bootstrap));
       others.push(other);
       return other;
     };
-    const surroundings = { client, adapter, openAnother, cluster, sordini, admin, topic };
-    const result = await outcomeOf(check.name, check.run(surroundings));
+    const context = { client, adapter, openAnother, cluster, sordini, admin, topic };
+    const result = await outcomeOf(check.name, check.run(context));
     await Promise.all([adapter, ...others].map((each) => each.close()));
     results.push(result);
     onResult?.(result);
@@ -72,18 +76,20 @@ export async function examine(options: ExamOptions): Promise<readonly Result[]> 
   return results;
 }
 
-/** What became of the check of that name; one that takes too long has failed. */
+/** Waits for a running check and returns its result. A check that times out has failed. */
 export async function outcomeOf(check: string, run: Promise<void>): Promise<Result> {
-  const { promise: isLate, reject } = Promise.withResolvers<never>();
+  const { promise: timeout, reject } = Promise.withResolvers<never>();
   const timer = setTimeout(() => {
-    reject(new Error(`it was not done after ${checkMsMax / 1000} s`));
+    reject(new Error(`The check did not finish within ${checkMsMax / 1000} s`));
   }, checkMsMax);
   try {
-    await Promise.race([run, isLate]);
-    return { check, outcome: "passed", why: null };
+    await Promise.race([run, timeout]);
+    return { check, outcome: "passed", reason: null };
   } catch (error) {
-    const why = (error as Error).message;
-    return { check, outcome: error instanceof UnsupportedError ? "unsupported" : "failed", why };
+    const reason = (error as Error).message;
+    if (error instanceof UnsupportedError) return { check, outcome: "unsupported", reason };
+    if (error instanceof NotTestedError) return { check, outcome: "untested", reason };
+    return { check, outcome: "failed", reason };
   } finally {
     clearTimeout(timer);
   }

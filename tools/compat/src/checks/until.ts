@@ -1,14 +1,14 @@
 import { setTimeout as sleep } from "node:timers/promises";
 
-const lookMs = 100;
-/** A member that died is missed after its session, and its group's coordinator before. */
-const changeMsMax = 60_000;
+const pollMs = 100;
+/** This is long enough for a coordinator failover followed by a session timeout. */
+const waitMsMax = 60_000;
 
-/** Polls until `isSo`; throws after a minute, with `what` was waited for. */
-export async function until(what: () => string, isSo: () => Promise<boolean>): Promise<void> {
-  for (let waitedMs = 0; waitedMs < changeMsMax; waitedMs += lookMs) {
-    if (await isSo()) return;
-    await sleep(lookMs);
+/** Polls until `condition` holds. Throws after a minute, with the text that `describe` returns. */
+export async function until(describe: () => string, condition: () => Promise<boolean>): Promise<void> {
+  for (let waitedMs = 0; waitedMs < waitMsMax; waitedMs += pollMs) {
+    if (await condition()) return;
+    await sleep(pollMs);
   }
-  throw new Error(`it took more than ${changeMsMax / 1000} s until ${what()}`);
+  throw new Error(`Timed out after ${waitMsMax / 1000} s waiting until ${describe()}`);
 }

@@ -1,35 +1,41 @@
-// A client from npm in a process of its own, which can die: `node answering.ts NAME BOOTSTRAP`. It
-// answers lines of JSON, as the adapters in other languages do.
+// Runs the adapter of an npm client in its own process, so that a check can kill it. Usage: `node
+// adapter-process.ts NAME BOOTSTRAP`. stdio-adapter.ts describes the protocol.
 
 import { createInterface } from "node:readline";
-import { type ClientUnderTest, UnsupportedError } from "../adapter.ts";
+import {
+  type ClientUnderTest,
+  missingOperation,
+  NotTestedError,
+  UnsupportedError,
+} from "../adapter.ts";
 import { kafkajs } from "./kafkajs.ts";
 import { platformatic } from "./platformatic.ts";
 
 const [, , name, bootstrap = ""] = process.argv;
 const client = [kafkajs, platformatic].find((each: ClientUnderTest) => each.name === name);
-if (client === undefined) throw new Error(`there is no client ${name}`);
+if (client === undefined) throw new Error(`Unknown client: ${name}`);
 const adapter = await (await client.prepare()).open(bootstrap);
-const verbs = adapter as unknown as Readonly<Record<string, (asked: object) => Promise<unknown>>>;
+const operations = adapter as unknown as Readonly<Record<string, (request: object) => Promise<unknown>>>;
 
 for await (const line of createInterface({ input: process.stdin })) {
-  const { do: verb, ...asked } = JSON.parse(line) as { readonly do: string };
-  process.stdout.write(`${JSON.stringify(await answerTo(verb, asked))}\n`);
+  const { operation, ...request } = JSON.parse(line) as { readonly operation: string };
+  process.stdout.write(`${JSON.stringify(await handle(operation, request))}\n`);
 }
 await adapter.close();
 
-async function answerTo(verb: string, asked: object): Promise<object> {
-  const call = verbs[verb];
-  if (call === undefined) return { unsupported: "there is no call for it" };
+async function handle(operation: string, request: object): Promise<object> {
   try {
-    return { answer: await call(asked) };
+    const call = operations[operation];
+    if (call === undefined) throw missingOperation(operation);
+    return { result: await call(request) };
   } catch (error) {
-    const message = messageOf(error);
-    return error instanceof UnsupportedError ? { unsupported: message } : { error: message };
+    if (error instanceof UnsupportedError) return { unsupported: error.message };
+    if (error instanceof NotTestedError) return { untested: error.message };
+    return { error: messageOf(error) };
   }
 }
 
-/** What the broker said may stand only in the errors that this one gathers. */
+/** Includes nested errors, because an AggregateError's own message omits the broker's error. */
 function messageOf(error: unknown): string {
   const inner = error instanceof AggregateError ? error.errors.map(messageOf) : [];
   return [(error as Error).message, ...inner].join(": ");

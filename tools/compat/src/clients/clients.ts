@@ -6,7 +6,7 @@ import { kcat } from "./kcat.ts";
 import { platformatic } from "./platformatic.ts";
 import { aiokafka, confluentKafka, kafkaPython, legacyKafkaPython } from "./python.ts";
 
-/** In the order of the report. */
+/** All tested clients, in the order in which they run. */
 export const clients: readonly ClientUnderTest[] = [
   kafkajs,
   platformatic,

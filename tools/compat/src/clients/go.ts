@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import type { ClientUnderTest, Partitioner } from "../adapter.ts";
-import { adaptersFolder, installFolder, run } from "./install.ts";
-import { openPiped } from "./stdio-adapter.ts";
+import { adaptersDirectory, installDirectory, run } from "./install.ts";
+import { openStdioAdapter } from "./stdio-adapter.ts";
 
 interface GoClient {
   readonly name: string;
@@ -10,20 +10,20 @@ interface GoClient {
   readonly isIdempotent: boolean;
 }
 
-/** Versions are those of `adapters/go/go.mod`. */
+/** Describes a Go client. Its version is pinned in `adapters/go/go.mod`. */
 function goClient({ name, module, partitioner, isIdempotent }: GoClient): ClientUnderTest {
-  const folder = join(adaptersFolder, "go");
+  const directory = join(adaptersDirectory, "go");
   return {
     name,
     partitioner,
     isIdempotent,
     async prepare() {
-      const program = join(installFolder("go"), name);
-      await run("go", ["build", "-o", program, `./${name}`], { folder });
-      const version = await run("go", ["list", "-m", "-f", "{{.Version}}", module], { folder });
+      const program = join(installDirectory("go"), name);
+      await run("go", ["build", "-o", program, `./${name}`], { directory });
+      const version = await run("go", ["list", "-m", "-f", "{{.Version}}", module], { directory });
       return {
         version: version.trim().replace("v", ""),
-        open: async (bootstrap) => openPiped([program], bootstrap),
+        open: async (bootstrap) => openStdioAdapter([program], bootstrap),
       };
     },
   };

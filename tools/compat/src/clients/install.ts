@@ -4,40 +4,40 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { MissingRuntimeError } from "../adapter.ts";
 
-const packageFolder = join(import.meta.dirname, "..", "..");
+const packageDirectory = join(import.meta.dirname, "..", "..");
 
-/** Programs that speak for clients in other languages. */
-export const adaptersFolder = join(packageFolder, "adapters");
+/** The directory of the Python, Go and Java adapters. */
+export const adaptersDirectory = join(packageDirectory, "adapters");
 
-/** Where a client is kept for later runs; not part of the repository. */
-export function installFolder(name: string): string {
-  const folder = join(packageFolder, "..", "..", "node_modules", ".cache", "compat", name);
-  mkdirSync(folder, { recursive: true });
-  return folder;
+/** Creates and returns the cache directory in which a client is installed. */
+export function installDirectory(name: string): string {
+  const directory = join(packageDirectory, "..", "..", "node_modules", ".cache", "compat", name);
+  mkdirSync(directory, { recursive: true });
+  return directory;
 }
 
 export interface RunOptions {
-  readonly folder?: string;
+  readonly directory?: string;
   readonly timeoutMs?: number;
-  /** For its standard input. */
+  /** The text to write to the program's stdin. */
   readonly input?: string;
 }
 
-/** What the program printed. Throws MissingRuntimeError where there is no such program. */
+/** Runs a program and returns its stdout. Throws MissingRuntimeError if it is not installed. */
 export async function run(
   program: string,
-  words: readonly string[],
-  { folder, timeoutMs = 600_000, input = "" }: RunOptions = {},
+  args: readonly string[],
+  { directory, timeoutMs = 600_000, input = "" }: RunOptions = {},
 ): Promise<string> {
   try {
-    const options = { cwd: folder, timeout: timeoutMs, maxBuffer: 64 << 20 };
-    const running = promisify(execFile)(program, [...words], options);
-    running.child.stdin?.on("error", () => undefined); // It did not want to read.
+    const options = { cwd: directory, timeout: timeoutMs, maxBuffer: 64 << 20 };
+    const running = promisify(execFile)(program, [...args], options);
+    running.child.stdin?.on("error", () => undefined); // The program may exit without reading.
     running.child.stdin?.end(input);
     return (await running).stdout;
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    if (code === "ENOENT") throw new MissingRuntimeError(`there is no ${program} here`);
+    if (code === "ENOENT") throw new MissingRuntimeError(`${program} is not installed`);
     throw new Error(message, { cause: error });
   }
 }

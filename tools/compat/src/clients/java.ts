@@ -1,10 +1,10 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { ClientUnderTest } from "../adapter.ts";
-import { adaptersFolder, installFolder, run } from "./install.ts";
-import { openPiped } from "./stdio-adapter.ts";
+import { adaptersDirectory, installDirectory, run } from "./install.ts";
+import { openStdioAdapter } from "./stdio-adapter.ts";
 
-/** As in `adapters/java/pom.xml`. */
+/** The Kafka version. It must match `adapters/java/pom.xml`. */
 export const kafkaVersion = "4.3.1";
 
 const options = [
@@ -13,33 +13,33 @@ const options = [
   "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
 ];
 
-/** The words before a class of Kafka's, for programs that end before compiling would pay. */
+/** Returns the `java` command for Kafka's classes, with JIT settings for short-lived programs. */
 export async function javaCommand(): Promise<readonly string[]> {
   return ["java", ...options, "-cp", await kafkaClassPath()];
 }
 
 /**
- * Of Kafka's broker, clients and tools, which are fetched once. Throws MissingRuntimeError without
- * Java or Maven.
+ * Returns the class path of Kafka's broker, clients and tools, and downloads them on first use.
+ * Throws MissingRuntimeError if Java or Maven is not installed.
  */
 export async function kafkaClassPath(): Promise<string> {
-  const libraries = installFolder(`kafka-${kafkaVersion}`);
+  const libraries = installDirectory(`kafka-${kafkaVersion}`);
   await run("java", ["-version"]);
   if (!existsSync(join(libraries, `kafka-clients-${kafkaVersion}.jar`))) {
-    const pom = join(adaptersFolder, "java", "pom.xml");
+    const pom = join(adaptersDirectory, "java", "pom.xml");
     const goal = ["dependency:copy-dependencies", `-DoutputDirectory=${libraries}`];
     await run("mvn", ["-q", "-B", "-f", pom, ...goal]);
   }
   return join(libraries, "*");
 }
 
-/** Kafka's own client. Its adapter is compiled each time that it starts. */
+/** Apache Kafka's Java client. Java compiles the adapter's source at every start. */
 export const kafkaClients: ClientUnderTest = {
   name: "kafka-clients",
   partitioner: "murmur2",
   isIdempotent: true,
   async prepare() {
-    const command = [...(await javaCommand()), join(adaptersFolder, "java", "KafkaClients.java")];
-    return { version: kafkaVersion, open: async (bootstrap) => openPiped(command, bootstrap) };
+    const command = [...(await javaCommand()), join(adaptersDirectory, "java", "KafkaClients.java")];
+    return { version: kafkaVersion, open: async (bootstrap) => openStdioAdapter(command, bootstrap) };
   },
 };

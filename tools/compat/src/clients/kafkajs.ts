@@ -1,3 +1,4 @@
+import { randomUUID } from "node:crypto";
 import { createRequire } from "node:module";
 import library, {
   type Admin,
@@ -12,13 +13,15 @@ import {
   type ClientUnderTest,
   type Codec,
   heartbeatIntervalMs,
-  type Questions,
+  NotTestedError,
+  type Operations,
+  type ReadRecord,
   sessionTimeoutMs,
   UnsupportedError,
 } from "../adapter.ts";
-import { openerApart } from "./subprocess.ts";
+import { subprocessOpener } from "./subprocess.ts";
 
-/** It reads through consumer groups only. */
+/** The kafkajs client. It has no manual partition assignment, so every read uses a group. */
 export const kafkajs: ClientUnderTest = {
   name: "kafkajs",
   partitioner: "murmur2",
@@ -27,7 +30,7 @@ export const kafkajs: ClientUnderTest = {
     version: (createRequire(import.meta.url)("kafkajs/package.json") as { version: string })
       .version,
     open,
-    openApart: openerApart("kafkajs"),
+    openInSubprocess: subprocessOpener("kafkajs"),
   }),
 };
 
@@ -39,22 +42,23 @@ async function open(bootstrap: string): Promise<Adapter> {
   const admin = kafka.admin({ retry: { retries: 5 } });
   await admin.connect();
   let leave = async (): Promise<void> => undefined;
-  let progress = (): Questions["progress"]["answers"] => ({ partitions: [], values: [] });
+  let progress = (): Operations["progress"]["response"] => ({ partitions: [], values: [] });
   return {
-    join: async (asked) => {
-      ({ leave, progress } = await join(options, asked));
+    join: async (request) => {
+      ({ leave, progress } = await join(options, request));
       return null;
     },
     progress: async () => progress(),
-    produce: (asked) => produce(kafka, asked),
-    commit: (asked) => commit(kafka, asked),
+    produce: (request) => produce(kafka, request),
+    read: (request) => read(kafka, admin, request),
+    commit: (request) => commit(kafka, request),
     lag: async ({ group: groupId, topic }) => {
       const [end] = await admin.fetchTopicOffsets(topic);
       const [committed] = await admin.fetchOffsets({ groupId, topics: [topic] });
       return Number(end?.high) - Number(committed?.partitions[0]?.offset);
     },
-    ...topicsBy(admin),
-    ...settingsBy(admin),
+    ...topicOperations(admin),
+    ...configOperations(admin),
     listBrokers: async () => {
       const { brokers } = await admin.describeCluster();
       return brokers.map(({ nodeId }) => nodeId);
@@ -66,11 +70,12 @@ async function open(bootstrap: string): Promise<Adapter> {
   };
 }
 
-async function join(options: KafkaConfig, asked: Questions["join"]["asks"]) {
-  const { group, topic, protocol, instance } = asked;
-  if (protocol !== "classic") throw new UnsupportedError(`it knows no ${protocol} groups`);
-  if (instance !== null) throw new UnsupportedError("its members have no names");
-  // It looks for another coordinator once it has tried the old one as often as this, and no sooner.
+async function join(options: KafkaConfig, request: Operations["join"]["request"]) {
+  const { group, topic, protocol, instance } = request;
+  if (protocol === "cooperative") throw new UnsupportedError("cooperative rebalancing");
+  if (protocol === "consumer") throw new UnsupportedError("the KIP-848 protocol");
+  if (instance !== null) throw new UnsupportedError("static membership");
+  // kafkajs looks for a new coordinator only after it has used up its retries on the old one.
   const kafka = new Kafka({ ...options, retry: { initialRetryTime: 100, retries: 5 } });
   const consumer = kafka.consumer({
      groupId: group, sessionTimeout: sessionTimeoutMs, heartbeatInterval: heartbeatIntervalMs,
@@ -88,7 +93,7 @@ async function join(options: KafkaConfig, asked: Questions["join"]["asks"]) {
   return { leave: () => consumer.disconnect(), progress: () => ({ partitions, values }) };
 }
 
-async function commit(kafka: Kafka, { group, topic, offset }: Questions["commit"]["asks"]) {
+async function commit(kafka: Kafka, { group, topic, offset }: Operations["commit"]["request"]) {
   const consumer = kafka.consumer({ groupId: group, maxWaitTimeInMs: 500 });
   const first = Promise.withResolvers<void>();
   await consumer.connect();
@@ -103,7 +108,63 @@ async function commit(kafka: Kafka, { group, topic, offset }: Questions["commit"
   }
 }
 
-/** The others are plug-ins. */
+/** Reads with `consumer.seek`, as the only member of a new group. */
+async function read(kafka: Kafka, admin: Admin, request: Operations["read"]["request"]) {
+  const { topic, partition, count } = request;
+  const offset = await startOffset(admin, request);
+  const consumer = kafka.consumer({
+    groupId: `seek-${randomUUID()}`,
+    maxWaitTimeInMs: 100,
+    retry: { retries: 5, restartOnFailure: async () => false },
+  });
+  const records: ReadRecord[] = [];
+  const done = Promise.withResolvers<void>();
+  consumer.on(consumer.events.CRASH, ({ payload: { error } }) => {
+    const needsPlugin = error.message.includes("compression not implemented");
+    done.reject(needsPlugin ? new NotTestedError(codecPluginsMissing) : error);
+  });
+  await consumer.connect();
+  try {
+    await consumer.subscribe({ topics: [topic], fromBeginning: true });
+    const running = consumer.run({
+      autoCommit: false,
+      eachMessage: async (received) => {
+        if (received.partition === partition) records.push(toRecord(received.message));
+        if (records.length >= count) done.resolve();
+      },
+    });
+    // kafkajs allows a seek only after `run`. Seeking before the await precedes the first fetch.
+    consumer.seek({ topic, partition, offset });
+    await Promise.all([running, done.promise]);
+    return records.slice(0, count);
+  } finally {
+    await consumer.disconnect();
+  }
+}
+
+async function startOffset(admin: Admin, request: Operations["read"]["request"]): Promise<string> {
+  const { topic, partition, from } = request;
+  if ("offset" in from) return String(from.offset);
+  const offsets = await admin.fetchTopicOffsetsByTimestamp(topic, from.timeMs);
+  const found = offsets.find((each) => each.partition === partition);
+  if (found === undefined) throw new Error(`Partition ${topic}-${partition} does not exist`);
+  return found.offset;
+}
+
+function toRecord({ offset, key, value, headers = {} }: library.KafkaMessage): ReadRecord {
+  const entries = Object.entries(headers).map(([name, bytes]) => [name, String(bytes)] as const);
+  return {
+    offset: Number(offset),
+    key: key?.toString() ?? null,
+    value: value?.toString() ?? null,
+    headers: Object.fromEntries(entries),
+  };
+}
+
+const codecPluginsMissing =
+  "Only gzip is built in, and the test does not install the Snappy, LZ4 and zstd plugins.";
+
+/** The codecs that are built into kafkajs. */
 const compressions: Partial<Record<Codec, CompressionTypes>> = {
   none: CompressionTypes.None,
   gzip: CompressionTypes.GZIP,
@@ -111,10 +172,10 @@ const compressions: Partial<Record<Codec, CompressionTypes>> = {
 
 async function produce(
   kafka: Kafka,
-  { topic, records, codec, acks }: Questions["produce"]["asks"],
+  { topic, records, codec, acks }: Operations["produce"]["request"],
 ) {
   const compression = compressions[codec];
-  if (compression === undefined) throw new UnsupportedError(`${codec} is a plug-in`);
+  if (compression === undefined) throw new NotTestedError(codecPluginsMissing);
   const idempotent = acks === "all";
   const producer = kafka.producer({
      createPartitioner: Partitioners.DefaultPartitioner, idempotent, maxInFlightRequests: 1,
@@ -123,9 +184,9 @@ async function produce(
   await producer.connect();
   const messages = records.map((record) => ({ ...record, headers: { ...record.headers } }));
   for (let from = 0; from < messages.length; from += messagesPerSend) {
-    const some = messages.slice(from, from + messagesPerSend);
+    const chunk = messages.slice(from, from + messagesPerSend);
     await producer.send({
-       topic, compression, messages: some,
+       topic, compression, messages: chunk,
       acks: acks === "all" ? -1 : acks,
     });
   }
@@ -135,7 +196,7 @@ async function produce(
 
 const messagesPerSend = 100;
 
-function topicsBy(admin: Admin): Partial<Adapter> {
+function topicOperations(admin: Admin): Partial<Adapter> {
   return {
     offsets: async ({ topic, partition }) => {
       const all = await admin.fetchTopicOffsets(topic);
@@ -145,7 +206,7 @@ function topicsBy(admin: Admin): Partial<Adapter> {
     createTopic: async ({ topic, partitions: numPartitions, replicationFactor }) => {
       const created = { topic, numPartitions, replicationFactor };
       const isNew = await admin.createTopics({ topics: [created], waitForLeaders: true });
-      if (!isNew) throw new Error("the topic exists");
+      if (!isNew) throw new Error("Topic already exists");
       return null;
     },
     deleteTopic: async ({ topic }) => {
@@ -161,7 +222,8 @@ function topicsBy(admin: Admin): Partial<Adapter> {
       return topics[0]?.partitions.length ?? 0;
     },
     deleteRecords: async ({ topic, partition, offset }) => {
-      await admin.fetchTopicOffsets(topic); // Otherwise it knows no leader.
+      // This loads the partition leaders into kafkajs's cache.
+      await admin.fetchTopicOffsets(topic);
       await admin.deleteTopicRecords({
         topic,
         partitions: [{ partition, offset: String(offset) }],
@@ -171,7 +233,7 @@ function topicsBy(admin: Admin): Partial<Adapter> {
   };
 }
 
-function settingsBy(admin: Admin): Partial<Adapter> {
+function configOperations(admin: Admin): Partial<Adapter> {
   const type = library.ConfigResourceTypes.TOPIC;
   return {
     setConfig: async ({ topic, name, value }) => {

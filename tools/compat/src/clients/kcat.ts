@@ -4,7 +4,8 @@ import {
   type Adapter,
   type ClientUnderTest,
   heartbeatIntervalMs,
-  type Questions,
+  NotTestedError,
+  type Operations,
   type ReadRecord,
   type SentRecord,
   sessionTimeoutMs,
@@ -12,7 +13,7 @@ import {
 } from "../adapter.ts";
 import { run } from "./install.ts";
 
-/** The program of Debian's package of that name. It has no words for administration. */
+/** The kcat command-line client, as installed on the system. */
 export const kcat: ClientUnderTest = {
   name: "kcat",
   partitioner: "crc32",
@@ -22,35 +23,38 @@ export const kcat: ClientUnderTest = {
     const [, own = "?", library = "?"] = /Version (\S+).*librdkafka (\S+)/s.exec(version) ?? [];
     return {
       version: `${own} (librdkafka ${library})`,
-      // The dead address last: kcat ends when the first is refused before it has noted the second.
+      // The unreachable address goes last. kcat exits if the first connection is refused before it
+      // has registered the second address.
       open: async (bootstrap) => open(bootstrap.split(",").toReversed().join(",")),
     };
   },
 };
 
 function open(bootstrap: string): Adapter {
-  const ask = (...words: readonly string[]) => run("kcat", ["-b", bootstrap, ...words]);
-  const list = async (...words: readonly string[]) =>
-    JSON.parse(await ask("-L", "-J", ...words)) as Listing;
+  const kcatOutput = (...args: readonly string[]) => run("kcat", ["-b", bootstrap, ...args]);
+  const list = async (...args: readonly string[]) =>
+    JSON.parse(await kcatOutput("-L", "-J", ...args)) as Listing;
   let member: KcatMember | null = null;
   return {
-    join: async (asked) => {
-      member = join(bootstrap, asked);
+    join: async (request) => {
+      member = join(bootstrap, request);
       return null;
     },
     progress: async () => member?.progress() ?? { partitions: [], values: [] },
     kill: () => void member?.child.kill("SIGKILL"),
-    produce: (asked) => produce(bootstrap, asked),
+    produce: (request) => produce(bootstrap, request),
+    commit: () => Promise.reject(new UnsupportedError("manual offset commits")),
+    createTopic: () => Promise.reject(new UnsupportedError("admin commands")),
     read: async ({ topic, partition, from, count }) => {
       const start = "offset" in from ? String(from.offset) : `s@${from.timeMs}`;
-      const words = ["-C", "-J", "-t", topic, "-p", String(partition), "-o", start];
-      const lines = await ask(...words, "-c", String(count));
+      const args = ["-C", "-J", "-t", topic, "-p", String(partition), "-o", start];
+      const lines = await kcatOutput(...args, "-c", String(count));
       return lines.trimEnd().split("\n").map(toRecord);
     },
     offsets: async ({ topic, partition }) => {
       const at = async (time: number): Promise<number> => {
-        const said = await ask("-Q", "-t", `${topic}:${partition}:${time}`);
-        return Number(/offset (\d+)/.exec(said)?.[1]);
+        const output = await kcatOutput("-Q", "-t", `${topic}:${partition}:${time}`);
+        return Number(/offset (\d+)/.exec(output)?.[1]);
       };
       return { earliest: await at(-2), latest: await at(-1) };
     },
@@ -65,29 +69,32 @@ function open(bootstrap: string): Adapter {
 
 interface KcatMember {
   readonly child: ChildProcess;
-  readonly progress: () => Questions["progress"]["answers"];
+  readonly progress: () => Operations["progress"]["response"];
 }
 
 function join(
   bootstrap: string,
-  { group, topic, protocol, instance }: Questions["join"]["asks"],
+  { group, topic, protocol, instance }: Operations["join"]["request"],
 ): KcatMember {
-  if (protocol !== "classic") throw new UnsupportedError(`it knows no ${protocol} groups`);
+  if (protocol === "consumer") throw new UnsupportedError("the KIP-848 protocol");
+  if (protocol === "cooperative") {
+    throw new NotTestedError("The client has a cooperative assignor, but the test does not use it.");
+  }
   const settings = {
     "auto.offset.reset": "earliest",
     "session.timeout.ms": sessionTimeoutMs,
     "heartbeat.interval.ms": heartbeatIntervalMs,
     ...(instance === null ? {} : { "group.instance.id": instance }),
   };
-  const words = Object.entries(settings).flatMap(([name, value]) => ["-X", `${name}=${value}`]);
-  const child = spawn("kcat", ["-b", bootstrap, "-u", ...words, "-G", group, topic]);
-  let [read, told] = ["", ""];
+  const args = Object.entries(settings).flatMap(([name, value]) => ["-X", `${name}=${value}`]);
+  const child = spawn("kcat", ["-b", bootstrap, "-u", ...args, "-G", group, topic]);
+  let [read, stderr] = ["", ""];
   child.stdout.on("data", (chunk: Buffer) => (read += chunk.toString()));
-  child.stderr.on("data", (chunk: Buffer) => (told += chunk.toString()));
+  child.stderr.on("data", (chunk: Buffer) => (stderr += chunk.toString()));
   const progress = () => {
-    const assigned = [...told.matchAll(/rebalanced .*: (assigned|revoked): (.*)$/gm)].at(-1);
-    const places = assigned?.[1] === "assigned" ? assigned[2]?.matchAll(/\[(\d+)\]/g) : [];
-    const partitions = [...(places ?? [])].map(([, partition]) => Number(partition));
+    const assigned = [...stderr.matchAll(/rebalanced .*: (assigned|revoked): (.*)$/gm)].at(-1);
+    const matches = assigned?.[1] === "assigned" ? assigned[2]?.matchAll(/\[(\d+)\]/g) : [];
+    const partitions = [...(matches ?? [])].map(([, partition]) => Number(partition));
     return { partitions, values: read.split("\n").slice(0, -1) };
   };
   return { child, progress };
@@ -103,48 +110,51 @@ function toRecord(line: string): ReadRecord {
     readonly offset: number;
     readonly key: string | null;
     readonly payload: string | null;
-    /** Names and values in turn. */
+    /** Alternating header names and values. */
     readonly headers?: readonly string[];
   };
-  const { offset, key, payload: value, headers: words = [] } = record;
-  const headers = words.flatMap((name, i) => (i % 2 === 0 ? [[name, words[i + 1] ?? ""]] : []));
+  const { offset, key, payload: value, headers: args = [] } = record;
+  const headers = args.flatMap((name, i) => (i % 2 === 0 ? [[name, args[i + 1] ?? ""]] : []));
   return { offset, key, value, headers: Object.fromEntries(headers) as Record<string, string> };
 }
 
-/** Headers are those of all records of one run of it, and so is whether there is a key. */
-async function produce(bootstrap: string, asked: Questions["produce"]["asks"]): Promise<null> {
-  const { topic, records, codec, acks } = asked;
-  const acksWord = acks === "all" ? "-1" : String(acks);
+/**
+ * Starts one kcat process for each group of similar records, because the headers and the presence
+ * of a key are command-line options that apply to all of its input.
+ */
+async function produce(bootstrap: string, request: Operations["produce"]["request"]): Promise<null> {
+  const { topic, records, codec, acks } = request;
+  const acksValue = acks === "all" ? "-1" : String(acks);
   const idempotent = acks === "all" ? ["-X", "enable.idempotence=true"] : [];
-  const words = ["-P", "-b", bootstrap, "-t", topic, "-z", codec, "-X", `acks=${acksWord}`];
-  for (const run of runsOf(records)) {
-    const [{ key, headers = {} }] = run as [SentRecord];
-    const more = Object.entries(headers).flatMap(([name, value]) => ["-H", `${name}=${value}`]);
+  const args = ["-P", "-b", bootstrap, "-t", topic, "-z", codec, "-X", `acks=${acksValue}`];
+  for (const similar of groupConsecutive(records)) {
+    const [{ key, headers = {} }] = similar as [SentRecord];
+    const headerArgs = Object.entries(headers).flatMap(([name, value]) => ["-H", `${name}=${value}`]);
     const keyed = key === null ? [] : ["-K", delimiter];
-    const child = spawn("kcat", [...words, ...idempotent, ...more, ...keyed, "-Z"]);
-    let complaints = "";
-    child.stderr.on("data", (chunk: Buffer) => (complaints += chunk.toString()));
-    for (const record of run) {
+    const child = spawn("kcat", [...args, ...idempotent, ...headerArgs, ...keyed, "-Z"]);
+    let stderr = "";
+    child.stderr.on("data", (chunk: Buffer) => (stderr += chunk.toString()));
+    for (const record of similar) {
       const start = record.key === null ? "" : `${record.key}${delimiter}`;
       child.stdin.write(`${start}${record.value ?? ""}\n`);
     }
     child.stdin.end();
     const [code] = (await once(child, "close")) as [number];
-    if (code !== 0 || complaints.includes("Delivery failed")) throw new Error(complaints);
+    if (code !== 0 || stderr.includes("Delivery failed")) throw new Error(stderr);
   }
   return null;
 }
 
 const delimiter = "|";
 
-function runsOf(records: readonly SentRecord[]): readonly (readonly SentRecord[])[] {
-  const runs: SentRecord[][] = [];
+function groupConsecutive(records: readonly SentRecord[]): readonly (readonly SentRecord[])[] {
+  const groups: SentRecord[][] = [];
   let last = "";
   for (const record of records) {
     const kind = JSON.stringify([record.key === null, record.headers]);
-    if (kind !== last) runs.push([]);
-    runs.at(-1)?.push(record);
+    if (kind !== last) groups.push([]);
+    groups.at(-1)?.push(record);
     last = kind;
   }
-  return runs;
+  return groups;
 }

@@ -14,13 +14,13 @@ import {
   type Adapter,
   type ClientUnderTest,
   heartbeatIntervalMs,
-  type Questions,
+  type Operations,
   type ReadRecord,
   sessionTimeoutMs,
 } from "../adapter.ts";
-import { openerApart } from "./subprocess.ts";
+import { subprocessOpener } from "./subprocess.ts";
 
-/** It reads by partition through a call that its streams are made of; those want a group. */
+/** The @platformatic/kafka client. Its streams need a group, so `read` uses the low-level fetch. */
 export const platformatic: ClientUnderTest = {
   name: "@platformatic/kafka",
   partitioner: "murmur2",
@@ -28,7 +28,7 @@ export const platformatic: ClientUnderTest = {
   prepare: async () => ({
     version: versionOf("@platformatic/kafka"),
     open,
-    openApart: openerApart("@platformatic/kafka"),
+    openInSubprocess: subprocessOpener("@platformatic/kafka"),
   }),
 };
 
@@ -45,31 +45,32 @@ interface Options {
 
 async function open(bootstrap: string): Promise<Adapter> {
   const options = { clientId: "compat", bootstrapBrokers: bootstrap.split(","), retries: 50 };
-  const admin = new Admin({ ...options, retries: 3 }); // It asks again also where that is in vain.
+  // The library also retries permanent errors, which some checks provoke.
+  const admin = new Admin({ ...options, retries: 3 });
   const consumer = new Consumer({ ...options, groupId: "none" });
   let leave = async (): Promise<void> => undefined;
-  let progress = (): Questions["progress"]["answers"] => ({ partitions: [], values: [] });
+  let progress = (): Operations["progress"]["response"] => ({ partitions: [], values: [] });
   return {
-    join: async (asked) => {
-      ({ leave, progress } = await join(options, asked));
+    join: async (request) => {
+      ({ leave, progress } = await join(options, request));
       return null;
     },
     progress: async () => progress(),
-    produce: (asked) => produce(options, asked),
-    read: (asked) => read(consumer, admin, asked),
-    commit: ({ offset, ...asked }) =>
-      whileReading(options, asked, async (member) => {
-        const place = { topic: asked.topic, partition: 0, leaderEpoch: -1 };
-        await member.commit({ offsets: [{ ...place, offset: BigInt(offset) }] });
+    produce: (request) => produce(options, request),
+    read: (request) => read(consumer, admin, request),
+    commit: ({ offset, ...request }) =>
+      whileReading(options, request, async (member) => {
+        const topicPartition = { topic: request.topic, partition: 0, leaderEpoch: -1 };
+        await member.commit({ offsets: [{ ...topicPartition, offset: BigInt(offset) }] });
         return null;
       }),
-    lag: (asked) =>
-      whileReading(options, asked, async (member) => {
-        const lags = await member.getLag({ topics: [asked.topic] });
-        return Number(lags.get(asked.topic)?.[0]);
+    lag: (request) =>
+      whileReading(options, request, async (member) => {
+        const lags = await member.getLag({ topics: [request.topic] });
+        return Number(lags.get(request.topic)?.[0]);
       }),
-    ...topicsBy(admin),
-    ...settingsBy(admin),
+    ...topicOperations(admin),
+    ...configOperations(admin),
     close: async () => {
       await leave();
       await consumer.close();
@@ -78,12 +79,13 @@ async function open(bootstrap: string): Promise<Adapter> {
   };
 }
 
-async function join(options: Options, asked: Questions["join"]["asks"]) {
-  const { group, topic, protocol, instance } = asked;
+async function join(options: Options, request: Operations["join"]["request"]) {
+  const { group, topic, protocol, instance } = request;
   const timeouts = { sessionTimeout: sessionTimeoutMs, heartbeatInterval: heartbeatIntervalMs };
   const consumer = new Consumer({
      ...options, groupId: group, autocommit: true, maxWaitTime: 500,
-    retries: 5, // Once a second; then it looks for another coordinator, and no sooner.
+    // The library retries once a second, and looks for a new coordinator only after the last retry.
+    retries: 5,
     ...(protocol === "consumer" ? { groupProtocol: "consumer" } : timeouts),
     ...(protocol === "cooperative" ? { protocols: [cooperative] } : {}),
     ...(instance === null ? {} : { groupInstanceId: instance }),
@@ -96,7 +98,7 @@ async function join(options: Options, asked: Questions["join"]["asks"]) {
   stream.on("data", ({ value }) => values.push(String(value)));
   return {
     leave: async () => {
-      // What it read while it was committing is forgotten when it closes.
+      // Closing drops the offsets of records that were consumed during a commit.
       while (stream.offsetsToCommit.size > 0 && !stream.destroyed) await sleep(10);
       await stream.close();
       await consumer.close();
@@ -109,9 +111,10 @@ async function join(options: Options, asked: Questions["join"]["asks"]) {
 }
 
 /**
- * Tells which partitions a consumer has a fetch in flight for. The library delivers the answer to a
- * fetch from before a rebalance even for partitions that were revoked meanwhile (`#pushRecords` in
- * messages-stream.js, 2.12.1). Until that answer is in, the member has not really let go of them.
+ * Returns a function that lists the partitions with a fetch in flight. The library delivers the
+ * response to a fetch from before a rebalance even for partitions that have since been revoked
+ * (`#pushRecords` in messages-stream.js, 2.12.1). The member therefore still holds those partitions
+ * until the response arrives.
  */
 function watchFetches(consumer: Consumer): () => readonly number[] {
   const inFlight = new Set<Fetch>();
@@ -130,10 +133,10 @@ interface Fetch {
   readonly options: FetchOptions<Buffer, Buffer, Buffer, Buffer>;
 }
 
-/** Uses a member that has read a record and commits nothing by itself. */
+/** Calls `use` with a group member that has consumed a record and has automatic commits off. */
 async function whileReading<T>(
   options: Options,
-  { group: groupId, topic }: Questions["lag"]["asks"],
+  { group: groupId, topic }: Operations["lag"]["request"],
   use: (member: Consumer) => Promise<T>,
 ): Promise<T> {
   const member = new Consumer({ ...options, groupId, autocommit: false, maxWaitTime: 500 });
@@ -148,8 +151,8 @@ async function whileReading<T>(
 
 const cooperative = { name: "cooperative-sticky", version: 1 };
 
-async function produce(options: Options, asked: Questions["produce"]["asks"]): Promise<null> {
-  const { topic, records, codec: compression, acks } = asked;
+async function produce(options: Options, request: Operations["produce"]["request"]): Promise<null> {
+  const { topic, records, codec: compression, acks } = request;
   const producer = new Producer<string, string, string, string>({
     ...options,
      serializers: stringSerializers, partitioner: compatibilityPartitioner,
@@ -176,7 +179,7 @@ const messagesPerSend = 100;
 async function read(
   consumer: Consumer,
   admin: Admin,
-  { topic, partition, from, count }: Questions["read"]["asks"],
+  { topic, partition, from, count }: Operations["read"]["request"],
 ): Promise<readonly ReadRecord[]> {
   const metadata = await consumer.metadata({ topics: [topic] });
   const { id: topicId, partitions } = metadata.topics.get(topic) ?? { id: "", partitions: [] };
@@ -186,10 +189,10 @@ async function read(
       : BigInt(await offsetOf(admin, { topic, partition, timestamp: BigInt(from.timeMs) }));
   const found: ReadRecord[] = [];
   while (found.length < count) {
-    const place = { partition, currentLeaderEpoch: -1, lastFetchedEpoch: -1, fetchOffset };
+    const position = { partition, currentLeaderEpoch: -1, lastFetchedEpoch: -1, fetchOffset };
     const { responses } = await consumer.fetch({
       node: partitions[partition]?.leader ?? -1,
-      topics: [{ topicId, partitions: [{ ...place, partitionMaxBytes: 1 << 20 }] }],
+      topics: [{ topicId, partitions: [{ ...position, partitionMaxBytes: 1 << 20 }] }],
     });
     for (const batch of responses[0]?.partitions[0]?.records ?? []) {
       for (const { offsetDelta, key, value, headers } of batch.records) {
@@ -208,23 +211,23 @@ function textOf(bytes: Buffer | null | undefined): string | null {
   return bytes?.toString() ?? null;
 }
 
-interface Moment {
+interface OffsetQuery {
   readonly topic: string;
   readonly partition: number;
   readonly timestamp: bigint;
 }
 
-async function offsetOf(admin: Admin, { topic, partition, timestamp }: Moment): Promise<number> {
+async function offsetOf(admin: Admin, { topic, partition, timestamp }: OffsetQuery): Promise<number> {
   const partitions = [{ partitionIndex: partition, timestamp }];
   const [listed] = await admin.listOffsets({ topics: [{ name: topic, partitions }] });
   return Number(listed?.partitions[0]?.offset);
 }
 
-function topicsBy(admin: Admin): Partial<Adapter> {
+function topicOperations(admin: Admin): Partial<Adapter> {
   return {
-    offsets: async (place) => ({
-      earliest: await offsetOf(admin, { ...place, timestamp: -2n }),
-      latest: await offsetOf(admin, { ...place, timestamp: -1n }),
+    offsets: async (topicPartition) => ({
+      earliest: await offsetOf(admin, { ...topicPartition, timestamp: -2n }),
+      latest: await offsetOf(admin, { ...topicPartition, timestamp: -1n }),
     }),
     createTopic: async ({ topic, partitions, replicationFactor: replicas }) => {
       await admin.createTopics({ topics: [topic], partitions, replicas });
@@ -251,18 +254,18 @@ function topicsBy(admin: Admin): Partial<Adapter> {
   };
 }
 
-const ofTopic = 2 as const;
+const topicResourceType = 2 as const;
 
-function settingsBy(admin: Admin): Partial<Adapter> {
+function configOperations(admin: Admin): Partial<Adapter> {
   return {
     setConfig: async ({ topic, name, value }) => {
       const configs = [{ name, value, configOperation: 0 as const }];
-      const resource = { resourceType: ofTopic, resourceName: topic, configs } as const;
+      const resource = { resourceType: topicResourceType, resourceName: topic, configs } as const;
       await admin.incrementalAlterConfigs({ resources: [resource] });
       return null;
     },
     getConfig: async ({ topic: resourceName, name }) => {
-      const resource = { resourceType: ofTopic, resourceName, configurationKeys: [name] };
+      const resource = { resourceType: topicResourceType, resourceName, configurationKeys: [name] };
       const described = await admin.describeConfigs({ resources: [resource] });
       return described[0]?.configs[0]?.value ?? "";
     },

@@ -1,8 +1,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { ClientUnderTest, Partitioner } from "../adapter.ts";
-import { adaptersFolder, installFolder, run } from "./install.ts";
-import { openPiped } from "./stdio-adapter.ts";
+import { adaptersDirectory, installDirectory, run } from "./install.ts";
+import { openStdioAdapter } from "./stdio-adapter.ts";
 
 interface PythonClient {
   readonly name: string;
@@ -15,7 +15,7 @@ interface PythonClient {
 }
 
 export interface PythonClientUnderTest extends ClientUnderTest {
-  /** Installs the library; resolves to the interpreter that finds it. */
+  /** Installs the library and returns the Python interpreter of its virtual environment. */
   python(): Promise<string>;
 }
 
@@ -27,20 +27,20 @@ function pythonClient(client: PythonClient): PythonClientUnderTest {
     isIdempotent,
     python: () => install(client),
     async prepare() {
-      const command = [await install(client), join(adaptersFolder, adapter)];
-      return { version, open: async (bootstrap) => openPiped(command, bootstrap) };
+      const command = [await install(client), join(adaptersDirectory, adapter)];
+      return { version, open: async (bootstrap) => openStdioAdapter(command, bootstrap) };
     },
   };
 }
 
-/** In an environment of its own, which later runs find again. */
+/** Installs the client in its own virtual environment, which later runs reuse. */
 async function install({ name, version, requirements }: PythonClient): Promise<string> {
-  const folder = installFolder(`${name}-${version}`);
-  const python = join(folder, "bin", "python");
-  if (!existsSync(join(folder, "installed"))) {
-    await run("python3", ["-m", "venv", folder]);
+  const directory = installDirectory(`${name}-${version}`);
+  const python = join(directory, "bin", "python");
+  if (!existsSync(join(directory, "installed"))) {
+    await run("python3", ["-m", "venv", directory]);
     await run(python, ["-m", "pip", "install", "--quiet", ...requirements]);
-    await run("touch", [join(folder, "installed")]);
+    await run("touch", [join(directory, "installed")]);
   }
   return python;
 }
@@ -63,7 +63,10 @@ export const kafkaPython = pythonClient({
   isIdempotent: true,
 });
 
-/** The latest release from 2020 to 2025, and so still common. It needs Python 3.11 or older. */
+/**
+ * This was the latest release from 2020 to 2025, so it is still common. It needs Python 3.11 or
+ * older.
+ */
 export const legacyKafkaPython = pythonClient({
   name: "kafka-python-legacy",
   version: "2.0.2",

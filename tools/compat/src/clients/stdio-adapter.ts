@@ -1,60 +1,69 @@
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
-import { type Adapter, type Questions, UnsupportedError, type Verb } from "../adapter.ts";
+import {
+  type Adapter,
+  NotTestedError,
+  type OperationName,
+  type Operations,
+  UnsupportedError,
+} from "../adapter.ts";
 
-/** What an adapter in another language answers: a line of JSON for each line that it is given. */
+/** An adapter's response to one request. At most one field is set. */
 interface Line {
-  readonly answer?: unknown;
+  readonly result?: unknown;
   readonly error?: string;
-  /** The library cannot do it. */
+  /** The message of an UnsupportedError. */
   readonly unsupported?: string;
+  /** The message of a NotTestedError. */
+  readonly untested?: string;
 }
 
 /**
- * An adapter that is a program. It reads `{ "do": "produce", ... }` from its standard input, a line
- * at a time, and writes `{ "answer": ... }`, `{ "error": "..." }` or `{ "unsupported": "..." }`.
+ * Starts an adapter as a child process. The adapter reads one request per line from stdin, such as
+ * `{ "operation": "produce", ... }`, and writes one `Line` of JSON to stdout for each.
  */
-export function openPiped(command: readonly string[], bootstrap: string): Adapter {
-  const [program = "", ...words] = command;
-  const child = spawn(program, [...words, bootstrap], { stdio: ["pipe", "pipe", "pipe"] });
+export function openStdioAdapter(command: readonly string[], bootstrap: string): Adapter {
+  const [program = "", ...args] = command;
+  const child = spawn(program, [...args, bootstrap], { stdio: ["pipe", "pipe", "pipe"] });
   const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
-  let complaints = "";
+  let stderr = "";
   child.stderr.on("data", (chunk: Buffer) => {
-    complaints = (complaints + chunk.toString()).slice(-complaintsMax);
+    stderr = (stderr + chunk.toString()).slice(-stderrLengthMax);
   });
-  child.on("error", (error) => (complaints += error.message));
-  child.stdin.on("error", () => undefined); // It ended: the missing answer says so.
+  child.on("error", (error) => (stderr += error.message));
+  child.stdin.on("error", () => undefined); // The missing response reports the exit.
 
-  const ask = async <V extends Verb>(verb: V, asked: Questions[V]["asks"]) => {
-    child.stdin.write(`${JSON.stringify({ do: verb, ...asked })}\n`);
+  const invoke = async <V extends OperationName>(operation: V, request: Operations[V]["request"]) => {
+    child.stdin.write(`${JSON.stringify({ operation, ...request })}\n`);
     const { done, value } = await lines.next();
-    if (done === true) throw new Error(`the adapter ended: ${complaints}`);
-    const { answer, error, unsupported } = JSON.parse(value) as Line;
+    if (done === true) throw new Error(`The adapter exited: ${stderr}`);
+    const { result, error, unsupported, untested } = JSON.parse(value) as Line;
     if (unsupported !== undefined) throw new UnsupportedError(unsupported);
+    if (untested !== undefined) throw new NotTestedError(untested);
     if (error !== undefined) throw new Error(error);
-    return answer as Questions[V]["answers"];
+    return result as Operations[V]["response"];
   };
-  const verbs = Object.keys(allVerbs) as Verb[];
+  const operations = Object.keys(allOperations) as OperationName[];
   return {
     ...(Object.fromEntries(
-      verbs.map((verb) => [verb, (asked: never) => ask(verb, asked)]),
+      operations.map((operation) => [operation, (request: never) => invoke(operation, request)]),
     ) as Partial<Adapter>),
     close: () =>
       new Promise((resolve) => {
         if (child.exitCode !== null || child.signalCode !== null) resolve();
         child.once("close", () => resolve());
         child.stdin.end();
-        // A library whose join has failed may go on with its heartbeats for ever.
+        // After a failed join, some libraries keep sending heartbeats and never exit.
         setTimeout(() => child.kill("SIGKILL"), closeMsMax).unref();
       }),
     kill: () => void child.kill("SIGKILL"),
   };
 }
 
-const complaintsMax = 2_000;
+const stderrLengthMax = 2_000;
 const closeMsMax = 60_000;
 
-const allVerbs: Readonly<Record<Verb, true>> = {
+const allOperations: Readonly<Record<OperationName, true>> = {
    produce: true, read: true, offsets: true, createTopic: true, deleteTopic: true,
    addPartitions: true, countPartitions: true, deleteRecords: true, setConfig: true,
    getConfig: true, listBrokers: true, join: true, progress: true, commit: true, lag: true,

@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import type { Adapter } from "../adapter.ts";
-import { openPiped } from "./stdio-adapter.ts";
+import { openStdioAdapter } from "./stdio-adapter.ts";
 
-/** Opens a client from npm in a process of its own. */
-export function openerApart(name: string): (bootstrap: string) => Promise<Adapter> {
-  const command = [process.execPath, join(import.meta.dirname, "answering.ts"), name];
-  return async (bootstrap) => openPiped(command, bootstrap);
+/** Returns a function that opens the named npm client in a child process. */
+export function subprocessOpener(name: string): (bootstrap: string) => Promise<Adapter> {
+  const command = [process.execPath, join(import.meta.dirname, "adapter-process.ts"), name];
+  return async (bootstrap) => openStdioAdapter(command, bootstrap);
 }

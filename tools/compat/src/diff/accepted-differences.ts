@@ -52,7 +52,7 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   },
   {
     request: "Metadata that creates a topic automatically",
-    kafka: "`UNKNOWN_TOPIC_OR_PARTITION` until the client asks again",
+    kafka: "`UNKNOWN_TOPIC_OR_PARTITION` until the client retries",
     sordini: "Waits briefly and returns the new topic",
     reason: "The first record is sent one retry earlier.",
     patterns: ["Metadata v* | create | *.errorCode: UNKNOWN_TOPIC_OR_PARTITION -> NONE"],
@@ -103,7 +103,7 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     request: "ConsumerGroupDescribe after a member has left",
     kafka: "`Assigning`, with the old target assignment, until the next heartbeat",
     sordini: "`Reconciling`, with the new target assignment",
-    reason: "The coordinator computes the assignment at once.",
+    reason: "The coordinator computes the assignment immediately.",
     patterns: [
       "ConsumerGroupDescribe v1 | after b leaves | *.groupState: Assigning -> Reconciling",
       "ConsumerGroupDescribe v1 | after b leaves | *.targetAssignment.*: [0] -> [0,1]",

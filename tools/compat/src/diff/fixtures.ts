@@ -197,7 +197,7 @@ export function commitRequest(member: Member, topic: Topic, committedOffset = 3)
   return { groupId, memberId, generationIdOrMemberEpoch, topics: [{ ...topic, partitions }] };
 }
 
-/** Asks for partition 0 of `topic`, or for all offsets if it is null. Valid in every version. */
+/** Requests partition 0 of `topic`, or for all offsets if it is null. Valid in every version. */
 export function offsetFetchRequest(groupId: string, topic: Topic | null) {
   const topics = topic === null ? null : [{ ...topic, partitionIndexes: [0] }];
   return { groupId, topics, groups: [{ groupId, topics }] };

@@ -1,4 +1,4 @@
-// franz-go as the exam asks for it (src/client-port.ts).
+// The adapter for franz-go. It implements the operations of src/adapter.ts.
 package main
 
 import (
@@ -27,9 +27,9 @@ func open(options ...kgo.Opt) *kgo.Client {
 	return client
 }
 
-func produce(asked compat.Asked) (any, error) {
-	options := []kgo.Opt{kgo.ProducerBatchCompression(codecs[asked.Codec]), kgo.AllowAutoTopicCreation()}
-	switch asked.Acks {
+func produce(request compat.Request) (any, error) {
+	options := []kgo.Opt{kgo.ProducerBatchCompression(codecs[request.Codec]), kgo.AllowAutoTopicCreation()}
+	switch request.Acks {
 	case "all":
 	case 1.0:
 		options = append(options, kgo.RequiredAcks(kgo.LeaderAck()), kgo.DisableIdempotentWrite())
@@ -39,8 +39,8 @@ func produce(asked compat.Asked) (any, error) {
 	client := open(options...)
 	defer client.Close()
 	var records []*kgo.Record
-	for _, each := range asked.Records {
-		record := &kgo.Record{Topic: asked.Topic, Key: bytes(each.Key), Value: bytes(each.Value)}
+	for _, each := range request.Records {
+		record := &kgo.Record{Topic: request.Topic, Key: bytes(each.Key), Value: bytes(each.Value)}
 		for name, value := range each.Headers {
 			record.Headers = append(record.Headers, kgo.RecordHeader{Key: name, Value: []byte(value)})
 		}
@@ -49,17 +49,17 @@ func produce(asked compat.Asked) (any, error) {
 	return nil, client.ProduceSync(context.Background(), records...).FirstErr()
 }
 
-func read(asked compat.Asked) (any, error) {
-	from := kgo.NewOffset().AfterMilli(asked.From.TimeMs)
-	if asked.From.Offset != nil {
-		from = kgo.NewOffset().At(*asked.From.Offset)
+func read(request compat.Request) (any, error) {
+	from := kgo.NewOffset().AfterMilli(request.From.TimeMs)
+	if request.From.Offset != nil {
+		from = kgo.NewOffset().At(*request.From.Offset)
 	}
-	client := open(kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{asked.Topic: {asked.Partition: from}}))
+	client := open(kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{request.Topic: {request.Partition: from}}))
 	defer client.Close()
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
 	defer cancel()
 	found := []compat.Record{}
-	for len(found) < asked.Count {
+	for len(found) < request.Count {
 		fetches := client.PollFetches(ctx)
 		if err := fetches.Err(); err != nil {
 			return nil, err
@@ -72,50 +72,50 @@ func read(asked compat.Asked) (any, error) {
 			found = append(found, compat.Record{Offset: record.Offset, Key: text(record.Key), Value: text(record.Value), Headers: headers})
 		})
 	}
-	return found[:asked.Count], nil
+	return found[:request.Count], nil
 }
 
 var progress compat.Progress
 var leave = func() {}
 
-func join(asked compat.Asked) (any, error) {
+func join(request compat.Request) (any, error) {
 	background := context.Background()
-	if asked.Protocol == "consumer" {
-		// It has this protocol, and no option for it yet.
-		var wanted any = "opt_in_kafka_next_gen_balancer_beta"
-		background = context.WithValue(background, wanted, true)
+	if request.Protocol == "consumer" {
+		// franz-go enables KIP-848 through this context key. It has no option for it yet.
+		var optInKey any = "opt_in_kafka_next_gen_balancer_beta"
+		background = context.WithValue(background, optInKey, true)
 	}
-	var more []kgo.Opt
-	if asked.Protocol == "classic" {
-		more = append(more, kgo.Balancers(kgo.RangeBalancer()))
+	var extra []kgo.Opt
+	if request.Protocol == "classic" {
+		extra = append(extra, kgo.Balancers(kgo.RangeBalancer()))
 	}
-	if asked.Instance != nil {
-		more = append(more, kgo.InstanceID(*asked.Instance))
+	if request.Instance != nil {
+		extra = append(extra, kgo.InstanceID(*request.Instance))
 	}
-	held := map[int32]bool{}
-	show := func() { progress.Assigned(slices.Collect(maps.Keys(held))) }
-	gone := func(_ context.Context, _ *kgo.Client, lost map[string][]int32) {
-		for _, partition := range lost[asked.Topic] {
-			delete(held, partition)
+	assigned := map[int32]bool{}
+	publish := func() { progress.Assigned(slices.Collect(maps.Keys(assigned))) }
+	remove := func(_ context.Context, _ *kgo.Client, lost map[string][]int32) {
+		for _, partition := range lost[request.Topic] {
+			delete(assigned, partition)
 		}
-		show()
+		publish()
 	}
-	client := open(append(more,
+	client := open(append(extra,
 		kgo.WithContext(background),
-		kgo.ConsumerGroup(asked.Group), kgo.ConsumeTopics(asked.Topic),
+		kgo.ConsumerGroup(request.Group), kgo.ConsumeTopics(request.Topic),
 		kgo.ConsumeResetOffset(kgo.NewOffset().AtStart()),
 		kgo.SessionTimeout(compat.SessionTimeout), kgo.HeartbeatInterval(compat.HeartbeatInterval),
 		kgo.OnPartitionsAssigned(func(_ context.Context, _ *kgo.Client, added map[string][]int32) {
-			for _, partition := range added[asked.Topic] {
-				held[partition] = true
+			for _, partition := range added[request.Topic] {
+				assigned[partition] = true
 			}
-			show()
+			publish()
 		}),
 		kgo.OnPartitionsRevoked(func(ctx context.Context, client *kgo.Client, lost map[string][]int32) {
 			_ = client.CommitUncommittedOffsets(ctx)
-			gone(ctx, client, lost)
+			remove(ctx, client, lost)
 		}),
-		kgo.OnPartitionsLost(gone),
+		kgo.OnPartitionsLost(remove),
 	)...)
 	ctx, cancel := context.WithCancel(context.Background())
 	done := make(chan struct{})
@@ -133,14 +133,14 @@ func join(asked compat.Asked) (any, error) {
 	return nil, nil
 }
 
-func commit(asked compat.Asked) (any, error) {
-	client := open(kgo.ConsumerGroup(asked.Group), kgo.ConsumeTopics(asked.Topic), kgo.DisableAutoCommit())
+func commit(request compat.Request) (any, error) {
+	client := open(kgo.ConsumerGroup(request.Group), kgo.ConsumeTopics(request.Topic), kgo.DisableAutoCommit())
 	defer client.Close()
 	ctx := context.Background()
 	if err := client.PollFetches(ctx).Err(); err != nil {
 		return nil, err
 	}
-	return nil, client.CommitRecords(ctx, &kgo.Record{Topic: asked.Topic, Offset: asked.Offset - 1, LeaderEpoch: -1})
+	return nil, client.CommitRecords(ctx, &kgo.Record{Topic: request.Topic, Offset: request.Offset - 1, LeaderEpoch: -1})
 }
 
 func bytes(value *string) []byte {
@@ -162,67 +162,67 @@ func main() {
 	admin := kadm.NewClient(open())
 	defer admin.Close()
 	ctx := context.Background()
-	offsets := func(asked compat.Asked) (any, error) {
-		earliest, err := admin.ListStartOffsets(ctx, asked.Topic)
-		latest, lastErr := admin.ListEndOffsets(ctx, asked.Topic)
-		start, _ := earliest.Lookup(asked.Topic, asked.Partition)
-		end, _ := latest.Lookup(asked.Topic, asked.Partition)
+	offsets := func(request compat.Request) (any, error) {
+		earliest, err := admin.ListStartOffsets(ctx, request.Topic)
+		latest, lastErr := admin.ListEndOffsets(ctx, request.Topic)
+		start, _ := earliest.Lookup(request.Topic, request.Partition)
+		end, _ := latest.Lookup(request.Topic, request.Partition)
 		return compat.Offsets{Earliest: start.Offset, Latest: end.Offset}, errors.Join(err, lastErr, start.Err, end.Err)
 	}
-	compat.AnswerLines(compat.Verbs{
+	compat.Serve(compat.Operations{
 		"produce":  produce,
 		"read":     read,
 		"join":     join,
-		"progress": progress.Answer,
+		"progress": progress.Report,
 		"offsets":  offsets,
 		"commit":   commit,
-		"lag": func(asked compat.Asked) (any, error) {
-			lags, err := admin.Lag(ctx, asked.Group)
-			return lags[asked.Group].Lag.Total(), errors.Join(err, lags.Error())
+		"lag": func(request compat.Request) (any, error) {
+			lags, err := admin.Lag(ctx, request.Group)
+			return lags[request.Group].Lag.Total(), errors.Join(err, lags.Error())
 		},
-		"createTopic": func(asked compat.Asked) (any, error) {
-			_, err := admin.CreateTopic(ctx, asked.Partitions, asked.ReplicationFactor, nil, asked.Topic)
+		"createTopic": func(request compat.Request) (any, error) {
+			_, err := admin.CreateTopic(ctx, request.Partitions, request.ReplicationFactor, nil, request.Topic)
 			return nil, err
 		},
-		"deleteTopic": func(asked compat.Asked) (any, error) {
-			_, err := admin.DeleteTopic(ctx, asked.Topic)
+		"deleteTopic": func(request compat.Request) (any, error) {
+			_, err := admin.DeleteTopic(ctx, request.Topic)
 			return nil, err
 		},
-		"addPartitions": func(asked compat.Asked) (any, error) {
-			updated, err := admin.UpdatePartitions(ctx, int(asked.Partitions), asked.Topic)
+		"addPartitions": func(request compat.Request) (any, error) {
+			updated, err := admin.UpdatePartitions(ctx, int(request.Partitions), request.Topic)
 			return nil, errors.Join(err, updated.Error())
 		},
-		"countPartitions": func(asked compat.Asked) (any, error) {
-			topics, err := admin.ListTopics(ctx, asked.Topic)
-			return len(topics[asked.Topic].Partitions), err
+		"countPartitions": func(request compat.Request) (any, error) {
+			topics, err := admin.ListTopics(ctx, request.Topic)
+			return len(topics[request.Topic].Partitions), err
 		},
-		"deleteRecords": func(asked compat.Asked) (any, error) {
+		"deleteRecords": func(request compat.Request) (any, error) {
 			var below kadm.Offsets
-			below.AddOffset(asked.Topic, asked.Partition, asked.Offset, -1)
+			below.AddOffset(request.Topic, request.Partition, request.Offset, -1)
 			deleted, err := admin.DeleteRecords(ctx, below)
 			return nil, errors.Join(err, deleted.Error())
 		},
-		"setConfig": func(asked compat.Asked) (any, error) {
-			change := kadm.AlterConfig{Op: kadm.SetConfig, Name: asked.Name, Value: &asked.Value}
-			altered, err := admin.AlterTopicConfigs(ctx, []kadm.AlterConfig{change}, asked.Topic)
+		"setConfig": func(request compat.Request) (any, error) {
+			change := kadm.AlterConfig{Op: kadm.SetConfig, Name: request.Name, Value: &request.Value}
+			altered, err := admin.AlterTopicConfigs(ctx, []kadm.AlterConfig{change}, request.Topic)
 			if err != nil {
 				return nil, err
 			}
 			return nil, altered[0].Err
 		},
-		"getConfig": func(asked compat.Asked) (any, error) {
-			described, err := admin.DescribeTopicConfigs(ctx, asked.Topic)
+		"getConfig": func(request compat.Request) (any, error) {
+			described, err := admin.DescribeTopicConfigs(ctx, request.Topic)
 			if err != nil {
 				return nil, err
 			}
 			for _, config := range described[0].Configs {
-				if config.Key == asked.Name {
+				if config.Key == request.Name {
 					return config.MaybeValue(), described[0].Err
 				}
 			}
 			return nil, described[0].Err
 		},
-		"listBrokers": func(compat.Asked) (any, error) {
+		"listBrokers": func(compat.Request) (any, error) {
 			brokers, err := admin.ListBrokers(ctx)
 			return brokers.NodeIDs(), err
 		},

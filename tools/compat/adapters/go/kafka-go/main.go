@@ -1,4 +1,4 @@
-// The adapter for segmentio/kafka-go. It implements the operations of src/client-port.ts.
+// The adapter for segmentio/kafka-go. It implements the operations of src/adapter.ts.
 package main
 
 import (
@@ -25,7 +25,7 @@ var (
 	acks = map[any]kafka.RequiredAcks{0.0: kafka.RequireNone, 1.0: kafka.RequireOne, "all": kafka.RequireAll}
 )
 
-func produce(request compat.Asked) (any, error) {
+func produce(request compat.Request) (any, error) {
 	writer := &kafka.Writer{
 		Addr:                   client.Addr,
 		Topic:                  request.Topic,
@@ -46,7 +46,7 @@ func produce(request compat.Asked) (any, error) {
 	return nil, errors.Join(writer.WriteMessages(ctx, messages...), writer.Close())
 }
 
-func read(request compat.Asked) (any, error) {
+func read(request compat.Request) (any, error) {
 	reader := kafka.NewReader(kafka.ReaderConfig{
 		Brokers:   compat.Bootstrap(),
 		Topic:     request.Topic,
@@ -84,7 +84,7 @@ func seek(ctx context.Context, reader *kafka.Reader, start compat.Start) error {
 }
 
 // groupReader returns a group member with a unique client id, by which its assignment can be found.
-func groupReader(request compat.Asked) *kafka.Reader {
+func groupReader(request compat.Request) *kafka.Reader {
 	return kafka.NewReader(kafka.ReaderConfig{
 		Brokers:           compat.Bootstrap(),
 		Dialer:            &kafka.Dialer{ClientID: strconv.Itoa(rand.Int()), Timeout: timeout},
@@ -104,9 +104,14 @@ var (
 	leave    = func() {}
 )
 
-func join(request compat.Asked) (any, error) {
-	if request.Protocol != "classic" || request.Instance != nil {
-		return nil, compat.ErrUnsupported
+func join(request compat.Request) (any, error) {
+	switch {
+	case request.Protocol == "cooperative":
+		return nil, compat.Unsupported("cooperative rebalancing")
+	case request.Protocol == "consumer":
+		return nil, compat.Unsupported("the KIP-848 protocol")
+	case request.Instance != nil:
+		return nil, compat.Unsupported("static membership in its Reader")
 	}
 	member = groupReader(request)
 	ctx, cancel := context.WithCancel(ctx)
@@ -129,7 +134,7 @@ func join(request compat.Asked) (any, error) {
 }
 
 // reportProgress takes the assignment from the coordinator, because a Reader does not expose it.
-func reportProgress(request compat.Asked) (any, error) {
+func reportProgress(request compat.Request) (any, error) {
 	config := member.Config()
 	response, err := client.DescribeGroups(ctx, &kafka.DescribeGroupsRequest{GroupIDs: []string{config.GroupID}})
 	var partitions []int32
@@ -147,10 +152,10 @@ func reportProgress(request compat.Asked) (any, error) {
 		}
 	}
 	progress.Assigned(partitions)
-	return progress.Answer(request)
+	return progress.Report(request)
 }
 
-func commit(request compat.Asked) (any, error) {
+func commit(request compat.Request) (any, error) {
 	reader := groupReader(request)
 	message, err := reader.FetchMessage(ctx)
 	if err != nil {
@@ -160,7 +165,7 @@ func commit(request compat.Asked) (any, error) {
 	return nil, errors.Join(reader.CommitMessages(ctx, message), reader.Close())
 }
 
-func lag(request compat.Asked) (any, error) {
+func lag(request compat.Request) (any, error) {
 	response, err := client.OffsetFetch(ctx, &kafka.OffsetFetchRequest{
 		GroupID: request.Group, Topics: map[string][]int{request.Topic: {0}},
 	})
@@ -185,7 +190,7 @@ func listOffsets(topic string, partition int) (compat.Offsets, error) {
 	return compat.Offsets{Earliest: listed.FirstOffset, Latest: listed.LastOffset}, listed.Error
 }
 
-func createTopic(request compat.Asked) (any, error) {
+func createTopic(request compat.Request) (any, error) {
 	response, err := client.CreateTopics(ctx, &kafka.CreateTopicsRequest{Topics: []kafka.TopicConfig{{
 		Topic: request.Topic, NumPartitions: int(request.Partitions), ReplicationFactor: int(request.ReplicationFactor),
 	}}})
@@ -195,7 +200,7 @@ func createTopic(request compat.Asked) (any, error) {
 	return nil, response.Errors[request.Topic]
 }
 
-func deleteTopic(request compat.Asked) (any, error) {
+func deleteTopic(request compat.Request) (any, error) {
 	response, err := client.DeleteTopics(ctx, &kafka.DeleteTopicsRequest{Topics: []string{request.Topic}})
 	if err != nil {
 		return nil, err
@@ -203,7 +208,7 @@ func deleteTopic(request compat.Asked) (any, error) {
 	return nil, response.Errors[request.Topic]
 }
 
-func addPartitions(request compat.Asked) (any, error) {
+func addPartitions(request compat.Request) (any, error) {
 	response, err := client.CreatePartitions(ctx, &kafka.CreatePartitionsRequest{
 		Topics: []kafka.TopicPartitionsConfig{{Name: request.Topic, Count: request.Partitions}},
 	})
@@ -213,7 +218,7 @@ func addPartitions(request compat.Asked) (any, error) {
 	return nil, response.Errors[request.Topic]
 }
 
-func countPartitions(request compat.Asked) (any, error) {
+func countPartitions(request compat.Request) (any, error) {
 	response, err := client.Metadata(ctx, &kafka.MetadataRequest{Topics: []string{request.Topic}})
 	if err != nil {
 		return nil, err
@@ -221,7 +226,7 @@ func countPartitions(request compat.Asked) (any, error) {
 	return len(response.Topics[0].Partitions), response.Topics[0].Error
 }
 
-func setConfig(request compat.Asked) (any, error) {
+func setConfig(request compat.Request) (any, error) {
 	response, err := client.IncrementalAlterConfigs(ctx, &kafka.IncrementalAlterConfigsRequest{
 		Resources: []kafka.IncrementalAlterConfigsRequestResource{{
 			ResourceType: kafka.ResourceTypeTopic,
@@ -235,7 +240,7 @@ func setConfig(request compat.Asked) (any, error) {
 	return nil, response.Resources[0].Error
 }
 
-func getConfig(request compat.Asked) (any, error) {
+func getConfig(request compat.Request) (any, error) {
 	response, err := client.DescribeConfigs(ctx, &kafka.DescribeConfigsRequest{
 		Resources: []kafka.DescribeConfigRequestResource{{
 			ResourceType: kafka.ResourceTypeTopic, ResourceName: request.Topic, ConfigNames: []string{request.Name},
@@ -250,7 +255,7 @@ func getConfig(request compat.Asked) (any, error) {
 	return response.Resources[0].ConfigEntries[0].ConfigValue, nil
 }
 
-func listBrokers(compat.Asked) (any, error) {
+func listBrokers(compat.Request) (any, error) {
 	response, err := client.Metadata(ctx, &kafka.MetadataRequest{})
 	if err != nil {
 		return nil, err
@@ -278,7 +283,7 @@ func textOf(bytes []byte) *string {
 }
 
 func main() {
-	compat.AnswerLines(compat.Verbs{
+	compat.Serve(compat.Operations{
 		"produce":         produce,
 		"read":            read,
 		"join":            join,
@@ -292,7 +297,10 @@ func main() {
 		"setConfig":       setConfig,
 		"getConfig":       getConfig,
 		"listBrokers":     listBrokers,
-		"offsets": func(request compat.Asked) (any, error) {
+		"deleteRecords": func(compat.Request) (any, error) {
+			return nil, compat.Unsupported("DeleteRecords")
+		},
+		"offsets": func(request compat.Request) (any, error) {
 			return listOffsets(request.Topic, int(request.Partition))
 		},
 	})

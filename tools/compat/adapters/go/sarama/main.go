@@ -1,4 +1,4 @@
-// sarama as the exam asks for it (src/client-port.ts).
+// The adapter for sarama. It implements the operations of src/adapter.ts.
 package main
 
 import (
@@ -25,10 +25,10 @@ func config() *sarama.Config {
 	return config
 }
 
-func produce(asked compat.Asked) (any, error) {
+func produce(request compat.Request) (any, error) {
 	config := config()
-	config.Producer.Compression = codecs[asked.Codec]
-	switch asked.Acks {
+	config.Producer.Compression = codecs[request.Codec]
+	switch request.Acks {
 	case "all":
 		config.Producer.RequiredAcks = sarama.WaitForAll
 		config.Producer.Idempotent = true
@@ -43,8 +43,8 @@ func produce(asked compat.Asked) (any, error) {
 		return nil, err
 	}
 	var messages []*sarama.ProducerMessage
-	for _, each := range asked.Records {
-		message := &sarama.ProducerMessage{Topic: asked.Topic}
+	for _, each := range request.Records {
+		message := &sarama.ProducerMessage{Topic: request.Topic}
 		if each.Key != nil {
 			message.Key = sarama.StringEncoder(*each.Key)
 		}
@@ -59,29 +59,29 @@ func produce(asked compat.Asked) (any, error) {
 	return nil, errors.Join(producer.SendMessages(messages), producer.Close())
 }
 
-func read(asked compat.Asked) (any, error) {
+func read(request compat.Request) (any, error) {
 	client, err := sarama.NewClient(compat.Bootstrap(), config())
 	if err != nil {
 		return nil, err
 	}
 	defer client.Close()
 	var from int64
-	if asked.From.Offset != nil {
-		from = *asked.From.Offset
-	} else if from, err = client.GetOffset(asked.Topic, asked.Partition, asked.From.TimeMs); err != nil {
+	if request.From.Offset != nil {
+		from = *request.From.Offset
+	} else if from, err = client.GetOffset(request.Topic, request.Partition, request.From.TimeMs); err != nil {
 		return nil, err
 	}
 	consumer, err := sarama.NewConsumerFromClient(client)
 	if err != nil {
 		return nil, err
 	}
-	partition, err := consumer.ConsumePartition(asked.Topic, asked.Partition, from)
+	partition, err := consumer.ConsumePartition(request.Topic, request.Partition, from)
 	if err != nil {
 		return nil, err
 	}
 	defer partition.Close()
 	found := []compat.Record{}
-	for len(found) < asked.Count {
+	for len(found) < request.Count {
 		select {
 		case message := <-partition.Messages():
 			headers := map[string]string{}
@@ -90,7 +90,7 @@ func read(asked compat.Asked) (any, error) {
 			}
 			found = append(found, compat.Record{Offset: message.Offset, Key: text(message.Key), Value: text(message.Value), Headers: headers})
 		case <-time.After(30 * time.Second):
-			return nil, fmt.Errorf("only %d records came", len(found))
+			return nil, fmt.Errorf("received only %d records", len(found))
 		}
 	}
 	return found, nil
@@ -99,7 +99,7 @@ func read(asked compat.Asked) (any, error) {
 var progress compat.Progress
 var leave = func() {}
 
-// member hears of each generation of its group.
+// member is the sarama.ConsumerGroupHandler that reports assignments and consumed values.
 type member struct{ topic string }
 
 func (member member) Setup(session sarama.ConsumerGroupSession) error {
@@ -120,18 +120,21 @@ func (member member) ConsumeClaim(session sarama.ConsumerGroupSession, claim sar
 	return nil
 }
 
-func join(asked compat.Asked) (any, error) {
-	if asked.Protocol != "classic" {
-		return nil, compat.ErrUnsupported
+func join(request compat.Request) (any, error) {
+	switch request.Protocol {
+	case "cooperative":
+		return nil, compat.NotTested("The client has a cooperative assignor, but the test does not use it.")
+	case "consumer":
+		return nil, compat.Unsupported("the KIP-848 protocol")
 	}
 	config := config()
 	config.Consumer.Offsets.Initial = sarama.OffsetOldest
 	config.Consumer.Group.Session.Timeout = compat.SessionTimeout
 	config.Consumer.Group.Heartbeat.Interval = compat.HeartbeatInterval
-	if asked.Instance != nil {
-		config.Consumer.Group.InstanceId = *asked.Instance
+	if request.Instance != nil {
+		config.Consumer.Group.InstanceId = *request.Instance
 	}
-	group, err := sarama.NewConsumerGroup(compat.Bootstrap(), asked.Group, config)
+	group, err := sarama.NewConsumerGroup(compat.Bootstrap(), request.Group, config)
 	if err != nil {
 		return nil, err
 	}
@@ -140,8 +143,8 @@ func join(asked compat.Asked) (any, error) {
 	go func() {
 		defer close(done)
 		for ctx.Err() == nil {
-			if group.Consume(ctx, []string{asked.Topic}, member{asked.Topic}) != nil {
-				time.Sleep(100 * time.Millisecond) // it asks again
+			if group.Consume(ctx, []string{request.Topic}, member{request.Topic}) != nil {
+				time.Sleep(100 * time.Millisecond) // Back off before joining again.
 			}
 		}
 	}()
@@ -166,15 +169,15 @@ func (committer committer) ConsumeClaim(session sarama.ConsumerGroupSession, cla
 	return nil
 }
 
-func commit(asked compat.Asked) (any, error) {
+func commit(request compat.Request) (any, error) {
 	config := config()
 	config.Consumer.Offsets.Initial = sarama.OffsetOldest
 	config.Consumer.Offsets.AutoCommit.Enable = false
-	group, err := sarama.NewConsumerGroup(compat.Bootstrap(), asked.Group, config)
+	group, err := sarama.NewConsumerGroup(compat.Bootstrap(), request.Group, config)
 	if err != nil {
 		return nil, err
 	}
-	err = group.Consume(context.Background(), []string{asked.Topic}, committer{member{asked.Topic}, asked.Offset})
+	err = group.Consume(context.Background(), []string{request.Topic}, committer{member{request.Topic}, request.Offset})
 	return nil, errors.Join(err, group.Close())
 }
 
@@ -195,58 +198,58 @@ func main() {
 	if err != nil {
 		panic(err)
 	}
-	compat.AnswerLines(compat.Verbs{
+	compat.Serve(compat.Operations{
 		"produce":  produce,
 		"read":     read,
 		"join":     join,
-		"progress": progress.Answer,
+		"progress": progress.Report,
 		"commit":   commit,
-		"lag": func(asked compat.Asked) (any, error) {
-			committed, err := admin.ListConsumerGroupOffsets(asked.Group, map[string][]int32{asked.Topic: {0}})
+		"lag": func(request compat.Request) (any, error) {
+			committed, err := admin.ListConsumerGroupOffsets(request.Group, map[string][]int32{request.Topic: {0}})
 			if err != nil {
 				return nil, err
 			}
-			end, err := client.GetOffset(asked.Topic, 0, sarama.OffsetNewest)
-			return end - committed.GetBlock(asked.Topic, 0).Offset, err
+			end, err := client.GetOffset(request.Topic, 0, sarama.OffsetNewest)
+			return end - committed.GetBlock(request.Topic, 0).Offset, err
 		},
-		"offsets": func(asked compat.Asked) (any, error) {
-			earliest, err := client.GetOffset(asked.Topic, asked.Partition, sarama.OffsetOldest)
-			latest, lastErr := client.GetOffset(asked.Topic, asked.Partition, sarama.OffsetNewest)
+		"offsets": func(request compat.Request) (any, error) {
+			earliest, err := client.GetOffset(request.Topic, request.Partition, sarama.OffsetOldest)
+			latest, lastErr := client.GetOffset(request.Topic, request.Partition, sarama.OffsetNewest)
 			return compat.Offsets{Earliest: earliest, Latest: latest}, errors.Join(err, lastErr)
 		},
-		"createTopic": func(asked compat.Asked) (any, error) {
-			detail := &sarama.TopicDetail{NumPartitions: asked.Partitions, ReplicationFactor: asked.ReplicationFactor}
-			return nil, admin.CreateTopic(asked.Topic, detail, false)
+		"createTopic": func(request compat.Request) (any, error) {
+			detail := &sarama.TopicDetail{NumPartitions: request.Partitions, ReplicationFactor: request.ReplicationFactor}
+			return nil, admin.CreateTopic(request.Topic, detail, false)
 		},
-		"deleteTopic": func(asked compat.Asked) (any, error) { return nil, admin.DeleteTopic(asked.Topic) },
-		"addPartitions": func(asked compat.Asked) (any, error) {
-			return nil, admin.CreatePartitions(asked.Topic, asked.Partitions, nil, false)
+		"deleteTopic": func(request compat.Request) (any, error) { return nil, admin.DeleteTopic(request.Topic) },
+		"addPartitions": func(request compat.Request) (any, error) {
+			return nil, admin.CreatePartitions(request.Topic, request.Partitions, nil, false)
 		},
-		"countPartitions": func(asked compat.Asked) (any, error) {
-			topics, err := admin.DescribeTopics([]string{asked.Topic})
+		"countPartitions": func(request compat.Request) (any, error) {
+			topics, err := admin.DescribeTopics([]string{request.Topic})
 			if err != nil {
 				return nil, err
 			}
 			return len(topics[0].Partitions), nil
 		},
-		"deleteRecords": func(asked compat.Asked) (any, error) {
-			return nil, admin.DeleteRecords(asked.Topic, map[int32]int64{asked.Partition: asked.Offset})
+		"deleteRecords": func(request compat.Request) (any, error) {
+			return nil, admin.DeleteRecords(request.Topic, map[int32]int64{request.Partition: request.Offset})
 		},
-		"setConfig": func(asked compat.Asked) (any, error) {
+		"setConfig": func(request compat.Request) (any, error) {
 			changes := map[string]sarama.IncrementalAlterConfigsEntry{
-				asked.Name: {Operation: sarama.IncrementalAlterConfigsOperationSet, Value: &asked.Value},
+				request.Name: {Operation: sarama.IncrementalAlterConfigsOperationSet, Value: &request.Value},
 			}
-			return nil, admin.IncrementalAlterConfig(sarama.TopicResource, asked.Topic, changes, false)
+			return nil, admin.IncrementalAlterConfig(sarama.TopicResource, request.Topic, changes, false)
 		},
-		"getConfig": func(asked compat.Asked) (any, error) {
-			resource := sarama.ConfigResource{Type: sarama.TopicResource, Name: asked.Topic, ConfigNames: []string{asked.Name}}
+		"getConfig": func(request compat.Request) (any, error) {
+			resource := sarama.ConfigResource{Type: sarama.TopicResource, Name: request.Topic, ConfigNames: []string{request.Name}}
 			entries, err := admin.DescribeConfig(resource)
 			if err != nil || len(entries) == 0 {
 				return nil, err
 			}
 			return entries[0].Value, nil
 		},
-		"listBrokers": func(compat.Asked) (any, error) {
+		"listBrokers": func(compat.Request) (any, error) {
 			brokers, _, err := admin.DescribeCluster()
 			var ids []int32
 			for _, broker := range brokers {

@@ -1,0 +1,110 @@
+import { checks, type Result } from "../checks/run-checks.ts";
+import type { ClientReport } from "../results.ts";
+import { apiTable } from "./api-table.ts";
+import { featureTable } from "./features.ts";
+import { table } from "./markdown.ts";
+
+/** The clients of each table. More than four columns of results would not fit on the page. */
+export const clientTables: Readonly<Record<string, readonly string[]>> = {
+  "Java and Go": ["kafka-clients", "franz-go", "sarama", "kafka-go"],
+  Python: ["confluent-kafka", "kafka-python", "kafka-python-legacy", "aiokafka"],
+  "Node.js and kcat": ["kafkajs", "@platformatic/kafka", "kcat"],
+};
+
+const marks: Readonly<Record<Result["outcome"], string>> = {
+  passed: "yes",
+  failed: "**no**",
+  unsupported: "n/a",
+  untested: "not tested",
+};
+
+/** Returns the text of docs/compatibility.md for the given results. It runs no client. */
+export function compatibilityPage(reports: readonly ClientReport[]): string {
+  const reportOf = (name: string): ClientReport => {
+    return reports.find((each) => each.name === name) ?? { name, version: "", results: [] };
+  };
+  const clientSections = Object.entries(clientTables).map(([title, names]) => {
+    return clientSection(title, names.map(reportOf));
+  });
+  const tools = reportOf("kafka-tools");
+  return `# Compatibility
+
+This page lists the Kafka [features](#features), [clients](#clients), [tools](#kafkas-shell-tools) and
+[API versions](#api-keys-and-versions) that work with Sordini. [Protocol differences](./migrate/protocol-differences.md)
+lists the responses that differ from Kafka's.
+
+<!-- Generated from tools/compat/results.json and tools/compat/src/page by \`npm run gen\`; do not edit. -->
+
+## Features
+
+${featureTable()}
+
+Kafka Connect, Kafka Streams and MirrorMaker have not been tested.
+
+## Clients
+
+\`npm run compat\` runs each client, unmodified, against a cluster of three brokers. The first address in the
+bootstrap list is unreachable on purpose.
+
+| Result | Meaning |
+| --- | --- |
+| ${marks.passed} | The test ran and passed. |
+| ${marks.failed} | The test ran and failed. |
+| ${marks.unsupported} | The client does not have this feature, with any broker. |
+| ${marks.untested} | Sordini has this feature, but our test has not exercised it with this client. |
+
+${clientSections.join("\n\n")}
+
+### Python tutorials
+
+These are short beginner's programs with default settings and no error handling.
+
+${programTable("Program", reportOf("tutorials").results)}
+
+## Kafka's shell tools
+
+These commands use the tools of Apache Kafka ${tools.version}. The test checks the output of each, including the errors
+that are expected for a group with active members.
+
+${programTable("Command", tools.results.map(asCode))}
+
+## API keys and versions
+
+The table lists every API that Kafka's clients and admin tools use. It omits the APIs that only brokers and controllers
+call, because Sordini's nodes use gRPC among themselves. Like Kafka, Sordini advertises Produce from version 0 for the
+sake of older librdkafka releases, but accepts it only from version 3.
+
+${apiTable()}
+`;
+}
+
+function clientSection(title: string, reports: readonly ClientReport[]): string {
+  const titles = ["Feature", ...reports.map(({ name, version }) => `${name} ${version}`)];
+  const rows = checks.map(({ name }) => {
+    const results = reports.map((report) => report.results.find(({ check }) => check === name));
+    return [name, ...results.map((result) => marks[result?.outcome ?? "untested"])];
+  });
+  return `### ${title}\n\n${table(titles, rows)}\n\n${reports.flatMap(notesOf).join("\n")}`.trim();
+}
+
+/** Returns the list items that explain a client's results other than "yes". */
+function notesOf({ name, results }: ClientReport): string[] {
+  const unsupported = results.filter(({ outcome }) => outcome === "unsupported");
+  const features = new Set(unsupported.map(({ reason }) => String(reason)));
+  const list = new Intl.ListFormat("en-GB").format(features);
+  const notes = features.size === 0 ? [] : [`- ${name} lacks ${list}.`];
+  for (const { check, outcome, reason } of results) {
+    if (outcome === "untested") notes.push(`- ${name}, "${check}": ${reason}`);
+    if (outcome === "failed") notes.push(`- ${name} fails "${check}": ${reason}`);
+  }
+  return notes;
+}
+
+function programTable(title: string, results: readonly Result[]): string {
+  const rows = results.map(({ check, outcome }) => [check, marks[outcome]]);
+  return table([title, "Works"], rows);
+}
+
+function asCode(result: Result): Result {
+  return { ...result, check: `\`${result.check}\`` };
+}

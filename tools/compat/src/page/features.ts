@@ -1,0 +1,40 @@
+import { table } from "./markdown.ts";
+
+const supported: Readonly<Record<string, string>> = {
+  "Produce and fetch": "With `acks` 0, 1 and `all`, and with incremental fetch sessions",
+  Compression: "gzip, Snappy, LZ4 and zstd",
+  "Idempotent producers": "",
+  "Consumer groups, classic protocol": "With static membership and cooperative rebalancing",
+  "Consumer groups, KIP-848 protocol": "With online upgrades of classic groups",
+  "Retention and log compaction": "",
+  "Topic, config and group administration": "",
+  "Preferred leader election": "",
+  "Adding and removing controllers (KIP-853)": "",
+};
+
+const missing: Readonly<Record<string, string>> = {
+  "Transactions and exactly-once processing": "A producer with a `transactional.id` fails",
+  TLS: "Use a private network",
+  "SASL authentication": "",
+  "Delegation tokens": "",
+  ACLs: "",
+  "Client quotas": "",
+  "Partition reassignment": "A topic's replicas and replication factor cannot be changed",
+  "Share groups (KIP-932)": "",
+  "Streams groups (KIP-1071)": "",
+  "Eligible leader replicas (KIP-966)": "",
+  "Tiered storage": "",
+  "Multiple log directories": "Each node has one data directory",
+  "JMX metrics and client telemetry (KIP-714)": "",
+};
+
+/** Returns the table of Kafka features that Sordini has or lacks. It is maintained by hand. */
+export function featureTable(): string {
+  return table(
+    ["Feature", "Supported", "Notes"],
+    [
+      ...Object.entries(supported).map(([feature, note]) => [feature, "yes", note]),
+      ...Object.entries(missing).map(([feature, note]) => [feature, "**no**", note]),
+    ],
+  );
+}
