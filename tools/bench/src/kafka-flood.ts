@@ -21,7 +21,11 @@ interface PartitionLeader {
  * encoded separately. There is no idempotence and there are no retries. `latency` receives the time
  * of each request, because records do not wait in a buffer here.
  */
-export async function floodWithKafkaProtocol(client: Client, acks: -1 | 1, flood: Flood): Promise<void> {
+export async function floodWithKafkaProtocol(
+  client: Client,
+  acks: -1 | 1,
+  flood: Flood,
+): Promise<void> {
   const { topic: name, recordBytes, count, latency } = flood;
   using connections = new DisposableStack();
   const leaders = await connectToLeaders(client, name, connections);
@@ -37,7 +41,9 @@ export async function floodWithKafkaProtocol(client: Client, acks: -1 | 1, flood
       latency?.record(performance.now() - sentMs);
     }
   };
-  const lanes = leaders.flatMap((leader) => Array<PartitionLeader>(requestsInFlightMax).fill(leader));
+  const lanes = leaders.flatMap((leader) =>
+    Array<PartitionLeader>(requestsInFlightMax).fill(leader),
+  );
   await Promise.all(lanes.map(sendBatches));
 }
 

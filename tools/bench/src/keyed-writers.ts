@@ -57,7 +57,9 @@ export class ConcurrentWriter {
   }
 
   /** Keeps writing while `work` runs. Returns its result and the p99 latency of the writes. */
-  async writeDuring<T>(work: () => Promise<T>): Promise<{ readonly result: T; readonly p99Ms: number }> {
+  async writeDuring<T>(
+    work: () => Promise<T>,
+  ): Promise<{ readonly result: T; readonly p99Ms: number }> {
     const latency = new Latency();
     const working = new AbortController();
     const writing = (async () => {

@@ -12,7 +12,7 @@ export interface BenchOptions {
 
 export const quickScale = 1 / 3;
 
-export const help = `Benchmarks a cluster on this machine, with three servers and one client process.
+export const help = `Benchmarks a local cluster of three servers with one client process.
 
 Usage: npm run bench [-- options]
 

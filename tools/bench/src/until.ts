@@ -4,7 +4,10 @@ const pollMs = 10;
 const waitMsMax = 600_000;
 
 /** Polls until `condition` is true. Throws after ten minutes. */
-export async function until(description: string, condition: () => boolean | Promise<boolean>): Promise<void> {
+export async function until(
+  description: string,
+  condition: () => boolean | Promise<boolean>,
+): Promise<void> {
   const deadlineMs = performance.now() + waitMsMax;
   while (!(await condition())) {
     if (performance.now() > deadlineMs) throw new Error(`Timed out waiting until ${description}`);

@@ -26,13 +26,21 @@ test("a small run prints a JSON line per benchmark and then a summary object", a
   expect(lines.at(-1)).toEqual({
     rows,
     calibration: expect.objectContaining({
-       loopbackMbPerS: metric, diskMbPerS: metric, crc32cGbPerS: metric,
-       memcpyGbPerS: metric, node: process.version, cpus: metric,
+      loopbackMbPerS: metric,
+      diskMbPerS: metric,
+      crc32cGbPerS: metric,
+      memcpyGbPerS: metric,
+      node: process.version,
+      cpus: metric,
     }),
   });
   expect(rows).toEqual([
     expect.objectContaining({
-       name: names[0], mbPerS: metric, recordsPerS: metric, p50Ms: metric, p99Ms: metric,
+      name: names[0],
+      mbPerS: metric,
+      recordsPerS: metric,
+      p50Ms: metric,
+      p99Ms: metric,
       clientCpuSPerGb: metric,
     }),
     expect.objectContaining({ name: names[1], mbPerS: metric, p50Ms: metric }),

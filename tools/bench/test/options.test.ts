@@ -3,14 +3,22 @@ import { chooseByName, parseBenchOptions, UsageError } from "../src/options.ts";
 
 test("options have defaults", () => {
   expect(parseBenchOptions([])).toEqual({
-     only: [], scale: 1, json: false, list: false, help: false,
+    only: [],
+    scale: 1,
+    json: false,
+    list: false,
+    help: false,
   });
 });
 
 test("every option is parsed", () => {
   const args = ["--only", "a b", "--only", "c", "--scale", "0.5", "--json", "--list", "-h"];
   expect(parseBenchOptions(args)).toEqual({
-     only: ["a b", "c"], scale: 0.5, json: true, list: true, help: true,
+    only: ["a b", "c"],
+    scale: 0.5,
+    json: true,
+    list: true,
+    help: true,
   });
 });
 

@@ -8,12 +8,15 @@ const hasProc = existsSync("/proc/self/stat");
 /** This is above the largest pid of any kernel. */
 const unusedPid = 2 ** 30;
 
-test.runIf(hasProc)("/proc shows this process's CPU time and about the RSS that Node reports", () => {
-  expect(cpuSecondsOf(process.pid)).toBeGreaterThan(0);
-  const rssMb = process.memoryUsage.rss() / 1e6;
-  expect(rssMbOf(process.pid)).toBeGreaterThan(rssMb * 0.8);
-  expect(rssMbOf(process.pid)).toBeLessThan(rssMb * 1.25);
-});
+test.runIf(hasProc)(
+  "/proc shows this process's CPU time and about the RSS that Node reports",
+  () => {
+    expect(cpuSecondsOf(process.pid)).toBeGreaterThan(0);
+    const rssMb = process.memoryUsage.rss() / 1e6;
+    expect(rssMbOf(process.pid)).toBeGreaterThan(rssMb * 0.8);
+    expect(rssMbOf(process.pid)).toBeLessThan(rssMb * 1.25);
+  },
+);
 
 test("the metrics of a nonexistent process are null", () => {
   expect(cpuSecondsOf(unusedPid)).toBeNull();

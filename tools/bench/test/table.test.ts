@@ -6,7 +6,14 @@ const rss: Row = { ...noMetrics, name: "rss", rssMb: 75.5, loadAverage: 0, backg
 
 test("names are aligned left, numbers right, and missing metrics are dashes", () => {
   const table = tableOf([
-    { ...noMetrics, name: "produce", mbPerS: 1234, p50Ms: 0.5, loadAverage: 0, backgroundCores: 0.5 },
+    {
+      ...noMetrics,
+      name: "produce",
+      mbPerS: 1234,
+      p50Ms: 0.5,
+      loadAverage: 0,
+      backgroundCores: 0.5,
+    },
     rss,
   ]);
   expect(`\n${table}\n`).toBe(`
@@ -26,7 +33,9 @@ test("a target is met only if the measurement is below its limit", () => {
   const lines = targetsOf([{ ...rss, targets }]).split("\n");
   expect(lines.map((line) => line.split(/ {2,}/).at(-1)?.trim())).toEqual([
     "",
-    "met", "MISSED", "MISSED",
+    "met",
+    "MISSED",
+    "MISSED",
   ]);
   expect(targetsOf([rss])).toBe("");
 });

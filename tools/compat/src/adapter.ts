@@ -65,7 +65,11 @@ export interface Operations {
   };
   /** Deletes the records below `offset`. */
   readonly deleteRecords: {
-    readonly request: { readonly topic: string; readonly partition: number; readonly offset: number };
+    readonly request: {
+      readonly topic: string;
+      readonly partition: number;
+      readonly offset: number;
+    };
     readonly response: null;
   };
   readonly setConfig: {
@@ -130,7 +134,9 @@ export type OperationName = keyof Operations;
 
 /** A connected client. Checks that need an omitted operation are reported as not tested. */
 export type Adapter = {
-  readonly [V in OperationName]?: (request: Operations[V]["request"]) => Promise<Operations[V]["response"]>;
+  readonly [V in OperationName]?: (
+    request: Operations[V]["request"],
+  ) => Promise<Operations[V]["response"]>;
 } & {
   /** Leaves the group, if any, and disconnects. */
   close(): Promise<void>;
@@ -166,7 +172,7 @@ export class UnsupportedError extends Error {
   override readonly name = "UnsupportedError";
 }
 
-/** Reports that the adapter does not exercise a feature. The message is a sentence that says why. */
+/** Reports that the adapter does not exercise a feature. The message says why. */
 export class NotTestedError extends Error {
   override readonly name = "NotTestedError";
 }

@@ -12,11 +12,12 @@ import { compatibilityPage } from "./page/compatibility-page.ts";
 import { programs } from "./programs.ts";
 import { type ClientReport, storeResults } from "./results.ts";
 
+const names = [...clients, ...programs].map(({ name }) => name);
 const help = `Runs unmodified Kafka clients against a real cluster and writes docs/compatibility.md.
 
 Usage: npm run compat -- [options]
 
-  --client NAME   Run only this client: ${[...clients, ...programs].map(({ name }) => name).join(", ")}
+  --client NAME   Run only this client: ${names.join(", ")}
   --check TEXT    Run only the checks whose name contains TEXT
   --help          Show this text
 
@@ -56,8 +57,15 @@ async function main(): Promise<number> {
       const prepared = await client.prepare();
       print(`${client.name} ${prepared.version}`);
       return {
-         name: client.name, version: prepared.version,
-        results: await runChecks({ client, prepared, cluster, checks: chosenChecks, onResult: printResult }),
+        name: client.name,
+        version: prepared.version,
+        results: await runChecks({
+          client,
+          prepared,
+          cluster,
+          checks: chosenChecks,
+          onResult: printResult,
+        }),
       };
     });
     if (report !== null) reports.push(report);

@@ -198,7 +198,11 @@ async function outcomeOf(
       reason: isExpected ? null : output.slice(0, outputLengthMax),
     };
   } catch (error) {
-    return { check: line, outcome: "failed", reason: (error as Error).message.slice(-outputLengthMax) };
+    return {
+      check: line,
+      outcome: "failed",
+      reason: (error as Error).message.slice(-outputLengthMax),
+    };
   } finally {
     rmSync(directory, { recursive: true });
   }

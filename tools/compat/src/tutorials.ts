@@ -26,7 +26,8 @@ const lessons: Readonly<Record<string, (lesson: Lesson) => Promise<void>>> = {
     assertEqual(await lesson.run("seek.py"), "message 20\nmessage 0\n");
   },
   "three consumers on three partitions": (lesson) => consumeInGroup(lesson, [1, 1, 1]),
-  "five consumers on three partitions, two of them idle": (lesson) => consumeInGroup(lesson, [0, 0, 1, 1, 1]),
+  "five consumers on three partitions, two of them idle": (lesson) =>
+    consumeInGroup(lesson, [0, 0, 1, 1, 1]),
   "two groups each receive every record": async (lesson) => {
     await lesson.createTopic(3);
     const groups = await Promise.all([lesson.startGroup("one", 1), lesson.startGroup("two", 2)]);

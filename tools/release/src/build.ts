@@ -14,7 +14,10 @@ export async function buildProduct(product: Product, directory: string): Promise
   if (licenses !== "") writeFileSync(join(directory, "THIRD-PARTY-LICENSES"), licenses);
   copyFileSync(join(root, "LICENSE"), join(directory, "LICENSE"));
   copyFileSync(join(installedDirectory(product.name), "README.md"), join(directory, "README.md"));
-  writeFileSync(join(directory, "package.json"), `${JSON.stringify(manifestOf(product), null, 2)}\n`);
+  writeFileSync(
+    join(directory, "package.json"),
+    `${JSON.stringify(manifestOf(product), null, 2)}\n`,
+  );
   if (product.kind === "library") {
     // This import is lazy because the container image is built without the TypeScript compiler.
     const { writeDeclarations } = await import("./declarations.ts");

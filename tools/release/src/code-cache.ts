@@ -55,7 +55,9 @@ export function run(path: string): void {
     return fresh.module.exports;
   };
   const requireSibling = (name: string): unknown =>
-    name.startsWith("./") && name !== "./code-cache.js" ? load(join(directory, name)) : nodeRequire(name);
+    name.startsWith("./") && name !== "./code-cache.js"
+      ? load(join(directory, name))
+      : nodeRequire(name);
   process.once("exit", cacheLoadedCode);
   load(path);
 }
@@ -103,7 +105,8 @@ function keep(extent: number): void {
     const stored = Buffer.concat([Buffer.alloc(headerBytes), each.script.createCachedData()]);
     stored.writeUInt8(extent);
     stored.writeUInt32BE(crc32(stored.subarray(headerBytes), each.sourceCrc), 1);
-    const temporaryFile = `${each.cacheFile}.${process.pid}`; // Other processes may be writing the same file.
+    // Other processes may be writing the same cache file.
+    const temporaryFile = `${each.cacheFile}.${process.pid}`;
     ignoringIoErrors(() => {
       try {
         writeFileSync(temporaryFile, stored, { flag: "wx", mode: 0o600 });

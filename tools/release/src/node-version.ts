@@ -12,7 +12,7 @@ export const supportedNodes = `^${oldestNode} || >=24`;
  */
 export function nodeVersionCheck({ name, kind }: Product): string {
   const [major, minor] = oldestNode.split(".");
-  const needs = `${name} requires Node ${major}.${minor} or a later ${major}.x, or Node 24 or newer`;
+  const needs = `${name} requires Node ${major}.${minor} or a later ${major}.x, or Node 24+`;
   const sentence = `"${needs}; this is Node " + process.versions.node + "."`;
   const rejection =
     kind === "program"

@@ -79,11 +79,14 @@ test("the CLI connects to the cluster", () => {
   expect(stdout).toContain(cluster.bootstrap.split(":")[1]);
 });
 
-test.each(["client", "node_modules/sordini"])("%s contains no path of the build machine", (built) => {
-  const lib = join(directory, built, "lib");
-  const namesRoot = (file: string) => readFileSync(join(lib, file)).includes(`${root}/packages`);
-  expect(readdirSync(lib).filter(namesRoot)).toEqual([]);
-});
+test.each(["client", "node_modules/sordini"])(
+  "%s contains no path of the build machine",
+  (built) => {
+    const lib = join(directory, built, "lib");
+    const namesRoot = (file: string) => readFileSync(join(lib, file)).includes(`${root}/packages`);
+    expect(readdirSync(lib).filter(namesRoot)).toEqual([]);
+  },
+);
 
 test("the licenses of bundled libraries are included", () => {
   const text = readFileSync(join(directory, "node_modules/sordini/THIRD-PARTY-LICENSES"), "utf8");

@@ -91,7 +91,7 @@ test.each(["20", "22.14.0"])("Node %s is rejected with a one-line message", (ver
   const shell = newProject(`user-${version}`, { version });
   expect(shell.run("npm", "install", ...pathsOf(...products)).status).toBe(0);
   const found = shell.runCleanly("node", "--print", "process.versions.node").trim();
-  const needs = `requires Node 22.15 or a later 22.x, or Node 24 or newer; this is Node ${found}.\n`;
+  const needs = `requires Node 22.15 or a later 22.x, or Node 24+; this is Node ${found}.\n`;
   const rejection = { status: 1, stdout: "", stderr: `sordini ${needs}` };
   expect(shell.run("npx", "sordini", "--help")).toEqual(rejection);
   for (const { name } of [client, testing]) {

@@ -60,6 +60,8 @@ export function installNode(version: string, { scratch }: { scratch: string }): 
   shell.write("package.json", { dependencies: { node: version }, allowScripts: { node: true } });
   shell.runCleanly("npm", "install");
   const node = join(directory, "node_modules/node/bin/node");
-  expect(new UserShell(directory, { node }).runCleanly("node", "--version")).toContain(`v${version}`);
+  expect(new UserShell(directory, { node }).runCleanly("node", "--version")).toContain(
+    `v${version}`,
+  );
   return node;
 }

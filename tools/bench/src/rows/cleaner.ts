@@ -59,8 +59,10 @@ function measure(scale: number): Promise<Metrics> {
     const cleanedBytes = Math.min(end * recordBytes, totalBytes * scale);
     return {
       ...noMetrics,
-       mbPerS: cleanedBytes / 1000 / tookMs, rssMb,
-       p50Ms: duringCleaning.percentileMs(50), p99Ms: duringCleaning.percentileMs(99),
+      mbPerS: cleanedBytes / 1000 / tookMs,
+      rssMb,
+      p50Ms: duringCleaning.percentileMs(50),
+      p99Ms: duringCleaning.percentileMs(99),
       details: [
         { what: "cleaned", measured: cleanedBytes / 1e6, unit: "MB" },
         { what: "log size after cleaning", measured: sizeBytes / 1e6, unit: "MB" },

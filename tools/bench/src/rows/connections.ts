@@ -24,7 +24,9 @@ function measureIdle(scale: number): Promise<Metrics> {
     const open = async (count: number): Promise<void> => {
       for (const end = clients.length + count; clients.length < end; ) {
         const chunkSize = Math.min(concurrentConnectsMax, end - clients.length);
-        clients.push(...(await Promise.all(Array.from({ length: chunkSize }, () => openConnection(port)))));
+        clients.push(
+          ...(await Promise.all(Array.from({ length: chunkSize }, () => openConnection(port)))),
+        );
       }
       await sleep(settleMs);
     };
@@ -60,7 +62,9 @@ async function churn(port: number, count: number): Promise<void> {
   const chunkSize = concurrentConnectsMax / 2;
   const startMs = performance.now();
   for (let opened = 0; opened < count; opened += chunkSize) {
-    const clients = await Promise.all(Array.from({ length: chunkSize }, () => openConnection(port)));
+    const clients = await Promise.all(
+      Array.from({ length: chunkSize }, () => openConnection(port)),
+    );
     // A reset avoids TIME_WAIT, which would use up the local ports within a minute.
     for (const client of clients) client.resetAndDestroy();
     const dueMs = startMs + ((opened + chunkSize) * 1_000) / connectionsPerSecond;

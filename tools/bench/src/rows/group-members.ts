@@ -48,7 +48,8 @@ function measure(scale: number): Promise<Metrics> {
     const memory = thousandthsEach(sum(pids.map(rssMbOf)), idleMb);
     return {
       ...noMetrics,
-       p50Ms: latency.percentileMs(50), p99Ms: latency.percentileMs(99),
+      p50Ms: latency.percentileMs(50),
+      p99Ms: latency.percentileMs(99),
       details: [
         { what: "resident memory per group", measured: memory, unit: "kB" },
         { what: "CPU per group", measured: thousandthsEach(cores, idleCores), unit: "ms/s" },

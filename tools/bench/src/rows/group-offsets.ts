@@ -84,7 +84,9 @@ function measureCommits(scale: number, offsetsEach: number): Promise<Metrics> {
     const each = cores === null ? null : (cores * 1e6) / recordsPerS;
     return {
       ...noMetrics,
-       recordsPerS, p50Ms: latency.percentileMs(50), p99Ms: latency.percentileMs(99),
+      recordsPerS,
+      p50Ms: latency.percentileMs(50),
+      p99Ms: latency.percentileMs(99),
       details: [
         { what: "CPU of all brokers", measured: cores, unit: "cores" },
         { what: "CPU per commit", measured: each, unit: "µs" },

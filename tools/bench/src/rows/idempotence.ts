@@ -43,11 +43,19 @@ function measure(scale: number): Promise<Metrics> {
     await runRound(idempotentProducer); // This round is a warm-up.
     const rounds: { readonly with: Round; readonly without: Round }[] = [];
     for (let i = 0; i < roundCount; i++) {
-      rounds.push({ without: await runRound(plainProducer), with: await runRound(idempotentProducer) });
+      rounds.push({
+        without: await runRound(plainProducer),
+        with: await runRound(idempotentProducer),
+      });
     }
     const costOf = (what: string, of: (round: Round) => number): Target => {
       const overhead = median(rounds.map((pair) => of(pair.with) / of(pair.without))) - 1;
-      return { what: `${what} overhead`, measured: 100 * overhead, limit: costPercentMax, unit: "%" };
+      return {
+        what: `${what} overhead`,
+        measured: 100 * overhead,
+        limit: costPercentMax,
+        unit: "%",
+      };
     };
     const recordsPerS = count / median(rounds.map((pair) => pair.with.seconds));
     const targets = [

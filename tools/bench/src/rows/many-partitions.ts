@@ -41,7 +41,13 @@ async function measure(scale: number): Promise<Metrics> {
     { launcher: stallProbeLauncher, onLogLine: (_, line) => trial.stalls.onLine(line) },
   );
   const limit = stallMsMax + idle.stalls.take();
-  const stall = { what: "longest event-loop stall", measured: trial.stallMs, limit, unit: "ms", isStrict: true };
+  const stall = {
+    what: "longest event-loop stall",
+    measured: trial.stallMs,
+    limit,
+    unit: "ms",
+    isStrict: true,
+  };
   return { ...noMetrics, ...metrics, targets: [...trial.targets, stall] };
 }
 

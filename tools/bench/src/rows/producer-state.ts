@@ -31,7 +31,12 @@ function measure(scale: number): Promise<Metrics> {
       await using next = new Client({ bootstrap: cluster.bootstrap, clientId: "next" });
       await next.producer().send(topic, { value: "first" });
       const measured = performance.now() - startedMs;
-      const first = { what: "first produce after the restart", measured, limit: responseMsMax, unit: "ms" };
+      const first = {
+        what: "first produce after the restart",
+        measured,
+        limit: responseMsMax,
+        unit: "ms",
+      };
       return { ...noMetrics, p50Ms: measured, targets: [first] };
     },
     { brokers: 1 },

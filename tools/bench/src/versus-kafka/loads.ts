@@ -76,7 +76,10 @@ async function createTopic({ address, topicConfig }: Contender, { replicationFac
   throwOnError(name, created.topics);
   const remove = async (): Promise<void> => {
     using cleanupConnection = new KafkaConnection(address);
-    const deleted = await cleanupConnection.request(apis.deleteTopics, 5, { topicNames: [name], timeoutMs });
+    const deleted = await cleanupConnection.request(apis.deleteTopics, 5, {
+      topicNames: [name],
+      timeoutMs,
+    });
     throwOnError(name, deleted.responses);
   };
   return { name, [Symbol.asyncDispose]: remove };

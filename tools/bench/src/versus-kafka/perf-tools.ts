@@ -31,11 +31,21 @@ export interface PerfResult {
 export async function produce(test: PerfTest, settings: ProducerSettings): Promise<PerfResult> {
   const { address, topic, count } = test;
   const output = await run(test, [
-    "org.apache.kafka.tools.ProducerPerformance", "--topic", topic, "--throughput", "-1",
-    "--record-size", `${settings.recordBytes}`, "--num-records", `${count}`,
-    "--producer-props", `bootstrap.servers=${address.host}:${address.port}`,
-    `acks=${settings.acks}`, `enable.idempotence=${settings.isIdempotent}`,
-    "linger.ms=5", `batch.size=${floodBatchBytes}`,
+    "org.apache.kafka.tools.ProducerPerformance",
+    "--topic",
+    topic,
+    "--throughput",
+    "-1",
+    "--record-size",
+    `${settings.recordBytes}`,
+    "--num-records",
+    `${count}`,
+    "--producer-props",
+    `bootstrap.servers=${address.host}:${address.port}`,
+    `acks=${settings.acks}`,
+    `enable.idempotence=${settings.isIdempotent}`,
+    "linger.ms=5",
+    `batch.size=${floodBatchBytes}`,
   ]);
   return readProducerSummary(output, count);
 }
@@ -44,8 +54,15 @@ export async function produce(test: PerfTest, settings: ProducerSettings): Promi
 export async function consume(test: PerfTest): Promise<PerfResult> {
   const { address, topic, count } = test;
   const output = await run(test, [
-    "org.apache.kafka.tools.ConsumerPerformance", "--topic", topic, "--timeout", "60000",
-    "--bootstrap-server", `${address.host}:${address.port}`, "--messages", `${count}`,
+    "org.apache.kafka.tools.ConsumerPerformance",
+    "--topic",
+    topic,
+    "--timeout",
+    "60000",
+    "--bootstrap-server",
+    `${address.host}:${address.port}`,
+    "--messages",
+    `${count}`,
   ]);
   return readConsumerSummary(output, count);
 }
@@ -56,7 +73,8 @@ export async function consume(test: PerfTest): Promise<PerfResult> {
 export function readProducerSummary(output: string, count: number): PerfResult {
   const summary = /^(\d+) records sent, ([\d.]+) records\/sec.* (\d+) ms 50th.* (\d+) ms 99th/m;
   const [, sent, rate, p50, p99] = summary.exec(output) ?? [];
-  if (Number(sent) !== count) throw new Error(`The tool did not send all ${count} records:\n${output}`);
+  if (Number(sent) !== count)
+    throw new Error(`The tool did not send all ${count} records:\n${output}`);
   return { recordsPerS: Number(rate), p50Ms: Number(p50), p99Ms: Number(p99) };
 }
 

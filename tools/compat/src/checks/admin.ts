@@ -17,7 +17,8 @@ export const adminChecks: readonly Check[] = [
       assertEqual(described?.partitions.length, 5);
       await invoke(context, "deleteTopic", { topic });
       const topics = await admin.listTopics();
-      if (topics.some(({ name }) => name === topic)) throw new Error("The deleted topic is still listed");
+      if (topics.some(({ name }) => name === topic))
+        throw new Error("The deleted topic is still listed");
     },
   },
   {

@@ -63,7 +63,10 @@ export const consumeChecks: readonly Check[] = [
       }
       const count = 100 * codecs.length;
       const found = await invoke(context, "read", {
-         topic, partition: 0, from: { offset: 0 }, count,
+        topic,
+        partition: 0,
+        from: { offset: 0 },
+        count,
       });
       assertSameRecords(
         found,

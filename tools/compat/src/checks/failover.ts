@@ -1,6 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { UnsupportedError } from "../adapter.ts";
-import { invoke, type Check, createTopic, readAll, assertSameRecords, type CheckContext } from "./context.ts";
+import {
+  invoke,
+  type Check,
+  createTopic,
+  readAll,
+  assertSameRecords,
+  type CheckContext,
+} from "./context.ts";
 
 /** Enough records that every client is still sending when the leader is killed. */
 const recordCount = 20_000;
@@ -21,7 +28,10 @@ export const failoverChecks: readonly Check[] = [
       });
       let isDone = false;
       const produced = invoke(context, "produce", {
-         topic, records, codec: "none", acks: "all",
+        topic,
+        records,
+        codec: "none",
+        acks: "all",
       }).finally(() => {
         isDone = true;
       });

@@ -1,4 +1,9 @@
-import { type Adapter, type GroupProtocol, NotTestedError, type PreparedClient } from "../adapter.ts";
+import {
+  type Adapter,
+  type GroupProtocol,
+  NotTestedError,
+  type PreparedClient,
+} from "../adapter.ts";
 import { kafkajs } from "../clients/kafkajs.ts";
 import { invoke, type Check, createTopic, assertEqual, type CheckContext } from "./context.ts";
 import { until } from "./until.ts";
@@ -92,7 +97,10 @@ function checksOf(protocol: GroupProtocol, suffix: string): readonly Check[] {
       async run(context) {
         await createTopic(context, partitions.length);
         const addStaticMember = (instance: string) => join(context, { protocol, instance });
-        const [staying, leaving] = [await addStaticMember("staying"), await addStaticMember("leaving")];
+        const [staying, leaving] = [
+          await addStaticMember("staying"),
+          await addStaticMember("leaving"),
+        ];
         await untilBalanced([staying, leaving]);
         const before = await leaving.partitions();
         await leaving.adapter.close();

@@ -18,8 +18,11 @@ import { failoverChecks } from "./failover.ts";
 
 /** All checks, in the order of the rows in docs/compatibility.md. */
 export const checks: readonly Check[] = [
-  ...produceChecks, ...consumeChecks, ...groupChecks,
-  ...adminChecks, ...failoverChecks,
+  ...produceChecks,
+  ...consumeChecks,
+  ...groupChecks,
+  ...adminChecks,
+  ...failoverChecks,
 ];
 
 /** Broker settings that shorten the waits for compaction and for a dead group member. */

@@ -5,7 +5,10 @@ const pollMs = 100;
 const waitMsMax = 60_000;
 
 /** Polls until `condition` holds. Throws after a minute, with the text that `describe` returns. */
-export async function until(describe: () => string, condition: () => Promise<boolean>): Promise<void> {
+export async function until(
+  describe: () => string,
+  condition: () => Promise<boolean>,
+): Promise<void> {
   for (let waitedMs = 0; waitedMs < waitMsMax; waitedMs += pollMs) {
     if (await condition()) return;
     await sleep(pollMs);

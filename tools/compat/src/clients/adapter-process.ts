@@ -15,7 +15,9 @@ const [, , name, bootstrap = ""] = process.argv;
 const client = [kafkajs, platformatic].find((each: ClientUnderTest) => each.name === name);
 if (client === undefined) throw new Error(`Unknown client: ${name}`);
 const adapter = await (await client.prepare()).open(bootstrap);
-const operations = adapter as unknown as Readonly<Record<string, (request: object) => Promise<unknown>>>;
+const operations = adapter as unknown as Readonly<
+  Record<string, (request: object) => Promise<unknown>>
+>;
 
 for await (const line of createInterface({ input: process.stdin })) {
   const { operation, ...request } = JSON.parse(line) as { readonly operation: string };

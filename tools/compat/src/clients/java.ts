@@ -39,7 +39,13 @@ export const kafkaClients: ClientUnderTest = {
   partitioner: "murmur2",
   isIdempotent: true,
   async prepare() {
-    const command = [...(await javaCommand()), join(adaptersDirectory, "java", "KafkaClients.java")];
-    return { version: kafkaVersion, open: async (bootstrap) => openStdioAdapter(command, bootstrap) };
+    const command = [
+      ...(await javaCommand()),
+      join(adaptersDirectory, "java", "KafkaClients.java"),
+    ];
+    return {
+      version: kafkaVersion,
+      open: async (bootstrap) => openStdioAdapter(command, bootstrap),
+    };
   },
 };

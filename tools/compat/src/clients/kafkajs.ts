@@ -36,7 +36,9 @@ export const kafkajs: ClientUnderTest = {
 
 async function open(bootstrap: string): Promise<Adapter> {
   const options = {
-     clientId: "compat", brokers: bootstrap.split(","), logLevel: logLevel.NOTHING,
+    clientId: "compat",
+    brokers: bootstrap.split(","),
+    logLevel: logLevel.NOTHING,
   };
   const kafka = new Kafka({ ...options, retry: { retries: 20 } });
   const admin = kafka.admin({ retry: { retries: 5 } });
@@ -78,7 +80,9 @@ async function join(options: KafkaConfig, request: Operations["join"]["request"]
   // kafkajs looks for a new coordinator only after it has used up its retries on the old one.
   const kafka = new Kafka({ ...options, retry: { initialRetryTime: 100, retries: 5 } });
   const consumer = kafka.consumer({
-     groupId: group, sessionTimeout: sessionTimeoutMs, heartbeatInterval: heartbeatIntervalMs,
+    groupId: group,
+    sessionTimeout: sessionTimeoutMs,
+    heartbeatInterval: heartbeatIntervalMs,
   });
   let partitions: readonly number[] = [];
   const values: string[] = [];
@@ -178,7 +182,9 @@ async function produce(
   if (compression === undefined) throw new NotTestedError(codecPluginsMissing);
   const idempotent = acks === "all";
   const producer = kafka.producer({
-     createPartitioner: Partitioners.DefaultPartitioner, idempotent, maxInFlightRequests: 1,
+    createPartitioner: Partitioners.DefaultPartitioner,
+    idempotent,
+    maxInFlightRequests: 1,
     retry: { retries: 20 },
   });
   await producer.connect();
@@ -186,7 +192,9 @@ async function produce(
   for (let from = 0; from < messages.length; from += messagesPerSend) {
     const chunk = messages.slice(from, from + messagesPerSend);
     await producer.send({
-       topic, compression, messages: chunk,
+      topic,
+      compression,
+      messages: chunk,
       acks: acks === "all" ? -1 : acks,
     });
   }
@@ -243,7 +251,8 @@ function configOperations(admin: Admin): Partial<Adapter> {
     },
     getConfig: async ({ topic, name }) => {
       const { resources } = await admin.describeConfigs({
-         includeSynonyms: false, resources: [{ type, name: topic, configNames: [name] }],
+        includeSynonyms: false,
+        resources: [{ type, name: topic, configNames: [name] }],
       });
       return resources[0]?.configEntries[0]?.configValue ?? "";
     },

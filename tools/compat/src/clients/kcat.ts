@@ -78,7 +78,9 @@ function join(
 ): KcatMember {
   if (protocol === "consumer") throw new UnsupportedError("the KIP-848 protocol");
   if (protocol === "cooperative") {
-    throw new NotTestedError("The client has a cooperative assignor, but the test does not use it.");
+    throw new NotTestedError(
+      "The client has a cooperative assignor, but the test does not use it.",
+    );
   }
   const settings = {
     "auto.offset.reset": "earliest",
@@ -122,14 +124,20 @@ function toRecord(line: string): ReadRecord {
  * Starts one kcat process for each group of similar records, because the headers and the presence
  * of a key are command-line options that apply to all of its input.
  */
-async function produce(bootstrap: string, request: Operations["produce"]["request"]): Promise<null> {
+async function produce(
+  bootstrap: string,
+  request: Operations["produce"]["request"],
+): Promise<null> {
   const { topic, records, codec, acks } = request;
   const acksValue = acks === "all" ? "-1" : String(acks);
   const idempotent = acks === "all" ? ["-X", "enable.idempotence=true"] : [];
   const args = ["-P", "-b", bootstrap, "-t", topic, "-z", codec, "-X", `acks=${acksValue}`];
   for (const similar of groupConsecutive(records)) {
     const [{ key, headers = {} }] = similar as [SentRecord];
-    const headerArgs = Object.entries(headers).flatMap(([name, value]) => ["-H", `${name}=${value}`]);
+    const headerArgs = Object.entries(headers).flatMap(([name, value]) => [
+      "-H",
+      `${name}=${value}`,
+    ]);
     const keyed = key === null ? [] : ["-K", delimiter];
     const child = spawn("kcat", [...args, ...idempotent, ...headerArgs, ...keyed, "-Z"]);
     let stderr = "";

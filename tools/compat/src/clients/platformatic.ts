@@ -83,7 +83,10 @@ async function join(options: Options, request: Operations["join"]["request"]) {
   const { group, topic, protocol, instance } = request;
   const timeouts = { sessionTimeout: sessionTimeoutMs, heartbeatInterval: heartbeatIntervalMs };
   const consumer = new Consumer({
-     ...options, groupId: group, autocommit: true, maxWaitTime: 500,
+    ...options,
+    groupId: group,
+    autocommit: true,
+    maxWaitTime: 500,
     // The library retries once a second, and looks for a new coordinator only after the last retry.
     retries: 5,
     ...(protocol === "consumer" ? { groupProtocol: "consumer" } : timeouts),
@@ -93,7 +96,9 @@ async function join(options: Options, request: Operations["join"]["request"]) {
   const values: string[] = [];
   const fetching = watchFetches(consumer);
   const stream = await consumer.consume({
-     topics: [topic], mode: "committed", fallbackMode: "earliest",
+    topics: [topic],
+    mode: "committed",
+    fallbackMode: "earliest",
   });
   stream.on("data", ({ value }) => values.push(String(value)));
   return {
@@ -155,15 +160,17 @@ async function produce(options: Options, request: Operations["produce"]["request
   const { topic, records, codec: compression, acks } = request;
   const producer = new Producer<string, string, string, string>({
     ...options,
-     serializers: stringSerializers, partitioner: compatibilityPartitioner,
-    
-      autocreateTopics: true,
-      compression,
-      idempotent: acks === "all",
-      acks: acks === "all" ? -1 : acks,
+    serializers: stringSerializers,
+    partitioner: compatibilityPartitioner,
+
+    autocreateTopics: true,
+    compression,
+    idempotent: acks === "all",
+    acks: acks === "all" ? -1 : acks,
   });
   const messages = records.map(({ key, value, headers = {} }) => ({
-     topic, headers,
+    topic,
+    headers,
     ...(key === null ? {} : { key }),
     ...(value === null ? {} : { value }),
   }));
@@ -217,7 +224,10 @@ interface OffsetQuery {
   readonly timestamp: bigint;
 }
 
-async function offsetOf(admin: Admin, { topic, partition, timestamp }: OffsetQuery): Promise<number> {
+async function offsetOf(
+  admin: Admin,
+  { topic, partition, timestamp }: OffsetQuery,
+): Promise<number> {
   const partitions = [{ partitionIndex: partition, timestamp }];
   const [listed] = await admin.listOffsets({ topics: [{ name: topic, partitions }] });
   return Number(listed?.partitions[0]?.offset);

@@ -33,7 +33,10 @@ export function openStdioAdapter(command: readonly string[], bootstrap: string):
   child.on("error", (error) => (stderr += error.message));
   child.stdin.on("error", () => undefined); // The missing response reports the exit.
 
-  const invoke = async <V extends OperationName>(operation: V, request: Operations[V]["request"]) => {
+  const invoke = async <V extends OperationName>(
+    operation: V,
+    request: Operations[V]["request"],
+  ) => {
     child.stdin.write(`${JSON.stringify({ operation, ...request })}\n`);
     const { done, value } = await lines.next();
     if (done === true) throw new Error(`The adapter exited: ${stderr}`);
@@ -64,7 +67,19 @@ const stderrLengthMax = 2_000;
 const closeMsMax = 60_000;
 
 const allOperations: Readonly<Record<OperationName, true>> = {
-   produce: true, read: true, offsets: true, createTopic: true, deleteTopic: true,
-   addPartitions: true, countPartitions: true, deleteRecords: true, setConfig: true,
-   getConfig: true, listBrokers: true, join: true, progress: true, commit: true, lag: true,
+  produce: true,
+  read: true,
+  offsets: true,
+  createTopic: true,
+  deleteTopic: true,
+  addPartitions: true,
+  countPartitions: true,
+  deleteRecords: true,
+  setConfig: true,
+  getConfig: true,
+  listBrokers: true,
+  join: true,
+  progress: true,
+  commit: true,
+  lag: true,
 };

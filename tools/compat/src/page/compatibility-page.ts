@@ -29,11 +29,12 @@ export function compatibilityPage(reports: readonly ClientReport[]): string {
   const tools = reportOf("kafka-tools");
   return `# Compatibility
 
-This page lists the Kafka [features](#features), [clients](#clients), [tools](#kafkas-shell-tools) and
-[API versions](#api-keys-and-versions) that work with Sordini. [Protocol differences](./migrate/protocol-differences.md)
-lists the responses that differ from Kafka's.
+This page lists the Kafka [features](#features), [clients](#clients), [tools](#kafkas-shell-tools)
+and [API versions](#api-keys-and-versions) that work with Sordini.
+[Protocol differences](./migrate/protocol-differences.md) lists the responses that differ from
+Kafka's.
 
-<!-- Generated from tools/compat/results.json and tools/compat/src/page by \`npm run gen\`; do not edit. -->
+<!-- Generated from tools/compat/results.json by \`npm run gen\`; do not edit. -->
 
 ## Features
 
@@ -43,15 +44,15 @@ Kafka Connect, Kafka Streams and MirrorMaker have not been tested.
 
 ## Clients
 
-\`npm run compat\` runs each client, unmodified, against a cluster of three brokers. The first address in the
-bootstrap list is unreachable on purpose.
+\`npm run compat\` runs each client, unmodified, against a cluster of three brokers. The first
+address in the bootstrap list is unreachable on purpose.
 
 | Result | Meaning |
 | --- | --- |
 | ${marks.passed} | The test ran and passed. |
 | ${marks.failed} | The test ran and failed. |
 | ${marks.unsupported} | The client does not have this feature, with any broker. |
-| ${marks.untested} | Sordini has this feature, but our test has not exercised it with this client. |
+| ${marks.untested} | Sordini has this feature, but we have not tested it with this client. |
 
 ${clientSections.join("\n\n")}
 
@@ -63,16 +64,17 @@ ${programTable("Program", reportOf("tutorials").results)}
 
 ## Kafka's shell tools
 
-These commands use the tools of Apache Kafka ${tools.version}. The test checks the output of each, including the errors
-that are expected for a group with active members.
+These commands use the tools of Apache Kafka ${tools.version}. The test checks the output of each,
+including the errors that are expected for a group with active members.
 
 ${programTable("Command", tools.results.map(asCode))}
 
 ## API keys and versions
 
-The table lists every API that Kafka's clients and admin tools use. It omits the APIs that only brokers and controllers
-call, because Sordini's nodes use gRPC among themselves. Like Kafka, Sordini advertises Produce from version 0 for the
-sake of older librdkafka releases, but accepts it only from version 3.
+The table lists every API that Kafka's clients and admin tools use. It omits the APIs that only
+brokers and controllers call, because Sordini's nodes use gRPC among themselves. The Kafka column
+shows the versions that Kafka advertises. Both brokers advertise Produce from version 0, for the
+sake of older librdkafka releases, but accept it only from version 3.
 
 ${apiTable()}
 `;
