@@ -2,6 +2,7 @@
 
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { startCluster } from "@sordini/testing";
 import { MissingRuntimeError } from "./adapter.ts";
@@ -77,7 +78,7 @@ async function main(): Promise<number> {
     if (results !== null) reports.push({ name, version, results });
   }
   const page = compatibilityPage(storeResults(reports));
-  writeFileSync(new URL("../../../docs/compatibility.md", import.meta.url), page);
+  writeFileSync(join(import.meta.dirname, "..", "..", "..", "docs", "compatibility.md"), page);
   return unexpectedOutcomes(reports).length === 0 ? 0 : 1;
 }
 
