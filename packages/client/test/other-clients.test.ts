@@ -39,7 +39,7 @@ const plainRecords: fc.Arbitrary<PlainRecord[]> = fc.array(
   { minLength: 1, maxLength: 20 },
 );
 
-const recordSets = { numRuns: 40 };
+const propertyOptions = { numRuns: 40 };
 
 function ours(records: readonly PlainRecord[], codec: CompressionCodec): Uint8Array {
   const builder = new BatchBuilder({ bytesMax: 1 << 20 });
@@ -104,7 +104,7 @@ describe.each(compressionCodecs)("@platformatic/kafka, %s", (codec) => {
           },
         );
       }),
-      recordSets,
+      propertyOptions,
     );
   });
 
@@ -113,7 +113,7 @@ describe.each(compressionCodecs)("@platformatic/kafka, %s", (codec) => {
       fc.property(plainRecords, (records) => {
         expect(readByUs(writtenByPlatformatic(records, codec))).toEqual(records);
       }),
-      recordSets,
+      propertyOptions,
     );
   });
 });
@@ -193,7 +193,7 @@ describe.each(compressionCodecs)("kafkajs, %s", (codec) => {
         expect(batch.records.map((record) => Number(record.offset))).toEqual([...records.keys()]);
         expect([batch.producerId, batch.firstSequence]).toEqual(["77", 5]);
       }),
-      recordSets,
+      propertyOptions,
     );
   });
 
@@ -202,7 +202,7 @@ describe.each(compressionCodecs)("kafkajs, %s", (codec) => {
       fc.asyncProperty(plainRecords, async (records) => {
         expect(readByUs(await writtenByKafkajs(records, codec))).toEqual(records);
       }),
-      recordSets,
+      propertyOptions,
     );
   });
 });
