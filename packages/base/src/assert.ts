@@ -5,9 +5,9 @@ export class AssertionError extends Error {
 
 /**
  * Throws AssertionError if an invariant is broken, which normally ends the process. Errors that a
- * correct program can meet (bad input, a lost race, a full disk) are values or typed errors
- * instead. Only quorum recovery catches this error, in order to use the part of a log that precedes
- * it.
+ * correct program can encounter (bad input, a lost race, a full disk) are values or typed errors
+ * instead. Only quorum recovery catches this error, so that it can use the entries of a log up to
+ * the one that fails.
  */
 export function assert(condition: boolean, message: string): asserts condition {
   if (!condition) throw new AssertionError(message);

@@ -116,8 +116,8 @@ export class Budget<Client = string> {
   }
 
   /**
-   * Calls back once when the client has capacity, immediately if it has some now. The callbacks of
-   * one client are called in order, and only while it still has capacity.
+   * Calls `callback` once, as soon as the client has capacity, which may be immediately. The
+   * callbacks of one client are called in order, and only while it still has capacity.
    */
   onceAvailable(client: Client, callback: () => void): void {
     const waiters = this.#waiters.get(client) ?? new Fifo();
@@ -184,7 +184,10 @@ export class Budget<Client = string> {
   }
 }
 
-/** Waking all clients only below this share of the total avoids a scan on every release. */
+/**
+ * Waiting clients are all woken only when usage drops below this fraction of the total, which
+ * avoids a scan on every release.
+ */
 const wakeAllBelowShare = 0.75;
 
 function maxBy<T>(items: Iterable<T>, sizeOf: (item: T) => number): T {

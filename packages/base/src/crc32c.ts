@@ -35,15 +35,15 @@ export const crc32c: Crc32c = (bytes, seed = 0) => {
 };
 
 /**
- * Returns the CRC of a suffix, given the CRC of the whole, the CRC of the prefix (`start`) and the
- * suffix's length. Because a CRC is linear, this takes a few hundred steps and reads no data.
+ * Returns the CRC of a suffix, given the CRC of the whole, the CRC of the prefix and the suffix's
+ * length. Because a CRC is linear, this takes a few hundred steps and reads no data.
  */
 export function crc32cOfSuffix(
   whole: number,
-  start: { readonly crc: number; readonly followedByBytes: number },
+  prefix: { readonly crc: number; readonly followedByBytes: number },
 ): number {
-  let shifted = start.crc;
-  for (let i = 0, left = start.followedByBytes; left > 0; i++, left = Math.floor(left / 2)) {
+  let shifted = prefix.crc;
+  for (let i = 0, left = prefix.followedByBytes; left > 0; i++, left = Math.floor(left / 2)) {
     if (left % 2 === 1) shifted = product(shifted, at(zeroBytes, i));
   }
   return (whole ^ shifted) >>> 0;

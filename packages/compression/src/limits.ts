@@ -15,16 +15,16 @@ export const inlineBatchCostMax = inlineCostPerTickMax / 8;
 /** A batch that decompresses to more than this goes to a thread. */
 export const inlineDecompressedBytesMax = 64 << 10;
 /**
- * The largest batch that is recompressed (`compression.type`) on the event loop. That takes 0.05
- * ms, or 1 to 2 ms at the highest levels of zstd.
+ * The largest batch that is recompressed (`compression.type`) on the event loop. Compressing this
+ * much takes 0.05 ms, or 1 to 2 ms at the highest levels of zstd.
  */
 export const inlineCompressionBytesMax = 4 << 10;
 
 /** Batches that decompress to more than this have their own thread, so that others do not wait. */
 export const quickDecompressedBytesMax = 4 << 20;
 /**
- * The batches that may wait for one thread, in total and per connection. The latter is 0.25 s of
- * work for normal batches, and 30 s for the worst ones.
+ * The number of batches that may wait for one thread, in total and per connection. A connection's
+ * full queue is 0.25 s of work with normal batches, and 30 s with the worst ones.
  */
 export const queuedBatchesMax = 8192;
 export const queuedBatchesPerCallerMax = 256;

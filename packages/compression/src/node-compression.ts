@@ -99,7 +99,7 @@ function zstdDecompress(bytes: Uint8Array, { bytesMax }: { bytesMax: number }): 
   return parts.length === 1 ? (parts[0] as Uint8Array) : Buffer.concat(parts);
 }
 
-/** Converts zlib's errors for corrupt input and oversized output into those of the port. */
+/** Runs a zlib call, and converts its errors into those that `Compression` specifies. */
 function withZlib(inflate: () => Uint8Array): Uint8Array {
   try {
     return inflate();

@@ -20,11 +20,12 @@ import { ThreadQueue } from "./thread-queue.ts";
 
 /**
  * Inspects small batches on the event loop and all others on worker threads. The decompressed size
- * is known only afterwards, and 2 kB can hold 64 MiB. So a batch is tried with a small size limit
- * first and moves to a second thread if it exceeds that. Normal batches never wait for such ones.
+ * is not known in advance, and 2 kB can expand to 64 MiB. A batch is therefore tried with a small
+ * size limit first, and moves to a second thread if it exceeds that limit, so that normal batches
+ * never wait behind huge ones.
  */
 export class ThreadedInspector {
-  /** Work is counted rather than timed, because a clock also counts other processes. */
+  /** Work is counted rather than timed, because elapsed time includes other processes' work. */
   readonly #inline = new FairScheduler({
     timers: { soon: (callback) => void setImmediate(callback) },
     costPerTick: inlineCostPerTickMax,
@@ -52,7 +53,10 @@ export class ThreadedInspector {
     await Promise.all([this.#quick.close(), this.#slow.close()]);
   }
 
-  /** Returns null if the batch would block the event loop, alone or with others of this tick. */
+  /**
+   * Returns null if the batch is too expensive for the event loop, or for what is left of this
+   * tick.
+   */
   #inspectInline<Q extends RecordsQuery>(
     batch: OpaqueBatch,
     query: Q,

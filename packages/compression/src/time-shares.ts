@@ -1,6 +1,7 @@
-// Start-time fair queueing over a tree of names. `FairScheduler` gives clients equal numbers of
-// tasks. That is not enough for a worker thread, where one batch can take a thousand times as long
-// as another, so here the next job belongs to the name that has used the least time.
+// This module implements start-time fair queueing over a tree of names. `FairScheduler` gives
+// clients equal numbers of tasks. That is not enough for a worker thread, where one batch can take
+// a thousand times as long as another, so here the next job comes from the name that has used the
+// least time.
 
 /** A node of the tree. Only leaves hold jobs. */
 export interface TimeShare<Job> {

@@ -55,7 +55,7 @@ function* walkFrames(bytes: Uint8Array): Generator<FrameRange, void> {
   }
 }
 
-/** Returns true for the magic number of a skippable frame, which LZ4 and zstd define alike. */
+/** Returns true for the magic number of a skippable frame, which is the same in LZ4 and zstd. */
 export function isSkippable(magic: number): boolean {
   return (magic & 0xffff_fff0) >>> 0 === 0x184d_2a50;
 }

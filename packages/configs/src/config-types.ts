@@ -90,7 +90,7 @@ export function clamped(
   };
 }
 
-/** A limit, or -1 for none. As in Kafka, every negative number means -1. */
+/** A limit, or -1 for none. As in Kafka, any negative number is treated as -1. */
 export function boundOrNone(bound: ConfigType<number>): ConfigType<number> {
   return {
     type: "long",
@@ -167,7 +167,7 @@ export function oneOf<const T extends string>(allowed: readonly T[]): ConfigType
   };
 }
 
-/** `none` stands for the empty list, with which Kafka keeps every record. */
+/** `none` stands for the empty list, which in Kafka means that every record is kept. */
 export type CleanupPolicy = "delete" | "compact" | "compact,delete" | "none";
 
 /** `cleanup.policy`: a list in any order, which may be empty. */

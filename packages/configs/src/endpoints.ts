@@ -76,7 +76,7 @@ function parseHostAndPort(text: string): Endpoint | null {
   return { host: shortestForm(host), port };
 }
 
-/** The wildcard and loopback addresses of IPv6 are compared as text, so they get one spelling. */
+/** Normalizes the IPv6 wildcard and loopback addresses, because hosts are compared as text. */
 function shortestForm(host: string): string {
   if (!host.includes(":")) return host;
   if (/^[0:]+$/.test(host)) return "::";

@@ -11,7 +11,7 @@ type IgnoredSettings = Readonly<
 
 const forever = "9223372036854775807";
 
-/** Kafka lets these change while a broker runs. */
+/** The ignored settings that Kafka allows to change at run time. */
 export const ignoredDynamicSettings: IgnoredSettings = {
   "background.threads": [integer("int", { min: 1 }), "10"],
   "follower.fetch.last.tiered.offset.enable": [boolean(), "false"],
@@ -44,7 +44,7 @@ export const ignoredDynamicSettings: IgnoredSettings = {
   "transaction.partition.verification.enable": [boolean(), "true"],
 };
 
-/** Kafka reads these when a broker starts. */
+/** The ignored settings that Kafka reads only at startup. */
 export const ignoredStaticSettings: IgnoredSettings = {
   "controller.quorum.append.linger.ms": [integer("int", { min: 0 }), "25"],
   "controller.quorum.election.backoff.max.ms": [integer("int", { min: 0 }), "1000"],

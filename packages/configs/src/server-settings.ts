@@ -24,7 +24,8 @@ import { acceptedConfigs, type TopicConfigDefinition, topicConfigs } from "./top
 
 const hourMs = 3_600_000;
 /**
- * Read as a Kafka request size, the HTTP/2 preface "PRI " exceeds this, so the two never mix up.
+ * The upper bound for `socket.request.max.bytes`. The HTTP/2 preface "PRI ", read as a Kafka
+ * request size, is larger than this, so a listener can always tell the two protocols apart.
  */
 const requestBytesMax = 1_000_000_000;
 

@@ -26,7 +26,9 @@ export interface ConfigAlias {
   readonly key: string;
   /** The factor that converts the alias's value, an int, to the unit of the main key. */
   readonly factor?: number;
-  /** Kafka describes the default under this key, in its unit, and gives the main key none. */
+  /**
+   * The default, in the alias's unit, if Kafka reports it under this key instead of the main key.
+   */
   readonly defaultValue?: string;
   /** The alias is only another name for the key, so the two may not be given different values. */
   readonly mustAgree?: boolean;

@@ -51,7 +51,7 @@ export interface RecordsFailure extends Failure {
 export interface CheckedRecords {
   /** The largest timestamp among the records, which may differ from the header's. */
   readonly maxTimestamp: Millis;
-  /** The recompressed records, if the query asked for another codec than the batch has. */
+  /** The recompressed records, if the query specified a codec that differs from the batch's. */
   readonly block?: Uint8Array;
 }
 

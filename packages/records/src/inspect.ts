@@ -79,7 +79,7 @@ export interface InspectionOptions extends Decompression {
   readonly headers?: HeaderAllowance;
 }
 
-/** For logs that never contain compressed batches. */
+/** The `Decompression` for logs that never contain compressed batches. It rejects every codec. */
 export const noDecompression: Decompression = {
   compression: {
     compress: (_, bytes) => bytes,
@@ -96,7 +96,7 @@ export function opaqueBatch(bytes: Uint8Array, { position, header }: LocatedBatc
   return { header, block };
 }
 
-/** Runs `query` synchronously, which may take long. Malformed records result in a Failure. */
+/** Runs `query` synchronously, which may be slow. Returns a Failure for malformed records. */
 export function inspectRecords<Q extends RecordsQuery>(
   batch: OpaqueBatch,
   query: Q,

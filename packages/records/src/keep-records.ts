@@ -94,7 +94,8 @@ export function keepRecords(
     reader.skip(end - reader.position);
   }
   if (deleteHorizonMs !== null && writer.written.length > decompressedBytesMax) {
-    // No reader would decompress a batch this large, so its tombstones get no horizon and stay.
+    // No reader would decompress a batch this large, so the horizon is not applied and the
+    // tombstones are kept.
     const query = { kind: "keep", isKept, deleteHorizonMs: null } as const;
     return keepRecords(recordBytes, header, { query, compression });
   }

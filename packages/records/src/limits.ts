@@ -5,9 +5,9 @@
  * accept none, and consumers are prepared to decompress this much.
  */
 export const decompressedBytesMax = 128 << 20;
-/** The lower limit that a broker applies to produced batches, unless the topic allows more. */
+/** The smaller maximum that a broker applies to produced batches, unless the topic allows more. */
 export const producedDecompressedBytesDefault = 64 << 20;
 /** The size of the smallest record: length, attributes, two deltas, two lengths, header count. */
 export const recordBytesMin = 7;
-/** The most invalid records that the error for a rejected batch lists individually. */
+/** The maximum number of invalid records that the error for a rejected batch lists. */
 export const recordErrorsMax = 100;

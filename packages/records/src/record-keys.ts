@@ -37,7 +37,7 @@ export function keysOf(
   const offsetDeltas = new Int32Array(count);
   const kinds = new Uint8Array(count);
   const reader = new ByteReader(recordBytes);
-  let before = -1;
+  let previousDelta = -1;
   let minTimestamp = Number.POSITIVE_INFINITY;
   for (let i = 0; i < count; i++) {
     const length = reader.varint();
@@ -45,10 +45,10 @@ export function keysOf(
     reader.skip(1); // attributes
     minTimestamp = Math.min(minTimestamp, baseTimestamp + reader.varlong());
     const offsetDelta = reader.varint();
-    if (offsetDelta <= before || offsetDelta > lastOffsetDelta) {
-      throw new MalformedError(`offset delta ${offsetDelta} after ${before} of ${lastOffsetDelta}`);
+    if (offsetDelta <= previousDelta || offsetDelta > lastOffsetDelta) {
+      throw new MalformedError(`offset delta ${offsetDelta} after ${previousDelta} of ${lastOffsetDelta}`);
     }
-    before = offsetDelta;
+    previousDelta = offsetDelta;
     offsetDeltas[i] = offsetDelta;
     const keyLength = reader.varint();
     const start = reader.position;

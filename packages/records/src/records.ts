@@ -54,7 +54,7 @@ export interface HeaderView {
 /**
  * A record within the bytes of its batch. The key, value and headers are created on access, so
  * skipping a record allocates nothing for them. They are views that keep the whole batch in memory,
- * so copy any data that is kept for long.
+ * so copy any data that must be retained.
  */
 export class RecordView {
   readonly #header: BatchHeader;

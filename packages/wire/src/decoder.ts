@@ -52,16 +52,16 @@ function taggedDecoder(tagged: ReadonlyMap<number, ResolvedField>, format: Forma
   };
 }
 
-type Slot = Pick<ResolvedField, "name" | "type" | "isNullable">;
+type FieldSpec = Pick<ResolvedField, "name" | "type" | "isNullable">;
 
-function fieldDecoder({ name, type, isNullable }: Slot, format: Format): Decode {
+function fieldDecoder({ name, type, isNullable }: FieldSpec, format: Format): Decode {
   const decode = valueDecoder({ name, type }, format);
-  if (isNullable) return type.kind === "struct" ? markedStruct(decode) : decode;
+  if (isNullable) return type.kind === "struct" ? nullableStruct(decode) : decode;
   return hasLength(type) ? notNull(name, decode) : decode;
 }
 
 // A nullable struct is preceded by a byte that says whether it is present.
-function markedStruct(decode: Decode): Decode {
+function nullableStruct(decode: Decode): Decode {
   return (reader) => (reader.int8() < 0 ? null : decode(reader));
 }
 
@@ -78,7 +78,7 @@ function notNull(name: string, decode: Decode): Decode {
   };
 }
 
-function valueDecoder({ name, type }: Omit<Slot, "isNullable">, format: Format): Decode {
+function valueDecoder({ name, type }: Omit<FieldSpec, "isNullable">, format: Format): Decode {
   switch (type.kind) {
     case "bool":
       return (reader) => reader.int8() !== 0;

@@ -32,9 +32,9 @@ export function layoutOf(fields: Fields, { version }: Format): Layout {
     const { since = 0, until = Number.POSITIVE_INFINITY, nullable, tag } = options;
     if (version < since || version > until) continue;
     const isNullable = nullable === true || (nullable !== undefined && version >= nullable);
-    const placed = { name, type, isNullable, default: defaultOf({ type, options }) };
-    if (tag === undefined) plain.push(placed);
-    else tagged.push([tag, placed]);
+    const field = { name, type, isNullable, default: defaultOf({ type, options }) };
+    if (tag === undefined) plain.push(field);
+    else tagged.push([tag, field]);
   }
   return { plain, tagged: new Map(tagged.sort(([a], [b]) => a - b)) };
 }

@@ -1,6 +1,6 @@
 /**
- * The most entries in all arrays of one message together. A decoded entry can take 50 times its
- * encoded size, so a byte limit alone would not bound memory. No real client comes close.
+ * The maximum total number of entries in the arrays of one message. A decoded entry can take 50
+ * times its encoded size, so a byte limit alone would not bound memory. No real client comes close.
  */
 export const entriesMax = 250_000;
 

@@ -6,7 +6,7 @@ export const leaderIdAndEpoch = {
   leaderEpoch: int32({ default: -1 }),
 };
 
-/** The endpoint of such a leader. */
+/** The endpoint of a leader that a response names in `leaderIdAndEpoch`. */
 export const nodeEndpoint = {
   nodeId: int32(),
   host: string(),
