@@ -79,7 +79,10 @@ export class ActiveController {
     });
   }
 
-  /** Finalizes the newest metadata.version if the cluster is new. Older nodes must upgrade. */
+  /**
+   * Finalizes the newest metadata.version if the cluster is new. A node of an older release must
+   * then be upgraded before it can join.
+   */
   initializeNewCluster(): void {
     const { image, supportedLevel: level } = this.#options.metadata;
     if (image !== emptyImage || level === metadataVersionOf(image)) return;
@@ -120,7 +123,7 @@ export class ActiveController {
     return { ...failure("INVALID_UPDATE_VERSION", problem), controllerId: nodeId };
   }
 
-  /** Checks that all controllers support `level`. The plan then checks the brokers. */
+  /** Checks that all controllers support `level`. The planner checks the brokers afterwards. */
   #checkFinalizable(level: number): string | null {
     const { nodeId, node, metadata, peerLevels } = this.#options;
     const { image, supportedLevel } = metadata;

@@ -187,9 +187,11 @@ export class Controller {
   connectionFailed(address: ControllerAddress): void {
     const { leader } = this.#node;
     // If the leader has several candidate endpoints, one failure does not mean that it is down.
-    const tried = leader === null ? [] : this.#addresses.endpointsOf(leader);
+    const leaderEndpoints = leader === null ? [] : this.#addresses.endpointsOf(leader);
     this.#addresses.noteConnectionFailed(address);
-    if (tried.every((endpoint) => isSameEndpoint(endpoint, address))) this.peerLost(address.nodeId);
+    if (leaderEndpoints.every((endpoint) => isSameEndpoint(endpoint, address))) {
+      this.peerLost(address.nodeId);
+    }
   }
 
   /**
@@ -290,7 +292,7 @@ export class Controller {
     return redirectTo(leaderId, `Controller ${nodeId} is not the active controller: ${hint}`);
   }
 
-  /** A broker's settings may not list the active controller, so the response has its endpoint. */
+  /** Includes the active controller's endpoint, because the broker's settings may not list it. */
   #redirectSession(): Redirect {
     const { leader } = this.#node;
     const controllerEndpoint = leader === null ? undefined : this.#endpointOf(leader);
@@ -303,7 +305,10 @@ export class Controller {
     return this.#addresses.endpointsOf(peer)[0];
   }
 
-  /** Appends the endpoints of voters that have moved. After a refusal, the next message retries. */
+  /**
+   * Appends the new endpoints of voters to the Raft log. If that is refused, it is tried again
+   * when the next message arrives.
+   */
   #recordEndpoints(): void {
     const { core } = this.#node;
     if (this.#active === null || isChanging(core)) return;

@@ -16,11 +16,14 @@ export const commandsInFlightMax = 5_000;
  * size is uncommitted.
  */
 export const commandBytesMax = 8 * 1024 * 1024;
-/** How long a voter change waits for a temporary obstacle, such as an earlier change. */
+/** How long a voter change waits for a temporary obstacle to clear, such as an earlier change. */
 export const voterChangeWaitMs = 3_000;
 /** How long adding a voter waits for a newly started node to connect and catch up. */
 export const newVoterWaitMs = 10_000;
-/** The fraction of the caller's timeout that those waits may use, so that it gets the reason. */
+/**
+ * The fraction of the caller's timeout that those waits may use, so that the caller receives the
+ * reason for a refusal before it times out.
+ */
 export const callerWaitShare = 0.8;
 /** The interval between attempts of a voter change. */
 export const voterChangeRetryMs = 20;
@@ -29,7 +32,7 @@ export const voterChangeRetryMs = 20;
  * typically 256 KiB and 3 ms of work.
  */
 export const snapshotParts = { recordsMax: 1_000, bytesMax: 4 * 1024 * 1024 } as const;
-/** A timer that fires later than this indicates that the controller process was stalled (B40). */
+/** A timer that is late by more than this indicates that the process was stalled (B40). */
 export const stallToleratedMs = 20;
 /** The maximum interval between lease checks, and so the longest stall that can go undetected. */
 export const sessionCheckMs = 250;
@@ -62,5 +65,5 @@ export const recoveryEpochGap = 10_000;
 export const recoveryProducerIdGap = 100_000_000;
 /** The maximum number of advertised controller endpoints that a controller remembers. */
 export const advertisedEndpointsMax = 256;
-/** After a connection to an advertised endpoint fails, the other endpoints are tried this long. */
+/** How long a node's other endpoints are also tried after its advertised endpoint has failed. */
 export const endpointFallbackMs = 10_000;

@@ -5,7 +5,8 @@ import type { Peer, VoteReply } from "./types.ts";
 import type { StepContext } from "./step-context.ts";
 
 /**
- * Starts a new term and requests votes (5.2). The requests are sent once its own vote is synced.
+ * Starts a new term and requests votes (5.2). The requests are sent once the candidate's own vote
+ * is synced.
  */
 export function becomeCandidate(
   context: StepContext,

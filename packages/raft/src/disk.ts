@@ -12,8 +12,8 @@ interface Pending {
  *
  * A confirmation covers only entries that have not been truncated since (B9). Suppose write 1 with
  * entries 6 to 10 is in flight, the log is truncated from 8, and write 2 carries a new entry 8.
- * When write 1 is confirmed, only entries 6 and 7 count as synced, although the log again reaches
- * 8.
+ * When write 1 is confirmed, only entries 6 and 7 count as synced, even though the log has an entry
+ * 8 again.
  */
 export class Disk {
   #hardState: HardState;

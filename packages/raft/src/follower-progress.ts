@@ -84,7 +84,7 @@ export function progressRejected(
 ): void {
   const { log } = context.state;
   const { prevIndex, hint } = reply;
-  // Before the first snapshot, every log matches at index 0, so this rejection is meaningless.
+  // Without a snapshot, every log matches at index 0, so a rejection there is meaningless.
   if (progress.mode.kind === "snapshot" || (prevIndex === 0 && log.snapshot.index === 0)) return;
   if (prevIndex <= progress.match) {
     // The follower acknowledged this index earlier. Either the rejection is a late duplicate, or

@@ -58,9 +58,9 @@ export function followLeader(context: StepContext, from: Peer): Follower {
 }
 
 /**
- * Handles the election timeout. A node that may not campaign asks to observe instead. It does so
- * even if its own log lists it as a voter, because the leader may know it under another directory
- * id.
+ * Handles the election timeout. A node that may not campaign sends observe requests instead. It
+ * does so even if its own log lists it as a voter, because the leader may know it under another
+ * directory id.
  */
 export function followerTick(context: StepContext, role: Follower): Transition | null {
   const { state, now } = context;
@@ -96,8 +96,8 @@ export function followerAppend(context: StepContext, role: Follower, message: Ap
   role.round = Math.max(role.round, message.round);
   // Entries covered by the snapshot are committed, so they match the leader's log (I4) and need no
   // consistency check.
-  const below = message.prev.index < log.snapshot.index;
-  if (!below && !log.holds(message.prev)) {
+  const isBelowSnapshot = message.prev.index < log.snapshot.index;
+  if (!isBelowSnapshot && !log.holds(message.prev)) {
     context.send(leader, {
       kind: "appendRejected",
       term: message.term,
@@ -119,11 +119,11 @@ export function followerAppend(context: StepContext, role: Follower, message: Ap
     context,
     message.entries.filter((entry) => entry.index > log.snapshot.index),
   );
-  role.verified = Math.max(role.verified, end, below ? log.snapshot.index : 0);
+  role.verified = Math.max(role.verified, end, isBelowSnapshot ? log.snapshot.index : 0);
   followerCommit(context, Math.min(message.commit, role.verified));
   // New entries are acknowledged once they are synced. Any other append is acknowledged
   // immediately, so that the leader does not mistake a slow disk for a lost follower.
-  if (!appended) acknowledge(context, role, Math.max(end, below ? log.snapshot.index : 0));
+  if (!appended) acknowledge(context, role, Math.max(end, isBelowSnapshot ? log.snapshot.index : 0));
 }
 
 function contradicts({ log, commit }: RaftState, entry: Entry): boolean {

@@ -9,7 +9,9 @@ import { VoterHistory } from "./voters.ts";
  */
 export class LogView {
   #snapshot: Snapshot;
-  /** It starts with the snapshot's own index and term, so that `prev` can refer to them. */
+  /**
+   * The history starts with the snapshot's own index and term, so that `prev` can refer to them.
+   */
   #terms: EpochHistory;
   #lastIndex: Index;
   #syncedIndex: Index;

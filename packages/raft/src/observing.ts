@@ -4,8 +4,8 @@ import { isSame } from "./voters.ts";
 import type { StepContext } from "./step-context.ts";
 
 /**
- * Asks every node that may be the leader to send the log. The voters in this node's log may have
- * been replaced, so the configured ones are asked too, and so is a leader that a follower named.
+ * Sends an observe request to every node that may be the leader. The voters in this node's log may
+ * have been replaced, so the request also goes to the configured voters and to `leaderHint`.
  */
 export function requestToObserve(context: StepContext): void {
   const { state } = context;
@@ -18,7 +18,7 @@ export function requestToObserve(context: StepContext): void {
   state.leaderHint = null;
 }
 
-/** A follower names its leader, because neither the log nor the settings of `to` may list it. */
+/** Sends the leader's address to an observer, whose log and settings may not list the leader. */
 export function redirectObserver(context: StepContext, to: Peer): void {
   const { state } = context;
   const leader = knownLeader(state);

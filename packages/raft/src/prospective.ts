@@ -19,7 +19,7 @@ export function becomeProspective(context: StepContext, reason: string): Transit
 
 /**
  * Retries a pre-vote that has timed out. This node may have been removed without knowing it, so it
- * also asks to observe, which makes the current leader send it the log.
+ * also sends observe requests, which make the current leader replicate the log to it.
  */
 export function prospectiveTick(context: StepContext, role: Prospective): Transition | null {
   if (context.now < role.electionAt) return null;

@@ -68,8 +68,8 @@ function refuse(context: StepContext, from: Peer, reason: string): null {
 
 /**
  * The sender is not checked against the local voter set, which may be out of date (envelope.ts). A
- * stale leader is sent the current term. Its stepping down also lets a node rejoin whose term ran
- * ahead in a failed campaign.
+ * stale leader is sent the current term, which makes it step down. That is also how a node rejoins
+ * after a failed campaign has raised its term above the leader's.
  */
 function receiveFromLeader(
   context: StepContext,

@@ -89,7 +89,7 @@ export interface Progress {
   /** When the follower last responded in this term, or else when replication to it started. */
   contactAt: Millis;
   hasResponded: boolean;
-  /** The last time as of which the follower had the leader's whole log, or -Infinity. */
+  /** The latest time at which the follower is known to have had the whole log, or -Infinity. */
   caughtUpAt: Millis;
   /** The current catch-up round. `index` was the leader's last index at the time `setAt`. */
   goal: { readonly index: Index; readonly setAt: Millis };

@@ -13,7 +13,7 @@ export interface RaftState {
   canVote: boolean;
   /** The configured controllers. A non-voter sends observe requests to them too. */
   readonly bootstrapVoters: readonly Voter[];
-  /** The leader that a follower has named since this node last asked to observe. */
+  /** The leader that a follower has reported since this node's last observe request. */
   leaderHint: Voter | null;
   readonly options: RaftOptions;
   readonly random: Rng;

@@ -146,7 +146,10 @@ function transfer(context: StepContext, to: NodeId): null {
   return null;
 }
 
-/** Performs a role change. It can return another: a single voter wins its pre-vote immediately. */
+/**
+ * Performs a role change, and returns the next one if it follows immediately, as when a single
+ * voter wins its own pre-vote.
+ */
 function enter(context: StepContext, transition: Transition): Transition | null {
   switch (transition.to) {
     case "follower":

@@ -89,7 +89,10 @@ export interface VoteMessage {
   readonly kind: "vote";
   readonly term: Term;
   readonly last: LogId;
-  /** True in a leadership transfer, when voters grant even with a live leader (thesis, 3.10). */
+  /**
+   * True in a leadership transfer. Voters then grant their vote even if the leader is alive
+   * (thesis, 3.10).
+   */
   readonly transfer: boolean;
 }
 
@@ -171,7 +174,7 @@ export interface ObserveMessage {
   readonly term: Term;
 }
 
-/** A follower tells a node that asked to observe where the leader is. The term is only a hint. */
+/** A follower's response to an observe request, naming the leader. The term is only a hint. */
 export interface ObserveReply {
   readonly kind: "observeReply";
   readonly term: Term;
@@ -281,7 +284,7 @@ export interface Persist {
   readonly hardState: HardState | null;
   /** Drops the whole log. It restarts after this snapshot, which is already synced. */
   readonly restartAfter: LogId | null;
-  /** Drop this entry and all that follow. */
+  /** Drops this entry and all that follow. */
   readonly truncateFrom: Index | null;
   /** Consecutive entries to append at the end of the log. */
   readonly entries: readonly Entry[];
@@ -357,7 +360,10 @@ export interface ChangeRefusal {
   readonly leader: Peer | null;
 }
 
-/** `index` is the entry with the new set. It takes effect now and is final once committed. */
+/**
+ * `index` is the entry with the new set, which takes effect immediately but is final only once it
+ * is committed.
+ */
 export type VoterChangeResult =
   | { readonly accepted: true; readonly term: Term; readonly index: Index }
   | { readonly accepted: false; readonly refusal: ChangeRefusal };
@@ -461,8 +467,8 @@ export interface RaftStart {
   readonly self: Peer;
   /**
    * The configured controllers. They are the voter set until the log holds one, and must be the
-   * same on every node of a new cluster. Give directory ids where they are known, null where not.
-   * A node that is not among them never starts a cluster. Empty if only the log names the voters.
+   * same on every node of a new cluster. Unknown directory ids are null. A node that is not in the
+   * list never starts a cluster. The list is empty if the voters are known only from the log.
    */
   readonly bootstrapVoters: readonly Voter[];
   readonly recovered: Recovered;

@@ -3,14 +3,14 @@ import type { LogConfig } from "./types.ts";
 
 const mebibyte = 1 << 20;
 
-/** The most offsets that one segment spans, because its index stores 32-bit relative offsets. */
+/** The maximum offset range of one segment. Its index stores 32-bit relative offsets. */
 export const segmentOffsetsLimit = 2 ** 31 - 1;
 
 /** The resource limits of one log directory. */
 export interface StorageLimits {
   /** The size of the tail cache, for all logs together. Unwritten appends may exceed it. */
   readonly tailBytesMax: number;
-  /** The most segment files that are open at a time. */
+  /** The maximum number of open segment files. */
   readonly openFilesMax: number;
   readonly journalFileCount: number;
   readonly journalFileBytes: number;
@@ -20,9 +20,9 @@ export interface StorageLimits {
   readonly groupBytesMax: number;
   /**
    * A checkpoint starts, even if the journal has space, after this many bytes per dirty log or
-   * after `checkpointBytes` in total. A checkpoint competes with the journal for the device, so a
-   * few logs are best synced often and in small amounts. With many logs, the number of syncs
-   * dominates.
+   * after `checkpointBytes` in total. A checkpoint competes with the journal for the device, so
+   * with few logs it is best to sync often and in small amounts. With many logs the number of syncs
+   * dominates the cost, so checkpoints should be rarer.
    */
   readonly checkpointBytesPerLog: number;
   readonly checkpointBytes: number;
@@ -71,13 +71,13 @@ export const lastCheckpointSyncsMax = 32;
 export const concurrentLogJobsMax = 8;
 /** The journal payload that recovery caches in memory. It reads the remainder on demand. */
 export const scannedPayloadBytesMax = 32 * mebibyte;
-/** The logs or files that a loop processes before it yields to the event loop. */
+/** The number of logs or files that a loop processes before it yields to the event loop. */
 export const logsPerTickMax = 128;
 
 /** A repair treats a larger batch length as corrupt, because no topic accepts such a batch. */
 export const salvagedBatchBytesMax = 2 * decompressedBytesMax;
 
-/** The snapshots that a log keeps: the latest one, and a fallback in case that is unusable. */
+/** The number of snapshots that a log keeps: the latest, and a fallback in case it is unusable. */
 export const snapshotsKeptMax = 2;
 
 /** The size range of file I/O: large enough for the disk, and small enough for the event loop. */
@@ -85,9 +85,11 @@ export const ioBytesMin = 64 * 1024;
 export const ioBytesMax = mebibyte;
 /** The largest unsynced tail of one log that recovery journals instead of syncing the log. */
 export const unsyncedTailBytesMax = ioBytesMin;
-/** The batches that a timestamp lookup parses before it falls back to a batch header. */
+/** The number of batches that a timestamp lookup parses before it falls back to a batch header. */
 export const inspectionsPerLookupMax = 4;
-/** The end positions of recent reads that a log remembers, so sequential readers need no index. */
+/**
+ * The number of recent read positions that a log remembers, so sequential readers need no index.
+ */
 export const readEndsMax = 16;
 
 /** The bytes that the cleaner reads and processes in one event-loop tick. */
@@ -95,9 +97,12 @@ export const cleaningReadBytes = 256 * 1024;
 /** The disk space that the cleaner leaves free for concurrent appends. */
 export const cleaningFreeBytesMin = 64 * mebibyte;
 
-/** The entries of one segment's index. A full index drops every second one (sparse-index.ts). */
+/**
+ * The maximum number of entries in a segment's index. A full index drops every other entry
+ * (sparse-index.ts).
+ */
 export const indexEntriesMax = 8192;
-/** The indexes of sealed segments that stay in memory, for all logs together. */
+/** The number of sealed segments, across all logs, whose indexes stay in memory. */
 export const sealedIndexesMax = 128;
 
 /** The largest file that is read in one piece. It fits the checkpoint of a million logs. */

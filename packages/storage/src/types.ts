@@ -206,7 +206,10 @@ export interface DirtyPart {
 
 /** The tombstones in the cleaned part of a log. */
 export interface TombstoneSummary {
-  /** The end offsets of the first and last batch whose tombstones were beyond the removal end. */
+  /**
+   * The end offsets of the first and last batches whose tombstones could not start to expire,
+   * because they were beyond `tombstoneRemovalEnd`.
+   */
   readonly held: { readonly firstEnd: Offset; readonly lastEnd: Offset } | null;
   /** The earliest delete horizon of the other tombstones, on the wall clock. */
   readonly expiresAtMs: Millis | null;
@@ -224,7 +227,8 @@ export interface CleaningOptions {
   /** The secret for hashing keys. It must be random, and new for each pass. */
   readonly secret: HashSecret;
   /**
-   * Throttles the pass: resolves when `bytes` more may be read or written, or to false to stop it.
+   * Throttles the pass. Resolves to true once `bytes` more may be read or written, or to false if
+   * the pass must stop.
    */
   readonly pace: (bytes: number) => Promise<boolean>;
 }
@@ -293,8 +297,9 @@ export interface LogDirectoryEvents {
    */
   onProgress(logs: ReadonlySet<PartitionLog>): void;
   /**
-   * An append or a sync failed, and the directory takes no further appends (I26). It is called for
-   * each change of `outage`: a second time only if an exhausted directory turns out to have failed.
+   * Called when a write or sync has failed, after which the directory accepts no more appends
+   * (I26). It is called once for each change of `outage`, so a second call means that an exhausted
+   * directory has now failed.
    */
   onOffline(reason: string): void;
 }

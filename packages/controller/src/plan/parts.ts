@@ -42,14 +42,14 @@ export async function submitInParts(
         return replies.length === 0 ? reply : partiallyApplied(replies.length, reply);
       }
       replies.push(reply);
-      isDone = !leavesMore(part, reply);
+      isDone = !hasRemainingWork(part, reply);
     }
   }
   return replies.reduce(mergeReplies);
 }
 
 /** Returns true if the plan reached its size limit, so the same part must be submitted again. */
-function leavesMore(part: Command, reply: CommandReply): boolean {
+function hasRemainingWork(part: Command, reply: CommandReply): boolean {
   if (part.kind === "electLeaders" && reply.kind === "electLeaders") {
     return part.partitions === null && reply.results.length >= changesPerPlanMax;
   }
@@ -62,7 +62,7 @@ function partiallyApplied(count: number, { message, controllerId }: Redirect): R
   return { ...failure("REQUEST_TIMED_OUT", summary), controllerId };
 }
 
-/** Splits a command, unless it is small or has an error that is only visible in the whole. */
+/** Splits a command, unless it is small or splitting would hide an error, such as a duplicate. */
 function partsOf(
   command: Command,
   { defaultPartitions, image }: Omit<PartsOptions, "submit">,
@@ -87,19 +87,19 @@ function partsOfCreate(command: CreateTopics, defaultPartitions: number): readon
 /** A request that lists a topic twice is not split, so that the planner detects the duplicate. */
 function partsOfDelete(command: DeleteTopics, image: Image): readonly DeleteTopics[] {
   const { names, topicIds } = command;
-  const mentions = [
+  const references = [
     ...names.map((name) => ({ name, topic: topicByName(image, name) })),
     ...topicIds.map((topicId) => ({ topicId, topic: topicById(image, topicId) })),
   ];
-  const count = mentions.length;
+  const count = references.length;
   if (count <= 1 || count > itemsPerRequestMax) return [command];
   if (new Set(names).size + new Set(topicIds).size < count) return [command];
-  const known = mentions.flatMap(({ topic }) => topic ?? []);
+  const known = references.flatMap(({ topic }) => topic ?? []);
   if (new Set(known).size < known.length) return [command];
-  return groupIntoParts(mentions, ({ topic }) => topic?.partitions.size ?? 0).map((part) => ({
+  return groupIntoParts(references, ({ topic }) => topic?.partitions.size ?? 0).map((part) => ({
     ...command,
-    names: part.flatMap((mention) => ("name" in mention ? mention.name : [])),
-    topicIds: part.flatMap((mention) => ("topicId" in mention ? mention.topicId : [])),
+    names: part.flatMap((reference) => ("name" in reference ? reference.name : [])),
+    topicIds: part.flatMap((reference) => ("topicId" in reference ? reference.topicId : [])),
   }));
 }
 

@@ -87,7 +87,7 @@ function metadataCore(context: PlanContext): Core<Image, Command, MetadataRecord
 function metadataLog(proposer: Proposer, committed: () => Image): ReplicatedLog<Image> {
   return {
     committed,
-    append: (entry, done) => proposer.propose(entry, (result) => done(toEnd(result))),
+    append: (entry, done) => proposer.propose(entry, (result) => done(toAppendEnd(result))),
     confirm: async () => {
       const read = await proposer.readIndex();
       return read.outcome === "ready" ? null : toRefused(read.refusal);
@@ -95,7 +95,7 @@ function metadataLog(proposer: Proposer, committed: () => Image): ReplicatedLog<
   };
 }
 
-function toEnd(result: ProposeResult): AppendEnd {
+function toAppendEnd(result: ProposeResult): AppendEnd {
   switch (result.outcome) {
     case "committed":
       return { outcome: "committed" };

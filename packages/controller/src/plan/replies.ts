@@ -4,20 +4,20 @@ import type { Outcome } from "@sordini/pipeline";
 import { commandBytesMax } from "../limits.ts";
 
 /** Converts the outcome of a command to the reply of controller `nodeId`. */
-export function toReply(answer: Outcome<CommandReply>, nodeId: NodeId): CommandReply | Redirect {
-  switch (answer.outcome) {
+export function toReply(result: Outcome<CommandReply>, nodeId: NodeId): CommandReply | Redirect {
+  switch (result.outcome) {
     case "done":
-      return answer.reply;
+      return result.reply;
     case "failed":
-      return { ...answer.failure, controllerId: nodeId };
+      return { ...result.failure, controllerId: nodeId };
     case "tooLarge":
-      return tooLarge(answer.sizeBytes, nodeId);
+      return tooLarge(result.sizeBytes, nodeId);
     case "refused":
-      return answer.reason === "busy" ? throttled(nodeId) : notLeading(answer.leaderId, nodeId);
+      return result.reason === "busy" ? throttled(nodeId) : notLeading(result.leaderId, nodeId);
     case "inDoubt":
-      return inDoubt(answer.leaderId, nodeId);
+      return inDoubt(result.leaderId, nodeId);
     default:
-      return unreachable(answer);
+      return unreachable(result);
   }
 }
 

@@ -59,7 +59,7 @@ export interface FoundPartition {
 
 /**
  * Returns the initial records of a recovered quorum. The old quorum may have committed more than
- * was salvaged, so broker epochs, producer ids and partition epochs all skip a gap to stay unique.
+ * was salvaged, so broker epochs, producer ids and partition epochs all jump ahead to stay unique.
  * This also fences any broker that still leads on the basis of the lost metadata.
  */
 export function recoveredRecords(
@@ -88,9 +88,9 @@ function withEpochGap(record: MetadataRecord): MetadataRecord {
 
 /**
  * Returns the records for a rebuilt topic. Its partitions have no leader until the broker with the
- * longest log returns. A log may know higher leader epochs than its last batch shows, by one gap
- * for each earlier recovery, and would reject a lower epoch as stale. The last broker epoch
- * includes all those gaps, so it serves as `gap`.
+ * longest log returns. A log's epoch history may be ahead of its last batch, by `recoveryEpochGap`
+ * for each earlier recovery, and the broker would reject a lower epoch as stale. The last broker
+ * epoch includes all those jumps, so the caller passes it as `gap`.
  */
 function topicRecords({ topicId, name, partitions }: FoundTopic, gap: number): MetadataRecord[] {
   return [

@@ -16,7 +16,7 @@ export interface AddressBookOptions {
   readonly configured: readonly ControllerAddress[];
   /** Returns the effective voter set. */
   readonly voters: () => readonly Voter[];
-  /** An endpoint from which no message has come for this long can be replaced by another. */
+  /** An endpoint that has sent no message for this long can be replaced by another. */
   readonly silenceMs: Millis;
   readonly clock: Clock;
   readonly log: LogSink;
@@ -27,7 +27,7 @@ interface Advertisement {
   readonly endpoint: Endpoint;
   /** When a connection to the endpoint last failed. */
   failedAtMs: Millis;
-  /** When a message last came with the endpoint. */
+  /** When the last message that advertised this endpoint arrived. */
   receivedAtMs: Millis;
   /** Whether a second process with the same identity has been logged. */
   hasLoggedDuplicate: boolean;
@@ -48,12 +48,12 @@ export class AddressBook {
   }
 
   /**
-   * Records the endpoint that came with a message. It is noted for every message, not once per
-   * connection, so that a late message of an old process cannot leave a stale endpoint.
+   * Records the endpoint that came with a message. It is recorded for every message, not once per
+   * connection, so that a late message from an old process cannot leave a stale endpoint.
    *
-   * Returns false, and the message must be dropped, while that controller is still running at
-   * another endpoint. The sender then has a copy of its disk, and the acknowledgements of two logs
-   * must not count as those of one voter.
+   * Returns false if the same controller is still running at another endpoint, and the caller must
+   * then drop the message. The sender has a copy of that controller's disk, and the
+   * acknowledgements of two logs must not count as those of one voter.
    */
   noteAdvertised(peer: Peer, endpoint: Endpoint): boolean {
     const { clock, silenceMs } = this.#options;
@@ -94,7 +94,7 @@ export class AddressBook {
     });
   }
 
-  /** If the address is an advertised one, the node's other endpoints are tried for a while too. */
+  /** If `address` was advertised, messages also go to the node's other endpoints for a while. */
   noteConnectionFailed(address: ControllerAddress): void {
     for (const advertisement of this.#advertisements.values()) {
       const { peer, endpoint } = advertisement;
@@ -103,12 +103,12 @@ export class AddressBook {
     }
   }
 
-  /** What this controller last advertised; undefined if it has not been heard from. */
+  /** Returns the endpoint that `voter` last advertised, or undefined if it has sent nothing. */
   advertisedBy(voter: Voter): Endpoint | undefined {
     return this.#advertisements.get(peerKey(voter))?.endpoint;
   }
 
-  /** As `advertisedBy`, for a directory id that may be only its first characters, or empty. */
+  /** Like `advertisedBy`, but the directory id may be a prefix, or empty. */
   lastAdvertised({ nodeId, directoryId }: Peer): Endpoint | undefined {
     return [...this.#advertisements.values()].findLast(
       ({ peer }) => peer.nodeId === nodeId && peer.directoryId.startsWith(directoryId),
@@ -122,9 +122,10 @@ export class AddressBook {
   }
 
   /**
-   * The endpoints to which a message for `to` is sent, the most likely one first. An advertised
-   * endpoint that works is the only one. Otherwise the log or the settings may be out of date, so
-   * the message goes to all: Raft tolerates duplicates, and any other node refuses it.
+   * Returns the endpoints to which a message for `to` is sent, the most likely one first. If the
+   * advertised endpoint works, only that one is used. Otherwise the message goes to every known
+   * endpoint, because the log or the settings may be out of date. This is safe: Raft tolerates
+   * duplicates, and any other node refuses the message.
    */
   endpointsOf(to: Voter): Endpoint[] {
     const { voters, clock } = this.#options;
@@ -133,9 +134,10 @@ export class AddressBook {
     if (advertised !== undefined && sinceFailureMs >= endpointFallbackMs) {
       return [advertised.endpoint];
     }
-    // A message without a directory is for a leader that a follower has named, or for any node.
-    const named = to.directoryId === null ? to.endpoint : undefined;
-    const logged = voters().find((voter) => isSame(to, voter))?.endpoint;
-    return distinctEndpoints([advertised?.endpoint, named, logged, this.configuredFor(to)]);
+    // A message without a directory id is an observe request or part of the first election. If a
+    // follower has pointed this node to the leader, `to` includes the leader's endpoint.
+    const hinted = to.directoryId === null ? to.endpoint : undefined;
+    const recorded = voters().find((voter) => isSame(to, voter))?.endpoint;
+    return distinctEndpoints([advertised?.endpoint, hinted, recorded, this.configuredFor(to)]);
   }
 }

@@ -58,7 +58,7 @@ export class QuorumMonitor {
   start(): void {
     this.#timer = this.#options.timers.after(problemCheckIntervalMs, () => {
       this.start();
-      this.#problems.update(this.#find());
+      this.#problems.update(this.#findProblem());
     });
   }
 
@@ -75,7 +75,7 @@ export class QuorumMonitor {
     this.#lastContacts.set(nodeId, { directoryId, atMs: clock.monotonicMs() });
   }
 
-  #find(): Problem | null {
+  #findProblem(): Problem | null {
     const { self, leaderId, voters } = this.#options.quorum();
     const ids = (of: readonly Voter[]) => of.map(({ nodeId }) => nodeId).sort((a, b) => a - b);
     const replaced = ids(voters.filter((voter) => this.#hasOtherDirectory(voter)));

@@ -25,7 +25,8 @@ export function describeQuorum(
     .sort((a, b) => a.nodeId - b.nodeId);
   const voters = currentVoters(core);
   const isVoter = (replica: Peer) => voters.some((voter) => isSame(voter, replica));
-  // A list without this node came from bootstrap servers, and does not give the quorum's size.
+  // A list that omits this node came from the bootstrap servers, so its length is not the size of
+  // the quorum.
   const isConfiguredVoter = isMember(core.bootstrapVoters, self);
   return {
     leaderId: self.nodeId,

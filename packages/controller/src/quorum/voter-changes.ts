@@ -229,7 +229,7 @@ function notObserving(core: RaftState, peer: Peer, waitedMs: Millis): string {
   );
 }
 
-/** Says whether the controller is behind, cannot be reached, or has never been heard from. */
+/** Explains whether the controller is lagging, is unreachable, or has never made contact. */
 function describeNotReady(options: VoterChangeOptions, peer: Peer, waitedMs: Millis): string {
   const { node, addresses, nodeId } = options;
   const { role } = node.core;

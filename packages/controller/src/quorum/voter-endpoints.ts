@@ -3,9 +3,9 @@ import { currentVoters, isSame, peerKey, type RaftState, type Voter } from "@sor
 import type { AddressBook } from "./address-book.ts";
 
 /**
- * Returns the voters that advertise another endpoint than the log has for them, each with the
- * advertised one. The leader records these, as Kafka's does on UpdateRaftVoter (KIP-853). Only a
- * voter that has responded in this term counts, because an older advertisement may be out of date.
+ * Returns the voters whose advertised endpoint differs from the one in the log, each with its
+ * advertised endpoint. The leader records these, as Kafka does for UpdateRaftVoter (KIP-853). Only
+ * voters that have responded in this term count, because an older advertisement may be out of date.
  */
 export function movedVoters(
   core: RaftState,

@@ -4,7 +4,7 @@ import { stallToleratedMs } from "../limits.ts";
 export interface AlarmOptions {
   readonly clock: Clock;
   readonly timers: Timers;
-  /** The maximum interval between clock checks, which bounds when a stall can have started. */
+  /** The maximum interval between clock checks, which limits how much of a stall goes unnoticed. */
   readonly intervalMs: Millis;
   readonly ring: () => void;
 }
@@ -13,7 +13,7 @@ export interface AlarmOptions {
  * The Raft node's clock and its only timer. The clock does not count time during which the process
  * was stalled, because no messages could be read then. Otherwise a stalled leader would conclude
  * that it had lost its quorum, and a stalled follower that its leader was down. Safety does not
- * depend on this clock (docs/adr/0013), and the other nodes still time out by their own.
+ * depend on this clock (docs/adr/0013), and the other nodes still time out on their own clocks.
  */
 export class Alarm {
   readonly #options: AlarmOptions;

@@ -1,6 +1,13 @@
-import type { Clock, LogSink } from "@sordini/base";
-import type { RaftEvent } from "@sordini/raft";
+import { type Clock, type LogSink, unreachable } from "@sordini/base";
+import type { RaftEvent, RoleName } from "@sordini/raft";
 import { refusalLogMsMin } from "../limits.ts";
+
+const roleMessages: Readonly<Record<RoleName, string>> = {
+  follower: "This controller is now a Raft follower",
+  prospective: "Started a Raft pre-vote",
+  candidate: "Started a Raft election",
+  leader: "Won the Raft election",
+};
 
 /** Logs the events of the Raft core. Refusals are deduplicated and rate-limited. */
 export class RaftEventLog {
@@ -16,14 +23,26 @@ export class RaftEventLog {
   write(event: RaftEvent): void {
     const log = this.#log;
     if (event.kind === "refused" && !this.#isNew(event)) return;
-    const { kind, ...facts } = event;
-    const fields = "leader" in facts ? { ...facts, leader: facts.leader?.nodeId ?? null } : facts;
-    if (kind === "refused") {
-      log.warn("Rejected a Raft message", fields);
-    } else if (kind === "followerRegressed") {
-      log.warn("A Raft follower lost entries that it had acknowledged", fields);
-    } else {
-      log.info(`raft: ${kind}`, fields);
+    const { kind: _, ...details } = event;
+    const fields =
+      "leader" in details ? { ...details, leader: details.leader?.nodeId ?? null } : details;
+    switch (event.kind) {
+      case "role":
+        return log.info(roleMessages[event.role], fields);
+      case "leaderReady":
+        return log.info("Committed the first entry of this term as the Raft leader", fields);
+      case "voters":
+        return log.info("The Raft voter set has changed", fields);
+      case "truncated":
+        return log.info("Truncated the Raft log to match the leader", fields);
+      case "transferFailed":
+        return log.info("Failed to transfer Raft leadership", fields);
+      case "refused":
+        return log.warn("Rejected a Raft message", fields);
+      case "followerRegressed":
+        return log.warn("A Raft follower lost entries that it had acknowledged", fields);
+      default:
+        return unreachable(event);
     }
   }
 

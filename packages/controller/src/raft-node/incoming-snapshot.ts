@@ -8,7 +8,8 @@ export class IncomingSnapshot {
   #length = 0;
 
   /**
-   * Returns the whole file after the last chunk, and null before. "tooLarge" aborts the transfer.
+   * Returns the whole file after the last chunk, and null until then. If it returns "tooLarge", the
+   * caller must abort the transfer.
    */
   add({ snapshot, position, bytes, done }: ReceivedChunk): Uint8Array | null | "tooLarge" {
     if (position === 0) this.#begin(snapshot);

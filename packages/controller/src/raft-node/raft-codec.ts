@@ -39,7 +39,7 @@ const kinds = {
   snapshotChunkReply: 8,
   timeoutNow: 9,
   observe: 10,
-  // It repeats an endpoint from the log, so it is never sent before metadata.version 2.
+  // This message repeats an endpoint from the log, so it is never sent before metadata.version 2.
   observeReply: 11,
 } as const satisfies Record<Message["kind"], number>;
 

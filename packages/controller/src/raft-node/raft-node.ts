@@ -83,7 +83,9 @@ export interface RaftNodeOptions {
   readonly log: LogSink;
   readonly raft: RaftOptions;
   readonly snapshotInterval: { readonly entries: number; readonly bytes: number };
-  /** Called once if the node stops after a disk error or an assertion. The process must exit. */
+  /**
+   * Called once if the node stops after a disk error or a failed assertion. The process must exit.
+   */
   readonly onFailed: (error: unknown) => void;
 }
 
@@ -123,7 +125,7 @@ export class RaftNode {
   #persisted = 0;
   #gated: { readonly after: number; readonly send: Transmission }[] = [];
   #proposals: Proposal[] = [];
-  /** The state machine is told that this node leads once this entry has been applied. */
+  /** The state machine's `onLeading` is called once this entry has been applied. */
   #leadFrom: { readonly term: Term; readonly index: Index } | null = null;
   #outgoing: { readonly id: LogId; readonly file: Uint8Array } | null = null;
 

@@ -72,7 +72,7 @@ export function readBody(reader: ByteReader): EntryBody {
   throw new MalformedError(`unknown kind of entry: ${kind}`);
 }
 
-/** This marker takes the position of the voter count, and announces a set with endpoints. */
+/** This marker appears in place of the voter count, and means that the set has endpoints. */
 const withEndpoints = -1;
 
 /**

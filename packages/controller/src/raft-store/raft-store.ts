@@ -84,7 +84,7 @@ export class RaftStore {
       `I9: cannot compact the log to ${index}, because there is no snapshot at that index`,
     );
     const changes: Changes = new Map();
-    for (let gone = base.index + 1; gone <= index; gone++) changes.set(gone, null);
+    for (let deleted = base.index + 1; deleted <= index; deleted++) changes.set(deleted, null);
     this.#chain.compactTo(index);
     await this.#write(this.#state, changes);
     for (const id of ids) {
@@ -166,7 +166,7 @@ export class RaftStore {
   }
 
   #deleteFrom(from: Index, changes: Changes): void {
-    for (let gone = from; gone <= this.#chain.last.index; gone++) changes.set(gone, null);
+    for (let deleted = from; deleted <= this.#chain.last.index; deleted++) changes.set(deleted, null);
   }
 
   async #write(state: StoreState, changes: ReadonlyMap<Index, Uint8Array | null>): Promise<void> {

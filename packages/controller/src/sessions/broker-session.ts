@@ -180,7 +180,7 @@ export class BrokerSession implements SessionHandle {
       });
       return this.#reply(false);
     }
-    const kind = this.#nextStep(broker, heartbeat);
+    const kind = this.#fencingChange(broker, heartbeat);
     if (kind !== null) {
       const reply = await this.#host.submit({ kind, brokerId, brokerEpoch });
       if (isFailure(reply)) {
@@ -196,7 +196,7 @@ export class BrokerSession implements SessionHandle {
   }
 
   /** A broker with an offline log directory is fenced, because it cannot store writes (I26). */
-  #nextStep(
+  #fencingChange(
     { fenced }: BrokerImage,
     { wantsUnfenced, wantsShutdown, metadataOffset, offlineDirectoryIds }: SessionHeartbeat,
   ): "fenceBroker" | "unfenceBroker" | null {

@@ -218,7 +218,7 @@ export class BrokerSessions implements SessionHost {
   }
 
   #expire(brokerId: NodeId, { brokerEpoch, reason }: ExpiredLease): void {
-    // This is expected for a broker in controlled shutdown.
+    // An ended session is expected during a controlled shutdown, so it is not a warning then.
     const broker = this.committed().image.brokers.get(brokerId);
     const level = broker?.inControlledShutdown === true ? "info" : "warn";
     this.log[level]("Fencing a broker whose session has ended", { brokerId, brokerEpoch, reason });

@@ -9,8 +9,8 @@ export interface Holder {
 }
 
 /**
- * Returns why a process may not register with this broker id, or null. If two processes use the
- * same id, one must win permanently, or they would keep fencing each other.
+ * Returns the reason why a process may not register with this broker id, or null if it may. If two
+ * processes use the same id, one must win permanently, or they would keep fencing each other.
  *
  * - A process that had a session and finds a newer incarnation registered has been replaced
  *   (KIP-903).

@@ -47,10 +47,11 @@ export interface CleanedLog<Segment extends PassSegment> extends Pick<PartitionL
   readonly path: string;
   pathOf(segment: Pick<SegmentState, "baseOffset" | "generation">): string;
   /**
-   * Atomically replaces `sources` with the synced segment `made`, using one journal entry. Returns
-   * false if the sources are no longer part of the log. If it rejects, the entry may be durable.
+   * Atomically replaces `sources` with the synced segment `cleaned`, using one journal entry.
+   * Returns false if the sources are no longer part of the log. If it rejects, the entry may be
+   * durable.
    */
-  replace(sources: readonly Segment[], made: SegmentState): Promise<boolean>;
+  replace(sources: readonly Segment[], cleaned: SegmentState): Promise<boolean>;
 }
 
 /** All cleaners count as one caller of the RecordInspector. */
@@ -98,7 +99,7 @@ export class CleaningPass<Segment extends PassSegment> {
     // This is read now, because compaction may be turned off while the keys are being read.
     const deleteRetentionMs = this.#log.config.compaction?.deleteRetentionMs ?? 0;
     const latest = new KeyMap({ base: part.from, keysMax: part.to - part.from, bytesMax });
-    const end = await this.#fill(latest, part);
+    const end = await this.#buildKeyMap(latest, part);
     const nowMs = this.#ports.clock.wallMs();
     const rules = { latest, end, tombstoneRemovalEnd, nowMs, deleteRetentionMs };
     const { segmentBytesMax } = this.#log.config;
@@ -123,7 +124,7 @@ export class CleaningPass<Segment extends PassSegment> {
   }
 
   /** Builds the key map, and returns the offset below which it contains every dirty key. */
-  async #fill(latest: KeyMap, { from, to }: DirtyPart): Promise<Offset> {
+  async #buildKeyMap(latest: KeyMap, { from, to }: DirtyPart): Promise<Offset> {
     for await (const found of this.#batches(from, to)) {
       const { header } = found.batch;
       if (header.isControl || header.recordCount === 0) continue;
@@ -154,8 +155,8 @@ export class CleaningPass<Segment extends PassSegment> {
       await writer.finish();
       if (!this.#log.online) return this.stop();
       // After an error, only recovery can tell whether the journal refers to the new file, which
-      // may then be the only copy of its records (seed 1353). Recovery removes the file if it does
-      // not.
+      // may then be the only copy of its records (simulator seed 1353). If the journal does not
+      // refer to it, recovery removes it.
       mayBeInJournal = true;
       if (await this.#log.replace(group, writer.state)) return;
       mayBeInJournal = false;
@@ -193,7 +194,7 @@ export class CleaningPass<Segment extends PassSegment> {
       if (dropped !== null && dropped.batch.header.leaderEpoch !== leaderEpoch) {
         await add(withoutRecords(dropped.bytes, dropped.batch, crc32c));
       }
-      const kept = this.#withoutExpiredProducer(await this.#keptOf(found, rules), found);
+      const kept = this.#withoutExpiredProducer(await this.#compactBatch(found, rules), found);
       dropped = kept === null ? found : null;
       hasChanged ||= kept?.buffer !== found.bytes.buffer;
       if (kept !== null) await add(kept);
@@ -215,7 +216,7 @@ export class CleaningPass<Segment extends PassSegment> {
   }
 
   /** Returns the compacted batch, or null to drop it. An unreadable batch is kept unchanged. */
-  async #keptOf(found: FoundBatch, rules: CleaningRules): Promise<Uint8Array | null> {
+  async #compactBatch(found: FoundBatch, rules: CleaningRules): Promise<Uint8Array | null> {
     const { bytes, batch } = found;
     const { header, position } = batch;
     const { crc32c } = this.#ports;

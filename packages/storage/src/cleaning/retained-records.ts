@@ -33,9 +33,9 @@ export const noTombstones: TombstoneSummary = { held: null, expiresAtMs: null };
  * Selects the records of a batch that a compacted log keeps: the latest one of each key, and a
  * tombstone until its delete horizon (KIP-534). Records without a key are dropped, as in Kafka.
  *
- * A tombstone's retention starts when a pass first finds it below the removal end. Until then some
- * replica may still serve the value that it deletes, and a consumer that reads that value must get
- * the full retention time to reach the tombstone.
+ * A tombstone's retention starts when a pass first finds it below `tombstoneRemovalEnd`. Until then
+ * some replica may still serve the value that it deletes, and a consumer that reads that value must
+ * get the full retention time to reach the tombstone.
  */
 export function retainedRecordsOf(
   header: BatchHeader,
@@ -85,8 +85,9 @@ export function mergeTombstones(
 }
 
 /**
- * Returns null if the batch cannot express the horizon: it stores timestamps as differences to the
- * horizon, and these would exceed 2^53. Its tombstones then stay, as Long.MAX_VALUE intends.
+ * Returns the new delete horizon, or null if the batch cannot store it: timestamps are stored
+ * relative to the horizon, and those deltas would exceed 2^53. The tombstones are then kept
+ * forever, which is what a `delete.retention.ms` of Long.MAX_VALUE means.
  */
 function horizonFor({ minTimestamp }: RecordKeys, rules: CleaningRules): Millis | null {
   const horizonMs = rules.nowMs + rules.deleteRetentionMs;

@@ -338,7 +338,7 @@ export class DiskLogDirectory implements LogDirectory {
       try {
         await dispose();
       } catch (error) {
-        // A removal that fails half-way leaves files that only recovery can interpret (I26).
+        // A removal that fails halfway leaves files that only recovery can interpret (I26).
         if (error instanceof FileError) this.#shared.commits.goOffline(error);
         throw error;
       }

@@ -180,7 +180,8 @@ async function openLocked(
     bounds,
     lock,
     wasClean,
-    logs: logs.map(({ state, synced }) => ({ state, synced })), // This frees the tails' bytes.
+    // Omitting `unsyncedTail` lets its bytes be garbage-collected.
+    logs: logs.map(({ state, synced }) => ({ state, synced })),
     config: options.config,
     events: options.events,
     reserve,
@@ -256,12 +257,12 @@ async function recoverLogs(
   entries: readonly DirectoryEntry[],
 ): Promise<RecoveredLogs> {
   const { files, directory, log } = context;
-  const nothing = { deleted: [], corruption: null };
+  const defaults = { deleted: [], corruption: null };
   const checkpoint = await readCheckpoint(files, directory);
   if ("corruption" in checkpoint) {
     const { corruption } = checkpoint;
     const reason = `${corruption}, so it is unknown which records were durable`;
-    return { ...nothing, logs: allLogsCorrupt(entries, reason), wasClean: false, corruption };
+    return { ...defaults, logs: allLogsCorrupt(entries, reason), wasClean: false, corruption };
   }
   const removed = new Set(deletedWhileExhausted(entries).map(logDirectoryName));
   if (checkpoint.isClean) {
@@ -270,7 +271,7 @@ async function recoverLogs(
       if (!removed.has(logDirectoryName(state.id)))
         logs.push(fullySynced(await checkSizes(context, state)));
     }
-    return { ...nothing, logs, wasClean: true };
+    return { ...defaults, logs, wasClean: true };
   }
   const journalFiles = { files, directory, fileCount: limits.journalFileCount };
   const { groups, corruption } = await scanJournal(journalFiles, checkpoint);
@@ -279,7 +280,7 @@ async function recoverLogs(
   const plans = planned.logs.filter(({ id }) => !removed.has(logDirectoryName(id)));
   log.info("Recovering logs", { logs: plans.length, groups: groups.length });
   if (corruption !== null) {
-    return { ...nothing, logs: allLogsCorrupt(entries, corruption), wasClean: false, corruption };
+    return { ...defaults, logs: allLogsCorrupt(entries, corruption), wasClean: false, corruption };
   }
   await syncLastGroup(files, groups);
   const logs: RecoveredLog[] = [];
@@ -292,7 +293,7 @@ async function recoverLogs(
   return { logs, wasClean: false, deleted, corruption };
 }
 
-/** Marks every log that has a directory as corrupt, for when no log's state can be trusted. */
+/** Marks every log that has a directory as corrupt. It is used when no log state can be trusted. */
 function allLogsCorrupt(entries: readonly DirectoryEntry[], corruption: string): RecoveredLog[] {
   return logIdsOf(entries).map((id) => fullySynced({ ...emptyLogState(id, 0), corruption }));
 }

@@ -66,8 +66,8 @@ export class Reserve {
 
   /**
    * Checks whether the disk can be written again. It first reads the free byte count, which
-   * consumes no space. That count ignores quotas, so it then reallocates the reserve as a proof.
-   * Returns undefined after `close`.
+   * consumes no space. That count ignores quotas, so it then reallocates the reserve to prove that
+   * writes succeed. Returns undefined after `close`.
    */
   checkFreeSpace(): Promise<FreeSpace | undefined> {
     return this.#enqueue(() => this.#checkFreeSpace());

@@ -28,7 +28,7 @@ interface ControlOperation {
 }
 
 /** How an append becomes durable: through the journal, by syncing its segment, or not at all. */
-type Path = "journal" | "direct" | "page-cache";
+type WritePath = "journal" | "direct" | "page-cache";
 
 interface Group<Log extends CommittedLog> {
   readonly appends: QueuedAppend<Log>[];
@@ -36,15 +36,15 @@ interface Group<Log extends CommittedLog> {
   readonly controls: ControlOperation[];
   readonly byLog: Map<Log, QueuedAppend<Log>[]>;
   /** Each log's path is chosen once per group, because its configuration may change meanwhile. */
-  readonly paths: Map<Log, Path>;
+  readonly paths: Map<Log, WritePath>;
 }
 
 /**
- * Returns true if a group should be synced in its segments instead of being journaled. The
- * journal's second copy of the bytes costs less than one sync per file until each file receives
- * megabytes: with warm journal pages, 3 x 1 MiB took 5.7 ms instead of 7.4, and 3 x 4 MiB took 21
- * instead of 27. A device that is limited by bandwidth is better off without the copy, so very
- * large groups for few files bypass the journal.
+ * Returns true if a group should be synced in its segments instead of being journaled. Writing a
+ * second copy to the journal is cheaper than one sync per file, unless each file receives several
+ * megabytes. (With warm journal pages, 3 x 1 MiB took 5.7 ms journaled and 7.4 ms directly, and 3 x
+ * 4 MiB took 21 ms and 27 ms.) A device that is limited by bandwidth is better off without the
+ * copy, so very large groups for few files bypass the journal.
  */
 export function shouldSyncDirectly(group: { fileCount: number; sizeBytes: number }): boolean {
   return group.fileCount <= 4 && group.sizeBytes / group.fileCount >= 2 * 1024 * 1024;
@@ -257,9 +257,9 @@ export class GroupCommit<Log extends CommittedLog> {
     return { appends, journaled, controls, byLog, paths };
   }
 
-  #choosePaths(byLog: ReadonlyMap<Log, readonly QueuedAppend[]>): Map<Log, Path> {
+  #choosePaths(byLog: ReadonlyMap<Log, readonly QueuedAppend[]>): Map<Log, WritePath> {
     const journaledAppendBytesMax = this.#journalOrFail.journaledAppendBytesMax;
-    const paths = new Map<Log, Path>();
+    const paths = new Map<Log, WritePath>();
     let fileCount = 0;
     let sizeBytes = 0;
     for (const [log, appends] of byLog) {
@@ -377,7 +377,7 @@ function outageOf(error: FileError): Outage {
 
 function entryOf(
   operation: QueuedAppend | ControlOperation,
-  paths: ReadonlyMap<CommittedLog, Path>,
+  paths: ReadonlyMap<CommittedLog, WritePath>,
 ): JournalEntry[] {
   if (operation.kind === "control") return operation.entry === null ? [] : [operation.entry];
   return paths.get(operation.log) === "journal" ? [operation] : [];

@@ -183,7 +183,7 @@ export function readGroupHeader(bytes: Uint8Array, salt: Salt): GroupHeader | un
   const reader = new ByteReader(bytes);
   if (reader.uint32() !== magic) return undefined;
   if (reader.uint32() !== salt.high || reader.uint32() !== salt.low) return undefined;
-  // The number exceeds 2^53.
+  // A group number above 2^53 cannot be valid, and `int64` would throw on it.
   if (bytes[12] !== 0 || (bytes[13] as number) >= 0x20) return undefined;
   return {
     number: reader.int64(),
@@ -250,15 +250,15 @@ function readEntry(reader: ByteReader, payloadAt: number): ReadEntry {
  * Throws MalformedError at an invalid batch length.
  */
 export function prefixCrcOf(recordSet: Uint8Array): number {
-  let check = 0;
+  let crc = 0;
   for (
     let position = 0;
     position < recordSet.length;
     position += batchSizeAt(recordSet, position)
   ) {
-    check = portableCrc32c(recordSet.subarray(position, position + attributesAtByte), check);
+    crc = portableCrc32c(recordSet.subarray(position, position + attributesAtByte), crc);
   }
-  return check;
+  return crc;
 }
 
 /** Returns true if all batch CRCs are valid and the batch prefixes match the journaled CRC. */
@@ -266,16 +266,16 @@ export function isRecordSetIntact(
   recordSet: Uint8Array,
   { prefixCrc, crc32c }: { readonly prefixCrc: number; readonly crc32c: Crc32c },
 ): boolean {
-  let check = 0;
+  let crc = 0;
   let position = 0;
   while (position < recordSet.length) {
     if (recordSet.length - position < attributesAtByte) return false;
-    check = portableCrc32c(recordSet.subarray(position, position + attributesAtByte), check);
+    crc = portableCrc32c(recordSet.subarray(position, position + attributesAtByte), crc);
     const size = sizeOfPossibleBatch(recordSet, position);
     if (size === undefined || !isBatchIntact(recordSet, position, crc32c)) return false;
     position += size;
   }
-  return check === prefixCrc;
+  return crc === prefixCrc;
 }
 
 /** Returns the size of the batch at `position` in untrusted bytes, if it is plausible and fits. */

@@ -77,9 +77,9 @@ export async function scanJournal(
 
 /**
  * Makes the control entries of the last group durable. A killed process may have left them only in
- * the page cache, yet recovery deletes files because of them (seed 4359). The entries are rewritten
- * first, because a sync after a failed sync would find no dirty pages (I26). Rejects with
- * FileError.
+ * the page cache, and recovery is about to delete files because of them (simulator seed 4359). The
+ * entries are rewritten first, because a sync after a failed sync would find no dirty pages (I26).
+ * Rejects with FileError.
  */
 export async function syncLastGroup(files: Files, groups: JournalScan["groups"]): Promise<void> {
   const last = groups.at(-1);

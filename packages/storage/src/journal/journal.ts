@@ -60,12 +60,11 @@ export function isJournalFileName(name: string): boolean {
 
 /**
  * A ring of files that are overwritten in rotation, because overwriting needs no inode update and
- * finds its pages cached. A group is written only after the previous one is synced, so its presence
- * proves that all earlier groups were durable.
+ * the pages are already cached. A group is written only after the previous one is synced, so its
+ * presence proves that all earlier groups were durable.
  *
- * In the first rotation the files grow in steps, by zeros that are written after a group.
- * Preallocating a whole file made every sync on the device wait for 64 MiB, and would also delay
- * startup.
+ * During the first rotation the files grow in steps, by writing zeros after a group. Preallocating
+ * a whole file would make every sync on the device wait for 64 MiB, and would also delay startup.
  *
  * A file is overwritten only after `release` has reported that a durable checkpoint covers it.
  */

@@ -120,19 +120,19 @@ export class LogContents implements TailedLog {
     this.#shared.noteDirty(this);
   }
 
-  noteWritten(recordSet: QueuedAppend, { isCached }: { readonly isCached: boolean }): void {
-    recordSet.isWritten = true;
-    recordSet.segment.noteWritten(recordSet.position + recordSet.bytes.length);
-    if (recordSet.position === 0) this.segments.noteFileCreated();
-    this.writtenEnd = recordSet.nextOffset;
+  noteWritten(append: QueuedAppend, { isCached }: { readonly isCached: boolean }): void {
+    append.isWritten = true;
+    append.segment.noteWritten(append.position + append.bytes.length);
+    if (append.position === 0) this.segments.noteFileCreated();
+    this.writtenEnd = append.nextOffset;
     this.#shared.noteDirty(this);
     if (!isCached) return;
     this.isJournaled = false;
-    this.durableEnd = recordSet.nextOffset;
+    this.durableEnd = append.nextOffset;
   }
 
-  noteDurable(recordSet: QueuedAppend | undefined): void {
-    this.durableEnd = Math.max(this.durableEnd, recordSet?.nextOffset ?? 0);
+  noteDurable(append: QueuedAppend | undefined): void {
+    this.durableEnd = Math.max(this.durableEnd, append?.nextOffset ?? 0);
   }
 
   sync(): Promise<void> {

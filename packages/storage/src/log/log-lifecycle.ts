@@ -12,11 +12,11 @@ export type LogPhase = "open" | "corrupt" | "closing" | "closed";
 
 /** Work that changes a log's files. */
 export interface Change {
-  /** Runs exclusively of the log's other changes and `inspect` jobs. */
+  /** Never runs concurrently with the log's other changes or with its `inspect` jobs. */
   readonly apply: () => Promise<void>;
   /**
    * Unlinks the files that `apply` took out of the log. The next change waits for it, but an
-   * `inspect` job does not, because it may have a thousand segments to remove.
+   * `inspect` job does not, because there may be a thousand segments to remove.
    */
   readonly cleanUp?: () => Promise<void>;
 }
@@ -77,7 +77,7 @@ export class LogLifecycle {
     return this.run(() => this.changeWithinJob(change));
   }
 
-  /** Like `change`, as one step of a job that was already accepted and so outlasts a `close`. */
+  /** Like `change`, but for use inside an accepted job. It therefore still runs after `close`. */
   changeWithinJob({ apply, cleanUp }: Change): Promise<void> {
     return this.#enqueue(async () => {
       await this.#exclusively(() => {

@@ -160,7 +160,8 @@ export class LogReader {
       const location = await this.#startOfSearch(segment, offset);
       const result = await this.#readFrom(view, location, request);
       this.#checkIntact(view, result);
-      // The cleaner leaves gaps, but so does a skipped batch whose header claims too few offsets.
+      // A gap is normal after compaction, but it also appears if a skipped batch has a corrupt
+      // header that declares too few offsets. `#walkTo` tells the two apart by checking CRCs.
       const isInGap =
         result.recordSets[0] === undefined || baseOffsetAt(result.recordSets[0], 0) > offset;
       const isTooLarge = result.sizeBytes === 0 && result.isLimited === true;
@@ -293,9 +294,9 @@ export class LogReader {
   }
 
   /**
-   * No CRC covers a batch's base offset, and gaps are legal. A base offset that is too high shows
-   * only as an overlap with the next batch or segment. `following` holds the bytes after the batch
-   * that were already read.
+   * Checks that the next batch or segment starts at or after `offset`. No CRC covers a batch's base
+   * offset, and gaps are legal, so a base offset that is too high can be detected only by such an
+   * overlap. `following` holds the bytes after the batch that were already read.
    */
   async #checkOrder(
     view: LogView,
@@ -325,8 +326,9 @@ export class LogReader {
 
   /**
    * Validates batches from disk before a consumer or follower receives them. If bits have flipped
-   * (F15), this replica is then replaced, instead of every reader failing. The CRC covers neither
-   * the magic byte nor the leader epoch, so they are compared with 2 and with the epoch history.
+   * (F15), this replica is replaced, so that its readers do not all fail on the same batch. The CRC
+   * covers neither the magic byte nor the leader epoch, so the magic must be 2 and the epoch must
+   * match the epoch history.
    */
   #checkIntact({ epochs }: LogView, { recordSets }: ReadResult): void {
     for (const recordSet of recordSets) {
@@ -372,7 +374,7 @@ function segmentOf(segments: readonly Segment[], offset: Offset): Segment {
   return segment;
 }
 
-/** Reads at a location, at most as far as its segment is written. */
+/** Reads up to `lengthMax` bytes at a location, but not beyond the written part of its segment. */
 function bytesAt({ segment, position }: BatchLocation, lengthMax: number): Promise<Uint8Array> {
   const length = Math.min(lengthMax, segment.writtenBytes - position);
   return segment.read({ position, length });

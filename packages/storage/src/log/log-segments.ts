@@ -14,8 +14,8 @@ interface SegmentsOwner {
 
 /**
  * The segments of one log in offset order. There is always at least one, and the last one is
- * active. A segment leaves in two steps: a `take` method or `replace` takes it out of the list, and
- * `unlink` removes its files once no job has it pinned.
+ * active. A segment is removed in two steps: a `take` method or `replace` takes it out of the list,
+ * and `unlink` deletes its files once no job has it pinned.
  */
 export class LogSegments {
   /** The log's directory. */

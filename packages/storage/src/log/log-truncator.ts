@@ -68,7 +68,8 @@ export class LogTruncator {
     this.#pendingCount += 1;
     try {
       await lifecycle.run(async () => {
-        await compactor.stop(); // This comes first, because the cleaner may wait to make a change.
+        // The cleaner is stopped first, because it may be waiting to make a change of its own.
+        await compactor.stop();
         await lifecycle.changeWithinJob({ apply });
       });
     } finally {

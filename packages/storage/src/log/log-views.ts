@@ -40,7 +40,10 @@ export class LogViews {
     });
   }
 
-  /** Waits for the running readers, then runs `truncate` while new readers wait. One at a time. */
+  /**
+   * Waits for the running readers, then runs `truncate` while new readers wait. Calls must not
+   * overlap.
+   */
   async withoutReaders(truncate: () => Promise<void>): Promise<void> {
     const waiting: (() => void)[] = [];
     this.#waiting = waiting;

@@ -16,8 +16,8 @@ export interface RetainedSegment {
  * Returns the log start offset that retention allows, like Kafka's `deletableSegments` (I43). The
  * oldest segments expire while they exceed the age or size limit and end at or below `end`. A
  * non-empty active segment can expire too, and the caller then rolls it. For records without
- * timestamps Kafka uses the file's modification time, whereas this uses the next segment's
- * creation.
+ * timestamps Kafka uses the file's modification time, whereas this uses the creation time of the
+ * next segment.
  */
 export function retentionStart(
   segments: readonly RetainedSegment[],

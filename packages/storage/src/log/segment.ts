@@ -45,7 +45,7 @@ export class Segment implements CommittedSegment {
   /** The path is cached, because every write uses it to look up the open file. */
   #path: string | undefined;
   #identity: number;
-  /** Always covers the end of the segment. #completeIndex loads the beginning on demand. */
+  /** The index always covers the end of the segment. `#completeIndex` loads the rest on demand. */
   #index: SparseIndex;
   #completing: Promise<SparseIndex> | undefined;
   /** True once an index lookup has led to an invalid position. */
@@ -215,13 +215,13 @@ export class Segment implements CommittedSegment {
   #completeIndex(): Promise<SparseIndex> {
     if (this.isSealed) this.#shared.sealedIndexes.touch(this);
     if (this.#index.coveredFrom === 0) return Promise.resolve(this.#index);
-    this.#completing ??= this.#fetchHead().finally(() => {
+    this.#completing ??= this.#loadIndexHead().finally(() => {
       this.#completing = undefined;
     });
     return this.#completing;
   }
 
-  async #fetchHead(): Promise<SparseIndex> {
+  async #loadIndexHead(): Promise<SparseIndex> {
     const sizeBytes = this.#index.coveredFrom;
     const loaded = this.#distrustsFile ? undefined : await this.#loadIndex(sizeBytes);
     const head = loaded ?? (await this.#rebuildIndex(sizeBytes));

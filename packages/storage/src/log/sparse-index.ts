@@ -12,8 +12,8 @@ export interface IndexPoint {
  * Each point also holds the largest timestamp *before* it. The index is only a hint (I45): readers
  * scan forward from a point and verify the offsets, and a missing or corrupt file is rebuilt.
  *
- * A full index drops every second point and doubles its interval, so it never takes more than
- * about 200 KiB of memory, however large the segment is.
+ * A full index drops every other point and doubles its interval, so it never takes more than about
+ * 200 KiB of memory, however large the segment is.
  */
 export class SparseIndex {
   readonly #segmentBase: Offset;

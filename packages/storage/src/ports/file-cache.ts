@@ -42,7 +42,7 @@ export class FileCache {
     const file = await this.#openFile(path, "create");
     await this.forget(path); // A concurrent call may have opened an older file at this path.
     this.#open.set(path, newlyCached(file));
-    await this.#closeSurplus();
+    await this.#closeExcess();
   }
 
   /**
@@ -110,7 +110,7 @@ export class FileCache {
     const cached = newlyCached(await this.#openFile(path, "write"));
     cached.users = this.#opening.get(path)?.waiting ?? 0;
     this.#open.set(path, cached); // Later calls find the file here and do not wait.
-    await this.#closeSurplus();
+    await this.#closeExcess();
     return cached;
   }
 
@@ -134,7 +134,7 @@ export class FileCache {
     return closed.length > 0;
   }
 
-  async #closeSurplus(): Promise<void> {
+  async #closeExcess(): Promise<void> {
     for (const [path, cached] of this.#open) {
       if (this.#open.size <= this.#openFilesMax) return;
       if (cached.users > 0) continue;

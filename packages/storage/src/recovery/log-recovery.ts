@@ -148,7 +148,7 @@ class LogRecovery {
     }
     await this.#segments.sync({ hasNewNames: false });
     endOffset = Math.max(endOffset, logStart);
-    const history = extended(state.epochs, known, endOffset);
+    const history = extendEpochs(state.epochs, known, endOffset);
     return { ...state, logStart, endOffset, epochs: history, corruption };
   }
 
@@ -158,8 +158,8 @@ class LogRecovery {
   }
 
   /**
-   * An append is never written after a gap, because a short file may be the only sign of
-   * corruption.
+   * An append is never written beyond the end of its file, because the short file may be the only
+   * sign of corruption.
    */
   #canReplay({ segmentBase, position }: PlannedAppend["entry"]): boolean {
     const isWithin = segmentBase >= this.#firstBase && segmentBase < this.#truncationOffset;
@@ -244,7 +244,7 @@ class LogRecovery {
     const isTruncatedBelow = truncation !== null && truncation.offset <= endOffset;
     for (const [index, { baseOffset, sizeBytes }] of segments.entries()) {
       if (baseOffset < this.#firstBase) continue;
-      // It may be truncated.
+      // The pending truncation may already have shortened this segment and the later ones.
       if (isTruncatedBelow && baseOffset >= this.#scanStart.segmentBase) return;
       this.#expectSize(baseOffset, { sizeBytes, isExact: index < segments.length - 1 });
     }
@@ -350,7 +350,7 @@ class LogRecovery {
     if (baseOffsetAt(bytes, 0) !== offset || bytes[magicAtByte] !== 2) return false;
     const epoch = leaderEpochAt(bytes, 0);
     if (epoch === epochBefore) return true;
-    const history = extended(this.#plan.state.epochs, this.#epochs, offset);
+    const history = extendEpochs(this.#plan.state.epochs, this.#epochs, offset);
     return history.lastEpoch >= 0 && epoch === history.lastEpoch;
   }
 
@@ -450,9 +450,9 @@ class LogRecovery {
    */
   #historyUpTo(end: Offset): EpochHistory {
     const { truncation, state } = this.#plan;
-    if (truncation === null) return extended(state.epochs, this.#epochs, end);
+    if (truncation === null) return extendEpochs(state.epochs, this.#epochs, end);
     const within = this.#epochs.filter(({ start }) => start < end);
-    return extended(state.epochs.truncateTo(truncation.offset), within, end);
+    return extendEpochs(state.epochs.truncateTo(truncation.offset), within, end);
   }
 }
 
@@ -464,7 +464,7 @@ function startOf({ start }: EpochStart): Offset {
  * Extends the synced epoch history up to `end` with the epochs from the journal and the batches. If
  * two start at the same offset, the batch's epoch wins, because the other one wrote nothing.
  */
-function extended(synced: EpochHistory, later: readonly EpochStart[], end: Offset): EpochHistory {
+function extendEpochs(synced: EpochHistory, later: readonly EpochStart[], end: Offset): EpochHistory {
   let history = synced.truncateTo(end + 1);
   for (const { epoch, start } of later.toSorted((a, b) => a.start - b.start)) {
     const isRelevant = start <= end && start >= (history.entries.at(-1)?.start ?? 0);

@@ -30,7 +30,7 @@ export class SegmentFiles {
   readonly #path: string;
   /** The segments that were created, written or truncated since the last sync. */
   readonly #touched = new Set<Offset>();
-  /** The latest contiguous bytes written to each segment, if they are few. */
+  /** The latest contiguous bytes written to each segment, up to `unsyncedTailBytesMax`. */
   readonly #written = new Map<Offset, Piece>();
   #found: readonly FoundSegment[] = [];
   /** The files that the cleaner had replaced or not yet finished. */
@@ -43,7 +43,8 @@ export class SegmentFiles {
   }
 
   /**
-   * Lists the segments in `path`. Below the end of `synced`, any file that it omits is a leftover.
+   * Lists the segments in `path`. Below the end offset of `synced`, a file that `synced` does not
+   * list is a leftover of the cleaner.
    */
   static async find(
     context: { readonly files: Files; readonly cache: FileCache },
@@ -115,8 +116,8 @@ export class SegmentFiles {
 
   /**
    * Rewrites a range unless recovery has just written it. After a failed sync, pages that never
-   * reached the device are marked clean, and no sync writes them until they are dirtied (B37,
-   * ATC'20).
+   * reached the device are marked clean, and no sync writes them until they are dirtied again (B37;
+   * "Can Applications Recover from fsync Failures?", ATC 2020).
    */
   async writeAgain(baseOffset: Offset, { position, length }: Range): Promise<void> {
     const end = position + length;
@@ -152,7 +153,8 @@ export class SegmentFiles {
   }
 
   /**
-   * Returns true if writes to this segment are the only change. Removals and truncations count too.
+   * Returns true if recovery has written only to this segment, and has removed or truncated
+   * nothing.
    */
   isOnlyChange(baseOffset: Offset): boolean {
     return !this.#hasRemovedData && [...this.#touched].every((touched) => touched === baseOffset);

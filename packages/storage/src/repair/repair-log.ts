@@ -56,7 +56,7 @@ export function repairLog(
 async function repair(
   context: RepairContext,
   known: LogState,
-  { closeLog: letGo, adopt }: RepairSteps,
+  { closeLog, adopt }: RepairSteps,
 ): Promise<{ report: RepairReport; quarantinePath: string } | Failure> {
   const { files, directory, clock } = context;
   const { id } = known;
@@ -69,7 +69,7 @@ async function repair(
     await files.remove(repairPath).catch(() => undefined); // The original error is more useful.
     throw error;
   });
-  await letGo();
+  await closeLog();
   const name = quarantineName(id, { reason: "damaged", atMs: clock.wallMs() });
   await renameLogDirectory(context, { id, name });
   await files.rename({ from: repairPath, to: from });
@@ -78,7 +78,10 @@ async function repair(
   return { report, quarantinePath: `${directory}/${name}` };
 }
 
-/** Explains an empty log directory, which an operator or an interrupted repair has caused. */
+/**
+ * Returns the error for an empty log directory, which an operator or an interrupted repair can
+ * leave behind.
+ */
 async function nothingToRepair(context: RepairContext, id: LogId): Promise<Failure> {
   const { files, directory } = context;
   const path = logPathOf(context, id);

@@ -35,9 +35,9 @@ export interface SalvagedBatch {
 }
 
 /**
- * Yields the intact batches of a file whose offsets are within `range`. An epoch that rises for
- * only one batch is corrected. `epochBefore` and `epochAfter` are the epochs around the file, or -1
- * if they are unknown.
+ * Yields the intact batches of a file whose offsets are within `range`. A leader epoch that is
+ * higher than that of the next batch is corrected. `epochBefore` and `epochAfter` are the epochs
+ * before and after the file, or -1 if they are unknown.
  */
 export async function* salvageBatches(
   source: { readonly file: File; readonly sizeBytes: number; readonly crc32c: Crc32c },

@@ -69,14 +69,17 @@ class Salvage {
     const logStart = Math.max(state.logStart, first);
     if (first > state.logStart) this.#lostRanges.unshift({ from: state.logStart, to: first });
     const { id } = state;
-    const [epochs, segments, endOffset] = [this.#epochs, this.#segments, this.#next];
-    const [lostRanges, keptBatches, keptBytes] = [
-      this.#lostRanges,
-      this.#keptBatches,
-      this.#keptBytes,
-    ];
+    const epochs = this.#epochs;
+    const segments = this.#segments;
+    const endOffset = this.#next;
     return {
-      report: { logStart, endOffset, lostRanges, keptBatches, keptBytes },
+      report: {
+        logStart,
+        endOffset,
+        lostRanges: this.#lostRanges,
+        keptBatches: this.#keptBatches,
+        keptBytes: this.#keptBytes,
+      },
       state: {
         id,
         logStart,
@@ -229,12 +232,13 @@ class RepairedSegment {
   }
 
   get state(): SegmentState {
-    const [baseOffset, sizeBytes, maxTimestamp] = [
-      this.#baseOffset,
-      this.sizeBytes,
-      this.#maxTimestamp,
-    ];
-    const createdMs = this.#createdMs;
-    return { baseOffset, sizeBytes, maxTimestamp, createdMs, identity: 0, generation: 0 };
+    return {
+      baseOffset: this.#baseOffset,
+      sizeBytes: this.sizeBytes,
+      maxTimestamp: this.#maxTimestamp,
+      createdMs: this.#createdMs,
+      identity: 0,
+      generation: 0,
+    };
   }
 }

@@ -30,8 +30,8 @@ const activities: Readonly<Record<string, string>> = {
   "records acknowledged": "records acknowledged",
   "records read": "records read",
   "records read from followers": "records read from followers",
-  "Raft elections": "raft: leaderReady",
-  "Raft logs truncated": "raft: truncated",
+  "Raft elections": "Committed the first entry of this term as the Raft leader",
+  "Raft logs truncated": "Truncated the Raft log to match the leader",
   "Raft logs corrupted": "The Raft log is corrupt",
   "Raft logs repaired": "The Raft log is repaired",
   "brokers fenced": "Fencing a broker whose session has ended",
@@ -128,8 +128,8 @@ export function missingFrom({ faults: injected, activity }: SimReport): readonly
   return [...never(injected).map((name) => `fault ${name}`), ...never(activity)];
 }
 
-/** Strips the details after a parenthesis or colon, except from fault and Raft messages. */
+/** Strips the details after a parenthesis or colon, except from faults. */
 function kindOf(fact: string): string {
-  if (/^(fault|raft): /.test(fact)) return fact;
+  if (fact.startsWith(faultPrefix)) return fact;
   return fact.replace(/ ?[(:].*$/s, "");
 }

@@ -12,8 +12,8 @@ const clean: SeedResult = {
   counts: {
     "fault: kill": 3,
     "records acknowledged": 40,
-    "raft: leaderReady": 2,
-    "raft: role": 9,
+    "Committed the first entry of this term as the Raft leader": 2,
+    "Started a Raft pre-vote": 9,
     "The Raft log is corrupt (entry 7 of 9: it is missing): no vote from here until then": 1,
   },
 };
@@ -37,7 +37,7 @@ describe("Tally", () => {
       violations: [{ seed: 4, invariant: "I8" }],
       faults: { kill: 6, reset: 0 },
       activity: { "records acknowledged": 80, "Raft elections": 4, "Raft logs corrupted": 2 },
-      facts: { "raft: role": 18 },
+      facts: { "Started a Raft pre-vote": 18 },
     });
   });
 
