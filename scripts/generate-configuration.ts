@@ -108,9 +108,9 @@ const changes = {
 } as const;
 
 function serverSection(definition: ConfigDefinition): string {
-  const { key, type, fallback, doc, aliases = [], update } = definition;
+  const { key, type, defaultValue, doc, aliases = [], update } = definition;
   return section(key, doc, {
-    Default: code(fallback ?? ""),
+    Default: code(defaultValue ?? ""),
     Allowed: allowedOf(type),
     "Also named": aliases.map((alias) => code(alias.key)).join(", "),
     Dynamic: changes[update],

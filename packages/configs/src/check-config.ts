@@ -23,7 +23,7 @@ export function checkConfig(
   if (value === null) return null;
   const checked = type.check(value);
   if ("value" in checked) return null;
-  return failure("INVALID_CONFIG", `${key}=${bounded(value)} ${checked.wrong}`);
+  return failure("INVALID_CONFIG", `${key}=${bounded(value)} ${checked.problem}`);
 }
 
 /** Returns the canonical form in which a value that passed `checkConfig` is stored. */

@@ -3,7 +3,7 @@ import { parseDouble, parseInteger, parseList, trimValue } from "./java-syntax.t
 // The types of setting values. `check` returns either the parsed value or a problem description,
 // which completes a sentence that starts with "key=value".
 
-export type Checked<T> = { readonly value: T } | { readonly wrong: string };
+export type Checked<T> = { readonly value: T } | { readonly problem: string };
 
 export interface ConfigType<T> {
   /** The type that DescribeConfigs reports. */
@@ -55,8 +55,8 @@ export function integer(
     allowed: range,
     check(text) {
       const value = parseInteger(text);
-      if (value === null || value < lowest) return { wrong: `is not ${range}` };
-      if (value > highest) return { wrong: `is not ${range}, at most ${highest}` };
+      if (value === null || value < lowest) return { problem: `is not ${range}` };
+      if (value > highest) return { problem: `is not ${range}, at most ${highest}` };
       return { value: Math.min(Number(value), Number.MAX_SAFE_INTEGER) };
     },
   };
@@ -84,14 +84,14 @@ export function clamped(
     allowed: `${accepted.allowed} (${notes.join(", ")})`,
     check(text) {
       const checked = accepted.check(text);
-      if ("wrong" in checked) return checked;
+      if ("problem" in checked) return checked;
       return { value: Math.min(Math.max(checked.value, min ?? -Infinity), max ?? Infinity) };
     },
   };
 }
 
 /** A limit, or -1 for none. As in Kafka, any negative number is treated as -1. */
-export function boundOrNone(bound: ConfigType<number>): ConfigType<number> {
+export function limitOrUnlimited(bound: ConfigType<number>): ConfigType<number> {
   return {
     type: "long",
     allowed: `-1 (no limit) or ${bound.allowed}`,
@@ -100,7 +100,7 @@ export function boundOrNone(bound: ConfigType<number>): ConfigType<number> {
       if (value !== null && value < 0n && -value <= longMax + 1n) return { value: -1 };
       const checked = bound.check(text);
       if ("value" in checked) return checked;
-      return { wrong: checked.wrong.replace("is not", "is not -1 (no limit) or") };
+      return { problem: checked.problem.replace("is not", "is not -1 (no limit) or") };
     },
   };
 }
@@ -120,7 +120,7 @@ export function double({
     check(text) {
       const value = parseDouble(text);
       if (value === null || value < min || value > (max ?? Infinity)) {
-        return { wrong: `is not ${allowed}` };
+        return { problem: `is not ${allowed}` };
       }
       return { value: Math.min(value, Number.MAX_SAFE_INTEGER) };
     },
@@ -135,7 +135,7 @@ export function boolean(): ConfigType<boolean> {
     check(text) {
       const lower = trimValue(text).toLowerCase();
       if (lower === "true" || lower === "false") return { value: lower === "true" };
-      return { wrong: "is neither true nor false" };
+      return { problem: "is neither true nor false" };
     },
   };
 }
@@ -148,8 +148,8 @@ export function alwaysFalse(): ConfigType<boolean> {
     allowed: "false",
     check(text) {
       const checked = check(text);
-      if ("wrong" in checked || !checked.value) return checked;
-      return { wrong: "is not supported yet: only false is allowed" };
+      if ("problem" in checked || !checked.value) return checked;
+      return { problem: "is not supported yet: only false is allowed" };
     },
   };
 }
@@ -162,7 +162,7 @@ export function oneOf<const T extends string>(allowed: readonly T[]): ConfigType
     allowed: choices,
     check(text) {
       const value = allowed.find((each) => each === trimValue(text));
-      return value === undefined ? { wrong: `is not ${choices}` } : { value };
+      return value === undefined ? { problem: `is not ${choices}` } : { value };
     },
   };
 }
@@ -179,7 +179,7 @@ export function cleanupPolicy(): ConfigType<CleanupPolicy> {
     check(text) {
       const items = new Set(parseList(text));
       if ([...items].some((item) => item !== "delete" && item !== "compact")) {
-        return { wrong: `is not ${allowed}` };
+        return { problem: `is not ${allowed}` };
       }
       if (items.size === 0) return { value: "none" };
       if (items.size === 2) return { value: "compact,delete" };
@@ -199,7 +199,7 @@ export function listOf(allowed: readonly string[]): ConfigType<readonly string[]
       if (items.length > 0 && items.every((item) => allowed.includes(item))) {
         return { value: items };
       }
-      return { wrong: `is not ${description}` };
+      return { problem: `is not ${description}` };
     },
   };
 }
@@ -213,7 +213,7 @@ export function throttledReplicas(): ConfigType<string> {
     check(text) {
       const items = parseList(text);
       const isValid = items.join(",") === "*" || items.every((item) => /^(\d+:\d+)?$/.test(item));
-      return isValid ? { value: text } : { wrong: `is not ${allowed}` };
+      return isValid ? { value: text } : { problem: `is not ${allowed}` };
     },
   };
 }
@@ -227,7 +227,7 @@ export function gzipLevel(): ConfigType<number> {
     allowed,
     check(text) {
       const checked = range.check(text);
-      return "value" in checked && checked.value !== 0 ? checked : { wrong: `is not ${allowed}` };
+      return "value" in checked && checked.value !== 0 ? checked : { problem: `is not ${allowed}` };
     },
   };
 }

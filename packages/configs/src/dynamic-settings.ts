@@ -5,22 +5,22 @@ import type { ServerSetting, UpdateMode } from "./setting-types.ts";
 /** The server settings that can change at run time. Code must read them again on each use. */
 export const dynamicSettings = {
   "num.partitions": define("cluster-wide", {
-    fallback: "1",
+    defaultValue: "1",
     type: integer("int", { min: 1, max: 100_000 }),
     doc: "The default number of partitions for a new topic.",
   }),
   "default.replication.factor": define("cluster-wide", {
-    fallback: "1",
+    defaultValue: "1",
     type: integer("int", { min: 1, max: 32_767 }),
     doc: "The default replication factor for a new topic.",
   }),
   "auto.create.topics.enable": define("per-broker", {
-    fallback: "true",
+    defaultValue: "true",
     type: boolean(),
     doc: "Whether a missing topic is created when a Kafka client requests its metadata.",
   }),
   "producer.id.expiration.ms": define("cluster-wide", {
-    fallback: "86400000",
+    defaultValue: "86400000",
     type: integer("int", { min: 1 }),
     doc:
       "Every replica drops the state of an idempotent producer that has written nothing to its " +
@@ -28,7 +28,7 @@ export const dynamicSettings = {
       "by the broker's own clock while it runs, never by record timestamps.",
   }),
   "sordini.producer.state.max.entries": define("per-broker", {
-    fallback: "1000000",
+    defaultValue: "1000000",
     type: integer("int", { min: 1, max: 16_000_000 }),
     doc:
       "How many (idempotent producer, partition) pairs a broker holds, at about 100 to 200 bytes " +
@@ -36,57 +36,57 @@ export const dynamicSettings = {
       "retriable error NOT_ENOUGH_REPLICAS. Followers accept every replicated batch.",
   }),
   "sordini.producer.id.early.expiration.ms": define("per-broker", {
-    fallback: "900000",
+    defaultValue: "900000",
     type: integer("int", { min: 1 }),
     doc:
       "While a broker is at sordini.producer.state.max.entries, producers that have been idle " +
       "for this long may expire early. Keep it above the delivery.timeout.ms of every producer.",
   }),
   "log.cleaner.enable": define("per-broker", {
-    fallback: "true",
+    defaultValue: "true",
     type: boolean(),
     doc: "Whether the log cleaner compacts topics with cleanup.policy=compact.",
   }),
   "fetch.max.bytes": define("per-broker", {
-    fallback: "57671680",
+    defaultValue: "57671680",
     type: integer("int", { min: 1024 }),
     doc:
       "The maximum size of the batches in one fetch response, even if the request allows more. " +
       "The first batch is returned even if it is larger.",
   }),
   "log.cleaner.backoff.ms": define("per-broker", {
-    fallback: "15000",
+    defaultValue: "15000",
     type: integer("long", { min: 0 }),
     doc: "How long the log cleaner sleeps when no log needs compaction.",
   }),
   "log.cleaner.dedupe.buffer.size": define("per-broker", {
-    fallback: "134217728",
+    defaultValue: "134217728",
     type: clamped(integer("long", { min: 1 << 20 }), { max: 2 ** 32 }),
     doc:
       "The memory, in bytes, that the log cleaner uses to deduplicate keys. Each key takes 27 " +
       "bytes. A log with more keys than fit is compacted in several passes.",
   }),
   "log.cleaner.io.max.bytes.per.second": define("per-broker", {
-    fallback: "1.7976931348623157E308",
+    defaultValue: "1.7976931348623157E308",
     type: double({ min: 1 }),
     doc: "The maximum number of bytes per second that the log cleaner reads and writes.",
   }),
   "max.connections": define("per-broker", {
-    fallback: "16384",
+    defaultValue: "16384",
     type: integer("int", { min: 1 }),
     doc:
       "The maximum number of client connections. The broker lowers it if the open file limit is " +
       "too small. At the maximum, a new connection replaces the one that has been idle longest.",
   }),
   "max.connections.per.ip": define("per-broker", {
-    fallback: null,
+    defaultValue: null,
     type: integer("int", { min: 1 }),
     doc:
       "The maximum number of connections from one IP address. It defaults to three quarters of " +
       "max.connections.",
   }),
   "sordini.log.level": define("per-broker", {
-    fallback: "info",
+    defaultValue: "info",
     type: oneOf(["debug", "info", "warn", "error", "silent"]),
     doc: "The minimum level of the log messages that the server writes to stderr.",
   }),
@@ -95,7 +95,7 @@ export const dynamicSettings = {
 
 function define<T, F extends string | null>(
   update: UpdateMode,
-  setting: ServerSetting<T> & { readonly fallback: F },
+  setting: ServerSetting<T> & { readonly defaultValue: F },
 ): typeof setting & { readonly update: UpdateMode } {
   return { ...setting, update };
 }

@@ -86,8 +86,8 @@ export const groupSettings = {
 } as const;
 
 function define<F extends string>(
-  fallback: F,
+  defaultValue: F,
   rest: { readonly type: ConfigType<number>; readonly doc: string },
-): typeof rest & { readonly update: "cluster-wide"; readonly fallback: F } {
-  return { update: "cluster-wide", fallback, ...rest };
+): typeof rest & { readonly update: "cluster-wide"; readonly defaultValue: F } {
+  return { update: "cluster-wide", defaultValue, ...rest };
 }

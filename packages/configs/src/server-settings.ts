@@ -2,7 +2,7 @@ import { utf8Encode } from "@sordini/base";
 import {
   anyText,
   boolean,
-  boundOrNone,
+  limitOrUnlimited,
   clamped,
   type ConfigType,
   integer,
@@ -37,20 +37,20 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   {
     key: "process.roles",
     type: listOf(["broker", "controller"]),
-    fallback: null,
+    defaultValue: null,
     doc: "The roles of this process: broker, controller, or both.",
   },
   {
     key: "node.id",
     type: integer("int", { min: 0 }),
-    fallback: null,
+    defaultValue: null,
     doc: "The id of this node. It must be unique among all brokers and controllers.",
     aliases: [{ key: "broker.id", mustAgree: true }],
   },
   {
     key: "controller.quorum.voters",
     type: anyText("list"),
-    fallback: null,
+    defaultValue: null,
     doc:
       "The controllers, as a list of id@host:port. A new cluster needs the same list on every " +
       "node, and all listed controllers become voters. After that, the Raft log stores the " +
@@ -60,7 +60,7 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   {
     key: "controller.quorum.bootstrap.servers",
     type: anyText("list"),
-    fallback: null,
+    defaultValue: null,
     doc:
       "The controllers to contact, as host:port, if controller.quorum.voters is not set. A " +
       "controller without data starts a new cluster only if this list contains no other node.",
@@ -68,7 +68,7 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   {
     key: "listeners",
     type: anyText("list"),
-    fallback: null,
+    defaultValue: null,
     doc:
       "The addresses to listen on, as NAME://host:port. Port 0 selects a free port. By default " +
       "the server opens the listeners in advertised.listeners on all interfaces, or " +
@@ -77,7 +77,7 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   {
     key: "advertised.listeners",
     type: anyText("list"),
-    fallback: null,
+    defaultValue: null,
     doc:
       "The addresses that clients and other brokers are told to connect to. They default to " +
       "listeners. An entry without a host, such as PLAINTEXT://:9092, advertises the host name.",
@@ -85,13 +85,13 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   {
     key: "controller.listener.names",
     type: anyText("list"),
-    fallback: "CONTROLLER",
+    defaultValue: "CONTROLLER",
     doc: "The names of the listeners that controllers use for Raft and for broker sessions.",
   },
   {
     key: "inter.broker.listener.name",
     type: anyText("string"),
-    fallback: null,
+    defaultValue: null,
     doc:
       "The listener that brokers use for replication. It also serves clients. By default, each " +
       "broker opens an extra listener for replication on a free port.",
@@ -99,32 +99,32 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   {
     key: "listener.security.protocol.map",
     type: protocolMap(),
-    fallback: null,
+    defaultValue: null,
     doc: "The security protocol of each listener, as NAME:PLAINTEXT.",
   },
   {
     key: "log.dirs",
     type: oneDirectory(),
-    fallback: "/tmp/sordini-logs",
+    defaultValue: "/tmp/sordini-logs",
     doc: "The directory that holds the partition logs and, by default, the metadata log.",
     aliases: [{ key: "log.dir" }],
   },
   {
     key: "metadata.log.dir",
     type: anyText("string"),
-    fallback: null,
+    defaultValue: null,
     doc: "The directory of the controller's Raft log. By default it is inside log.dirs.",
   },
   {
     key: "broker.rack",
     type: anyText("string"),
-    fallback: null,
+    defaultValue: null,
     doc: "The rack of this broker. The replicas of a partition are spread across racks.",
   },
   {
     key: "replica.selector.class",
     type: oneOf([leaderSelector, rackSelector]),
-    fallback: leaderSelector,
+    defaultValue: leaderSelector,
     doc:
       "Selects the replica that Kafka consumers fetch from. LeaderSelector always selects the " +
       "leader. RackAwareReplicaSelector prefers an in-sync replica whose `broker.rack` matches " +
@@ -133,31 +133,31 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   {
     key: "log.retention.check.interval.ms",
     type: integer("long", { min: 1 }),
-    fallback: "300000",
+    defaultValue: "300000",
     doc: "How often the broker checks for log segments that have exceeded their retention.",
   },
   {
     key: "auto.leader.rebalance.enable",
     type: boolean(),
-    fallback: "true",
+    defaultValue: "true",
     doc: "Whether leadership returns to the preferred replica once it is in sync.",
   },
   {
     key: "leader.imbalance.check.interval.seconds",
     type: clamped(integer("long", { min: 1 }), { max: 86_400 }),
-    fallback: "5",
+    defaultValue: "5",
     doc: "How often the controller checks for partitions not led by their preferred replica.",
   },
   {
     key: "replica.lag.time.max.ms",
     type: integer("long", { min: 1 }),
-    fallback: "30000",
+    defaultValue: "30000",
     doc: "The leader removes a follower from the ISR if it has not caught up for this long.",
   },
   {
     key: "broker.heartbeat.interval.ms",
     type: clamped(integer("int", { min: 1 }), { min: 10 }),
-    fallback: "1000",
+    defaultValue: "1000",
     doc:
       "How often a broker sends a heartbeat to the active controller. The effective interval is " +
       "at most half of broker.session.timeout.ms.",
@@ -165,7 +165,7 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   {
     key: "broker.session.timeout.ms",
     type: clamped(integer("int", { min: 1 }), { min: 100 }),
-    fallback: "3000",
+    defaultValue: "3000",
     doc:
       "The controller fences a broker that sends no heartbeat for this long. If this is not set, " +
       "it is at least three times broker.heartbeat.interval.ms.",
@@ -173,13 +173,13 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   {
     key: "sordini.broker.disconnect.grace.ms",
     type: integer("int", { min: 0, max: 600_000 }),
-    fallback: "100",
+    defaultValue: "100",
     doc: "The controller fences a disconnected broker unless it reconnects within this time.",
   },
   {
     key: "controller.quorum.election.timeout.ms",
     type: clamped(integer("int", { min: 0 }), { min: 20 }),
-    fallback: "500",
+    defaultValue: "500",
     doc:
       "A controller starts an election if it receives nothing from the leader for a random time " +
       "between this value and twice this value.",
@@ -187,7 +187,7 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   {
     key: "sordini.controller.heartbeat.interval.ms",
     type: integer("int", { min: 5, max: 10_000 }),
-    fallback: "250",
+    defaultValue: "250",
     doc:
       "How often an idle Raft leader sends a heartbeat. The effective interval is at most half " +
       "of controller.quorum.election.timeout.ms.",
@@ -195,19 +195,19 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   {
     key: "controlled.shutdown.enable",
     type: boolean(),
-    fallback: "true",
+    defaultValue: "true",
     doc: "Whether a broker moves its partition leaderships to other brokers before it stops.",
   },
   {
     key: "delete.topic.enable",
     type: boolean(),
-    fallback: "true",
+    defaultValue: "true",
     doc: "Whether topics can be deleted. The value on the active controller applies.",
   },
   {
     key: "sordini.cluster.id",
     type: clusterId(),
-    fallback: null,
+    defaultValue: null,
     doc:
       "The cluster id. It defaults to the id stored in the data directory. A new node gets it " +
       "from the controllers, which generate it when the cluster first starts.",
@@ -216,27 +216,27 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
   {
     key: "sordini.produce.in.flight.bytes",
     type: integer("long", { min: 1024 * 1024 }),
-    fallback: "67108864",
+    defaultValue: "67108864",
     doc:
       "The maximum number of produced bytes waiting to be written. Above it, the broker applies " +
       "backpressure to producers.",
   },
   {
     key: "connections.max.idle.ms",
-    type: boundOrNone(clamped(integer("long", { min: 0 }), { min: 1000 })),
-    fallback: "600000",
+    type: limitOrUnlimited(clamped(integer("long", { min: 0 }), { min: 1000 })),
+    defaultValue: "600000",
     doc: "The server closes client connections that are idle for this long. -1 disables this.",
   },
   {
     key: "socket.request.max.bytes",
     type: clamped(integer("int", { min: 1 }), { min: 1024, max: requestBytesMax }),
-    fallback: "104857600",
+    defaultValue: "104857600",
     doc: "The maximum size of a Kafka request. A client that exceeds it is disconnected.",
   },
   {
     key: "sordini.grpc.reflection",
     type: boolean(),
-    fallback: "false",
+    defaultValue: "false",
     doc: "Whether to enable gRPC server reflection, which tools such as grpcurl use.",
   },
 ];
@@ -267,13 +267,13 @@ export const serverConfigs: ReadonlyMap<string, ConfigDefinition> = new Map(
 );
 
 function brokerDefaultOf(definition: TopicConfigDefinition): ConfigDefinition {
-  const { brokerKey: key, type, brokerType, defaultValue, doc, isForCluster } = definition;
+  const { brokerKey: key, type, brokerType, defaultValue, doc, isClusterWide } = definition;
   return {
     key,
     doc,
     type: brokerType ?? type,
-    fallback: defaultValue,
-    update: isForCluster === true ? "cluster-wide" : "per-broker",
+    defaultValue,
+    update: isClusterWide === true ? "cluster-wide" : "per-broker",
     aliases: topicAliases[key] ?? [],
     isIgnored: ignoredTopicDefaults.has(key),
   };
@@ -284,8 +284,8 @@ function ignoredDefinitions(
   update: UpdateMode,
 ): ConfigDefinition[] {
   const doc = "Accepted for compatibility with Kafka; it has no effect.";
-  return Object.entries(settings).map(([key, [type, fallback]]) => {
-    return { key, type, fallback, doc, update, isIgnored: true };
+  return Object.entries(settings).map(([key, [type, defaultValue]]) => {
+    return { key, type, defaultValue, doc, update, isIgnored: true };
   });
 }
 
@@ -297,7 +297,7 @@ export function aliasTypeOf({ type }: ServerSetting, { factor }: ConfigAlias): C
 }
 
 /** Converts an alias's value to the unit of its main key. Zero and -1 are the same in all units. */
-export function inUnitOfKey({ factor }: ConfigAlias, text: string): string {
+export function convertAliasValue({ factor }: ConfigAlias, text: string): string {
   return factor !== undefined && Number(text) > 0 ? String(Number(text) * factor) : text;
 }
 
@@ -307,9 +307,9 @@ function oneDirectory(): ConfigType<string> {
     allowed: "one directory",
     check(text) {
       const [first, ...others] = new Set(parseList(text));
-      if (first === undefined) return { wrong: "does not specify a directory" };
+      if (first === undefined) return { problem: "does not specify a directory" };
       if (others.length === 0) return { value: first };
-      return { wrong: "is not one directory: several log directories are not supported yet" };
+      return { problem: "is not one directory: several log directories are not supported yet" };
     },
   };
 }
@@ -324,7 +324,7 @@ function clusterId(): ConfigType<string> {
       const value = trimValue(text);
       const isOneLine = /^\S(.*\S)?$/.test(value);
       if (isOneLine && utf8Encode(value).length <= clusterIdBytesMax) return { value };
-      return { wrong: `is not ${allowed}` };
+      return { problem: `is not ${allowed}` };
     },
   };
 }
@@ -337,7 +337,7 @@ function protocolMap(): ConfigType<unknown> {
       try {
         return { value: parseProtocols(text) };
       } catch (error) {
-        return { wrong: `is not valid; allowed: ${(error as Error).message}` };
+        return { problem: `is not valid; allowed: ${(error as Error).message}` };
       }
     },
   };

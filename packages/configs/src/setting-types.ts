@@ -3,7 +3,7 @@ import type { ConfigType } from "./config-types.ts";
 export interface ServerSetting<T = unknown> {
   readonly type: ConfigType<T>;
   /** The default value, or null if the setting has none. */
-  readonly fallback: string | null;
+  readonly defaultValue: string | null;
   readonly doc: string;
   /** Other keys for the same setting, in order of precedence. */
   readonly aliases?: readonly ConfigAlias[];

@@ -1,7 +1,7 @@
 import {
   alwaysFalse,
   boolean,
-  boundOrNone,
+  limitOrUnlimited,
   clamped,
   cleanupPolicy,
   type ConfigType,
@@ -24,7 +24,7 @@ export interface TopicConfigDefinition<T = unknown> {
   /** The type of the broker setting, if Kafka validates it differently from the topic setting. */
   readonly brokerType?: ConfigType<T>;
   /** True if the controller uses the setting, so its default cannot differ between brokers. */
-  readonly isForCluster?: boolean;
+  readonly isClusterWide?: boolean;
   /** The description for the documentation and for DescribeConfigs. */
   readonly doc: string;
 }
@@ -49,13 +49,13 @@ export const effectiveConfigs = {
   }),
   "retention.ms": define("log.retention.ms", `${168 * hourMs}`, {
     type: integer("long", { min: -1 }),
-    brokerType: boundOrNone(integer("long", { min: 1 })),
+    brokerType: limitOrUnlimited(integer("long", { min: 1 })),
     doc:
       "How long records are retained. A segment can be deleted once its largest timestamp is " +
       "older than this. -1 means no time limit.",
   }),
   "retention.bytes": define("log.retention.bytes", "-1", {
-    type: boundOrNone(integer("long", { min: 0 })),
+    type: limitOrUnlimited(integer("long", { min: 0 })),
     doc: "The size of a partition above which its oldest segments are deleted. -1 means no limit.",
   }),
   "segment.bytes": define("log.segment.bytes", "1073741824", {
@@ -83,7 +83,7 @@ export const effectiveConfigs = {
     doc: "The number of log bytes between two entries of a segment's offset index.",
   }),
   "unclean.leader.election.enable": define("unclean.leader.election.enable", "false", {
-    isForCluster: true,
+    isClusterWide: true,
     type: boolean(),
     doc:
       "Whether a replica outside the ISR may become the leader when no ISR member is available. " +
@@ -198,7 +198,7 @@ function sortedByName(
 function define<T>(
   brokerKey: string,
   defaultValue: string,
-  rest: Pick<TopicConfigDefinition<T>, "type" | "brokerType" | "isForCluster" | "doc">,
+  rest: Pick<TopicConfigDefinition<T>, "type" | "brokerType" | "isClusterWide" | "doc">,
 ): TopicConfigDefinition<T> {
   return { brokerKey, defaultValue, ...rest };
 }

@@ -7,7 +7,7 @@ import {
   type dynamicSettings,
   type effectiveConfigs,
   groupConfigs,
-  inUnitOfKey,
+  convertAliasValue,
   serverConfigs,
   type ServerSetting,
   type TopicConfigDefinition,
@@ -72,7 +72,7 @@ export type DynamicKey = keyof typeof dynamicSettings;
 /** The value type of a dynamic setting. It includes null if the setting has no default. */
 export type DynamicValue<K extends DynamicKey> = (typeof dynamicSettings)[K] extends ServerSetting<
   infer T
-> & { readonly fallback: infer F }
+> & { readonly defaultValue: infer F }
   ? T | (F extends null ? null : never)
   : never;
 
@@ -134,7 +134,7 @@ function* serverLayers(
 ): Generator<ConfigLayer> {
   const definition = serverConfigs.get(key);
   assert(definition !== undefined, `no definition of ${key}`);
-  const { type, fallback, aliases = [] } = definition;
+  const { type, defaultValue, aliases = [] } = definition;
   if (brokerId !== undefined) {
     const value = configsOf(image, { type: "broker", name: String(brokerId) }).get(key);
     yield* layerIfValid(type, { key, value, source: "broker" });
@@ -145,12 +145,12 @@ function* serverLayers(
   for (const alias of aliases) {
     const given = staticConfigs.get(alias.key);
     if (given === undefined) continue;
-    const converted = { key: alias.key, value: inUnitOfKey(alias, given) };
+    const converted = { key: alias.key, value: convertAliasValue(alias, given) };
     for (const layer of layerIfValid(type, { ...converted, source: "static" })) {
       yield { ...layer, value: given };
     }
   }
-  yield* layerIfValid(type, { key, value: fallback ?? undefined, source: "default" });
+  yield* layerIfValid(type, { key, value: defaultValue ?? undefined, source: "default" });
 }
 
 /**
@@ -162,7 +162,7 @@ function* layerIfValid(
   { value, ...rest }: { key: string; value: string | undefined; source: ConfigSource },
 ): Generator<ConfigLayer> {
   const checked = value === undefined ? null : check(value);
-  if (value === undefined || checked === null || "wrong" in checked) return;
+  if (value === undefined || checked === null || "problem" in checked) return;
   yield { ...rest, value, text: value, typed: checked.value };
 }
 

@@ -123,7 +123,8 @@ export function followerAppend(context: StepContext, role: Follower, message: Ap
   followerCommit(context, Math.min(message.commit, role.verified));
   // New entries are acknowledged once they are synced. Any other append is acknowledged
   // immediately, so that the leader does not mistake a slow disk for a lost follower.
-  if (!appended) acknowledge(context, role, Math.max(end, isBelowSnapshot ? log.snapshot.index : 0));
+  if (!appended)
+    acknowledge(context, role, Math.max(end, isBelowSnapshot ? log.snapshot.index : 0));
 }
 
 function contradicts({ log, commit }: RaftState, entry: Entry): boolean {

@@ -46,7 +46,9 @@ export function keysOf(
     minTimestamp = Math.min(minTimestamp, baseTimestamp + reader.varlong());
     const offsetDelta = reader.varint();
     if (offsetDelta <= previousDelta || offsetDelta > lastOffsetDelta) {
-      throw new MalformedError(`offset delta ${offsetDelta} after ${previousDelta} of ${lastOffsetDelta}`);
+      throw new MalformedError(
+        `offset delta ${offsetDelta} after ${previousDelta} of ${lastOffsetDelta}`,
+      );
     }
     previousDelta = offsetDelta;
     offsetDeltas[i] = offsetDelta;

@@ -28,7 +28,7 @@ export function storageFailure(message: string): Failure {
  * rethrows it otherwise. Any other error is a bug and must end the process, because a broker that
  * continues after a broken invariant could acknowledge records that it does not have.
  */
-export function storageErrorOr(error: unknown): Error {
+export function asStorageError(error: unknown): Error {
   const isStorageError =
     error instanceof FileError ||
     error instanceof LogCorruptError ||

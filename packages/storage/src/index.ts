@@ -7,7 +7,7 @@ export {
   DirectoryOfflineError,
   LogClosedError,
   LogCorruptError,
-  storageErrorOr,
+  asStorageError,
 } from "./errors.ts";
 export { defaultLimits, type StorageLimits } from "./limits.ts";
 export { logDirectoryName, parseLogDirectoryName, parseSegmentName } from "./log/names.ts";

@@ -1,7 +1,7 @@
 import { setImmediate as nextTick } from "node:timers/promises";
 import { type FileOperation, MemoryFiles } from "@sordini/storage-testing";
 import { beforeAll, describe, expect, test } from "vitest";
-import { FileError, type PartitionLog, storageErrorOr } from "../src/index.ts";
+import { FileError, type PartitionLog, asStorageError } from "../src/index.ts";
 import {
   appendKeyed,
   cleaningUpTo,
@@ -128,7 +128,7 @@ async function enumerate(job: Job, event: Event): Promise<string[]> {
   for (let k = 1; ; k++) {
     const world = await filledLog();
     const hold = holdOperation(world.files, k);
-    const running = job(world).catch(storageErrorOr);
+    const running = job(world).catch(asStorageError);
     await nextTick(); // The in-memory disk needs only microtasks, so the job is held or done now.
     if (hold.operation === undefined) return k > 1 ? failures : ["The job used no file."];
     const happening = event(world);
@@ -213,7 +213,7 @@ async function corrupt({ files, log }: World, index: number): Promise<void> {
   const file = await files.open(path, "write");
   await file.write([new Uint8Array(40)], 0);
   await file.close();
-  await readFrom(log, log.logStart).catch(storageErrorOr);
+  await readFrom(log, log.logStart).catch(asStorageError);
 }
 
 /** Fills the disk, and triggers the outage with a write to another log. */
@@ -223,7 +223,7 @@ async function exhaust({ files, opened }: World): Promise<void> {
   };
   const other = opened.directory.get(logId(1)) as PartitionLog;
   const snapshot = { end: 1, epoch: 0, content: new Uint8Array(1) };
-  await other.truncateFullyAndStartAt(1, snapshot).catch(storageErrorOr);
+  await other.truncateFullyAndStartAt(1, snapshot).catch(asStorageError);
 }
 
 /** Starts on a copy of the disk, as after a kill. */

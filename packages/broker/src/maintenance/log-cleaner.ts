@@ -4,7 +4,7 @@ import {
   type DirtyPart,
   dirtyRatioOf,
   LogClosedError,
-  storageErrorOr,
+  asStorageError,
   yieldToEventLoop,
 } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
@@ -130,7 +130,7 @@ export class LogCleaner {
       return report.end > part.from;
     } catch (error) {
       if (error instanceof LogClosedError) return false;
-      const fields = { partition: partition.name, error: String(storageErrorOr(error)) };
+      const fields = { partition: partition.name, error: String(asStorageError(error)) };
       sink.error("Failed to clean a log", fields);
       return false;
     } finally {

@@ -30,7 +30,7 @@ import {
   type ReplicationConfig,
   type RoleChange,
 } from "@sordini/replication";
-import { type LogId, type PartitionLog, storageErrorOr } from "@sordini/storage";
+import { type LogId, type PartitionLog, asStorageError } from "@sordini/storage";
 import type { IsrManager } from "../replicate/isr-manager.ts";
 import type { ReplicationReceivers } from "../replicate/receivers.ts";
 import type { ReplicationSenders } from "../replicate/senders.ts";
@@ -150,7 +150,7 @@ export class PartitionManager {
       logs.quarantine(id, "stray").then(
         (path) => log.warn("Quarantined a stray log", { ...id, endOffset, path }),
         (error: unknown) => {
-          const { message } = storageErrorOr(error);
+          const { message } = asStorageError(error);
           log.error("Failed to quarantine a stray log", { ...id, error: message });
         },
       );

@@ -1,5 +1,5 @@
 import type { LogSink, Millis, Timer, Timers } from "@sordini/base";
-import { LogClosedError, storageErrorOr, yieldToEventLoop } from "@sordini/storage";
+import { LogClosedError, asStorageError, yieldToEventLoop } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { entriesPerStepMax, producersExpiredPerTickMax } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
@@ -54,7 +54,7 @@ export class RetentionManager {
         await this.#expireProducers(partition, idleMs);
       } catch (error) {
         if (error instanceof LogClosedError) continue;
-        const fields = { partition: partition.name, error: String(storageErrorOr(error)) };
+        const fields = { partition: partition.name, error: String(asStorageError(error)) };
         this.#options.log.error("Failed to apply retention to a log", fields);
       }
     }

@@ -32,7 +32,7 @@ import {
   type PartitionLog,
   type ReadRequest,
   type ReadResult,
-  storageErrorOr,
+  asStorageError,
 } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
 import { attachResponseOf } from "./attach-responses.ts";
@@ -408,7 +408,7 @@ export class FollowerReplica implements Role, ReadableReplica {
   }
 
   toReadError(error: unknown): Failure {
-    const message = readErrorMessage(this.#partition, storageErrorOr(error));
+    const message = readErrorMessage(this.#partition, asStorageError(error));
     return failure("KAFKA_STORAGE_ERROR", message);
   }
 

@@ -35,7 +35,7 @@ import {
   type PartitionLog,
   type ReadRequest,
   type ReadResult,
-  storageErrorOr,
+  asStorageError,
   type TimedOffset,
 } from "@sordini/storage";
 import type { Acks, ActiveProducer, PartitionFailure } from "../api.ts";
@@ -330,7 +330,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   }
 
   toReadError(error: unknown): Failure {
-    const message = readErrorMessage(this.#partition, storageErrorOr(error));
+    const message = readErrorMessage(this.#partition, asStorageError(error));
     return failure("KAFKA_STORAGE_ERROR", message);
   }
 

@@ -7,7 +7,7 @@ import {
   type Replica,
   takeOffline,
 } from "@sordini/replication";
-import { LogClosedError, type PartitionLog, storageErrorOr } from "@sordini/storage";
+import { LogClosedError, type PartitionLog, asStorageError } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
 import { slowRetryMs } from "../limits.ts";
 import { type ProducerStateContext, ProducerStateManager } from "./producer-state-manager.ts";
@@ -150,7 +150,7 @@ export class Partition implements ReplicaView {
   /** Reports failed work on the log. Rethrows anything but a storage error, since that is a bug. */
   failed(error: unknown): void {
     if (error instanceof LogClosedError) return; // The log is being removed, or the broker stops.
-    this.#host.failed(this, storageErrorOr(error));
+    this.#host.failed(this, asStorageError(error));
   }
 
   /** Deletes the records that have exceeded retention. Rejects on a storage error. */

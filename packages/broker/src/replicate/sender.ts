@@ -2,7 +2,7 @@ import type { BrokerEpoch, Clock, Failure, Millis, NodeId, Timer, Timers } from 
 import { failure, Fifo, type PartitionKey, partitionKey } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import type { FollowerPosition } from "@sordini/replication";
-import { storageErrorOr } from "@sordini/storage";
+import { asStorageError } from "@sordini/storage";
 import {
   chunkBytesMax,
   clientShare,
@@ -199,7 +199,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
         respond(isTooLarge ? attachPush(response, snapshotTooLarge) : { ...response, producers });
       },
       (error: unknown) => {
-        const { message } = storageErrorOr(error);
+        const { message } = asStorageError(error);
         const refusal = failure("KAFKA_STORAGE_ERROR", message);
         respond(attachPush(response, { kind: "refused", failure: refusal }));
       },
@@ -343,7 +343,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
     };
     reading.then(settle, (error: unknown) => {
       const { followers } = attached;
-      const reason = storageErrorOr(error).message;
+      const reason = asStorageError(error).message;
       settle(null);
       if (this.#attached.get(followers) !== attached) return;
       this.#detach(followers);

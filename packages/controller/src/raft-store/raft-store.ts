@@ -166,7 +166,8 @@ export class RaftStore {
   }
 
   #deleteFrom(from: Index, changes: Changes): void {
-    for (let deleted = from; deleted <= this.#chain.last.index; deleted++) changes.set(deleted, null);
+    for (let deleted = from; deleted <= this.#chain.last.index; deleted++)
+      changes.set(deleted, null);
   }
 
   async #write(state: StoreState, changes: ReadonlyMap<Index, Uint8Array | null>): Promise<void> {

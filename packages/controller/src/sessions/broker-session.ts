@@ -13,11 +13,11 @@ import {
   type Redirect,
   type RegisterBroker,
   type Registration,
+  type ReplyTo,
   type SessionAccepted,
   type SessionHeartbeat,
   supportedLevelOf,
 } from "@sordini/metadata";
-import type { WholeReply } from "../plan/whole-commands.ts";
 import { type CommittedLog, type FeedSink, SessionFeed } from "./session-feed.ts";
 
 /** The transport's stream to one broker. Nothing is sent after `rejected`. */
@@ -47,7 +47,7 @@ export interface SessionHost {
   voters(): readonly ControllerAddress[];
   /** Runs the callback in a later event-loop tick. */
   soon(callback: () => void): void;
-  submit<C extends BrokerCommand>(command: C): Promise<WholeReply<C> | Redirect>;
+  submit<C extends BrokerCommand>(command: C): Promise<ReplyTo<C> | Redirect>;
   /** Fences the previous process of this broker, if it is still unfenced. */
   supersede(registration: Registration): Promise<void>;
   onContact(session: BrokerSession, brokerEpoch: BrokerEpoch): void;

@@ -14,6 +14,7 @@ import {
   type Redirect,
   registeredBrokersMax,
   type Registration,
+  type ReplyTo,
 } from "@sordini/metadata";
 import type { Clock, LogSink, Timers } from "@sordini/base";
 import { AbsentBrokers, type BrokerProbe } from "./absent-brokers.ts";
@@ -27,7 +28,7 @@ import {
 import type { ControllerConfig } from "../config.ts";
 import { checkDuplicateRegistration } from "./duplicates.ts";
 import { sessionRetryMs } from "../limits.ts";
-import { submitWhole, type WholeReply } from "../plan/whole-commands.ts";
+import { submitUntilDone } from "../plan/submit-until-done.ts";
 import type { CommittedLog } from "./session-feed.ts";
 
 export interface BrokerSessionsOptions {
@@ -134,8 +135,8 @@ export class BrokerSessions implements SessionHost {
     this.#options.timers.soon(callback);
   }
 
-  submit<C extends BrokerCommand>(command: C): Promise<WholeReply<C> | Redirect> {
-    return submitWhole((each) => this.#options.submit(each), command);
+  submit<C extends BrokerCommand>(command: C): Promise<ReplyTo<C> | Redirect> {
+    return submitUntilDone((each) => this.#options.submit(each), command);
   }
 
   /**

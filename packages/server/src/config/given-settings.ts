@@ -3,7 +3,7 @@ import {
   canonicalText,
   type ConfigDefinition,
   type ConfigType,
-  inUnitOfKey,
+  convertAliasValue,
   serverConfigs,
 } from "@sordini/configs";
 import type { Property } from "./properties.ts";
@@ -43,7 +43,9 @@ export class GivenSettings {
 
   /** Returns the effective value, or null if the key has neither a value nor a default. */
   optional(key: string): string | null {
-    return this.#settings.get(key)?.text ?? this.canonical.get(key) ?? definitionOf(key).fallback;
+    return (
+      this.#settings.get(key)?.text ?? this.canonical.get(key) ?? definitionOf(key).defaultValue
+    );
   }
 
   /** Returns the effective value. Throws ConfigError if there is none. */
@@ -90,7 +92,7 @@ export class GivenSettings {
       const own = settingOf(aliasTypeOf(definition, alias), property).text;
       this.canonical.set(alias.key, own);
       if (setting !== null) continue;
-      setting = { property, text: inUnitOfKey(alias, own) };
+      setting = { property, text: convertAliasValue(alias, own) };
       validate(type, property, setting.text);
     }
     if (setting !== null) this.#settings.set(key, setting);
@@ -131,7 +133,7 @@ function validate(
 ): unknown {
   const result = type.check(text);
   if ("value" in result) return result.value;
-  throw new ConfigError(`${source}: ${key}=${value.trim()} ${result.wrong}`);
+  throw new ConfigError(`${source}: ${key}=${value.trim()} ${result.problem}`);
 }
 
 function definitionOf(key: string): ConfigDefinition {

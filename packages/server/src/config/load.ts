@@ -61,7 +61,9 @@ function latestByKey(properties: readonly Property[]): ReadonlyMap<string, Prope
 function isUnsetWhenEmpty(key: string): boolean {
   const isOptionalAlias = key === "broker.id" || key === "cluster.id";
   return (
-    isOptionalAlias || key === "replica.selector.class" || serverConfigs.get(key)?.fallback === null
+    isOptionalAlias ||
+    key === "replica.selector.class" ||
+    serverConfigs.get(key)?.defaultValue === null
   );
 }
 

@@ -464,7 +464,11 @@ function startOf({ start }: EpochStart): Offset {
  * Extends the synced epoch history up to `end` with the epochs from the journal and the batches. If
  * two start at the same offset, the batch's epoch wins, because the other one wrote nothing.
  */
-function extendEpochs(synced: EpochHistory, later: readonly EpochStart[], end: Offset): EpochHistory {
+function extendEpochs(
+  synced: EpochHistory,
+  later: readonly EpochStart[],
+  end: Offset,
+): EpochHistory {
   let history = synced.truncateTo(end + 1);
   for (const { epoch, start } of later.toSorted((a, b) => a.start - b.start)) {
     const isRelevant = start <= end && start >= (history.entries.at(-1)?.start ?? 0);

@@ -1,5 +1,5 @@
 import { type Millis, shuffled } from "@sordini/base";
-import { defaultLimits, type PartitionLog, storageErrorOr } from "@sordini/storage";
+import { defaultLimits, type PartitionLog, asStorageError } from "@sordini/storage";
 import type { FileOperation } from "@sordini/storage-testing";
 import { readCheckpoint, type ScannedGroup, scanJournal } from "@sordini/storage/journal-readers";
 import type { Chance } from "../chance.ts";
@@ -119,7 +119,7 @@ function corrupt(
 /** Reads each of the node's logs up to its end or its first corrupt batch. */
 export async function readThrough({ broker }: SimNode): Promise<void> {
   for (const { log } of [...(broker?.replicas ?? [])]) {
-    if (log !== null) await readLog(log).catch((error: unknown) => storageErrorOr(error));
+    if (log !== null) await readLog(log).catch((error: unknown) => asStorageError(error));
   }
 }
 

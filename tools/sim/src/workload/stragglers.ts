@@ -1,6 +1,6 @@
 import type { Offset } from "@sordini/base";
 import { baseOffsetAt } from "@sordini/records";
-import { LogCorruptError, type PartitionLog, storageErrorOr } from "@sordini/storage";
+import { LogCorruptError, type PartitionLog, asStorageError } from "@sordini/storage";
 import { Chance } from "../chance.ts";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
@@ -54,7 +54,7 @@ export class Stragglers extends LoadLoop {
 
   /** Reads at the end of a snapshot, whose stored file position may predate a truncation. */
   async #readAfterSnapshot(log: PartitionLog): Promise<void> {
-    const snapshot = await log.loadSnapshot().catch((error: unknown) => void storageErrorOr(error));
+    const snapshot = await log.loadSnapshot().catch((error: unknown) => void asStorageError(error));
     if (snapshot && log.online) await this.#readBatch(log, snapshot.end);
   }
 
@@ -72,7 +72,7 @@ export class Stragglers extends LoadLoop {
       if (first <= offset || this.#cluster.shape.cleanerBackoffMs > 0) return nextOffset;
       throw new InvariantViolation("I45", `a read at offset ${offset} began at ${first}`);
     } catch (error) {
-      const storageError = storageErrorOr(error);
+      const storageError = asStorageError(error);
       if (this.#mayFlipBits || !(storageError instanceof LogCorruptError)) return offset;
       throw new InvariantViolation(
         "I45",

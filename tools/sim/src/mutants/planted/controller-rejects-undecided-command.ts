@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/controller/src/plan/replies.ts",
-      fragment: "return inDoubt(answer.leaderId, nodeId);",
-      replacement: "return notLeading(answer.leaderId, nodeId);",
+      fragment: "return inDoubt(result.leaderId, nodeId);",
+      replacement: "return notLeading(result.leaderId, nodeId);",
     },
   ],
 } satisfies Mutant;
