@@ -25,7 +25,7 @@ Settings have Kafka's names, and mostly Kafka's defaults. Those that Kafka does 
 2. The environment: \`KAFKA_NUM_PARTITIONS\` is \`num.partitions\`, and \`SORDINI_LOG_LEVEL\` is
    \`sordini.log.level\`.
 3. \`--override key=value\`.
-4. \`sordini config set\`, which takes effect immediately and survives restarts.
+4. \`sordini config set\`, for dynamic settings. It takes effect immediately and survives restarts.
 
 \`\`\`sh
 npx sordini topic create audit --config retention.ms=86400000

@@ -49,7 +49,10 @@ export function watchableCommand(
   return withWatch(adminCommand(name, about));
 }
 
-/** Adds `--bootstrap`. Every level has it, so that it works before and after the command name. */
+/**
+ * Adds `--bootstrap`. Parent commands have the option too, so that it works both before and after
+ * the command name.
+ */
 export function withBootstrap(command: Command): Command {
   return command.option(
     "-b, --bootstrap <addresses>",

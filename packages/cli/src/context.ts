@@ -8,7 +8,7 @@ export interface Context {
   readonly stdout: Terminal;
   readonly stderr: Terminal;
   readonly environment: Readonly<Record<string, string | undefined>>;
-  /** Emits SIGINT and SIGTERM. */
+  /** Emits SIGINT, SIGTERM and SIGHUP. */
   readonly signals: Pick<EventEmitter, "on" | "off">;
   /** Milliseconds since 1970. */
   readonly now: () => number;

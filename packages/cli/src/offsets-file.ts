@@ -23,8 +23,8 @@ function parseCsv(text: string): GivenOffset[] {
     if (line.trim() === "") return [];
     const [, topic, partition, offset] = /^"?([\w.-]+)"?, *(\d+), *(\d+)$/.exec(line.trim()) ?? [];
     if (topic === undefined) {
-      const right = "as in orders,0,1200 (the output of `group lag -o json` also works)";
-      throw new SyntaxError(`line ${index + 1} is not TOPIC,PARTITION,OFFSET, ${right}`);
+      const example = "as in orders,0,1200 (the output of `group lag -o json` also works)";
+      throw new SyntaxError(`line ${index + 1} is not TOPIC,PARTITION,OFFSET, ${example}`);
     }
     return [{ topic, partition: Number(partition), offset: Number(offset) }];
   });

@@ -1,10 +1,13 @@
 import type { ClusterDescription, QuorumDescription, QuorumReplica } from "@sordini/client";
 import type { Context } from "./context.ts";
 
-/** The same threshold after which the leader logs a voter as unreachable. */
+/** A controller that has not contacted the leader for this long is shown as down. */
 const silentMsMax = 1_000;
 
-/** A new leader counts contact time from its election, so a log end of 0 also means no contact. */
+/**
+ * Returns whether a controller is out of contact with the leader. A new leader measures
+ * `lastContactMs` from its own election, so a log end offset of 0 also counts as no contact.
+ */
 export function isDown({ lastContactMs, logEndOffset }: QuorumReplica): boolean {
   return lastContactMs === null || lastContactMs > silentMsMax || logEndOffset === 0;
 }
@@ -21,9 +24,10 @@ export function replacedVoters({ voters, observers }: QuorumDescription): string
 }
 
 /**
- * Returns a sentence if the quorum has fewer voters than it should. Without `wanted`, the number is
- * inferred from the leader's settings. They may be old, but they still tell whether an even number
- * was intended, and how many failures the quorum was meant to survive.
+ * Returns a warning if the quorum has fewer voters than it should. Without `wanted`, the expected
+ * number is inferred from the leader's `controller.quorum.voters`. That list may be out of date,
+ * but it still shows whether an even number of voters was intended, and how many failures the
+ * quorum was meant to survive.
  */
 export function missingVoter(quorum: QuorumDescription, wanted?: number): string | undefined {
   const count = quorum.voters.length;
@@ -44,14 +48,17 @@ export function missingVoter(quorum: QuorumDescription, wanted?: number): string
 function expectedVoterCount(quorum: QuorumDescription, hasObserver: boolean): number {
   const count = quorum.voters.length;
   const configured = quorum.configuredVoterCount ?? count;
-  // An even number survives no more failures than one voter less, so it is rarely intended.
+  // Four voters survive no more failures than three, so an even number is rarely intended.
   const isUnfinished = count % 2 === 0 && (hasObserver || count !== configured);
   // A list that names both a replaced controller and its successor is one longer than the quorum.
   const configuredOdd = configured % 2 === 0 ? configured - 1 : configured;
   return Math.max(isUnfinished ? count + 1 : count, configuredOdd);
 }
 
-/** Warns that only a controller fences brokers, so dead ones may appear active and in sync. */
+/**
+ * Prints a warning if there is no active controller. Only a controller fences brokers, so dead
+ * brokers may then appear active and in sync.
+ */
 export function warnWithoutController({ stderr }: Context, cluster: ClusterDescription): void {
   if (cluster.controllerId !== null) return;
   stderr.write(

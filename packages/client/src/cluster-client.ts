@@ -91,7 +91,7 @@ export class ClusterClient implements ClientApi {
       offsets: this.#leaders(settings.topicTimeoutMs),
       settings,
       group: groupSettings(options),
-      newProducer: (ofProducer) => this.producer(ofProducer),
+      newProducer: (producerOptions) => this.producer(producerOptions),
       onClosed: (closed) => this.#consumers.delete(closed),
     });
     this.#consumers.add(consumer);

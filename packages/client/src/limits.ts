@@ -3,7 +3,9 @@ import { decompressedBytesMax } from "@sordini/records";
 // Option defaults and internal limits, in bytes and milliseconds.
 
 export const clientIdDefault = "sordini-client";
-/** Characters of a client id or a dead-letter header. Both are sent as headers. */
+/**
+ * The maximum length of a client id, which is sent in a gRPC header, or of a dead-letter header.
+ */
 export const headerTextLengthMax = 1_000;
 export const connectTimeoutMsDefault = 3_000;
 export const requestTimeoutMsDefault = 30_000;
@@ -13,7 +15,7 @@ export const closeTimeoutMsDefault = 30_000;
  * its servers treat them as expired.
  */
 export const requestTimeoutMsMax = 2_000_000_000;
-/** Brokers allow 128 streams, but that count includes recently cancelled ones. */
+/** Brokers allow 128 streams per connection, but they also count recently cancelled ones. */
 export const streamsPerConnectionMax = 64;
 export const metadataMaxAgeMsDefault = 60_000;
 export const topicTimeoutMsDefault = 2_000;
@@ -25,8 +27,8 @@ export const silentBrokerMs = 1_000;
 export const retryDelayMsMin = 10;
 export const retryDelayMsMax = 100;
 /**
- * A retry backs off 1 ms for this many partitions. Polling thousands of partitions in a tight loop
- * would slow the brokers down further.
+ * The backoff before a retry is at least 1 ms for every so many partitions in the request. Polling
+ * thousands of partitions in a tight loop would slow the brokers down further.
  */
 export const retriedPartitionsPerMs = 40;
 /** The upper bound of that backoff. */
@@ -89,7 +91,10 @@ export const consumerTickMs = 2_000;
 export const coordinatorCallMs = 6_000;
 /** The longest heartbeat interval. Heartbeats are how a member detects a silent coordinator. */
 export const heartbeatMsMax = 2_000;
-/** Brokers keep a silent connection at least this long, so a heartbeat is valid for as long. */
+/**
+ * The longest time after a heartbeat during which a member may assume that it still owns its
+ * partitions. Brokers keep a silent connection open for at least this long.
+ */
 export const leaseMsMax = 5_000;
 /** How long a static member waits for the coordinator to notice that its predecessor died. */
 export const instanceReleaseMs = 3_000;

@@ -208,7 +208,7 @@ export class RecordConsumer implements Consumer {
   pause(partitions: Iterable<TopicPartition>): void {
     checkIterable(partitions, "partitions to pause");
     for (const [iteration, assigned] of this.#stillAssigned(partitions)) {
-      iteration.pause(assigned, "program");
+      iteration.pause(assigned, "application");
     }
     this.#running?.membership?.wake();
   }
@@ -216,7 +216,7 @@ export class RecordConsumer implements Consumer {
   resume(partitions: Iterable<TopicPartition>): void {
     checkIterable(partitions, "partitions to resume");
     for (const [iteration, assigned] of this.#stillAssigned(partitions)) {
-      iteration.resume(assigned, "program");
+      iteration.resume(assigned, "application");
     }
     this.#running?.membership?.wake();
   }

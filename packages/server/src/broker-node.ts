@@ -229,7 +229,10 @@ function createBroker(
   });
 }
 
-/** Adds this node's controller, which discovery omits although it may be the only one running. */
+/**
+ * Returns the voters plus this node's own controller. Discovery omits that controller, but it may
+ * be the only one that is running.
+ */
 function controllersOf({ voters, ownController }: ServerConfig): ServerConfig["voters"] {
   if (ownController === null || voters.includes(ownController)) return voters;
   return [...voters, ownController];

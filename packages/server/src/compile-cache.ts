@@ -1,4 +1,5 @@
-// Flushes Node's bytecode cache. The bundle replaces this file with `release/src/code-cache.ts`.
+// This module flushes Node's bytecode cache. The release bundle replaces it with
+// `tools/release/src/code-cache.ts`.
 import { flushCompileCache } from "node:module";
 
 /** Saves the bytecode of the modules loaded so far. */
@@ -6,5 +7,8 @@ export function cacheLoadedCode(): void {
   flushCompileCache();
 }
 
-/** Saves the bytecode of the code that has run. Only the bundle's cache can tell the two apart. */
+/**
+ * Saves the bytecode of the code that has run. It differs from `cacheLoadedCode` only in the
+ * release bundle.
+ */
 export const cacheExecutedCode = cacheLoadedCode;

@@ -23,7 +23,7 @@ const writev = promisify(fs.writev);
 
 /**
  * Writes up to this size are synchronous. With a warm page cache they take about 16 us, while a
- * round trip to the thread pool takes 20 us (performance notes, A3).
+ * round trip to the thread pool takes 20 us.
  */
 const syncWriteBytesMax = 64 * 1024;
 

@@ -76,7 +76,10 @@ export class LevelStoreLocation implements KeyValueStoreLocation {
     return `${directory}/${name}`;
   }
 
-  /** A store whose creation was interrupted has no data, only LOCK, LOG and an empty manifest. */
+  /**
+   * Returns whether the store has a CURRENT file, or any data file. A store whose creation was
+   * interrupted has no data files, only LOCK, LOG and an empty manifest.
+   */
   async #has(what: "CURRENT" | "data"): Promise<boolean> {
     const entries = await files.list(this.#path);
     return entries.some(({ name }) =>

@@ -42,7 +42,8 @@ const builtins = [
 /**
  * Loads the built-in modules before they are imported. Node ships them precompiled, but V8 accepts
  * that code only under its default flags, and recompiling takes a tenth of the startup time. This
- * function therefore resets the server flags while it loads them. The heap is already sized.
+ * function therefore resets the server flags while it loads them, which is safe because V8 has
+ * already sized the heap.
  */
 export function preloadBuiltins(): void {
   if (!needsTuning || !serverNodeFlags.every((flag) => process.execArgv.includes(flag))) return;

@@ -127,7 +127,10 @@ async function acquireDirectories(config: ServerConfig): Promise<NodeDirectories
   return lockNodeDirectories(config);
 }
 
-/** Validates the log directory before the controller starts, whose actions cannot be undone. */
+/**
+ * Validates the log directory. This must happen before the controller starts, because the
+ * controller's actions cannot be undone.
+ */
 async function validateLogDirectory(
   { logDirectory, nodeId }: ServerConfig,
   clusterId: Uuid,

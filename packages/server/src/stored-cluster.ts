@@ -24,7 +24,7 @@ export async function storedCluster(config: ServerConfig): Promise<Uuid | null> 
   return storedClusterId(new DirectoryRaftFiles(files, metadataDirectoryOf(config)), systemCrc32c);
 }
 
-/** Returns the voters that this node's broker has stored. Throws the same errors as above. */
+/** Returns the voters that this node's broker has stored. Throws as `storedCluster` does. */
 export async function storedVoters(config: ServerConfig): Promise<readonly ControllerAddress[]> {
   const properties = await readMetaProperties(new NodeFiles(), resolve(config.logDirectory));
   if (properties === null) return [];

@@ -427,7 +427,7 @@ class Attempt {
       this.#lastReceivedMs = Math.min(now, this.#lastReceivedMs + lateMs);
     const silentMs = now - this.#lastReceivedMs;
     if (silentMs >= sessionTimeoutMs) {
-      this.#fail(`no message received for ${silentMs} ms`);
+      this.#fail(`no message received for ${Math.round(silentMs)} ms`);
       return;
     }
     this.heartbeat();

@@ -123,12 +123,12 @@ async function offlineReplicas(
   });
 }
 
-/** Returns the names of the partitions that satisfy `holds`. */
+/** Returns the names of the partitions that satisfy `predicate`. */
 function partitionsWhere(
   topics: readonly TopicDescription[],
-  holds: (partition: PartitionDescription) => boolean,
+  predicate: (partition: PartitionDescription) => boolean,
 ): readonly string[] {
   return topics.flatMap(({ name, partitions }) =>
-    partitions.filter(holds).map(({ partition }) => `${name}-${partition}`),
+    partitions.filter(predicate).map(({ partition }) => `${name}-${partition}`),
   );
 }

@@ -45,7 +45,12 @@ export function dev(context: Context): Command {
       "--data <directory>",
       "Keep the data here and resume from it (default: a temporary directory)",
     )
-    .option("--port <port>", "The first of the brokers' ports", wholeNumber(1, 65_535), 9092)
+    .option(
+      "--port <port>",
+      "The port of broker 1; the other brokers use the following ports",
+      wholeNumber(1, 65_535),
+      9092,
+    )
     .option("--log", "Print the brokers' logs in a readable format")
     .action(async (options: Options) => {
       const startMs = performance.now();
@@ -55,7 +60,8 @@ export function dev(context: Context): Command {
       }
       // Created outside `interruptible`, so that a second Ctrl-C still kills the brokers.
       await using cluster = await createCluster(brokers, options, context);
-      // Checked second: if another `sordini dev` uses the directory, that is the clearer error.
+      // The ports are checked after the directory is locked. If another `sordini dev` is using
+      // both, the error about the directory is the clearer one.
       await checkPortsFree(options.port, brokers);
       await interruptible(context, async (stop) => {
         await Promise.race([startNodes(cluster, stop), whenAborted(stop)]);
@@ -129,7 +135,7 @@ function welcome(
   return [
     `bootstrap  ${bootstrap}`,
     `brokers    ${nodes.length}, serving after ${took}`,
-    `processes  ${nodes.map(({ pid }) => pid).join(" ")}, in order of the brokers`,
+    `processes  ${nodes.map(({ pid }) => pid).join(" ")}, in order of broker id`,
     `data       ${directory} (${options.data === undefined ? "deleted on exit" : "kept"})`,
     "",
     "Any Kafka client, such as kafkajs or kcat, can connect to these addresses.",

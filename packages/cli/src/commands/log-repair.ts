@@ -12,7 +12,7 @@ interface RepairOptions {
 }
 
 const logsHelp =
-  "The logs to repair, as TOPICID-PARTITION; prefix a name that starts with - with ./ " +
+  "The logs to repair, as TOPICID-PARTITION; write ./NAME if the name starts with a dash " +
   "(default: all logs that are marked corrupt)";
 
 /** The maximum number of lost offset ranges that are listed. */

@@ -114,7 +114,10 @@ function header(text: string): Header {
   return [text.slice(0, equals), text.slice(equals + 1)];
 }
 
-/** Requires a unit: a bare number means seconds in our options but milliseconds in linger.ms. */
+/**
+ * Parses `--linger`. It requires a unit, because a bare number means seconds in the other options
+ * but milliseconds in Kafka's linger.ms.
+ */
 function lingerTime(text: string): number {
   if (/^0(ms|s)?$/.test(text)) return 0;
   if (/^\d+$/.test(text)) throw new InvalidArgumentError(`Expected a unit, as in ${text}ms.`);
@@ -133,7 +136,7 @@ function conclude(
   stderr.write(`${amounts}, ${inTime(elapsedMs)}\n`);
   if (stoppedBy !== null) {
     const where = `stopped reading after line ${acknowledged + unacknowledged}`;
-    // Otherwise the error below says it.
+    // A reason that equals `failure` is omitted, because the error below reports it.
     const reason = stoppedBy === failure ? "" : `: ${oneLine(stoppedBy)}`;
     stderr.write(`${where}, later lines were not sent${reason}\n`);
   }

@@ -50,8 +50,9 @@ export function quorumAdd(context: Context): Command {
 }
 
 /**
- * Returns "" for a node that is not an observer yet. It may just have been started: the active
- * controller then waits for it and uses the directory id that it reports, or returns an error.
+ * Returns the directory id of the observer with this node id, or "" if the node is not an observer
+ * yet. Given "", the active controller waits for the node, which may have just started, and uses
+ * the directory id that it reports.
  */
 async function observedDirectory(admin: Admin, nodeId: number): Promise<string> {
   const { observers, voters } = await describeSettledQuorum(admin, nodeId);
@@ -74,16 +75,16 @@ async function observedDirectory(admin: Admin, nodeId: number): Promise<string> 
 }
 
 /**
- * Describes the quorum once each of the node's directories has either made contact or expired. A
- * dead voter that was just removed still counts as an observer for one election timeout.
+ * Describes the quorum once every observer with this node id has either contacted the leader or
+ * expired. A dead voter that was just removed still counts as an observer for one election timeout.
  */
 async function describeSettledQuorum(admin: Admin, nodeId: number): Promise<QuorumDescription> {
   for (let waitedMs = 0; ; waitedMs += pollIntervalMs) {
     const quorum = await admin.describeQuorum();
-    const isInDoubt = quorum.observers.some(
+    const hasSilentObserver = quorum.observers.some(
       (each) => each.nodeId === nodeId && (each.lastContactMs ?? Infinity) > waitedMs,
     );
-    if (!isInDoubt || waitedMs >= quietMsMax) return quorum;
+    if (!hasSilentObserver || waitedMs >= quietMsMax) return quorum;
     await sleep(pollIntervalMs);
   }
 }

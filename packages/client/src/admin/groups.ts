@@ -66,7 +66,7 @@ function matcherOf(filter: GroupFilter) {
     (states.length === 0 || states.includes(state)) && (types.length === 0 || types.includes(type));
 }
 
-/** Returns no partitions until the first group has created the topic. */
+/** Returns the partitions of `__consumer_offsets`, or none if that topic does not exist yet. */
 async function offsetsPartitions({ brokers, wait }: LeadersContext): Promise<TopicPartition[]> {
   const options = { attemptMs: attemptTimeoutMsMax, onFailed: wait?.failed.bind(wait) };
   const request = { topics: [offsetsTopic] };
@@ -86,7 +86,7 @@ function toListing(
   };
 }
 
-/** Rejects with GROUP_ID_NOT_FOUND. */
+/** Describes one group. Rejects with GROUP_ID_NOT_FOUND if it does not exist. */
 export async function describeGroup(
   context: LeadersContext,
   group: string,

@@ -135,7 +135,7 @@ export function brokerIn({ brokers }: ClusterDescription, id: number | string): 
   throw new SordiniError("BROKER_ID_NOT_REGISTERED", message);
 }
 
-/** Reads a controller's endpoint, `host:port`. Throws SordiniError for anything else. */
+/** Parses a controller's `host:port`. Throws INVALID_REQUEST for anything else. */
 export function toEndpoint(text: string): Endpoint {
   const endpoint = parseEndpoint(text);
   if (endpoint !== null) return endpoint;

@@ -19,7 +19,10 @@ export interface BrokersOptions {
 export interface CallOptions<Response = unknown> {
   /** The timeout of the call, including retries. Default: the client's requestTimeoutMs. */
   readonly timeoutMs?: number;
-  /** The timeout of one attempt, after which another broker is tried. For read-only calls. */
+  /**
+   * The timeout of one attempt, after which another broker is tried. Setting it marks the call as
+   * read-only, and therefore safe to repeat.
+   */
   readonly attemptMs?: number;
   readonly onFailed?: OnFailed | undefined;
   /** Returns the error that a response carries, if any, so that the call can be retried. */

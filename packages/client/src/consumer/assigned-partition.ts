@@ -9,7 +9,7 @@ interface BatchSource {
 }
 
 /** Why a partition is paused: a `pause` call, a rebalance, or a large handler backlog. */
-export type PauseReason = "program" | "rebalance" | "backlog";
+export type PauseReason = "application" | "rebalance" | "backlog";
 
 /** The fetch state of one partition that the consumer is reading. */
 export class AssignedPartition implements TopicPartition {
@@ -19,13 +19,19 @@ export class AssignedPartition implements TopicPartition {
   readonly definition: TopicDefinition | undefined;
   /** The id of the topic that the offsets refer to. A recreated topic has a new id. */
   topicId: string;
-  /** Whether reading starts at the topic's first record, even if its offset is above 0. */
+  /**
+   * True until the first batch arrives, if the partition must be read from its beginning. If offset
+   * 0 has been deleted, the consumer then resets to "earliest" regardless of `outOfRange`.
+   */
   isAtStart = false;
   /** The offset of the next record to deliver to the application. */
   position: number;
   /** The offset after the last delivered batch, where a new fetch resumes. */
   nextOffset: number;
-  /** The last consumed or committed epoch. An older leader may lack those records (KIP-320). */
+  /**
+   * The leader epoch of the last consumed batch, or of the committed offset. A leader with an older
+   * epoch may lack those records (KIP-320).
+   */
   leaderEpoch = -1;
   /** The offset at which reading stops with `stopAtEnd`, and otherwise Infinity. */
   readonly endOffset: number;

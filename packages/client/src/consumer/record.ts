@@ -69,7 +69,7 @@ export class FetchedBatch implements ConsumedBatch<ConsumedRecord<unknown, unkno
   }
 }
 
-/** Not a generator, because a generator would double the cost of reading a small record. */
+/** Parses the records of a batch. A generator would double the cost of reading a small record. */
 class RecordIterator implements Iterator<FetchedRecord, undefined> {
   readonly #source: BatchSource;
   readonly #reader: ByteReader;

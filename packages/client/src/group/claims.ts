@@ -19,10 +19,13 @@ export interface ClaimsOptions {
   readonly commits: CommitQueue;
   readonly activeWork: ActiveWork;
   readonly hooks: Hooks;
-  /** Whether the application iterates. Then `commit` counts the current record as finished. */
+  /**
+   * True if the application uses a `for await` loop instead of `run`. In a loop, `commit` counts
+   * the current record as finished.
+   */
   readonly isLoop: boolean;
   readonly onChanged: () => void;
-  /** Called when the member has released partitions, which the coordinator must be told. */
+  /** Called after the member has released partitions, so that it can notify the coordinator. */
   readonly onReleased: () => void;
   readonly onFailed: (error: unknown) => void;
 }
@@ -155,7 +158,10 @@ export class Claims {
     return Promise.race([activeWork.changed(), this.#changes.next()]);
   }
 
-  /** Returns true if the loop must pause, as a commit in the hook would include its record. */
+  /**
+   * Returns true if the loop must pause while the hook runs. Otherwise a commit in the hook would
+   * include the record that the loop is still processing.
+   */
   #stopsLoop(hook: HookName): boolean {
     return this.#options.isLoop && this.#options.group[hook] !== undefined;
   }

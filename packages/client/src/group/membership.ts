@@ -56,7 +56,7 @@ export class Membership {
   #isHanging = false;
   /** Whether the loop was processing a record when the member started to leave. */
   #hasDroppedWork = false;
-  #breakAtMs: Millis = 0;
+  #yieldAtMs: Millis = 0;
 
   constructor(options: MembershipOptions) {
     const { settings, group } = options;
@@ -119,7 +119,7 @@ export class Membership {
     return this.#options.isLoop;
   }
 
-  /** Whether it was aborted before it started to join, so that there is nothing to leave. */
+  /** Whether the iteration ended before the member started to join the group. */
   get isAbortedEarly(): boolean {
     return !this.#hasBegun && this.iteration.isOver;
   }
@@ -134,10 +134,10 @@ export class Membership {
    * null. Delivering buffered records involves no I/O, so it could starve heartbeats and commits.
    */
   yieldIfDue(): Promise<void> | null {
-    if (this.#nowMs < this.#breakAtMs) return null;
+    if (this.#nowMs < this.#yieldAtMs) return null;
     return new Promise((resolve) => {
       this.#runtime.timers.soon(() => {
-        this.#breakAtMs = this.#nowMs + timeSliceMs;
+        this.#yieldAtMs = this.#nowMs + timeSliceMs;
         resolve();
       });
     });
@@ -289,7 +289,8 @@ export class Membership {
   }
 
   /**
-   * Throws if the caller's record cannot be committed, so that an empty commit does not succeed.
+   * Throws if the record that the application is processing can no longer be committed. Otherwise
+   * `commit` would succeed without committing anything.
    */
   #throwIfWorkWasLost(): void {
     if (this.#hasDroppedWork) {

@@ -39,7 +39,7 @@ export interface SessionOptions extends CoordinatorContext, Omit<StreamContext, 
 }
 
 /** The special member epochs of a heartbeat (KIP-848). */
-const epochs = { joining: 0, leaving: -1, away: -2 } as const;
+const epochs = { joining: 0, leaving: -1, leavingStatic: -2 } as const;
 
 const fencingErrors: ReadonlySet<string> = new Set([
   "UNKNOWN_MEMBER_ID",
@@ -57,7 +57,8 @@ export class Session {
   readonly #changes = new Notifier();
   #stream: SessionStream | null = null;
   /**
-   * The last stream's address. It is tried first, as the grace period is too short for a lookup.
+   * The address of the last stream. A reconnect tries it first, because the coordinator's grace
+   * period for a lost connection is too short for a lookup.
    */
   #address: Address | null = null;
   #welcome = { memberId: "", sessionTimeoutMs: 0, graceMs: 0 };
@@ -110,10 +111,13 @@ export class Session {
     this.wake();
   }
 
-  /** Leaves the group. With `keepsAssignment`, a static member's partitions await its restart. */
+  /**
+   * Leaves the group. With `keepsAssignment`, the coordinator reserves a static member's partitions
+   * until the member restarts.
+   */
   leave({ keepsAssignment }: { readonly keepsAssignment: boolean }): void {
     const isStatic = this.#options.group.instanceId !== undefined;
-    this.#lastEpoch = isStatic && keepsAssignment ? epochs.away : epochs.leaving;
+    this.#lastEpoch = isStatic && keepsAssignment ? epochs.leavingStatic : epochs.leaving;
     this.wake();
   }
 

@@ -31,6 +31,6 @@ export function groupSettings(options: GroupOptions): GroupSettings | null {
   return { ...options, group, autoCommitMs, maxProcessingMs };
 }
 
-export function needsGroup(message: string): SordiniError {
-  return invalid(`${message} requires a consumer group: client.consumer({ group: "..." })`);
+export function needsGroup(feature: string): SordiniError {
+  return invalid(`${feature} requires a consumer group: client.consumer({ group: "..." })`);
 }

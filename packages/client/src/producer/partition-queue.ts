@@ -135,7 +135,7 @@ export class PartitionQueue {
   }
 
   /** Records that the queue is waiting for a response or for credit from its leader. */
-  waits(): void {
+  markWaiting(): void {
     this.#stuckSinceMs ??= this.#context.clock.monotonicMs();
   }
 
@@ -143,7 +143,7 @@ export class PartitionQueue {
   failed(error: SordiniError): void {
     this.failures++;
     this.lastError = error;
-    this.waits();
+    this.markWaiting();
   }
 
   /** Appends the record and returns its batch. Throws MESSAGE_TOO_LARGE. */
@@ -182,7 +182,7 @@ export class PartitionQueue {
     for (const batch of batches) sizeBytes += this.#seal(batch);
     const recordSet = { queue: this, batches, sizeBytes, rejection: null };
     this.#inFlight.push(recordSet);
-    this.waits();
+    this.markWaiting();
     return recordSet;
   }
 
@@ -388,8 +388,8 @@ export class PartitionQueue {
   }
 
   #countNext(bytesMax: number): number {
-    const again = this.#closed[0]?.sentWith ?? null;
-    if (again !== null) return again.length;
+    const resent = this.#closed[0]?.sentWith ?? null;
+    if (resent !== null) return resent.length;
     const countMax = this.#sendableBatchCount;
     let count = 0;
     let sizeBytes = 0;

@@ -112,10 +112,10 @@ export class RecordProducer implements Producer {
     try {
       const entry = this.#entryOf(topic);
       signal?.throwIfAborted();
-      const addressed = this.#addressed(topic, record);
+      const prepared = this.#prepare(topic, record);
       const sent = this.#canTake(entry)
-        ? this.#put(entry.writer, addressed).addAwaited()
-        : this.#sendLater(entry, addressed, signal);
+        ? this.#put(entry.writer, prepared).addAwaited()
+        : this.#sendLater(entry, prepared, signal);
       return signal === undefined ? sent : abortable(sent, signal);
     } catch (error) {
       return rejected(error);
@@ -132,7 +132,7 @@ export class RecordProducer implements Producer {
     if (Array.isArray(records) && records.length === 0) return [];
     const put = (record: RecordFor<T>, onDelivery: OnDelivery): void => {
       assert(entry.writer !== null, "Records are appended only after their topic is known");
-      this.#put(entry.writer, this.#addressed(topic, record)).add(onDelivery);
+      this.#put(entry.writer, this.#prepare(topic, record)).add(onDelivery);
     };
     const many = waitingMany({ records, put, sinceMs: this.#clock.monotonicMs(), signal });
     let isLeft = true;
@@ -149,7 +149,7 @@ export class RecordProducer implements Producer {
     }
     const entry = this.#entryOf(topic);
     if (!this.#canTake(entry)) return false;
-    this.#put(entry.writer, this.#addressed(topic, record)).add(onDelivery);
+    this.#put(entry.writer, this.#prepare(topic, record)).add(onDelivery);
     return true;
   }
 
@@ -176,7 +176,7 @@ export class RecordProducer implements Producer {
     try {
       await within(this.#context.runtime, this.#flushing, timeoutMs);
     } finally {
-      const message = `The producer was closed with no acknowledgement within ${timeoutMs} ms`;
+      const message = `The producer was closed. No acknowledgement arrived within ${timeoutMs} ms.`;
       this.#end(new SordiniError("CLIENT_CLOSED", message));
     }
   }
@@ -223,12 +223,12 @@ export class RecordProducer implements Producer {
     return writer.info;
   }
 
-  #addressed<T extends Topic>(topic: T, record: RecordFor<T>): Addressed {
+  #prepare<T extends Topic>(topic: T, record: RecordFor<T>): PreparedRecord {
     const content = contentOf(topic, record);
     return { content, timestampMs: timestampOf(record, this.#clock), partition: record.partition };
   }
 
-  #put(writer: TopicWriter, { content, timestampMs, partition }: Addressed): Batch {
+  #put(writer: TopicWriter, { content, timestampMs, partition }: PreparedRecord): Batch {
     const { metadata } = this.#context;
     // The partition may have just been added. Refresh so that the caller's retry can succeed.
     if (partition !== undefined && partition >= writer.queues.length) metadata.refreshSoon();
@@ -241,7 +241,7 @@ export class RecordProducer implements Producer {
 
   #sendLater(
     entry: TopicEntry,
-    { content: given, timestampMs, partition }: Addressed,
+    { content: given, timestampMs, partition }: PreparedRecord,
     signal: AbortSignal | undefined,
   ): Promise<RecordMetadata> {
     const outcome = Promise.withResolvers<RecordMetadata>();
@@ -273,11 +273,11 @@ export class RecordProducer implements Producer {
       } catch (error) {
         // After a timeout, later sends keep waiting until their own deadlines.
         const now = this.#clock.monotonicMs();
-        const isTime = now >= deadlineMs;
+        const isTimedOut = now >= deadlineMs;
         failWaiting(
           entry,
           error as Error,
-          (sinceMs) => !isTime || now >= sinceMs + deliveryTimeoutMs,
+          (sinceMs) => !isTimedOut || now >= sinceMs + deliveryTimeoutMs,
         );
       }
     }
@@ -310,7 +310,10 @@ export class RecordProducer implements Producer {
     this.#serve(entry);
   }
 
-  /** Deferred because the caller is in the middle of a queue operation that may fail batches. */
+  /**
+   * Serves the waiting sends in the next tick. The caller is in the middle of a queue operation
+   * that may fail batches, so records must not be appended now.
+   */
   #serveSoon(): void {
     if (this.#isServingSoon || this.#waitingTopics.size === 0) return;
     this.#isServingSoon = true;
@@ -383,7 +386,7 @@ export class RecordProducer implements Producer {
 
 const newEntry = { isLookupRunning: false, isYielding: false };
 
-type Addressed = Pick<WaitingSend, "content" | "timestampMs" | "partition">;
+type PreparedRecord = Pick<WaitingSend, "content" | "timestampMs" | "partition">;
 
 function timestampOf(
   { timestampMs }: { readonly timestampMs?: number | undefined },

@@ -57,7 +57,7 @@ export class Sender {
   readonly #busy = new Set<PartitionQueue>();
   readonly #streams = new Map<number, ProduceStream>();
   readonly #broken = new Map<number, Broken>();
-  #isDispatching = false;
+  #isDispatchScheduled = false;
   #wake: { readonly timer: Timer; readonly atMs: Millis } | null = null;
   #ticking: Timer | null = null;
   /** The number of running flushes. Batches do not linger while it is above 0. */
@@ -164,13 +164,13 @@ export class Sender {
   }
 
   #dispatchSoon(): void {
-    if (this.#isDispatching) return;
-    this.#isDispatching = true;
+    if (this.#isDispatchScheduled) return;
+    this.#isDispatchScheduled = true;
     this.#options.runtime.timers.soon(this.#dispatch);
   }
 
   readonly #dispatch = (): void => {
-    this.#isDispatching = false;
+    this.#isDispatchScheduled = false;
     if (this.#isClosed) return;
     const now = this.#clock.monotonicMs();
     const requests = new Map<ProduceStream, Request>();
@@ -189,7 +189,7 @@ export class Sender {
     if (leader === undefined) return this.#backOff(queue, noLeader(queue), now);
     if (!queue.hasProducerId) return this.#awaitProducerId(queue, now);
     const stream = this.#streamTo(leader, now);
-    if (stream === null || !stream.isReady) return queue.waits();
+    if (stream === null || !stream.isReady) return queue.markWaiting();
     const { requestBytes } = this.#options;
     const recordSet = queue.takeRecordSet(requestBytes);
     if (recordSet === null) return; // The next batch is still being compressed.
@@ -273,7 +273,8 @@ export class Sender {
     for (const queue of this.#listed) {
       if (this.#leaderOf(queue)?.nodeId !== nodeId) continue;
       queue.unknownSinceMs = null;
-      if (queue.lastError !== error) queue.failed(error); // Counts as an attempt, though unsent.
+      // The broken stream counts as a failed attempt even for a queue that sent nothing on it.
+      if (queue.lastError !== error) queue.failed(error);
     }
     this.#options.metadata.refreshSoon();
     this.#dispatchSoon();
@@ -417,7 +418,8 @@ export class Sender {
     const { requestTimeoutMs, deliveryTimeoutMs } = this.#options;
     // A live broker always responds within the request's timeout.
     if (silentMs > Math.min(requestTimeoutMs, deliveryTimeoutMs) + silentBrokerMs) {
-      this.#cancel(stream, `Broker ${stream.leader.nodeId} has not responded for ${silentMs} ms`);
+      const { nodeId } = stream.leader;
+      this.#cancel(stream, `Broker ${nodeId} has not responded for ${Math.round(silentMs)} ms`);
     }
   }
 

@@ -57,9 +57,9 @@ export class TopicWriter {
     key: Bytes | null,
     { partition, isPinned }: { readonly partition: number; readonly isPinned: boolean },
   ): number {
-    const isThere = partition < this.queues.length;
-    if (isPinned && !isThere) throw noPartition({ topic: this.info.name, partition });
-    const stays = isPinned || (isThere && key === null && this.#options.partitioner === undefined);
+    const exists = partition < this.queues.length;
+    if (isPinned && !exists) throw noPartition({ topic: this.info.name, partition });
+    const stays = isPinned || (exists && key === null && this.#options.partitioner === undefined);
     return stays ? partition : this.#choose(key);
   }
 

@@ -10,7 +10,10 @@ export interface DeadLettersOptions {
   readonly producer: Producer;
 }
 
-/** A record may fit the size limit only when compressed, and every client can read gzip. */
+/**
+ * Dead letters are compressed because the original record may have fit the size limit only when
+ * compressed. The codec is gzip because every client can read it.
+ */
 export const deadLetterOptions: ProducerOptions = { compression: "gzip" };
 
 const prefix = "sordini.dead-letter.";

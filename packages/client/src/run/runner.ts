@@ -91,7 +91,7 @@ export class Runner {
   #beginTask(): boolean {
     for (const [claim, backlog] of this.#backlogs) {
       if (claim.isRevoked) this.#backlogs.delete(claim);
-      if (claim.isRevoked || claim.assigned.pauses.has("program")) continue;
+      if (claim.isRevoked || claim.assigned.pauses.has("application")) continue;
       const task = backlog.take();
       if (task === null) continue;
       this.#backlogs.delete(claim);
@@ -111,7 +111,7 @@ export class Runner {
       // Drop empty backlogs, because `#beginTask` scans them all and most partitions are idle.
       if (isEmpty) this.#backlogs.delete(claim);
       // Ignore partitions that the application paused, as it may need other records first.
-      if (!claim.assigned.pauses.has("program")) heldBytes += bytes;
+      if (!claim.assigned.pauses.has("application")) heldBytes += bytes;
       if (bytes > shareBytes) iteration.pause(claim.assigned, "backlog");
       else if (bytes <= shareBytes / 2) iteration.resume(claim.assigned, "backlog");
     }

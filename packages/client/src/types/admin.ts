@@ -69,7 +69,7 @@ export interface PartitionDescription {
   readonly isr: readonly number[];
 }
 
-/** Something that has settings. */
+/** A topic, group or broker, or the cluster as a whole, whose settings are read or changed. */
 export interface ConfigResource {
   readonly type: "topic" | "group" | "broker" | "cluster";
   /** The topic name, group id or node id. Use an empty string for the cluster-wide defaults. */
@@ -97,7 +97,10 @@ export interface ConfigEntry {
   readonly key: string;
   /** The effective value. Only a broker setting can be null, which means that it is unset. */
   readonly value: string | null;
-  /** The value's origin: "topic", "group", "broker", "cluster", "static" (file) or "default". */
+  /**
+   * Where the value comes from: "topic", "group", "broker", "cluster", "static" (the server's
+   * startup configuration) or "default".
+   */
   readonly source: string;
   /** A description of the setting. */
   readonly documentation: string;
@@ -155,7 +158,10 @@ export interface QuorumDescription {
 /** A voting controller. A node with a new metadata directory counts as a different voter. */
 export interface QuorumVoter {
   readonly nodeId: number;
-  /** The id of the metadata directory. Results show a prefix, and requests accept any prefix. */
+  /**
+   * The id of the metadata directory. Results contain only its first few characters, and requests
+   * accept any prefix of it.
+   */
   readonly directoryId: string;
 }
 
@@ -198,8 +204,8 @@ export interface DeletedRecords extends TopicPartition {
   /** The lowest log start offset among the in-sync replicas, or null if `error` is set. */
   readonly lowWatermark: number | null;
   /**
-   * Why the deletion failed. Nothing was deleted after `OFFSET_OUT_OF_RANGE` (the offset is above
-   * the high watermark) or `POLICY_VIOLATION` (`cleanup.policy` is only `compact`).
+   * Why the deletion failed. With `OFFSET_OUT_OF_RANGE` (the offset is above the high watermark) or
+   * `POLICY_VIOLATION` (`cleanup.policy` is only `compact`), nothing was deleted.
    */
   readonly error: SordiniError | null;
 }
@@ -298,10 +304,14 @@ export interface Admin extends AsyncDisposable {
   addQuorumVoter(voter: NewQuorumVoter): Promise<QuorumVoter[]>;
   /**
    * Demotes a voter to an observer, and returns the remaining voters. Rejects with
-   * `VOTER_NOT_FOUND`, or with `INVALID_REQUEST` if the remaining voters could not form a quorum.
+   * `VOTER_NOT_FOUND` if there is no such voter, and with `INVALID_REQUEST` if the remaining voters
+   * could not form a quorum.
    */
   removeQuorumVoter(voter: QuorumVoter): Promise<QuorumVoter[]>;
-  /** Returns each partition's offset at the given position. A topic name means all partitions. */
+  /**
+   * Returns each partition's offset at the given position, which must not itself be an offset. A
+   * topic name means all partitions.
+   */
   listOffsets(
     sources: readonly (string | TopicPartition)[],
     at: StartPosition | "maxTimestamp",
@@ -316,7 +326,10 @@ export interface Admin extends AsyncDisposable {
 
   /** Lists consumer groups by name. Rejects instead of returning a partial list. */
   listGroups(filter?: GroupFilter): Promise<GroupListing[]>;
-  /** Returns each group's members and assignments. Rejects with `GROUP_ID_NOT_FOUND`. */
+  /**
+   * Returns each group's members and assignments. Rejects with `GROUP_ID_NOT_FOUND` if a group does
+   * not exist.
+   */
   describeGroups(groups: readonly string[]): Promise<GroupDescription[]>;
   /** Like `describeGroups`, and also returns the lag of each partition. */
   describeGroupLag(groups: readonly string[]): Promise<GroupLag[]>;

@@ -16,7 +16,10 @@ export interface ClientOptions {
    * are unreachable. Default: 30 s.
    */
   readonly requestTimeoutMs?: number;
-  /** The age at which metadata is refreshed. Errors trigger an earlier refresh. Default: 60 s. */
+  /**
+   * The age at which a producer refreshes the metadata. Errors trigger an earlier refresh, and a
+   * running consumer refreshes every two seconds. Default: 60 s.
+   */
   readonly metadataMaxAgeMs?: number;
   /**
    * Called when an admin call has been blocked for one second, and then every five seconds. It is

@@ -69,7 +69,8 @@ export interface ConsumedRecord<Key = Uint8Array, Value = Uint8Array, Name exten
 /** A record's headers, in the order in which they were sent. A name may occur more than once. */
 export interface RecordHeaders extends Iterable<readonly [name: string, value: Uint8Array | null]> {
   /**
-   * Returns the last value for `name` as a string, null if that is null, or undefined if absent.
+   * Returns the last value for `name` as a string. Returns null if that value is null, and
+   * undefined if there is no such header.
    */
   get(name: string): string | null | undefined;
   /** Returns all values for `name` as bytes. */
@@ -180,12 +181,13 @@ export interface Consumer extends AsyncDisposable {
 
   /**
    * Commits `offsets`, and resolves once the commit is durable. Without arguments, it commits all
-   * finished records and the loop's current record. A handler's record is not finished until the
-   * handler returns, so to commit it from there, pass its offset + 1.
+   * finished records and, in a `for await` loop, the current record too. With `run`, a record is
+   * not finished until its handler returns; to commit it from inside the handler, pass its offset +
+   * 1.
    *
    * Call this only from the loop, a handler or a rebalance hook. Rejects with `FENCED_MEMBER_EPOCH`
-   * if the partitions were lost (the loop can continue), `INVALID_REQUEST` for a partition that is
-   * not assigned, `OFFSET_METADATA_TOO_LARGE` or `TimeoutError`.
+   * if the partitions were lost (the loop can continue), and with `INVALID_REQUEST` for a partition
+   * that is not assigned. It can also reject with `OFFSET_METADATA_TOO_LARGE` or `TimeoutError`.
    */
   commit(offsets?: readonly OffsetToCommit[]): Promise<void>;
   /** Returns the group's committed offsets for `partitions`, by default the current assignment. */

@@ -50,9 +50,15 @@ export interface MemberDescription {
   readonly instanceId: string | null;
   readonly clientId: string;
   readonly host: string;
-  /** Its partitions. Empty during a classic rebalance, or if the protocol is not "consumer". */
+  /**
+   * The member's partitions. Empty while a classic group is rebalancing, or if the group's
+   * `protocolType` is not "consumer".
+   */
   readonly assignment: readonly TopicPartition[];
-  /** The partitions that it will own. Differs from `assignment` only while "Reconciling". */
+  /**
+   * The partitions that the member will own. They differ from `assignment` only while the group is
+   * "Reconciling".
+   */
   readonly targetAssignment: readonly TopicPartition[];
 }
 

@@ -125,6 +125,9 @@ export interface FailedAttempt extends TopicPartition {
 export interface RetryOptions {
   /** The total number of attempts, including the first. Use Infinity to retry until success. */
   readonly attempts: number;
-  /** A fixed delay between attempts, or a range in which it doubles. Default: [100, 10_000]. */
+  /**
+   * The delay between attempts: either a fixed number, or `[initial, max]` for a delay that doubles
+   * after each attempt. Default: [100, 10_000].
+   */
   readonly backoffMs?: number | readonly [initial: number, max: number];
 }

@@ -85,8 +85,9 @@ export interface ProducerOptions {
    */
   readonly topicTimeoutMs?: number;
   /**
-   * A custom partitioner. By default, keys are hashed with murmur2 as in the Java client, and
-   * records without a key fill one batch per partition in turn.
+   * A custom partitioner. By default, keys are hashed with murmur2 as in the Java client. Records
+   * without a key fill a batch for one partition, and then go to the partition with the least
+   * unacknowledged data.
    */
   readonly partitioner?: Partitioner;
   /**
@@ -109,8 +110,8 @@ export interface CloseOptions {
 }
 
 /**
- * Sends records in batches. With the default options, each record is stored exactly once, and the
- * records of a partition are stored in the order in which you sent them.
+ * Sends records in batches. With the default options, each acknowledged record is stored exactly
+ * once, and the records of a partition are stored in the order in which you sent them.
  */
 export interface Producer extends AsyncDisposable {
   /**
@@ -130,8 +131,9 @@ export interface Producer extends AsyncDisposable {
 
   /**
    * Sends several records, and resolves to their metadata in order once all are acknowledged.
-   * Rejects with the first failure. The records are read as buffer space allows, ahead of later
-   * sends to the topic, so do not modify them until the promise settles.
+   * Rejects with the first failure. Later sends to the topic wait behind these records. The
+   * producer reads them only as buffer space becomes free, so do not modify them until the promise
+   * settles.
    */
   sendMany<const T extends Topic>(
     topic: T,

@@ -155,7 +155,7 @@ export class ConsumeSession {
   }
 }
 
-/** Returns reason the cursor cannot take another partition, or null if it can. */
+/** Returns why the cursor cannot take another partition, or null if it can. */
 function checkCapacity(cursor: ClientCursor<Assigned>): string | null {
   if (cursor.size >= partitionsPerReaderMax) {
     return `A consume stream can have at most ${partitionsPerReaderMax} partitions`;

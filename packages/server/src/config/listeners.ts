@@ -24,7 +24,7 @@ export interface ListenerSettings {
   readonly isController: boolean;
   /** The host name that is advertised for a listener with an empty host. */
   readonly hostName: string;
-  /** This field and the nullable ones below are null if their key is not set. */
+  /** Null if the key is not set. The same holds for `advertised` and `interBrokerName`. */
   readonly listeners: readonly ListenerEndpoint[] | null;
   readonly advertised: readonly ListenerEndpoint[] | null;
   readonly controllerNames: readonly string[];
@@ -38,7 +38,10 @@ export interface ListenerSettings {
   readonly protocols: ReadonlyMap<string, string> | null;
 }
 
-/** Settings conflict. `key` is the setting to change, and the message lists its valid values. */
+/**
+ * Thrown when listener settings contradict each other. `key` is the setting to change, and the
+ * message describes its valid values.
+ */
 export class ListenerConflict extends Error {
   override readonly name = "ListenerConflict";
   readonly key: string;

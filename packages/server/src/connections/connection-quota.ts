@@ -90,7 +90,10 @@ export class ConnectionQuota {
     return this.#countByHost.get(host) ?? 0;
   }
 
-  /** Closes the longest idle connection of `host`, or of any host. Returns false if none is. */
+  /**
+   * Closes the connection of `host` (of any host, if null) that has been idle the longest. Returns
+   * false if no connection has been idle for `idleMsMin`.
+   */
   #evictIdle(host: string | null): boolean {
     for (const entry of this.#idle) {
       if (this.#now() - entry.idleSinceMs < idleMsMin) return false;

@@ -5,8 +5,9 @@ import type * as Re2 from "re2js";
 import { expandedLengthOf } from "./pattern-length.ts";
 
 /**
- * The one limit on a pattern's size (docs/migrate/from-kafka.md). It bounds the time to compile
- * the pattern and to match one name, which are the steps that the broker cannot interrupt.
+ * The maximum length of a pattern with its repetitions expanded (docs/migrate/from-kafka.md). It
+ * bounds the time to compile the pattern and to match one name, which are the steps that the broker
+ * cannot interrupt.
  */
 export const patternLengthMax = 4_000;
 /** A compiled pattern can take megabytes, so only a few are cached. */
@@ -55,6 +56,6 @@ function compile(pattern: string): Re2.RE2JS | Failure {
 }
 
 function invalid(pattern: string, reason: string): Failure {
-  const message = `subscription pattern ${quoted(pattern)} is invalid: ${reason}`;
+  const message = `Subscription pattern ${quoted(pattern)} is invalid: ${reason}`;
   return failure("INVALID_REGULAR_EXPRESSION", message);
 }

@@ -1,5 +1,6 @@
-// RE2 writes counted repetitions out when it compiles, so ten characters can become a million
-// instructions. The library reports the size only afterwards; this module bounds it beforehand.
+// RE2 expands counted repetitions when it compiles a pattern, so ten characters can become a
+// million instructions. The library reports the size only after compiling, so this module computes
+// a bound first.
 
 const character = String.raw`(?:\\x[0-9a-fA-F]{2}|\\[0-7]{1,3}|\\.|[^\]])`;
 const rangeEnd = `(?:-${character})?`;
@@ -19,8 +20,8 @@ const token = new RegExp(
 );
 
 /**
- * The length of an RE2 pattern with its counted repetitions written out, where a character class
- * or an escape counts as one character: `\w{1,64}` has length 64, and `(ab){3}` has length 12.
+ * Returns the length of an RE2 pattern with its counted repetitions expanded. A character class or
+ * an escape counts as one character: `\w{1,64}` has length 64, and `(ab){3}` has length 12.
  */
 export function expandedLengthOf(pattern: string): number {
   let length = 0;

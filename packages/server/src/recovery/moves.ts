@@ -103,7 +103,7 @@ export async function finishMoves(moves: RecoveryMoves): Promise<boolean> {
     }
     await moveAll(join(chosen, stagingName), chosen);
   }
-  // It is empty by now, or belongs to an uncommitted recovery.
+  // The staging directory is empty by now, or belongs to an uncommitted recovery.
   await files.remove(join(chosen, stagingName));
   const others = directories.filter((directory) => directory !== chosen);
   for (const directory of [...others, chosen]) {

@@ -154,8 +154,8 @@ async function writeAndMove(plan: RecoveryPlan): Promise<string[]> {
     { location, files: raftFiles, crc32c: systemCrc32c, rng: systemRng(), clusterId },
     {
       nodeId,
-      // Brokers identify entries by index, so the recovered entries must be above any they have
-      // seen.
+      // Brokers identify entries by index, so the recovered entries need higher indexes than any
+      // that a broker has seen.
       at: {
         index: Math.max(...indexes) + recoveryEpochGap,
         term: Math.max(...terms) + recoveryEpochGap,
