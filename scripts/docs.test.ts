@@ -72,7 +72,12 @@ test("commands, options, scripts and paths that are mentioned in the text exist"
 });
 
 test("source files that the contributor documentation mentions exist", () => {
-  const documents = ["docs/non-obvious.md", "docs/adr/*.md", "{packages,tools}/*/README.md"];
+  const documents = [
+    "ARCHITECTURE.md",
+    "docs/non-obvious.md",
+    "docs/adr/*.md",
+    "{packages,tools}/*/README.md",
+  ];
   const list = ["ls-files", "--cached", "--others", "--exclude-standard"];
   const files = execFileSync("git", list, { cwd: root, encoding: "utf8" }).split("\n");
   // A mention needs a directory, because a bare file name may be an example. It may leave out the

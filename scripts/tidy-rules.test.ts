@@ -172,6 +172,13 @@ describe("imports", () => {
     ]);
   });
 
+  test("a shipped package whose row allows a tool", () => {
+    const files = { ...manifest("raft"), "tools/base/package.json": "{}" };
+    check(imports.packagesImportNoTools, files, [
+      "raft: rules.ts lets a shipped package import tools/base",
+    ]);
+  });
+
   test("a path into another package, a source that imports a test", () => {
     const files = {
       ...manifest("raft"),
@@ -353,6 +360,11 @@ describe("text", () => {
     check(text.environmentIsReadAtTheEdge, files, [
       "packages/rpc/src/index.ts:1: process.env: pass the value in",
     ]);
+  });
+
+  test("an object literal that is spread into another", () => {
+    const files = { "scripts/a.ts": "const a = { ...{ b, c }, ...d };" };
+    check(text.literalsAreNotSpread, files, ["scripts/a.ts:1: ...{: list the properties directly"]);
   });
 
   test("unfinished work", () => {

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import dockerConfig from "../vitest.docker.config.ts";
 import fullConfig from "../vitest.full.config.ts";
 import packedConfig from "../vitest.packed.config.ts";
+import { wordsAreStandard } from "./tidy/dialect.ts";
 import * as imports from "./tidy/imports.ts";
 import { readRepository } from "./tidy/repository.ts";
 import * as text from "./tidy/text.ts";
@@ -22,6 +23,9 @@ describe("imports", () => {
   });
   test("packages import only what the table allows, through public entries", () => {
     check(imports.importsAreAllowed(repository));
+  });
+  test("shipped packages do not import tools", () => {
+    check(imports.packagesImportNoTools(repository));
   });
   test("relative imports stay inside their package", () => {
     check(imports.relativeImportsStayInside(repository));
@@ -59,6 +63,8 @@ describe("text", () => {
   test("only edge packages read environment variables", () => {
     check(text.environmentIsReadAtTheEdge(repository));
   });
+  test("names and text use standard terms", () => check(wordsAreStandard(repository)));
+  test("no object literal is spread", () => check(text.literalsAreNotSpread(repository)));
   test("nothing is unfinished", () => check(text.nothingIsUnfinished(repository)));
   test("every package has a README", () => check(text.packagesHaveReadmes(repository)));
   test("every architecture invariant names the test that guards it", () => {

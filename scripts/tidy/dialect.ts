@@ -39,6 +39,13 @@ const dialectWords: readonly BannedWord[] = [
   },
 ];
 
+/** These files use a dialect word as a key or file name on disk, where it must not change. */
+const storedWords: Readonly<Record<string, string>> = {
+  "packages/server/src/recovery/moves.ts": "folders",
+  "packages/storage/src/log/removed-logs.ts": "mended",
+  "packages/storage/test/log-repair-property.test.ts": "mended",
+};
+
 const exemptPaths = /\/generated\/|^package-lock\.json$|^LICENSE$|^scripts\/tidy[/-]dialect\b/;
 
 /** Checks the path and content of every text file, and names the replacement of each word. */
@@ -52,9 +59,9 @@ export function wordsAreStandard({ texts }: Repository): string[] {
           ...[...path.matchAll(pattern)].map(
             (match) => `${path}: in the file name, ${advice(match)}`,
           ),
-          ...[...text.matchAll(pattern)].map(
-            (match) => `${path}:${lineAt(text, match.index)}: ${advice(match)}`,
-          ),
+          ...[...text.matchAll(pattern)]
+            .filter(([found]) => found !== storedWords[path])
+            .map((match) => `${path}:${lineAt(text, match.index)}: ${advice(match)}`),
         ];
       }),
     );

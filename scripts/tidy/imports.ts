@@ -46,6 +46,18 @@ export function tableMatchesPackages({ packages }: Repository): string[] {
   ];
 }
 
+/** Checks that the import table lets no shipped package import from tools/. */
+export function packagesImportNoTools({ packages }: Repository): string[] {
+  const idsIn = (parent: string): string[] =>
+    packages.filter(({ directory }) => directory.startsWith(parent)).map(({ id }) => id);
+  const tools = idsIn("tools/");
+  return idsIn("packages/").flatMap((id) =>
+    allowedImports(id)
+      .filter((imported) => tools.includes(imported))
+      .map((tool) => `${id}: rules.ts lets a shipped package import tools/${tool}`),
+  );
+}
+
 function allowedImports(id: string): readonly string[] {
   const allowed = rules.packageRules[id]?.imports ?? [];
   if (allowed !== "anything") return allowed;

@@ -74,6 +74,14 @@ export function environmentIsReadAtTheEdge({ packages }: Repository): string[] {
     .flatMap(({ path, code }) => occurrences({ path, text: code, words }));
 }
 
+/** Checks that no object literal is spread into another, which only evades the formatter. */
+export function literalsAreNotSpread(repository: Repository): string[] {
+  const words = [{ pattern: /\.\.\.\{/, instead: "list the properties directly" }];
+  return writtenFiles(repository).flatMap(({ path, code }) =>
+    occurrences({ path, text: code, words }),
+  );
+}
+
 /** Checks that no work is marked as unfinished, and that no test is skipped or focused. */
 export function nothingIsUnfinished(repository: Repository): string[] {
   const sources = writtenFiles(repository);

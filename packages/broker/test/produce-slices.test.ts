@@ -23,7 +23,10 @@ class Appends {
 
   produce(caller: string, partitions: number, first = 0): void {
     const requested = Array.from({ length: partitions }, (_, index) => ({
-      ...{ topicId: "t", partition: first + index, leaderEpoch: -1, batches: batch },
+      topicId: "t",
+      partition: first + index,
+      leaderEpoch: -1,
+      batches: batch,
     }));
     const request = { caller: callerAt(caller), acks: 1, timeoutMs: 1000, partitions: requested };
     const completed = this.completed.get(caller) ?? [];

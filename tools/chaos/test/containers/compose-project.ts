@@ -66,7 +66,7 @@ export class ComposeProject implements AsyncDisposable {
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
-    using _folder = this.#directory;
+    using _directory = this.#directory;
     const last = [this.compose("logs", "--tail", "25"), this.compose("ps", "--all")];
     this.#lastLogs = await Promise.all(last).then((texts) => texts.join("\n"), String);
     await this.compose("down", "--volumes", "--timeout", "0");
