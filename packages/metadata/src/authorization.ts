@@ -31,14 +31,17 @@ export const transactionalIdResource = (name: string): Resource => ({
   name,
 });
 
-/** Returns the resource whose ACLs protect a config resource. Broker configs are the cluster's. */
+/** Returns the resource whose ACLs protect a config resource. For a broker, that is the cluster. */
 export function resourceOfConfig({ type, name }: ConfigResource): Resource {
   return type === "topic" || type === "group" ? { type, name } : clusterResource;
 }
 
 /** The permissions of the caller of one request. */
 export interface PermissionChecks {
-  /** Returns whether the caller has the permission. Use it for filters and for alternatives. */
+  /**
+   * Returns whether the caller has the permission. Use it where a denial is not an error by itself,
+   * such as to filter results.
+   */
   allows(operation: AclOperation, resource: Resource): boolean;
   /** Returns Kafka's authorization error for the resource, or null if the caller is allowed. */
   check(operation: AclOperation, resource: Resource): Failure | null;

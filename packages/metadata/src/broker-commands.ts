@@ -80,7 +80,10 @@ export interface Progress {
   readonly remaining: number;
 }
 
-/** Registers a broker process. The controller validates the omitted fields before planning. */
+/**
+ * Registers a broker process. The fields that it omits from `Registration` are validated when the
+ * session opens.
+ */
 export interface RegisterBroker
   extends Omit<
     Registration,

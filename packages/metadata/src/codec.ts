@@ -13,11 +13,11 @@ export function encodeRecords(records: readonly MetadataRecord[]): Uint8Array {
 
 /** Concatenates batches. The result equals the encoding of all their records as one batch. */
 export function joinBatches(batches: readonly Uint8Array[]): Uint8Array {
-  const filled = batches.filter((batch) => batch.length > emptyBatch.length);
-  if (filled.length === 0) return emptyBatch;
-  const joined = new Uint8Array(filled.reduce((sum, batch) => sum + batch.length - 1, 1));
+  const nonEmpty = batches.filter((batch) => batch.length > emptyBatch.length);
+  if (nonEmpty.length === 0) return emptyBatch;
+  const joined = new Uint8Array(nonEmpty.reduce((sum, batch) => sum + batch.length - 1, 1));
   let position = 0;
-  for (const batch of filled) {
+  for (const batch of nonEmpty) {
     joined.set(batch, position);
     // This batch's "[" overwrote the previous batch's "]". A comma joins the two arrays.
     if (position > 0) joined[position] = comma;
@@ -95,7 +95,7 @@ function checkFields(layout: Layout, fields: Fields): string | null {
   return null;
 }
 
-/** The value is untrusted, so the description is short and does not descend into it. */
+/** The value is untrusted, so the description is short and omits nested values. */
 function describeValue(value: unknown): string {
   if (value === undefined) return "missing";
   if (Array.isArray(value)) return `a list of ${value.length}`;

@@ -16,8 +16,8 @@ import {
 import { compareText, configsOf, type Image } from "./image.ts";
 import type { ConfigResource } from "./records.ts";
 
-// Resolves the effective value of a setting and its source. The order of precedence is: topic,
-// dynamic broker config, dynamic cluster default, server.properties, built-in default.
+// This module resolves the effective value of a setting and its source. The order of precedence is:
+// topic, dynamic broker config, dynamic cluster default, server.properties, built-in default.
 
 /** The broker-specific inputs for resolving a setting. */
 export interface ConfigDefaults {
@@ -86,7 +86,7 @@ export function serverConfigValue<K extends DynamicKey>(
   return (first?.typed ?? null) as DynamicValue<K>;
 }
 
-/** A group's own value of a setting, in milliseconds; null if the broker's setting applies. */
+/** Returns a group's own value of a setting in milliseconds, or null if it has none. */
 export function groupConfigValue(
   image: Image,
   { groupId, key }: { readonly groupId: string; readonly key: ConsumerGroupConfigKey },
@@ -195,8 +195,9 @@ export function describeConfigs(
 }
 
 /**
- * As in Kafka, each name of a setting is an entry with only the values that were given under that
- * name. So log.retention.hours is 168 by default, and log.retention.ms is null.
+ * Describes a setting and each of its aliases. As in Kafka, each name gets its own entry, with only
+ * the values that were set under that name. For example, log.retention.hours is 168 by default, and
+ * log.retention.ms is null.
  */
 function describeServerConfig(
   image: Image,

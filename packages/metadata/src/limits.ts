@@ -1,7 +1,7 @@
 /**
  * The maximum number of partitions that one plan creates or changes, which is about 1 MB of
  * records. A plan is one Raft entry that every node must hold and replay, so an unbounded request
- * would crash each active controller in turn (B23).
+ * would crash the active controller and then each of its successors (B23).
  */
 export const partitionsPerPlanMax = 10_000;
 /** The number of partitions planned before yielding to the event loop (about 5 ms of work). */

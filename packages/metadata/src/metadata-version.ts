@@ -29,7 +29,7 @@ export const levelOfKind: Readonly<Record<RecordKind, number>> = {
 /** From this level on, voter sets in the Raft log may carry endpoints (docs/adr/0031). */
 export const voterEndpointsLevel = 2;
 
-/** The level of the `configSet` records that older nodes would skip or misread. */
+/** The level required for group configs and an empty cleanup.policy. See `checkConfigLevel`. */
 const newerConfigsLevel = 2;
 
 /** The highest level that this version of Sordini reads. */
@@ -55,8 +55,9 @@ export function metadataVersionRecord(level: number) {
 }
 
 /**
- * Says why a setting may not be written yet, or returns null. An older node cannot load a snapshot
- * with a group config, and it would delete records by default under an empty cleanup.policy.
+ * Returns the reason why a config record may not be written yet, or null if it may. An older node
+ * cannot load a snapshot that has a group config. It would also replace an empty cleanup.policy
+ * with the default, and so delete records.
  */
 export function checkConfigLevel(record: MetadataRecord, image: Image): string | null {
   if (record.kind !== "configSet") return null;

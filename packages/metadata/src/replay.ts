@@ -238,7 +238,7 @@ function assertConsistent(state: PartitionState): void {
 }
 
 function findInconsistency({ replicas, isr, leader }: PartitionState): string | null {
-  if (!replicas.every(isFirstMention)) return `replicas ${replicas.join()} contain a duplicate`;
+  if (!replicas.every(isFirstOccurrence)) return `replicas ${replicas.join()} contain a duplicate`;
   if (isr.length === 0) return "the last in-sync replica was removed (I16)";
   let before = -1;
   for (const member of isr) {
@@ -250,7 +250,7 @@ function findInconsistency({ replicas, isr, leader }: PartitionState): string | 
   return `leader ${leader} is not in sync (I16)`;
 }
 
-function isFirstMention(replica: NodeId, index: number, replicas: readonly NodeId[]): boolean {
+function isFirstOccurrence(replica: NodeId, index: number, replicas: readonly NodeId[]): boolean {
   return replicas.indexOf(replica) === index;
 }
 

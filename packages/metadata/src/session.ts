@@ -16,7 +16,7 @@ import type {
 /** A failure together with the id of the active controller, which is -1 if unknown. */
 export interface Redirect extends Failure {
   readonly controllerId: NodeId;
-  /** Where that controller listens. Only a rejected session carries it. */
+  /** The endpoint of that controller. It is set only when a session is rejected. */
   readonly controllerEndpoint?: Endpoint;
 }
 
@@ -65,7 +65,10 @@ export interface CommittedEntry {
 export interface HeartbeatReply {
   readonly fenced: boolean;
   readonly mayShutDown: boolean;
-  /** The partitions that the broker still leads. It is only computed during a shutdown, else 0. */
+  /**
+   * During a controlled shutdown, the number of partitions that the broker still leads. Otherwise
+   * it is 0.
+   */
   readonly leadershipsLeft: number;
   /** The voters whose endpoints are in the Raft log; absent or empty before metadata.version 2. */
   readonly voters?: readonly ControllerAddress[];

@@ -39,7 +39,7 @@ export interface ConfigChange {
   readonly items?: "append" | "subtract";
 }
 
-/** One result per resource, in order of first mention. The changes to one resource are atomic. */
+/** One result per resource, in request order. The changes to one resource are atomic. */
 export interface AlterConfigsReply {
   readonly kind: "alterConfigs";
   readonly results: readonly (AlteredConfigs | ConfigFailure)[];
@@ -53,7 +53,7 @@ export interface ConfigFailure extends Failure {
   readonly resource: ConfigResource;
 }
 
-/** The plan refuses an unknown resource type for that resource alone. */
+/** Any type passes here, so that the planner can reject only the resource with an unknown type. */
 const resourceShape = struct<ConfigResource>({ type: text as Validator, name: text });
 
 export const alterConfigs: AdminCommandDefinition<AlterConfigs, AlterConfigsReply> = {
@@ -208,13 +208,12 @@ function editedList(
         "split it into several requests",
     );
   }
-  const named = parseList(value ?? "");
-  const isNamed = new Set(named);
+  const requestedItems = new Set(parseList(value ?? ""));
   const before = parseList(list);
   const after =
     items === "append"
-      ? [...new Set([...before, ...named])]
-      : before.filter((item) => !isNamed.has(item));
+      ? [...new Set([...before, ...requestedItems])]
+      : before.filter((item) => !requestedItems.has(item));
   return { key, value: after.join(",") };
 }
 

@@ -39,10 +39,10 @@ export interface NewPartitions {
 /** Results in the order of the request. */
 export interface CreatePartitionsReply {
   readonly kind: "createPartitions";
-  readonly topics: readonly (GrownTopic | NamedFailure)[];
+  readonly topics: readonly (ExpandedTopic | NamedFailure)[];
 }
 
-export interface GrownTopic {
+export interface ExpandedTopic {
   readonly name: string;
   /** The total number of partitions after the change. */
   readonly partitions: number;
@@ -73,16 +73,16 @@ function* planCreatePartitions(
   }
   const draft = new Draft(image);
   const repeated = repeatedNames(topics);
-  const results: (GrownTopic | NamedFailure)[] = [];
+  const results: (ExpandedTopic | NamedFailure)[] = [];
   for (const request of topics) {
     const { name, count } = request;
-    const failed = repeated.get(name) ?? (yield* growTopic(draft, request, context));
+    const failed = repeated.get(name) ?? (yield* expandTopic(draft, request, context));
     results.push(failed === null ? { name, partitions: count } : { ...failed, name });
   }
   return draft.plan({ kind: "createPartitions", topics: results }, { validateOnly });
 }
 
-function* growTopic(
+function* expandTopic(
   draft: Draft,
   { name, count, assignments }: NewPartitions,
   context: PlanContext,

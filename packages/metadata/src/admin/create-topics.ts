@@ -185,8 +185,8 @@ function assignTopic(draft: Draft, topic: NewTopic, context: PlanContext): Assig
   return assignByPlacement(draft.image, { partitions, replicationFactor }, context);
 }
 
-function orDefault(requested: number, defaultCount: number): number {
-  return requested === -1 ? defaultCount : requested;
+function orDefault(requested: number, defaultValue: number): number {
+  return requested === -1 ? defaultValue : requested;
 }
 
 function* addTopic(

@@ -70,7 +70,7 @@ function authorizeDeleteTopics(
 }
 
 /** The name or id from the request, and the topic that it resolves to. */
-interface Mention {
+interface TopicReference {
   readonly name: string | null;
   readonly topicId: string | null;
   readonly topic: TopicImage | undefined;
@@ -92,20 +92,20 @@ function planDeleteTopics(
   if (names.length + topicIds.length > itemsPerRequestMax) {
     return failure("POLICY_VIOLATION", `A request can delete at most ${itemsPerRequestMax} topics`);
   }
-  const mentions: readonly Mention[] = [
+  const references: readonly TopicReference[] = [
     ...names.map((name) => ({ name, topicId: null, topic: topicByName(image, name) })),
     ...topicIds.map((topicId) => ({ name: null, topicId, topic: topicById(image, topicId) })),
   ];
-  const mentioned = new Map<TopicImage, number>();
-  for (const { topic } of mentions) {
-    if (topic !== undefined) mentioned.set(topic, (mentioned.get(topic) ?? 0) + 1);
+  const referenceCounts = new Map<TopicImage, number>();
+  for (const { topic } of references) {
+    if (topic !== undefined) referenceCounts.set(topic, (referenceCounts.get(topic) ?? 0) + 1);
   }
   const draft = new Draft(image);
   let partitions = 0;
-  const topics = mentions.map((mention): DeletedTopic | DeleteTopicFailure => {
-    const { topic, name, topicId } = mention;
-    if (topic === undefined) return { ...unknownTopic(mention), name, topicId };
-    if ((mentioned.get(topic) ?? 0) > 1) {
+  const topics = references.map((reference): DeletedTopic | DeleteTopicFailure => {
+    const { topic, name, topicId } = reference;
+    if (topic === undefined) return { ...unknownTopic(reference), name, topicId };
+    if ((referenceCounts.get(topic) ?? 0) > 1) {
       const message = `Topic '${topic.name}' appears more than once in the request`;
       return { ...failure("INVALID_REQUEST", message), name, topicId };
     }
@@ -127,7 +127,7 @@ function planDeleteTopics(
   return draft.plan({ kind: "deleteTopics", topics });
 }
 
-function unknownTopic({ name, topicId }: Mention): Failure {
+function unknownTopic({ name, topicId }: TopicReference): Failure {
   return name === null
     ? failure("UNKNOWN_TOPIC_ID", `Topic id ${bounded(topicId ?? "")} does not exist`)
     : unknownTopicName(name);

@@ -51,8 +51,8 @@ type Election = ElectLeaders["election"];
 
 /**
  * Elects leaders for the listed partitions, with one result each. If `partitions` is null, it
- * elects wherever needed, in order of topic and partition, up to `changesPerPlanMax` partitions. A
- * plan that reaches this limit may have left elections for the next one.
+ * elects wherever needed, in order of topic and partition, up to `changesPerPlanMax` partitions. If
+ * a plan reaches this limit, the caller must submit the command again for the rest.
  */
 function planElectLeaders(
   image: Image,

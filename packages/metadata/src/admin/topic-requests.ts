@@ -27,7 +27,7 @@ interface Named {
   readonly name: string;
 }
 
-/** Restricts a command to the topics that pass `check`. The others fail one by one. */
+/** Restricts a command to the topics that pass `check`. Each of the others gets its own error. */
 export function eachTopic<Command extends TopicList, Reply extends TopicList>(
   command: Command,
   check: (name: string) => Failure | null,
@@ -60,7 +60,7 @@ export function isAtLeastOne(count: number): boolean {
   return Number.isSafeInteger(count) && count >= 1;
 }
 
-/** Without this limit, one request could crash each active controller in turn (B23). */
+/** Without this limit, one request could crash the active controller and each successor (B23). */
 export function tooManyPartitions(): Failure {
   return failure(
     "POLICY_VIOLATION",

@@ -4,7 +4,7 @@ import type { Progress } from "../broker-commands.ts";
 import type { Image } from "../image.ts";
 import { notRegistered } from "../plan/brokers.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
-import { leaveAll } from "../plan/leadership.ts";
+import { removeFromIsrs } from "../plan/leadership.ts";
 import { int32 } from "../shapes.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
@@ -40,7 +40,7 @@ function* planUnregisterBroker(
     return failure("INVALID_REQUEST", `Broker ${brokerId} is running: stop it first`);
   }
   const draft = new Draft(image);
-  const remaining = yield* leaveAll(draft, brokerId, context);
+  const remaining = yield* removeFromIsrs(draft, brokerId, context);
   if (remaining === 0) {
     draft.add({
       kind: "brokerUnregistered",

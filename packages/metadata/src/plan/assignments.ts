@@ -14,7 +14,9 @@ export interface ReplicaAssignment {
 /** The replica lists of consecutive partitions. */
 export type Assignment = readonly (readonly NodeId[])[];
 
-/** Places replicas automatically. Returns INVALID_REPLICATION_FACTOR if brokers are lacking. */
+/**
+ * Places replicas automatically. Fails with INVALID_REPLICATION_FACTOR if too few brokers exist.
+ */
 export function assignByPlacement(
   image: Image,
   request: { readonly partitions: number; readonly replicationFactor: number },

@@ -23,12 +23,12 @@ import { registeredBrokersMax } from "../limits.ts";
 import { metadataVersionOf, supportedLevelOf } from "../metadata-version.ts";
 import type { BrokerChanged, PartitionState } from "../records.ts";
 import { Draft, type Plan, type PlanContext } from "./draft.ts";
-import { electOn, handOver, leaveAll } from "./leadership.ts";
+import { electForOfflinePartitions, handOverLeadership, removeFromIsrs } from "./leadership.ts";
 
-// The broker lifecycle: registered and fenced, unfenced, optionally shutting down, fenced again. A
-// fenced broker leads no partition and leaves every ISR that has another member. A restarted broker
-// must therefore catch up with the leader before it can lead, even after a clean shutdown (I18,
-// I25).
+// A broker registers as fenced, is unfenced, may enter a controlled shutdown, and is finally fenced
+// again. A fenced broker leads no partition and leaves every ISR that has another member. A
+// restarted broker must therefore catch up with the leader before it can lead, even after a clean
+// shutdown (I18, I25).
 
 /**
  * Registers a broker process with a new, unique broker epoch (KIP-903). A retry by the same
@@ -106,8 +106,9 @@ function checkSuccessor(
         "different node.id, or wait until the other session has expired",
     );
   }
-  const only = replicasOn(image, brokerId).filter((state) => state.isr.length === 1);
-  const endangered = only.filter((state) => state.isr[0] === brokerId);
+  const endangered = replicasOn(image, brokerId).filter(
+    ({ isr }) => isr.length === 1 && isr[0] === brokerId,
+  );
   if (lost.length === 0 || endangered.length === 0) return null;
   const missing = lost.map(abbreviateDirectoryId).join(", ");
   // A broker that lost its data must not be trusted as the last in-sync replica (B33).
@@ -144,11 +145,14 @@ export function* planUnfenceBroker(
   }
   const draft = new Draft(image);
   if (broker.fenced) {
-    const remaining = yield* leaveAll(draft, brokerId, context);
+    const remaining = yield* removeFromIsrs(draft, brokerId, context);
     if (remaining > 0) return draft.plan({ kind: "unfenceBroker", remaining });
     draft.add(brokerChanged(broker, { fenced: false }));
   }
-  return draft.plan({ kind: "unfenceBroker", remaining: yield* electOn(draft, brokerId, context) });
+  return draft.plan({
+    kind: "unfenceBroker",
+    remaining: yield* electForOfflinePartitions(draft, brokerId, context),
+  });
 }
 
 /**
@@ -168,7 +172,7 @@ export function* planFenceBroker(
 
 function fence(draft: Draft, broker: BrokerImage, context: PlanContext): Steps<number> {
   if (!broker.fenced) draft.add(brokerChanged(broker, { fenced: true }));
-  return leaveAll(draft, broker.brokerId, context);
+  return removeFromIsrs(draft, broker.brokerId, context);
 }
 
 /** Moves leadership to other in-sync replicas where possible, for a controlled shutdown. */
@@ -182,7 +186,7 @@ export function* planShutDownBroker(
   const draft = new Draft(image);
   if (!broker.inControlledShutdown)
     draft.add(brokerChanged(broker, { inControlledShutdown: true }));
-  const remaining = yield* handOver(draft, brokerId);
+  const remaining = yield* handOverLeadership(draft, brokerId);
   const isSuccessor = (id: NodeId) => isLive(draft.image.brokers.get(id));
   const waiting = leadershipsOf(draft.image, brokerId).filter((state) =>
     state.replicas.some(isSuccessor),

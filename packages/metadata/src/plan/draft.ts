@@ -12,7 +12,7 @@ export interface Plan<R> {
   readonly image: Image;
 }
 
-/** What a planning function returns. One with much work returns steps, so that it can yield. */
+/** The result of a planning function. A slow function returns steps, so that it can yield. */
 export type PlanResult<R> = Plan<R> | Failure | Steps<Plan<R> | Failure>;
 
 /** The inputs of planning other than the image. */
@@ -63,10 +63,10 @@ export class Draft {
   *addPartitions(records: readonly (PartitionRecord | PartitionChanged)[]): Steps<void> {
     for (let from = 0; from < records.length; from += partitionsPerStepMax) {
       if (from > 0) yield;
-      const some = records.slice(from, from + partitionsPerStepMax);
-      this.#image = replayAll(this.#image, some);
-      for (const record of some) this.#records.push(record);
-      this.#partitions += some.length;
+      const chunk = records.slice(from, from + partitionsPerStepMax);
+      this.#image = replayAll(this.#image, chunk);
+      for (const record of chunk) this.#records.push(record);
+      this.#partitions += chunk.length;
     }
   }
 

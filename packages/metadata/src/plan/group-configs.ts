@@ -15,8 +15,9 @@ export function checkGroupName(name: string): Failure | null {
 }
 
 /**
- * Checks the new values of a group, each valid on its own, against the ranges that the broker
- * settings allow and against each other (KIP-848). Returns INVALID_CONFIG or null.
+ * Checks a group's new values against the ranges that the broker settings allow, and against each
+ * other (KIP-848). Each value must already have passed `checkConfig`. Returns INVALID_CONFIG or
+ * null.
  */
 export function checkGroupConfigs(
   image: Image,

@@ -50,21 +50,29 @@ export function electUnclean(replicas: readonly NodeId[], mayLead: MayLead): Lea
  * Where it is the last member, it stays in the ISR and the partition goes offline, because only its
  * log is known to be complete. Returns the number of partitions that did not fit into the plan.
  */
-export function leaveAll(draft: Draft, brokerId: NodeId, context: PlanContext): Steps<number> {
+export function removeFromIsrs(
+  draft: Draft,
+  brokerId: NodeId,
+  context: PlanContext,
+): Steps<number> {
   const mayLead: MayLead = (id) => id !== brokerId && isLive(draft.image.brokers.get(id));
   return changeReplicas(draft, brokerId, (state) => {
     const { replicas, isr, leader } = state;
     if (leader !== brokerId && (isr.length === 1 || !isr.includes(brokerId))) return null;
-    const left = isr.length === 1 ? isr : isr.filter((member) => member !== brokerId);
-    if (leader !== brokerId && leader !== -1) return { leader, isr: left };
-    const elected = { leader: electClean(replicas, left, mayLead), isr: left };
+    const remainingIsr = isr.length === 1 ? isr : isr.filter((member) => member !== brokerId);
+    if (leader !== brokerId && leader !== -1) return { leader, isr: remainingIsr };
+    const elected = { leader: electClean(replicas, remainingIsr, mayLead), isr: remainingIsr };
     if (elected.leader !== -1 || !uncleanAllowed(draft.image, state, context)) return elected;
     return electUnclean(replicas, mayLead) ?? elected;
   });
 }
 
 /** Elects leaders for the offline partitions that have a replica on a newly unfenced broker. */
-export function electOn(draft: Draft, brokerId: NodeId, context: PlanContext): Steps<number> {
+export function electForOfflinePartitions(
+  draft: Draft,
+  brokerId: NodeId,
+  context: PlanContext,
+): Steps<number> {
   const mayLead: MayLead = (id) => isLive(draft.image.brokers.get(id));
   return changeReplicas(draft, brokerId, (state) => {
     if (state.leader !== -1) return null;
@@ -79,14 +87,14 @@ export function electOn(draft: Draft, brokerId: NodeId, context: PlanContext): S
  * Removes a broker in controlled shutdown from its ISRs. It remains the leader of partitions that
  * no other replica can take over, because giving them up early would only lengthen the outage.
  */
-export function handOver(draft: Draft, brokerId: NodeId): Steps<number> {
+export function handOverLeadership(draft: Draft, brokerId: NodeId): Steps<number> {
   const mayLead: MayLead = (id) => id !== brokerId && isLive(draft.image.brokers.get(id));
   return changeReplicas(draft, brokerId, ({ replicas, isr, leader }) => {
     if (isr.length === 1 || !isr.includes(brokerId)) return null;
-    const left = isr.filter((member) => member !== brokerId);
-    if (leader !== brokerId) return { leader, isr: left };
-    const next = electClean(replicas, left, mayLead);
-    return next === -1 ? null : { leader: next, isr: left };
+    const remainingIsr = isr.filter((member) => member !== brokerId);
+    if (leader !== brokerId) return { leader, isr: remainingIsr };
+    const next = electClean(replicas, remainingIsr, mayLead);
+    return next === -1 ? null : { leader: next, isr: remainingIsr };
   });
 }
 

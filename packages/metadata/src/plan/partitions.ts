@@ -80,30 +80,35 @@ function resign(
   current: PartitionState,
   { brokerId, change }: { readonly brokerId: NodeId; readonly change: IsrChange },
 ): PartitionState | IsrChangeFailure {
-  const left = current.isr.filter((member) => member !== brokerId);
+  const remainingIsr = current.isr.filter((member) => member !== brokerId);
   const mayLead = (id: NodeId) => id !== brokerId && isLive(draft.image.brokers.get(id));
   const isVacant = current.leader === brokerId || current.leader === -1;
-  const leader = isVacant ? electClean(current.replicas, left, mayLead) : current.leader;
+  const leader = isVacant ? electClean(current.replicas, remainingIsr, mayLead) : current.leader;
   const { leaderEpoch, partitionEpoch, isr } = change;
   const refused =
     checkLeaderEpoch(current, leaderEpoch) ??
     checkPartitionEpoch(current, partitionEpoch) ??
-    checkLeaving(current, { brokerId, left, isr }) ??
+    checkLeaving(current, { brokerId, remainingIsr, isr }) ??
     (leader === -1 ? noSuccessor(brokerId) : null);
   const { topicId, partition } = current;
   if (refused !== null) return { ...refused, topicId, partition, current };
-  if (!isVacant) draft.add(partitionChanged(current, { leader: -1, isr: left }));
+  if (!isVacant) draft.add(partitionChanged(current, { leader: -1, isr: remainingIsr }));
   const before = partitionOf(draft.image, change) ?? current;
-  draft.add(partitionChanged(before, { leader, isr: left }));
+  draft.add(partitionChanged(before, { leader, isr: remainingIsr }));
   return partitionOf(draft.image, change) ?? current;
 }
 
 function checkLeaving(
   { replicas }: PartitionState,
-  { brokerId, left, isr }: { brokerId: NodeId; left: readonly NodeId[]; isr: readonly IsrMember[] },
+  {
+    brokerId,
+    remainingIsr,
+    isr,
+  }: { brokerId: NodeId; remainingIsr: readonly NodeId[]; isr: readonly IsrMember[] },
 ): Failure | null {
   const isLeavingAlone =
-    isr.length === left.length && isr.every((member) => left.includes(member.brokerId));
+    isr.length === remainingIsr.length &&
+    isr.every((member) => remainingIsr.includes(member.brokerId));
   if (replicas.includes(brokerId) && isLeavingAlone) return null;
   return failure(
     "INVALID_REQUEST",
