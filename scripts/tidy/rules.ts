@@ -42,7 +42,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
     imports: ["base", "records", "metadata", "replication", "storage", "pipeline", "coordinators"],
   },
   compression: { purity: "edge", imports: ["base", "records"] },
-  rpc: { purity: "edge", imports: [] },
+  rpc: { purity: "edge", imports: ["base"] },
   "grpc-listener": {
     purity: "edge",
     imports: ["base", "rpc", "broker", "controller", "configs", "metadata", "coordinators"],

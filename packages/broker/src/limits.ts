@@ -1,5 +1,5 @@
-// The limits of the broker core. Before adding one, check whether a shared limit already covers it
-// (docs/adr/0035).
+// The limits of the broker core. Before adding one, check whether a shared limit, here or in
+// `@sordini/base`, already covers it (docs/adr/0035).
 
 // Shared limits. The listeners use these too.
 
@@ -20,36 +20,28 @@ export const pendingEntriesMax = 100_000;
 export const costPerTickMax = 1_500;
 /** Appending or fetching this many bytes also costs 1. */
 export const bytesPerCost = 8 * 1024;
-/** The time per event-loop tick for work whose cost cannot be counted in advance. */
-export const timeSliceMs = 3;
 /** The partitions or other entries that are cheap enough to process without yielding. */
 export const entriesPerStepMax = 256;
-/** The bytes that are read, replayed or sent as one unit. */
-export const chunkBytesMax = 1024 * 1024;
 /** The large requests, and likewise the timestamp lookups, that run at the same time. */
 export const slowRequestsRunningMax = 4;
 /** The concurrent disk reads of one fetch cursor, of one follower, or of producer state loading. */
 export const diskReadsMax = 16;
 
-/** The timeout of a request that specifies none, and the longest one that a client may specify. */
-export const requestTimeoutMsDefault = 30_000;
+/** The longest request timeout that a client may specify. */
 export const requestTimeoutMsMax = 300_000;
-/** The timeout of the broker's own requests to the controller. It allows for a Raft election. */
-export const controllerTimeoutMs = 5_000;
+/**
+ * The timeout of a request to the controller or a group coordinator, and of another node's first
+ * message on a stream. It allows for a Raft election.
+ */
+export const internalTimeoutMs = 5_000;
 /** The timeout of controller requests that are repeated anyway, such as ISR changes (I19). */
 export const controllerShortTimeoutMs = 2_000;
 /** How long a client's request waits for the broker's metadata to catch up. */
 export const metadataCatchUpMsMax = 1_000;
-/** How long a request waits for a new leader, and a follower for its registration to arrive. */
-export const readinessWaitMsMax = 5_000;
-/** The delay before retrying something that should succeed soon, such as attaching a follower. */
-export const quickRetryMs = 10;
 /** The delay before retrying or rechecking something slow to change, such as a full disk. */
 export const slowRetryMs = 1_000;
 /** How often the listeners check for stalled streams and idle connections. */
 export const sweepIntervalMs = 5_000;
-/** The minimum time between two log lines about malformed requests. */
-export const clientErrorLogIntervalMs = 1_000;
 /** The minimum time between two log lines about a limit that has been reached. */
 export const limitLogIntervalMs = 10_000;
 
@@ -67,8 +59,6 @@ export const produceRecordsMax = 1_000_000_000;
 
 // Producer state
 
-/** The broker requests a new block of producer ids when fewer than this many are left. */
-export const producerIdsLeftMin = 500;
 /**
  * A producer snapshot is taken when a load would have to replay this much, even if the segment has
  * not rolled. Periodic maintenance and a clean shutdown take one from `chunkBytesMax` on.
@@ -89,8 +79,6 @@ export const refusedProducerMsMax = 60_000;
 
 /** The open fetch cursors of all clients. */
 export const fetchCursorsMax = 20_000;
-/** The bytes that have been read for clients but not sent yet. */
-export const fetchHeldBytesMax = 64 * 1024 * 1024;
 /** The longest wait of a fetch. Kafka closes a connection that has been idle for this long. */
 export const fetchWaitMsMax = 600_000;
 /** The requests with timestamp lookups that may be queued or running. */
@@ -113,10 +101,6 @@ export const offsetsDelayForReadersMsMax = 2;
 /** The followers that may wait for their registration to arrive, and the messages of each. */
 export const waitingFollowersMax = 100;
 export const waitingUpdatesMax = 64;
-/** The ISR changes in one AlterPartition command. */
-export const isrChangesPerCommandMax = 1000;
-/** How often leaders check for lagging followers. */
-export const isrTickMsMax = 250;
 
 // The controller
 
@@ -130,22 +114,17 @@ export const sessionAcceptMsMax = 1000;
  * so that a restarted broker outlasts the session of its previous incarnation.
  */
 export const duplicateWaitMsMax = 10_000;
-/** The timeout of one attempt to add a voter, which may have to wait for that node to start. */
-export const quorumChangeAttemptMsMax = 3 * controllerTimeoutMs;
-/** The longest controlled shutdown. After that the broker stops even if it is still a leader. */
+/**
+ * The longest controlled shutdown. After that the broker stops even if it is still a leader.
+ * Orchestrators typically kill a process after this time.
+ */
 export const shutdownMsMax = 30_000;
 /** How long a stopping broker waits for an active controller. An election takes less time. */
 export const shutdownAloneMsMax = 1_500;
-/** The size of a metadata snapshot that the broker accepts from a controller. */
-export const snapshotBytesMax = 1024 * 1024 * 1024;
-/** A timer that fires later than this shows that the process itself was stalled (B40). */
-export const stallToleratedMs = 20;
 /** Topics that are being created automatically at the same time. */
 export const topicCreationsMax = 100;
 /** An admin command counts as this many pending entries, plus one per item that it names. */
 export const commandCost = 20;
-/** The partitions of one new topic that count. Larger topics are rejected quickly. */
-export const commandPartitionsCountedMax = 10_000;
 
 // Maintenance
 
@@ -172,8 +151,6 @@ export const coordinatorCommandsInFlightMax = 10_000;
 export const coordinatorBytesInFlightMax = 16 * 1024 * 1024;
 /** How long a coordinator waits for its followers to confirm it before it tries the controllers. */
 export const leadershipProbeWaitMs = 20;
-/** The shortest time after a failed append before a coordinator fires the same key's timer. */
-export const coordinatorRetryMs = 100;
 /** How long a request waits for a loading coordinator before it fails. */
 export const coordinatorLoadWaitMsMax = 500;
 /** How long a member whose stream broke has to open a new one before it is removed. */

@@ -1,8 +1,8 @@
 import type { PartitionRef } from "@sordini/metadata";
-import { isFailure } from "@sordini/base";
+import { isFailure, pendingBytesMax } from "@sordini/base";
 import { describe, expect, test } from "vitest";
 import type { CursorResult, FetchCursor, FetchPartition, FetchRound } from "../src/api.ts";
-import { clientShare, costPerTickMax, fetchCursorsMax, fetchHeldBytesMax } from "../src/limits.ts";
+import { clientShare, costPerTickMax, fetchCursorsMax } from "../src/limits.ts";
 import { callerAt, callFrom, valuesOf } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
@@ -239,7 +239,7 @@ describe("cursors are bounded", () => {
     }
     await cluster.time.advance(1000);
     expect(responses.length * batch.length).toBeLessThanOrEqual(
-      fetchHeldBytesMax * clientShare + 2 * batch.length,
+      pendingBytesMax * clientShare + 2 * batch.length,
     );
     const modest = open("modest");
     modest.assign(fetchAt(at(0)));
@@ -260,7 +260,7 @@ describe("cursors are bounded", () => {
       begin(cursor);
     }
     await cluster.time.settle();
-    expect(reads()).toBe((fetchHeldBytesMax * clientShare) / round.bytesMax);
+    expect(reads()).toBe((pendingBytesMax * clientShare) / round.bytesMax);
   });
 
   // "sent" covers a paused consumer, which receives its response but requests no more.
@@ -291,7 +291,7 @@ test("a response counts towards the memory limit until it is sent, across rounds
   const cursor = open("greedy");
   cursor.assign(fetchAt(at(0)));
   const responses: number[] = [];
-  for (let count = 0; count < 2 + (fetchHeldBytesMax * clientShare) / 900_000; count++) {
+  for (let count = 0; count < 2 + (pendingBytesMax * clientShare) / 900_000; count++) {
     await cluster.at(1).produce(at(0), ["x".repeat(900_000)]);
   }
   const next = (): void =>
@@ -302,8 +302,8 @@ test("a response counts towards the memory limit until it is sent, across rounds
   next();
   await cluster.time.settle();
   const heldBytes = responses.reduce((sum, bytes) => sum + bytes, 0);
-  expect(heldBytes).toBeGreaterThanOrEqual(fetchHeldBytesMax * clientShare);
-  expect(heldBytes - (responses.at(-1) ?? 0)).toBeLessThan(fetchHeldBytesMax * clientShare);
+  expect(heldBytes).toBeGreaterThanOrEqual(pendingBytesMax * clientShare);
+  expect(heldBytes - (responses.at(-1) ?? 0)).toBeLessThan(pendingBytesMax * clientShare);
   const before = responses.length;
   cursor.sent(responses[0] as number);
   await cluster.time.settle();
@@ -315,7 +315,7 @@ test("the memory of batches is released if their partition then fails", async ()
   const { cluster, at, open } = await start();
   const cursor = open("greedy");
   const size = 900_000;
-  for (let i = 0; i * size <= fetchHeldBytesMax * clientShare; i++) {
+  for (let i = 0; i * size <= pendingBytesMax * clientShare; i++) {
     const name = `passing-${i}`;
     const passing = await cluster.topic(name);
     cursor.assign(fetchAt(passing));

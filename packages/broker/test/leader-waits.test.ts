@@ -1,7 +1,7 @@
-import { isFailure } from "@sordini/base";
+import { isFailure, readinessWaitMsMax } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import { expect, test } from "vitest";
-import { metadataCatchUpMsMax, readinessWaitMsMax } from "../src/limits.ts";
+import { metadataCatchUpMsMax } from "../src/limits.ts";
 import { batchOf, callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 

@@ -1,7 +1,7 @@
 import { failure, isFailure } from "@sordini/base";
+import { producerIdsPerBlock } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import type { ProducerIdentity } from "../src/api.ts";
-import { producerIdsLeftMin } from "../src/limits.ts";
 import { ProducerIds } from "../src/produce/producer-ids.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
@@ -41,7 +41,7 @@ describe("producer ids", () => {
 
   test("are available during a controller outage, because blocks are prefetched", async () => {
     const blocks = new Blocks();
-    await blocks.take(blockSize - producerIdsLeftMin + 1);
+    await blocks.take(blockSize - producerIdsPerBlock / 2 + 1);
     expect(blocks.requestCount).toBe(2);
     blocks.isAvailable = false;
     expect(await blocks.take(blockSize)).not.toContain(-1);

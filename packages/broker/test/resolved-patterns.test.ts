@@ -1,8 +1,7 @@
-import { FairScheduler } from "@sordini/base";
+import { FairScheduler, timeSliceMs } from "@sordini/base";
 import { emptyImage, type Image, replay } from "@sordini/metadata";
 import { expect, test } from "vitest";
 import { ResolvedPatterns } from "../src/groups/resolved-patterns.ts";
-import { timeSliceMs } from "../src/limits.ts";
 
 function withTopic(image: Image, name: string): Image {
   return replay(image, { kind: "topic", v: 1, topicId: name, name, internal: name[0] === "_" });

@@ -4,18 +4,20 @@ import type {
   ReplicationHello,
   ReplicaPush,
 } from "../src/replication-stream.ts";
-import { type Failure, failure, isFailure, Prng, randomUuid } from "@sordini/base";
+import {
+  type Failure,
+  failure,
+  isFailure,
+  Prng,
+  randomUuid,
+  readinessWaitMsMax,
+} from "@sordini/base";
 import { type BrokerImage, type Image, replay } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import { ActiveController } from "../src/controller/active-controller.ts";
 import type { LeaderReplica } from "../src/replicas/leader-replica.ts";
 import { ReplicationSenders } from "../src/replicate/senders.ts";
-import {
-  partitionsPerReaderMax,
-  readinessWaitMsMax,
-  waitingFollowersMax,
-  waitingUpdatesMax,
-} from "../src/limits.ts";
+import { partitionsPerReaderMax, waitingFollowersMax, waitingUpdatesMax } from "../src/limits.ts";
 import { ClusterView } from "../src/controller/cluster-view.ts";
 import { PartitionTable } from "../src/replicas/partition-table.ts";
 import { VirtualTime } from "./virtual-time.ts";

@@ -1,3 +1,4 @@
+import { requestTimeoutMsDefault } from "@sordini/base";
 import { ClusterAdmin } from "./admin/admin.ts";
 import { parseBootstrap } from "./runtime/address.ts";
 import { Brokers } from "./cluster/brokers.ts";
@@ -10,7 +11,6 @@ import {
   requestTimeoutMsMax,
   connectTimeoutMsDefault,
   metadataMaxAgeMsDefault,
-  requestTimeoutMsDefault,
   topicTimeoutMsDefault,
 } from "./limits.ts";
 import { checkNumbers, closeTimeoutMs, consumerSettings, producerSettings } from "./options.ts";

@@ -1,5 +1,3 @@
-import { decompressedBytesMax } from "@sordini/records";
-
 // Option defaults and internal limits, in bytes and milliseconds.
 
 export const clientIdDefault = "sordini-client";
@@ -8,24 +6,18 @@ export const clientIdDefault = "sordini-client";
  */
 export const headerTextLengthMax = 1_000;
 export const connectTimeoutMsDefault = 3_000;
-export const requestTimeoutMsDefault = 30_000;
 export const closeTimeoutMsDefault = 30_000;
 /**
  * The longest request timeout, about 23 days. grpc-js ignores or rejects much later deadlines, and
  * its servers treat them as expired.
  */
 export const requestTimeoutMsMax = 2_000_000_000;
-/** Brokers allow 128 streams per connection, but they also count recently cancelled ones. */
-export const streamsPerConnectionMax = 64;
 export const metadataMaxAgeMsDefault = 60_000;
 export const topicTimeoutMsDefault = 2_000;
-/** How long a small request waits for one broker before the client tries another. */
+/** How long a small request waits for one broker before the client gives up on that broker. */
 export const attemptTimeoutMsMax = 1_000;
 /** How long a leader or coordinator may be silent before the client checks for a new one. */
 export const silentBrokerMs = 1_000;
-/** The retry backoff starts at the first value and grows to the second. */
-export const retryDelayMsMin = 10;
-export const retryDelayMsMax = 100;
 /**
  * The backoff before a retry is at least 1 ms for every so many partitions in the request. Polling
  * thousands of partitions in a tight loop would slow the brokers down further.
@@ -51,8 +43,6 @@ export const concurrentGroupsMax = 16;
 export const groupOffsetsPerRequestMax = 1_000;
 /** Items that an admin error's message lists. `error.items` has all of them. */
 export const itemsInMessageMax = 5;
-/** How long `createTopics` waits for the new partitions to have leaders. */
-export const leadersWaitMsMax = 5_000;
 
 export const batchBytesDefault = 256 << 10;
 export const requestBytesDefault = 1 << 20;
@@ -60,25 +50,16 @@ export const bufferBytesDefault = 32 << 20;
 export const deliveryTimeoutMsDefault = 120_000;
 /** The maximum uncompressed size of a multi-record batch, and of a multi-batch request. */
 export const batchBytesMax = 32 << 20;
-/** The largest uncompressed batch that any broker accepts. */
-export const uncompressedBatchBytesMax = decompressedBytesMax;
 /** Batches of one partition per request. Brokers allow 1,024. */
 export const batchesPerRequestMax = 256;
-/** Queued sends that are moved into batches in one event-loop tick. */
-export const sendsPerTickMax = 5_000;
 /** Idle batch buffers that are kept for reuse. */
 export const spareBuildersMax = 32;
-/** From this size on, gzip and zstd run on the thread pool. */
-export const offLoopBytesMin = 64 << 10;
-/** A block with more zstd frames also goes to the thread pool, as each frame needs a decoder. */
-export const inlineZstdFramesMax = 8;
 /** How often the sender checks for expired batches and silent leaders. */
 export const senderTickMs = 50;
 
 export const fetchBytesDefault = 16 << 20;
 /** The consumer returns credit once it has used this fraction of a stream's credit. */
 export const creditReturnShare = 1 / 4;
-export const fetchWaitMsDefault = 500;
 /**
  * How long a new consumer waits so that all of its partitions can start together. This is long
  * enough for a leader election.
@@ -98,16 +79,10 @@ export const heartbeatMsMax = 2_000;
 export const leaseMsMax = 5_000;
 /** How long a static member waits for the coordinator to notice that its predecessor died. */
 export const instanceReleaseMs = 3_000;
-/** How long a member waits for the response to its leave request. */
-export const leaveWaitMsMax = 1_000;
 /** Characters of offset metadata (up to 3 bytes each) after which a commit is split. */
 export const commitMetadataLengthMax = 200_000;
 export const autoCommitMsDefault = 1_000;
 export const maxProcessingMsDefault = 300_000;
-/** How long a member delivers records before it yields to the event loop. */
-export const timeSliceMs = 10;
-/** The most characters that a coordinator accepts in a group id, pattern or offset metadata. */
-export const groupTextLengthMax = 10_000;
 export const backoffMsDefault = [100, 10_000] as const;
 /** How many records handlers may run ahead of a partition's first unfinished record. */
 export const openRecordsMax = 1_000;

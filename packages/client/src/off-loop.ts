@@ -2,9 +2,14 @@ import { promisify } from "node:util";
 // zstd is not imported by name, so that an older Node still reaches our version check.
 import zlib, { constants, gunzip, gzip } from "node:zlib";
 import { MalformedError } from "@sordini/base";
-import { hasFewZstdFrames, zlibError, zstdFrames } from "@sordini/compression";
+import {
+  hasFewZstdFrames,
+  inlineDecompressedBytesMax,
+  zlibError,
+  zstdFrames,
+  zstdFramesMin,
+} from "@sordini/compression";
 import { type CompressionCodec, DecompressedTooLargeError } from "@sordini/records";
-import { inlineZstdFramesMax, offLoopBytesMin } from "./limits.ts";
 
 // Runs gzip and zstd on Node's thread pool for blocks that would stall the event loop. Snappy and
 // lz4 have no asynchronous implementation.
@@ -25,8 +30,8 @@ export function hasOffLoopForm(codec: CompressionCodec): codec is Codec {
 /** Returns true for a block that is large or has many frames, and would stall the event loop. */
 export function isForOffLoop(codec: CompressionCodec, block: Uint8Array): codec is Codec {
   if (!hasOffLoopForm(codec)) return false;
-  if (block.length >= offLoopBytesMin) return true;
-  return codec === "zstd" && !hasFewZstdFrames(block, inlineZstdFramesMax);
+  if (block.length >= inlineDecompressedBytesMax) return true;
+  return codec === "zstd" && !hasFewZstdFrames(block, zstdFramesMin);
 }
 
 export function compressOffLoop(codec: Codec, bytes: Uint8Array): Promise<Uint8Array> {

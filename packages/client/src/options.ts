@@ -1,5 +1,6 @@
-import { quoted } from "@sordini/base";
+import { quoted, recordBatchBytesMax } from "@sordini/base";
 import { compressionCodecs } from "@sordini/records";
+import { fetchWaitMsDefault } from "@sordini/rpc";
 import { SordiniError } from "./errors.ts";
 import {
   batchBytesDefault,
@@ -7,10 +8,8 @@ import {
   bufferBytesDefault,
   headerTextLengthMax,
   closeTimeoutMsDefault,
-  uncompressedBatchBytesMax,
   deliveryTimeoutMsDefault,
   fetchBytesDefault,
-  fetchWaitMsDefault,
   requestBytesDefault,
   topicTimeoutMsDefault,
 } from "./limits.ts";
@@ -122,7 +121,7 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
     fetchBytes: options.fetchBytes ?? fetchBytesDefault,
     minBytes: options.minBytes ?? 1,
     maxWaitMs: options.maxWaitMs ?? fetchWaitMsDefault,
-    decompressedBytesMax: options.decompressedBytesMax ?? uncompressedBatchBytesMax,
+    decompressedBytesMax: options.decompressedBytesMax ?? recordBatchBytesMax,
     topicTimeoutMs: options.topicTimeoutMs ?? topicTimeoutMsDefault,
     onWaiting: options.onWaiting,
   } as const;

@@ -1,10 +1,5 @@
-import type { Rng, Timer } from "@sordini/base";
-import {
-  retriedPartitionsPerMs,
-  retryDelayMsMax,
-  retryDelayMsMin,
-  bulkRetryDelayMsMax,
-} from "./limits.ts";
+import { quickRetryMs, retryBackoffMs, type Rng, type Timer } from "@sordini/base";
+import { retriedPartitionsPerMs, bulkRetryDelayMsMax } from "./limits.ts";
 import type { Runtime } from "./runtime/runtime.ts";
 
 // Helpers for backoff, timeouts and abort signals.
@@ -16,7 +11,7 @@ type WithTimers = Pick<Runtime, "timers">;
  * factor of 1.5, because doubling would overshoot a leader election (50 to 200 ms) by half.
  */
 export function retryDelayMs(rng: Rng, attempt: number): number {
-  const delay = Math.min(retryDelayMsMin * 1.5 ** Math.min(attempt - 1, 10), retryDelayMsMax);
+  const delay = Math.min(quickRetryMs * 1.5 ** Math.min(attempt - 1, 10), retryBackoffMs);
   return delay * (0.75 + rng.uint32() / 2 ** 34);
 }
 

@@ -1,14 +1,14 @@
 import { setImmediate } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
-import { failure } from "@sordini/base";
 import {
-  type RecordsQueryResult,
-  type OpaqueBatch,
-  type RecordsQuery,
-  decompressedBytesMax,
-} from "@sordini/records";
+  chunkBytesMax,
+  failure,
+  recordBatchBytesMax,
+  requestTimeoutMsDefault,
+} from "@sordini/base";
+import { type RecordsQueryResult, type OpaqueBatch, type RecordsQuery } from "@sordini/records";
 import type { WorkerMessage } from "./inspector-worker.ts";
-import { inspectionMsMax, pieceBytesMax, threadIdleMsMax } from "./limits.ts";
+import { threadIdleMsMax } from "./limits.ts";
 
 type Result = RecordsQueryResult<RecordsQuery>;
 
@@ -22,7 +22,7 @@ export class InspectorThread {
   #idle: NodeJS.Timeout | undefined;
 
   /** Batches that decompress to more than `bytesMax` fail with MESSAGE_TOO_LARGE. */
-  constructor({ bytesMax = decompressedBytesMax }: { readonly bytesMax?: number } = {}) {
+  constructor({ bytesMax = recordBatchBytesMax }: { readonly bytesMax?: number } = {}) {
     this.#bytesMax = bytesMax;
   }
 
@@ -58,9 +58,9 @@ export class InspectorThread {
    */
   async #post(worker: Worker, { header, block }: OpaqueBatch, query: RecordsQuery) {
     const send = (message: WorkerMessage) => worker.postMessage(message, []);
-    for (let start = 0; start < block.length; start += pieceBytesMax) {
+    for (let start = 0; start < block.length; start += chunkBytesMax) {
       if (start > 0) await setImmediate();
-      send({ kind: "piece", bytes: block.slice(start, start + pieceBytesMax) });
+      send({ kind: "piece", bytes: block.slice(start, start + chunkBytesMax) });
     }
     send({ kind: "query", header, query, bytesMax: this.#bytesMax });
   }
@@ -86,9 +86,9 @@ function resultOf(worker: Worker): Promise<Result> {
   return new Promise((resolve, reject) => {
     const timeout = setTimeout(() => {
       settle();
-      const message = `Inspecting the batch took longer than ${inspectionMsMax} ms; retry`;
+      const message = `Inspecting the batch took longer than ${requestTimeoutMsDefault} ms; retry`;
       reject(new InspectionTimeoutError(message));
-    }, inspectionMsMax);
+    }, requestTimeoutMsDefault);
     const onMessage = (result: Result) => {
       settle();
       resolve(result);

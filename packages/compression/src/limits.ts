@@ -8,11 +8,12 @@ export const zstdFramesMin = 8;
 export const zstdFramesMax = 2048;
 export const zstdFrameBytes = 8 << 10;
 
-/** The inspection work of one event-loop tick, a few milliseconds. A record or header costs 1. */
+/**
+ * The inspection work of one event-loop tick, a few milliseconds. A record or header costs 1. A
+ * batch that costs more than an eighth of it (32,768 records or 16 KiB compressed) uses a thread.
+ */
 export const inlineCostPerTickMax = 256 << 10;
-/** A batch that costs more than this goes to a thread: 32,768 records or 16 KiB compressed. */
-export const inlineBatchCostMax = inlineCostPerTickMax / 8;
-/** A batch that decompresses to more than this goes to a thread. */
+/** Brokers and clients hand a batch with more uncompressed bytes than this to a thread. */
 export const inlineDecompressedBytesMax = 64 << 10;
 /**
  * The largest batch that is recompressed (`compression.type`) on the event loop. Compressing this
@@ -28,11 +29,5 @@ export const quickDecompressedBytesMax = 4 << 20;
  */
 export const queuedBatchesMax = 8192;
 export const queuedBatchesPerCallerMax = 256;
-/** The compressed size of the batches that may wait for one thread. */
-export const queuedBytesMax = 64 << 20;
-/** A batch is copied to a thread in pieces of this size, one per event-loop tick. */
-export const pieceBytesMax = 1 << 20;
-/** A thread is terminated if one batch takes this long. The largest batch takes about a second. */
-export const inspectionMsMax = 30_000;
 /** An idle thread exits after this long, which frees its memory. */
 export const threadIdleMsMax = 10_000;

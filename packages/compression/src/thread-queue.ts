@@ -1,7 +1,7 @@
-import { Budget, type Failure, failure } from "@sordini/base";
+import { Budget, type Failure, failure, pendingBytesMax } from "@sordini/base";
 import type { OpaqueBatch, RecordsQuery, RecordsQueryResult } from "@sordini/records";
 import { InspectorThread } from "./inspector-thread.ts";
-import { queuedBatchesMax, queuedBatchesPerCallerMax, queuedBytesMax } from "./limits.ts";
+import { queuedBatchesMax, queuedBatchesPerCallerMax } from "./limits.ts";
 import { addJob, createTimeShare, takeJob } from "./time-shares.ts";
 
 /**
@@ -13,7 +13,7 @@ export class ThreadQueue {
   readonly #thread: InspectorThread;
   readonly #jobs = createTimeShare<() => Promise<void>>();
   readonly #batches = new Budget({ total: queuedBatchesMax, perClient: queuedBatchesPerCallerMax });
-  readonly #bytes = new Budget({ total: queuedBytesMax });
+  readonly #bytes = new Budget({ total: pendingBytesMax });
   #isBusy = false;
 
   /** Batches that decompress to more than `bytesMax` fail with MESSAGE_TOO_LARGE. */

@@ -1,6 +1,5 @@
-import { type Failure, FairScheduler, isFailure } from "@sordini/base";
+import { type Failure, FairScheduler, isFailure, recordBatchBytesMax } from "@sordini/base";
 import {
-  decompressedBytesMax,
   inspectRecords,
   type OpaqueBatch,
   recordBytesMin,
@@ -9,7 +8,6 @@ import {
   requiresCompression,
 } from "@sordini/records";
 import {
-  inlineBatchCostMax,
   inlineCompressionBytesMax,
   inlineCostPerTickMax,
   inlineDecompressedBytesMax,
@@ -31,7 +29,7 @@ export class ThreadedInspector {
     costPerTick: inlineCostPerTickMax,
   });
   readonly #quick = new ThreadQueue(quickDecompressedBytesMax);
-  readonly #slow = new ThreadQueue(decompressedBytesMax);
+  readonly #slow = new ThreadQueue(recordBatchBytesMax);
 
   /** Returns the result synchronously if it is cheap to compute. Never rejects. */
   inspect<Q extends RecordsQuery>(
@@ -67,7 +65,7 @@ export class ThreadedInspector {
     const cost = Math.max(readCostOf(batch), isCompressing ? compressionCost : 0);
     // Headers can be counted only by reading them, so they are charged afterwards.
     const headersMax = this.#inline.remainingCost;
-    if (cost > inlineBatchCostMax || !this.#inline.tryStart(caller, cost)) return null;
+    if (cost > inlineCostPerTickMax / 8 || !this.#inline.tryStart(caller, cost)) return null;
     const headers = { left: headersMax };
     const bytesMax = isCompressing ? inlineCompressionBytesMax : inlineDecompressedBytesMax;
     const result = inspectRecords(batch, query, {

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import type { Worker } from "node:worker_threads";
-import { crc32c } from "@sordini/base";
+import { crc32c, requestTimeoutMsDefault } from "@sordini/base";
 import {
   permissiveRecordRules,
   BatchBuilder,
@@ -9,7 +9,6 @@ import {
 } from "@sordini/records";
 import { expect, test, vi } from "vitest";
 import { InspectorThread } from "../src/inspector-thread.ts";
-import { inspectionMsMax } from "../src/limits.ts";
 
 const check = { kind: "check", rules: permissiveRecordRules } as const;
 
@@ -61,8 +60,8 @@ test("a slow query fails with a retriable error, and the next uses a new worker"
   try {
     const pending = inspector.inspect(batch(), check);
     // The result cannot arrive first, because the event loop has not run since the query.
-    vi.advanceTimersByTime(inspectionMsMax);
-    const message = expect.stringContaining(`longer than ${inspectionMsMax} ms`);
+    vi.advanceTimersByTime(requestTimeoutMsDefault);
+    const message = expect.stringContaining(`longer than ${requestTimeoutMsDefault} ms`);
     expect(await pending).toMatchObject({ error: "REQUEST_TIMED_OUT", message });
   } finally {
     vi.useRealTimers();

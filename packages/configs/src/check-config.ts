@@ -1,8 +1,15 @@
-import { bounded, type Failure, failure, nearestNames, utf8Encode } from "@sordini/base";
+import {
+  bounded,
+  type Failure,
+  failure,
+  nearestNames,
+  stringBytesMax,
+  utf8Encode,
+} from "@sordini/base";
 import { canonicalText, type ConfigType } from "./config-types.ts";
 import { adviceForRefusedKey } from "./unsupported-keys.ts";
 import { consumerGroupConfigs, groupConfigs } from "./group-configs.ts";
-import { configKeyLengthMax, configValueBytesMax } from "./limits.ts";
+import { configKeyLengthMax } from "./limits.ts";
 import { serverConfigs } from "./server-settings.ts";
 import { equivalentKeys } from "./similar-names.ts";
 import { type ConfigResourceType, topicConfigs } from "./topic-settings.ts";
@@ -58,10 +65,10 @@ function checkLengths(key: string, value: string | null): Failure | null {
     );
   }
   const bytes = utf8Encode(value ?? "").length;
-  if (bytes <= configValueBytesMax) return null;
+  if (bytes <= stringBytesMax) return null;
   return failure(
     "INVALID_CONFIG",
-    `The value of ${key} has ${bytes} bytes, but the maximum is ${configValueBytesMax}`,
+    `The value of ${key} has ${bytes} bytes, but the maximum is ${stringBytesMax}`,
   );
 }
 

@@ -1,3 +1,4 @@
+import { recordBatchBytesMax } from "@sordini/base";
 import {
   alwaysFalse,
   boolean,
@@ -11,7 +12,6 @@ import {
   oneOf,
   throttledReplicas,
 } from "./config-types.ts";
-import { recordBatchBytesMax } from "./limits.ts";
 
 // All topic settings. They have Kafka's names and defaults, and Sordini's own start with
 // `sordini.`. The first argument of `define` is the broker setting that supplies the default for

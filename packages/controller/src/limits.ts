@@ -1,8 +1,4 @@
-/** The size of one snapshot chunk sent to a follower. */
-export const snapshotChunkBytesMax = 256 * 1024;
-/** The maximum size of a received snapshot, which is enough for about 10 million partitions. */
-export const snapshotBytesMax = 1024 * 1024 * 1024;
-/** The maximum payload of one append or one push to a broker. A single entry may exceed it. */
+/** The maximum payload of an append, snapshot chunk or push. A single entry may exceed it. */
 export const appendBytesMax = 512 * 1024;
 /** The maximum size of a message between controllers. */
 export const raftMessageBytesMax = 64 * 1024 * 1024;
@@ -25,31 +21,19 @@ export const newVoterWaitMs = 10_000;
  * reason for a refusal before it times out.
  */
 export const callerWaitShare = 0.8;
-/** The interval between attempts of a voter change. */
-export const voterChangeRetryMs = 20;
 /**
  * The limits of one part of a snapshot. Each part is encoded in its own event-loop tick, and is
  * typically 256 KiB and 3 ms of work.
  */
 export const snapshotParts = { recordsMax: 1_000, bytesMax: 4 * 1024 * 1024 } as const;
-/** A timer that is late by more than this indicates that the process was stalled (B40). */
-export const stallToleratedMs = 20;
-/** The maximum interval between lease checks, and so the longest stall that can go undetected. */
-export const sessionCheckMs = 250;
 /** The delay between a broken stream or a controller failover and the first probe of a broker. */
 export const absenceProbeDelayMs = 10;
-/** The interval between probes of an absent broker, and between attempts to fence a broker. */
-export const sessionRetryMs = 100;
 /** Node ids are int32, as in Kafka. */
 export const nodeIdMax = 2 ** 31 - 1;
-/** The maximum number of log directories that a broker may register. */
-export const registeredDirectoriesMax = 100;
 /** The maximum number of endpoints that a broker may register. */
 export const endpointsMax = 50;
 /** The maximum length of a host, listener or rack name. It is the limit of DNS. */
 export const nameLengthMax = 255;
-/** The minimum interval between log lines about refused Raft messages. */
-export const refusalLogMsMin = 1_000;
 /** A voter that has sent nothing for this long is reported as unreachable. */
 export const voterSilentMs = 1_000;
 /** The maximum number of topics in one part of a split request. */
@@ -63,7 +47,7 @@ export const partitionsPerPartMax = 500;
 export const recoveryEpochGap = 10_000;
 /** How far a quorum recovery advances the next producer id, for the same reason. */
 export const recoveryProducerIdGap = 100_000_000;
-/** The maximum number of advertised controller endpoints that a controller remembers. */
-export const advertisedEndpointsMax = 256;
+/** The advertised endpoints that a controller remembers, and likewise its Raft connections. */
+export const raftAddressesMax = 128;
 /** How long a node's other endpoints are also tried after its advertised endpoint has failed. */
 export const endpointFallbackMs = 10_000;

@@ -1,17 +1,19 @@
-import { type Failure, failure, quoted } from "@sordini/base";
-import { nameLengthMax } from "./limits.ts";
+import { type Failure, failure, groupTextLengthMax, quoted } from "@sordini/base";
 
 // Errors that several commands return.
 
 /** Validates a group id and the other names that would be written to the group's records. */
 export function checkNames(groupId: string, names: readonly string[]): Failure | null {
   if (groupId === "") return failure("INVALID_GROUP_ID", "The group id is empty. Set group.id.");
-  if (groupId.length > nameLengthMax) {
-    return failure("INVALID_GROUP_ID", `The group id is longer than ${nameLengthMax} characters`);
+  if (groupId.length > groupTextLengthMax) {
+    return failure(
+      "INVALID_GROUP_ID",
+      `The group id is longer than ${groupTextLengthMax} characters`,
+    );
   }
-  const tooLong = names.find((name) => name.length > nameLengthMax);
+  const tooLong = names.find((name) => name.length > groupTextLengthMax);
   if (tooLong === undefined) return null;
-  const message = `The name ${quoted(tooLong)} is longer than ${nameLengthMax} characters`;
+  const message = `The name ${quoted(tooLong)} is longer than ${groupTextLengthMax} characters`;
   return failure("INVALID_REQUEST", message);
 }
 

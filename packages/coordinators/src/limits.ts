@@ -1,8 +1,3 @@
-/**
- * The longest name that may go into a record, such as a group, member or client id, in characters.
- * A Kafka string holds 32,767 bytes, a character takes up to three, and a member id adds a UUID.
- */
-export const nameLengthMax = 10_000;
 /** The most member ids that one group may have issued and not yet seen used (KIP-394). */
 export const pendingIdsMax = 10_000;
 /**
@@ -10,8 +5,6 @@ export const pendingIdsMax = 10_000;
  * without this limit the group could wait for a client that has gone.
  */
 export const newMemberWaitMsMax = 300_000;
-/** The most offsets that one plan deletes, which is about 100 kB. Later plans delete the rest. */
-export const offsetsPerPlanMax = 1_000;
 /** Every tombstone repeats the group id. This limits the total length of those ids in one plan. */
 export const groupIdLengthPerPlanMax = 250_000;
 /**

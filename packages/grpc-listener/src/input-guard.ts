@@ -1,4 +1,10 @@
-import { errorCode, type LogSink, MalformedError, RateLimitedLogger } from "@sordini/base";
+import {
+  errorCode,
+  type LogSink,
+  MalformedError,
+  RateLimitedLogger,
+  rejectionLogIntervalMs,
+} from "@sordini/base";
 import {
   endWithFailure,
   type Handlers,
@@ -8,7 +14,6 @@ import {
   toServiceError,
   type UnaryHandler,
 } from "@sordini/rpc";
-import { clientErrorLogIntervalMs } from "./limits.ts";
 
 /** A monotonic clock, in milliseconds. */
 type Now = () => number;
@@ -31,7 +36,7 @@ export class InputGuard {
   readonly #logger: RateLimitedLogger;
 
   constructor(log: LogSink, now: Now = () => performance.now()) {
-    this.#logger = new RateLimitedLogger({ log, now, pauseMs: clientErrorLogIntervalMs });
+    this.#logger = new RateLimitedLogger({ log, now, pauseMs: rejectionLogIntervalMs });
   }
 
   /** Wraps the handlers of a service, so that malformed input ends only its own call. */

@@ -1,31 +1,24 @@
-// The limits of the gRPC listener. Those that it shares with the broker core are defined there.
+// The limits of the gRPC listener. Shared limits are defined in `base`, `rpc` and `broker`.
 
 export {
-  chunkBytesMax,
-  clientErrorLogIntervalMs,
   clientShare,
   costPerTickMax,
   entriesPerStepMax,
   entryOverheadBytes,
   fetchWaitMsMax,
   partitionsPerReaderMax,
-  requestTimeoutMsDefault,
   requestTimeoutMsMax,
   sweepIntervalMs,
-  timeSliceMs,
 } from "@sordini/broker";
 
 // Connections
 
-/** The open HTTP/2 streams of one client connection. The SDK has a few per broker. */
-export const streamsPerConnectionMax = 128;
 /** The open streams of another node, which also forwards the requests of its clients. */
 export const streamsPerPeerMax = 1_000;
 /** The running unary calls of one connection, and the unsent responses of one stream. */
 export const responsesInFlightMax = 16;
-/** The burst and the rate at which a connection may reset streams (CVE-2023-44487). */
+/** The streams that a connection may reset in a burst, or per 4 seconds (CVE-2023-44487). */
 export const streamResetsMax = 200;
-export const streamResetsPerSecondMax = streamResetsMax / 4;
 /** The size of one call's headers. */
 export const headerBytesMax = 16 << 10;
 /**
@@ -33,9 +26,6 @@ export const headerBytesMax = 16 << 10;
  * producers and cost more CPU. The budget for received bytes bounds all windows together.
  */
 export const receiveWindowBytes = 4 << 20;
-/** A silent connection is pinged after the first interval, and closed after the second. */
-export const keepaliveTimeMs = 10_000;
-export const keepaliveTimeoutMs = keepaliveTimeMs / 2;
 
 // Memory and scheduling, for the connections of both protocols
 
@@ -66,28 +56,17 @@ export const controlMessageBytesMax = 1 << 20;
 export const consumeMessageBytesMax = 8 << 20;
 /** The bytes of batches that one produce stream may have in flight: the client's send window. */
 export const produceWindowBytesMax = 32 << 20;
-/** The memory for produce results that are pending or unsent, on all connections. */
-export const produceResultsBytesMax = 64 << 20;
 /** A consume stream with this many bytes of unsent batches prepares no further response. */
 export const consumeUnsentBytesMax = 64 << 10;
 /** The credit that a consumer can accumulate. */
 export const consumeCreditBytesMax = 256 << 20;
-/** The default and the shortest wait of a consume stream. Shorter waits would be busy polling. */
-export const consumeWaitMsDefault = 500;
-export const consumeWaitMsMin = 10;
-/** How long a group request waits for its commit. After that the client retries. */
-export const groupCallMs = 5_000;
 
 // Other nodes
 
-/** How long a node has to identify itself in the first message of a stream. */
-export const helloMsMax = 5_000;
 /** The range of session timeouts and heartbeat intervals that a controller may request. */
 export const sessionIntervalMsMin = 1;
 export const sessionIntervalMsMax = 86_400_000;
 /** The Raft messages that are queued for a peer that does not read. Later ones are dropped. */
 export const raftQueuedMessagesMax = 256;
-/** The addresses to which a controller keeps Raft connections. */
-export const raftLinksMax = 128;
 /** JSON values in one forwarded command. The largest valid command has about 300,000. */
 export const forwardedValuesMax = 400_000;

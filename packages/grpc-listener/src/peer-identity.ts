@@ -1,5 +1,12 @@
-import { nodeResourcesMax } from "@sordini/rpc";
-import { type Failure, failure, isUuid, type NodeId, quoted, type Uuid } from "@sordini/base";
+import {
+  type Failure,
+  failure,
+  isUuid,
+  type NodeId,
+  nodeResourcesMax,
+  quoted,
+  type Uuid,
+} from "@sordini/base";
 
 // Identifies the other end of a stream between nodes. The hello of every controller and follower,
 // and every broker registration, passes through here first, so this is where a peer's certificate

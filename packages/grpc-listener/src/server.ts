@@ -11,7 +11,14 @@ import {
   setLogVerbosity,
 } from "@grpc/grpc-js";
 import { assert, type LogSink } from "@sordini/base";
-import type { Handlers, Method, ServerStream } from "@sordini/rpc";
+import {
+  type Handlers,
+  keepaliveTimeMs,
+  keepaliveTimeoutMs,
+  type Method,
+  type ServerStream,
+  streamsPerConnectionMax,
+} from "@sordini/rpc";
 import {
   adminService,
   clientService,
@@ -29,13 +36,9 @@ import {
   consumeMessageBytesMax,
   controlMessageBytesMax,
   headerBytesMax,
-  keepaliveTimeMs,
-  keepaliveTimeoutMs,
   openedStreamBytes,
   receiveWindowBytes,
   streamResetsMax,
-  streamResetsPerSecondMax,
-  streamsPerConnectionMax,
   streamsPerPeerMax,
 } from "./limits.ts";
 import { installHttp2Hooks } from "./connections/internals.ts";
@@ -117,7 +120,7 @@ export class GrpcServer {
       interceptors: [this.#interceptor],
     });
     const hasHooks = installHttp2Hooks(this.#server, {
-      options: { streamResetBurst: streamResetsMax, streamResetRate: streamResetsPerSecondMax },
+      options: { streamResetBurst: streamResetsMax, streamResetRate: streamResetsMax / 4 },
       settings: { initialWindowSize: receiveWindowBytes, maxHeaderListSize: headerBytesMax },
       onSession: (session) => this.#onSession(session),
       onStream: (stream, headers, serve) => this.#onStream(stream, headers, serve),

@@ -1,6 +1,5 @@
-import { failure } from "@sordini/base";
+import { entriesPerRequestMax, failure } from "@sordini/base";
 import { anonymousPrincipal, type ControllerRequest } from "@sordini/broker";
-import { forwardedEntriesMax } from "@sordini/metadata";
 import { controllerService } from "@sordini/rpc";
 import { expect, test, vi } from "vitest";
 import { silentLog } from "../src/input-guard.ts";
@@ -235,7 +234,7 @@ test.each([
   ["an unknown field", '{"kind":"unregisterBroker","brokerId":1,"force":true}', "unknown field"],
   ["a null in a list", deletion([null]), "names must be a string"],
   ["a lone surrogate", deletion(["\ud800"]), "names must be a string"],
-  ["a list that is too long", deletion(Array(forwardedEntriesMax + 1).fill("a")), "at most"],
+  ["a list that is too long", deletion(Array(entriesPerRequestMax + 1).fill("a")), "at most"],
   ["too many values", deletion(Array(forwardedValuesMax).fill(0)), "too many entries"],
 ])("the controller refuses %s", (_, json, message) => {
   const refusal = { error: "INVALID_REQUEST", message: expect.stringContaining(message) };

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { Client, credentials } from "@grpc/grpc-js";
-import { AssertionError, errorCode, MalformedError } from "@sordini/base";
+import { AssertionError, errorCode, MalformedError, rejectionLogIntervalMs } from "@sordini/base";
 import {
   controllerService,
   openStream,
@@ -12,7 +12,6 @@ import { afterEach, describe, expect, test } from "vitest";
 import { InputGuard, silentLog } from "../src/input-guard.ts";
 import { Channels } from "../src/peers/channels.ts";
 import { openSessionStream } from "../src/peers/session-stream.ts";
-import { clientErrorLogIntervalMs } from "../src/limits.ts";
 import { GrpcServer } from "../src/server.ts";
 import { serving } from "./serving.ts";
 
@@ -51,7 +50,7 @@ describe("handling one message", () => {
   test("limits the rate of its log lines", () => {
     let now = 0;
     const path = new InputGuard(log, () => now);
-    for (; now < 2 * clientErrorLogIntervalMs; now += clientErrorLogIntervalMs / 10) {
+    for (; now < 2 * rejectionLogIntervalMs; now += rejectionLogIntervalMs / 10) {
       path.handleMessage(source, () => {
         throw new MalformedError("again");
       });

@@ -1,4 +1,4 @@
-import { AssertionError, MalformedError } from "@sordini/base";
+import { AssertionError, MalformedError, requestTimeoutMsDefault } from "@sordini/base";
 import type { Caller, OperationName } from "@sordini/broker";
 import {
   type Api,
@@ -14,7 +14,6 @@ import type { EncodedResponse, Pipelining } from "./connections/connection.ts";
 import { unsupportedVersion } from "./handlers/18-api-versions.ts";
 import type { Context, Handler } from "./handlers/handler.ts";
 import { handlers } from "./handlers/handlers.ts";
-import { requestTimeoutMsDefault } from "./limits.ts";
 import { checkTopicNameLengths } from "./translate/topic-names.ts";
 
 const produceKey = 0;

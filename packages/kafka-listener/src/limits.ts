@@ -1,12 +1,9 @@
-// The limits of the Kafka listener. Those that it shares with the broker core are defined there.
+// The limits of the Kafka listener. Shared limits are defined in `base` and `broker`.
 
 export {
-  clientErrorLogIntervalMs,
   clientShare,
   metadataCatchUpMsMax,
   partitionsPerReaderMax,
-  quickRetryMs,
-  requestTimeoutMsDefault,
   requestTimeoutMsMax,
   reservedBytes,
   sweepIntervalMs,

@@ -4,6 +4,7 @@ import {
   type Clock,
   type LogSink,
   RateLimitedLogger,
+  rejectionLogIntervalMs,
   type Timer,
   type Timers,
 } from "@sordini/base";
@@ -66,7 +67,7 @@ export class KafkaServer {
     this.#warnings = new RateLimitedLogger({
       log: options.log,
       now,
-      pauseMs: limits.clientErrorLogIntervalMs,
+      pauseMs: rejectionLogIntervalMs,
     });
     this.#sweep = this.#scheduleSweep();
   }

@@ -1,6 +1,5 @@
-import { type Failure, failure } from "@sordini/base";
+import { entriesPerRequestMax, type Failure, failure } from "@sordini/base";
 import { type AdminCommand, adminCommands } from "./commands.ts";
-import { forwardedEntriesMax } from "./limits.ts";
 import type { QuorumChange } from "./session.ts";
 import {
   type Fields,
@@ -18,7 +17,7 @@ export type ForwardedCommand = AdminCommand | QuorumChange;
 
 const quorumChangeFields: Fields<Omit<QuorumChange, "kind">> = {
   peer: struct({ nodeId: int32, directoryId: text }),
-  expectedEndpoints: optional(list(struct({ host: text, port: uint32 }), forwardedEntriesMax)),
+  expectedEndpoints: optional(list(struct({ host: text, port: uint32 }), entriesPerRequestMax)),
 };
 
 const forwardedCommands: Record<ForwardedCommand["kind"], { readonly fields: object }> = {

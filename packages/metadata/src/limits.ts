@@ -4,16 +4,12 @@
  * would crash the active controller and then each of its successors (B23).
  */
 export const partitionsPerPlanMax = 10_000;
-/** The number of partitions planned before yielding to the event loop (about 5 ms of work). */
-export const partitionsPerStepMax = 2_000;
 /**
- * The maximum number of leader and ISR changes in one plan when a broker joins or leaves, or when
- * leaders are elected in bulk. The rest follows in further plans, which bounds what a node replays
- * in one event-loop tick.
+ * The maximum number of leader and ISR changes in one plan or AlterPartition command, and of
+ * offsets that one coordinator plan deletes. The rest follows in further plans, which bounds what a
+ * node replays in one event-loop tick.
  */
 export const changesPerPlanMax = 1_000;
-/** The maximum number of topics or config changes in one request (B23). */
-export const itemsPerRequestMax = 10_000;
 /** The maximum number of registered brokers, including fenced ones. Every node holds them all. */
 export const registeredBrokersMax = 1_000;
 /**
@@ -25,8 +21,3 @@ export const editedLengthPerPlanMax = 1 << 20;
 export const topicNameLengthMax = 249;
 /** The number of producer ids allocated at a time. Ids unused at shutdown are skipped (I29). */
 export const producerIdsPerBlock = 1_000;
-
-/** Topics, partitions or configs that one forwarded command may list. */
-export const forwardedEntriesMax = 10_000;
-/** Replicas in all manual assignments of one forwarded command. */
-export const forwardedReplicasMax = 10 * forwardedEntriesMax;

@@ -1,4 +1,11 @@
-import { type Failure, failure, isFailure, runToCompletion, type Steps } from "@sordini/base";
+import {
+  type Failure,
+  failure,
+  isFailure,
+  itemsPerTickMax,
+  runToCompletion,
+  type Steps,
+} from "@sordini/base";
 import { checkRecord } from "./codec.ts";
 import {
   type AdminCommand,
@@ -8,7 +15,6 @@ import {
   type ReplyTo,
 } from "./commands.ts";
 import type { Image } from "./image.ts";
-import { partitionsPerStepMax } from "./limits.ts";
 import { checkConfigLevel, checkRecordLevel } from "./metadata-version.ts";
 import {
   planFenceBroker,
@@ -60,7 +66,7 @@ function* checkReadable(
   { records, reply }: Plan<CommandReply>,
 ): Steps<Failure | null> {
   for (const [index, record] of records.entries()) {
-    if (index % partitionsPerStepMax === 0 && index > 0) yield;
+    if (index % itemsPerTickMax === 0 && index > 0) yield;
     const unsupported = checkRecordLevel(record.kind, image) ?? checkConfigLevel(record, image);
     if (unsupported !== null) return failure("UNSUPPORTED_VERSION", unsupported);
     const problem = checkRecord(record);

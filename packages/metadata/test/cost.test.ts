@@ -1,4 +1,4 @@
-import { assert, isFailure, Prng } from "@sordini/base";
+import { assert, isFailure, itemsPerTickMax, Prng } from "@sordini/base";
 import { describe, expect, test, vi } from "vitest";
 import {
   applyBatch,
@@ -14,7 +14,6 @@ import {
   type Plan,
   partitionOf,
   partitionsPerPlanMax,
-  partitionsPerStepMax,
   plan,
   planInSteps,
   registeredBrokersMax,
@@ -345,7 +344,7 @@ describe("the work per event-loop tick with 12,000 partitions", () => {
         counts.push(sum(setAllSpy.mock.calls.map(([changes]) => [...changes].length)));
       }
       expect(counts.length).toBeGreaterThan(1);
-      expect(Math.max(...counts)).toBeLessThanOrEqual(partitionsPerStepMax);
+      expect(Math.max(...counts)).toBeLessThanOrEqual(itemsPerTickMax);
     } finally {
       setAllSpy.mockRestore();
     }

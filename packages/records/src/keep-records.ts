@@ -3,6 +3,7 @@ import {
   ByteWriter,
   type Crc32c,
   type Millis,
+  recordBatchBytesMax,
   viewOf,
   writeInt64,
 } from "@sordini/base";
@@ -24,7 +25,6 @@ import {
   producerIdAtByte,
   recordCountAtByte,
 } from "./header.ts";
-import { decompressedBytesMax } from "./limits.ts";
 
 // Compaction removes records from a batch, but keeps their offsets and the header's offset range.
 // The producer's last sequence number can therefore still be derived from the header.
@@ -93,7 +93,7 @@ export function keepRecords(
     }
     reader.skip(end - reader.position);
   }
-  if (deleteHorizonMs !== null && writer.written.length > decompressedBytesMax) {
+  if (deleteHorizonMs !== null && writer.written.length > recordBatchBytesMax) {
     // No reader would decompress a batch this large, so the horizon is not applied and the
     // tombstones are kept.
     const query = { kind: "keep", isKept, deleteHorizonMs: null } as const;

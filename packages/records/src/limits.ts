@@ -1,10 +1,5 @@
 // Brokers and clients share these limits, so that each can read what the other writes.
 
-/**
- * The maximum decompressed size of a batch's records. Producers build no larger batch, brokers
- * accept none, and consumers are prepared to decompress this much.
- */
-export const decompressedBytesMax = 128 << 20;
 /** The smaller maximum that a broker applies to produced batches, unless the topic allows more. */
 export const producedDecompressedBytesDefault = 64 << 20;
 /** The size of the smallest record: length, attributes, two deltas, two lengths, header count. */

@@ -4,11 +4,12 @@ import {
   failure,
   isFailure,
   MalformedError,
+  recordBatchBytesMax,
   viewOf,
 } from "@sordini/base";
 import { isBatchIntact } from "./batches.ts";
 import { codecFromNumber } from "./compression.ts";
-import { recordBytesMin, decompressedBytesMax } from "./limits.ts";
+import { recordBytesMin } from "./limits.ts";
 import {
   type BatchHeader,
   batchLengthAtByte,
@@ -105,7 +106,7 @@ function checkHeaderFields(header: BatchHeader): Failure | undefined {
   if (lastOffsetDelta !== recordCount - 1) {
     return invalid(`Invalid last offset delta ${lastOffsetDelta} for ${recordCount} records`);
   }
-  const heldBytes = header.compression === "none" ? header.sizeBytes : decompressedBytesMax;
+  const heldBytes = header.compression === "none" ? header.sizeBytes : recordBatchBytesMax;
   if (recordCount > heldBytes / recordBytesMin) {
     return invalid(`${recordCount} records do not fit in a batch of ${header.sizeBytes} bytes`);
   }

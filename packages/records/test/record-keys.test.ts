@@ -1,4 +1,4 @@
-import { crc32c, isFailure } from "@sordini/base";
+import { crc32c, isFailure, recordBatchBytesMax } from "@sordini/base";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { BatchBuilder } from "../src/build.ts";
@@ -7,7 +7,6 @@ import { opaqueBatch, inspectRecords } from "../src/inspect.ts";
 import { isCompacted, type KeptRecords, withKeptRecords } from "../src/keep-records.ts";
 import { type HashSecret, hashKey, hashWords } from "../src/key-hash.ts";
 import { isBatchIntact } from "../src/batches.ts";
-import { decompressedBytesMax } from "../src/limits.ts";
 import { iterateRecords, recordBytesOf } from "../src/records.ts";
 import { firstBatch } from "./batch-arbitraries.ts";
 
@@ -94,14 +93,14 @@ test("kept records are unchanged, with or without a new delete horizon", () => {
 });
 
 test("no delete horizon is set if it would make the batch too large to decompress", () => {
-  const builder = new BatchBuilder({ bytesMax: 2 * decompressedBytesMax });
+  const builder = new BatchBuilder({ bytesMax: 2 * recordBatchBytesMax });
   for (let i = 0; i < 100; i++) builder.append({ key: `${i}`, value: null }, 0);
-  builder.append({ value: new Uint8Array(decompressedBytesMax - builder.sizeBytes) }, 0);
+  builder.append({ value: new Uint8Array(recordBatchBytesMax - builder.sizeBytes) }, 0);
   const bytes = builder.build({ crc32c });
   const isKept = new Uint8Array(101).fill(1);
   const query = { kind: "keep", isKept, deleteHorizonMs: 2 ** 40 } as const;
   const kept = inspectRecords(opaqueBatch(bytes, firstBatch(bytes)), query, decompression);
   if (isFailure<KeptRecords>(kept)) throw new Error(kept.message);
   expect([kept.count, kept.deleteHorizonMs]).toEqual([101, null]);
-  expect(kept.block.length).toBeLessThanOrEqual(decompressedBytesMax);
+  expect(kept.block.length).toBeLessThanOrEqual(recordBatchBytesMax);
 });

@@ -1,4 +1,4 @@
-import { crc32c, isFailure, viewOf } from "@sordini/base";
+import { crc32c, isFailure, recordBatchBytesMax, viewOf } from "@sordini/base";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { validateRecords } from "../src/check-records.ts";
@@ -15,7 +15,7 @@ import {
   producerIdAtByte,
   recordCountAtByte,
 } from "../src/header.ts";
-import { recordBytesMin, decompressedBytesMax } from "../src/limits.ts";
+import { recordBytesMin } from "../src/limits.ts";
 import { recordBytesOf } from "../src/records.ts";
 import { type ProduceLimits, validateProduced } from "../src/validate.ts";
 import { buildBatch, firstBatch, plainRecords, withFlippedBit } from "./batch-arbitraries.ts";
@@ -23,7 +23,7 @@ import { buildBatch, firstBatch, plainRecords, withFlippedBit } from "./batch-ar
 const record = { timestamp: 1000, key: "k", value: "v", headers: [] };
 const producer = { id: 9, epoch: 2, baseSequence: 5 };
 const oneBatch: ProduceLimits = { batchBytesMax: 1 << 20, batchCountMax: 1 };
-const recordCountMax = Math.floor(decompressedBytesMax / recordBytesMin);
+const recordCountMax = Math.floor(recordBatchBytesMax / recordBytesMin);
 
 /** Returns a two-record batch after applying `change` and recomputing its CRC. */
 function changed(change: (view: DataView) => void): Uint8Array {

@@ -1,7 +1,7 @@
-import { assert, type ErrorName, type Millis, type NodeId } from "@sordini/base";
+import { assert, type ErrorName, type Millis, type NodeId, retryBackoffMs } from "@sordini/base";
 import { advanceHighWatermark } from "./high-watermark.ts";
 import { checkLeader } from "./invariants.ts";
-import { awaitedLagMsMax, proposalPauseMs } from "./limits.ts";
+import { awaitedLagMsMax } from "./limits.ts";
 import { resetPosition, newProgress } from "./follower-progress.ts";
 import type {
   BrokerTable,
@@ -138,7 +138,7 @@ export function proposalEnded(
     leader.uncertainMembers = sorted(new Set([...leader.uncertainMembers, ...uncertain]));
   }
   leader.proposal = null;
-  leader.proposeNotBeforeMs = now + proposalPauseMs;
+  leader.proposeNotBeforeMs = now + retryBackoffMs;
   updateMembership(leader);
   return leaderOutput(advanceHighWatermark(leader));
 }

@@ -1,13 +1,13 @@
 import {
   ByteReader,
   ByteWriter,
+  itemsPerTickMax,
   MalformedError,
   type Millis,
   type Offset,
   producerBatchesMax,
   sequenceAfter,
 } from "@sordini/base";
-import { producersPerTickMax } from "./limits.ts";
 import type { ProducerEntry, RecentBatch } from "./producer-entry.ts";
 import type { ProducerSnapshot } from "./producer-state.ts";
 
@@ -41,7 +41,7 @@ export function* encodeProducers(snapshot: ProducerSnapshot, nowMs: Millis): Ite
     for (const batch of entry.batches) writeBatch(chunk, batch);
     times.int64(Math.max(0, Math.floor(nowMs - entry.lastAppendMs))).int64(entry.lastTimestamp);
     count += 1;
-    if (count % producersPerTickMax === 0) {
+    if (count % itemsPerTickMax === 0) {
       yield chunk.written;
       chunk = new ByteWriter();
     }

@@ -1,5 +1,5 @@
 import type { ChannelOptions } from "@grpc/grpc-js";
-import { messageBytesMax } from "./limits.ts";
+import { keepaliveTimeMs, keepaliveTimeoutMs, messageBytesMax } from "./limits.ts";
 
 /** The HTTP/2 receive window. It gives 2.8 times the throughput of gRPC's default of 64 KiB. */
 const receiveWindowBytes = 16 << 20;
@@ -12,10 +12,6 @@ const reconnectMsMax = 200;
  * have another address. A shorter interval would only load the name server.
  */
 const lookupMsMin = 1_000;
-/** How long a connection may be silent before it is pinged. */
-const keepaliveTimeMs = 10_000;
-/** How long the ping may take before the connection is closed. */
-const keepaliveTimeoutMs = 5_000;
 
 /** The options of every connection to a node, from a client or from another node. */
 export const channelOptions: ChannelOptions = {

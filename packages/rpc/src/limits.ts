@@ -1,17 +1,25 @@
-// The limits on array lengths apply to all arrays of one kind in a request together. They are
-// checked on the encoded bytes, so a megabyte of empty elements is rejected before it is decoded.
+import { recordBatchBytesMax } from "@sordini/base";
 
-/** The topics, partitions or configs that one request may name. */
-export const entriesPerRequestMax = 10_000;
-/** The numbers in nested arrays: replicas, ISR members or the partitions of a group member. */
-export const numbersPerRequestMax = 10 * entriesPerRequestMax;
+// The limits on array lengths, here and in `base`, apply to all arrays of one kind in a request
+// together. They are checked on the encoded bytes, so a megabyte of empty elements is rejected
+// before it is decoded.
+
 /** The resources in one DescribeConfigs request. Each adds several kilobytes to the response. */
 export const describedConfigsPerRequestMax = 2_000;
-/** The log directories, and likewise the listeners, that a node may have. */
-export const nodeResourcesMax = 100;
 
 /**
  * The largest message that carries records: the largest batch that a topic may accept, plus the
  * other fields. It is the same in both directions, so a leader can replicate whatever it accepts.
  */
-export const messageBytesMax = (128 << 20) + (64 << 10);
+export const messageBytesMax = recordBatchBytesMax + (64 << 10);
+
+/**
+ * The open HTTP/2 streams of one client connection. The SDK opens at most half as many, because the
+ * broker's count includes recently cancelled streams.
+ */
+export const streamsPerConnectionMax = 128;
+/** A silent connection is pinged after the first interval, and closed after the second. */
+export const keepaliveTimeMs = 10_000;
+export const keepaliveTimeoutMs = keepaliveTimeMs / 2;
+/** How long a consume stream waits for records, unless the consumer specifies a wait. */
+export const fetchWaitMsDefault = 500;

@@ -1,3 +1,4 @@
+import { entriesPerRequestMax, nodeResourcesMax, numbersPerRequestMax } from "@sordini/base";
 import { type Complete, decodeAs, type MessageClass } from "./complete.ts";
 import {
   type ConsumeResponseMessage,
@@ -13,12 +14,7 @@ import {
 import { EncodedMessage } from "./encoded.ts";
 import { bounded, type EntryBounds } from "./entries.ts";
 import type { GatheredMessage } from "./gathered.ts";
-import {
-  describedConfigsPerRequestMax,
-  entriesPerRequestMax,
-  nodeResourcesMax,
-  numbersPerRequestMax,
-} from "./limits.ts";
+import { describedConfigsPerRequestMax } from "./limits.ts";
 import { grpc, sordini } from "./messages.ts";
 
 // The path, the streaming mode and the typed codecs of every method in proto/, in grpc-js's form.

@@ -1,3 +1,4 @@
+import { entriesPerRequestMax, nodeResourcesMax, numbersPerRequestMax } from "@sordini/base";
 import { describe, expect, test } from "vitest";
 import { EncodedMessage, encodedField } from "../src/encoded.ts";
 import { refusalOf } from "../src/entries.ts";
@@ -29,7 +30,8 @@ interface Bound {
   readonly of: (count: number) => Buffer;
 }
 
-const { entriesPerRequestMax: topics, entriesPerRequestMax: partitions } = limits;
+const topics = entriesPerRequestMax;
+const partitions = entriesPerRequestMax;
 const list = (fieldNumber: number) => (count: number) => empties(fieldNumber, count);
 const inner = (outer: number, field: number) => (count: number) =>
   within(outer, empties(field, count));
@@ -56,17 +58,17 @@ const bounds: readonly Bound[] = [
     {
       method: createTopics,
       what: "manually assigned replicas",
-      max: limits.numbersPerRequestMax,
+      max: numbersPerRequestMax,
       of: replicas(1, 4, isPacked),
     },
     {
       method: createPartitions,
       what: "manually assigned replicas",
-      max: limits.numbersPerRequestMax,
+      max: numbersPerRequestMax,
       of: replicas(1, 3, isPacked),
     },
   ]),
-  { method: createTopics, what: "configs", max: limits.entriesPerRequestMax, of: inner(1, 5) },
+  { method: createTopics, what: "configs", max: entriesPerRequestMax, of: inner(1, 5) },
   { method: deleteTopics, what: "topics", max: topics, of: list(1) },
   { method: deleteTopics, what: "topic ids", max: topics, of: list(2) },
   { method: createPartitions, what: "topics", max: topics, of: list(1) },
@@ -74,13 +76,13 @@ const bounds: readonly Bound[] = [
   {
     method: adminService.alterConfigs,
     what: "configs",
-    max: limits.entriesPerRequestMax,
+    max: entriesPerRequestMax,
     of: list(1),
   },
   {
     method: adminService.alterConfigs,
     what: "resources",
-    max: limits.entriesPerRequestMax,
+    max: entriesPerRequestMax,
     of: list(4),
   },
   {
@@ -94,27 +96,27 @@ const bounds: readonly Bound[] = [
   {
     method: replicationService.replicate,
     what: "log directories",
-    max: limits.nodeResourcesMax,
+    max: nodeResourcesMax,
     of: inner(1, 5),
   },
   { method: replicationService.replicate, what: "to remove", max: partitions, of: list(3) },
   {
     method: controllerService.session,
     what: "log directories",
-    max: limits.nodeResourcesMax,
+    max: nodeResourcesMax,
     of: inner(1, 4),
   },
   {
     method: controllerService.session,
     what: "endpoints",
-    max: limits.nodeResourcesMax,
+    max: nodeResourcesMax,
     of: inner(1, 5),
   },
   { method: controllerService.alterPartition, what: "partitions", max: partitions, of: list(3) },
   {
     method: controllerService.alterPartition,
     what: "ISR members",
-    max: limits.numbersPerRequestMax,
+    max: numbersPerRequestMax,
     of: inner(3, 5),
   },
 ];

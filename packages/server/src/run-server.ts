@@ -1,5 +1,6 @@
 import { setImmediate, setTimeout } from "node:timers/promises";
 import type { LogSink } from "@sordini/base";
+import { shutdownMsMax } from "@sordini/broker";
 import { cacheLoadedCode } from "./compile-cache.ts";
 import { ConfigError } from "./config/load.ts";
 import { PropertiesError } from "./config/properties.ts";
@@ -14,8 +15,6 @@ import { type RunningServer, startServer } from "./server.ts";
 import { ServerError } from "./server-error.ts";
 import { listenForStop, whenStopped } from "./stop-signals.ts";
 
-/** The timeout of a controlled shutdown. Orchestrators typically kill a process after this time. */
-const shutdownMsMax = 30_000;
 /** The delay between two attempts to restart. */
 const restartRetryMs = 5_000;
 

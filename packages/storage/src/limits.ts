@@ -1,4 +1,3 @@
-import { decompressedBytesMax } from "@sordini/records";
 import type { LogConfig } from "./types.ts";
 
 const mebibyte = 1 << 20;
@@ -69,22 +68,17 @@ export const lastCheckpointSyncsMax = 32;
  * with the syncs of the journal and the Raft log, which must not queue behind thousands of them.
  */
 export const concurrentLogJobsMax = 8;
-/** The journal payload that recovery caches in memory. It reads the remainder on demand. */
-export const scannedPayloadBytesMax = 32 * mebibyte;
 /** The number of logs or files that a loop processes before it yields to the event loop. */
 export const logsPerTickMax = 128;
-
-/** A repair treats a larger batch length as corrupt, because no topic accepts such a batch. */
-export const salvagedBatchBytesMax = 2 * decompressedBytesMax;
 
 /** The number of snapshots that a log keeps: the latest, and a fallback in case it is unusable. */
 export const snapshotsKeptMax = 2;
 
-/** The size range of file I/O: large enough for the disk, and small enough for the event loop. */
+/**
+ * The smallest read that is efficient for the disk. Recovery journals an unsynced tail of up to
+ * this size instead of syncing its log.
+ */
 export const ioBytesMin = 64 * 1024;
-export const ioBytesMax = mebibyte;
-/** The largest unsynced tail of one log that recovery journals instead of syncing the log. */
-export const unsyncedTailBytesMax = ioBytesMin;
 /** The number of batches that a timestamp lookup parses before it falls back to a batch header. */
 export const inspectionsPerLookupMax = 4;
 /**
@@ -104,9 +98,6 @@ export const cleaningFreeBytesMin = 64 * mebibyte;
 export const indexEntriesMax = 8192;
 /** The number of sealed segments, across all logs, whose indexes stay in memory. */
 export const sealedIndexesMax = 128;
-
-/** The largest file that is read in one piece. It fits the checkpoint of a million logs. */
-export const wholeFileBytesMax = 1 << 30;
 
 /** Returns `config` with its segment size capped at the directory's limit. */
 export function limitedConfig(

@@ -1,6 +1,5 @@
-import { MalformedError, utf8Encode } from "@sordini/base";
+import { MalformedError, stringBytesMax, utf8Encode } from "@sordini/base";
 import { defaultsOf, type Format, layoutOf, type ResolvedField } from "./layout.ts";
-import { stringBytesMax } from "./limits.ts";
 import type { MessageReader } from "./message-reader.ts";
 import type { Fields, FieldType } from "./schema.ts";
 import { uuidOfBytes } from "./uuid.ts";

@@ -1,6 +1,5 @@
-import { AssertionError, utf8Encode } from "@sordini/base";
+import { AssertionError, stringBytesMax, utf8Encode } from "@sordini/base";
 import { defaultsOf, type Format, layoutOf, type ResolvedField } from "./layout.ts";
-import { stringBytesMax } from "./limits.ts";
 import { MessageWriter } from "./message-writer.ts";
 import type { Fields, FieldType } from "./schema.ts";
 import { writeUuid } from "./uuid.ts";

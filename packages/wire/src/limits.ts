@@ -4,9 +4,6 @@
  */
 export const entriesMax = 250_000;
 
-/** The longest string, in bytes. Kafka's clients reject longer ones, even with a compact length. */
-export const stringBytesMax = 0x7fff;
-
 /**
  * Byte fields up to this size are copied into the frame, and larger ones are sent as separate
  * pieces. An extra piece costs the socket about as much as copying this many bytes.

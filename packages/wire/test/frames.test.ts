@@ -1,4 +1,4 @@
-import { MalformedError } from "@sordini/base";
+import { MalformedError, stringBytesMax } from "@sordini/base";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
@@ -11,7 +11,6 @@ import {
   encodeResponse,
   entriesMax,
   openRequest,
-  stringBytesMax,
 } from "../src/index.ts";
 import { messageOf } from "./message-arbitrary.ts";
 

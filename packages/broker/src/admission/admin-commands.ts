@@ -1,10 +1,6 @@
 import { Budget, type Failure, failure, type Millis } from "@sordini/base";
-import {
-  clientShare,
-  commandCost,
-  commandPartitionsCountedMax,
-  pendingEntriesMax,
-} from "../limits.ts";
+import { partitionsPerPlanMax } from "@sordini/metadata";
+import { clientShare, commandCost, pendingEntriesMax } from "../limits.ts";
 import type { CallerId } from "./caller.ts";
 import { type LargeRequestLimits, runInTimeSlices } from "./large-requests.ts";
 
@@ -78,7 +74,8 @@ function countEntries(command: object): number {
     for (const entry of list as readonly (string | NewPartitions)[]) {
       if (typeof entry === "string") continue;
       const partitions = Math.max(entry.partitions ?? 0, entry.count ?? 0, 0);
-      count += Math.min(partitions, commandPartitionsCountedMax);
+      // A larger topic costs no more, because the controller rejects it quickly.
+      count += Math.min(partitions, partitionsPerPlanMax);
     }
   }
   return count;

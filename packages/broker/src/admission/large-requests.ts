@@ -6,13 +6,13 @@ import {
   failure,
   type Millis,
   type Timers,
+  timeSliceMs,
 } from "@sordini/base";
 import {
   clientShare,
   costPerTickMax,
   entriesPerStepMax,
   slowRequestsRunningMax,
-  timeSliceMs,
   trackedEntriesMax,
 } from "../limits.ts";
 import type { CallerId } from "./caller.ts";

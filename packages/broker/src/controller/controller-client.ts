@@ -22,12 +22,7 @@ import type {
 import type { Call, Caller } from "../admission/caller.ts";
 import type { ActiveController } from "./active-controller.ts";
 import { Backoff } from "./backoff.ts";
-import {
-  controllerTimeoutMs,
-  quorumChangeAttemptMsMax,
-  reconnectDelayMsMax,
-  reconnectDelayMsMin,
-} from "../limits.ts";
+import { internalTimeoutMs, reconnectDelayMsMax, reconnectDelayMsMin } from "../limits.ts";
 import type { Peers } from "../ports.ts";
 
 export interface ControllerClientOptions {
@@ -92,7 +87,8 @@ export class ControllerClient {
     return this.#send({
       timeoutMs,
       repeatable: false,
-      attemptMsMax: quorumChangeAttemptMsMax,
+      // Adding a voter may have to wait for that node to start.
+      attemptMsMax: 3 * internalTimeoutMs,
       attempt: (node, attemptMs) =>
         this.#peers.forward(node, { command, caller }, attemptMs) as Promise<
           QuorumVoters | Redirect
@@ -101,7 +97,7 @@ export class ControllerClient {
   }
 
   async #send<R extends object>(request: ControllerRequest<R>): Promise<R | Failure> {
-    const { timeoutMs, attemptMsMax = controllerTimeoutMs } = request;
+    const { timeoutMs, attemptMsMax = internalTimeoutMs } = request;
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
     const backoff = new Backoff({
       minMs: reconnectDelayMsMin,
@@ -137,7 +133,7 @@ export class ControllerClient {
 interface ControllerRequest<R> {
   readonly timeoutMs: Millis;
   readonly repeatable: boolean;
-  /** Defaults to `controllerTimeoutMs`. */
+  /** Defaults to `internalTimeoutMs`. */
   readonly attemptMsMax?: Millis;
   readonly attempt: (node: ControllerAddress, attemptMs: Millis) => Promise<R | Redirect>;
 }

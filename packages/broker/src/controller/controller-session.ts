@@ -10,6 +10,7 @@ import {
   type Millis,
   type Offset,
   type Rng,
+  stallToleratedMs,
   type Timer,
   type Timers,
   problemCheckIntervalMs,
@@ -29,7 +30,6 @@ import {
   reconnectDelayMsMin,
   sessionAcceptMsMax,
   shutdownAloneMsMax,
-  stallToleratedMs,
 } from "../limits.ts";
 import type { MetadataFeed } from "./metadata-feed.ts";
 import type { ControllerSessionStream, Peers } from "../ports.ts";

@@ -1,4 +1,4 @@
-import { MalformedError, type Offset } from "@sordini/base";
+import { MalformedError, type Offset, snapshotBytesMax } from "@sordini/base";
 import {
   applyBatch,
   type CommittedEntry,
@@ -10,7 +10,6 @@ import {
   type MetadataRecord,
   replayAll,
 } from "@sordini/metadata";
-import { snapshotBytesMax } from "../limits.ts";
 
 export interface MetadataChange {
   readonly delta: MetadataDelta;

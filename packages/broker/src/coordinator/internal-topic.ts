@@ -3,7 +3,7 @@ import { type CreateTopics, type PartitionState, topicByName } from "@sordini/me
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { ControllerClient } from "../controller/controller-client.ts";
-import { coordinatorBatchBytesMax, controllerTimeoutMs, metadataCatchUpMsMax } from "../limits.ts";
+import { coordinatorBatchBytesMax, internalTimeoutMs, metadataCatchUpMsMax } from "../limits.ts";
 import { Conditions } from "./conditions.ts";
 
 /** Describes the compacted topic in which one kind of coordinator stores its state. */
@@ -69,7 +69,7 @@ export class InternalTopic {
 
   async #create(): Promise<Failure | null> {
     const { topic, client } = this.#options;
-    const reply = await client.submit(createCommandOf(topic), controllerTimeoutMs);
+    const reply = await client.submit(createCommandOf(topic), internalTimeoutMs);
     const [created] = isFailure(reply) ? [reply] : reply.topics;
     if (created === undefined || !isFailure(created)) return null;
     if (created.error === "TOPIC_ALREADY_EXISTS") return null;

@@ -2,7 +2,7 @@ import { Fifo, type Timer, type Timers } from "@sordini/base";
 import { partitionOf } from "@sordini/metadata";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
-import { controllerTimeoutMs, leadershipProbeWaitMs } from "../limits.ts";
+import { internalTimeoutMs, leadershipProbeWaitMs } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
 export interface LeadershipCheckOptions {
@@ -71,7 +71,7 @@ export class LeadershipCheck {
   async #fallBack(oldest: PendingCheck): Promise<void> {
     if (this.#pending.first === oldest) {
       const probeId = this.#latestProbeId;
-      const isCurrent = await this.#options.sync.barrier(controllerTimeoutMs);
+      const isCurrent = await this.#options.sync.barrier(internalTimeoutMs);
       this.#settle(probeId, isCurrent && this.#isLeaderInImage);
     }
     this.#fallback = null;

@@ -3,16 +3,13 @@ import {
   type Failure,
   failure,
   type LogSink,
+  retryBackoffMs,
   type Timers,
   unreachable,
 } from "@sordini/base";
 import { CommandPipeline, type Decision, type Outcome } from "@sordini/pipeline";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
-import {
-  coordinatorBytesInFlightMax,
-  coordinatorCommandsInFlightMax,
-  coordinatorRetryMs,
-} from "../limits.ts";
+import { coordinatorBytesInFlightMax, coordinatorCommandsInFlightMax } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import { type BatchCodec, type LogBatch, toLogBatch } from "./batch-codec.ts";
 import { CoordinatorLog, type CoordinatorLogOptions } from "./coordinator-log.ts";
@@ -216,7 +213,7 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     for (const key of keys) {
       this.#deferred.fail(key, notWritten(this.leader));
       const atMs = machine.wakeAt(this.#state, key);
-      this.#timers.setWithBackoff(key, { atMs, delayMs: coordinatorRetryMs });
+      this.#timers.setWithBackoff(key, { atMs, delayMs: retryBackoffMs });
       this.handler.onChanged?.({ key, before, reply: null });
     }
   }

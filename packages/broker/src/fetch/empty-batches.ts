@@ -1,7 +1,6 @@
-import type { Offset } from "@sordini/base";
+import { chunkBytesMax, type Offset } from "@sordini/base";
 import { baseOffsetAt, batchSizeAt, nextOffsetAt, recordCountAt } from "@sordini/records";
 import type { ReadRequest, ReadResult } from "@sordini/storage";
-import { chunkBytesMax } from "../limits.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
 
 type Log = Pick<ReadableReplica, "read" | "logStart" | "logEnd">;

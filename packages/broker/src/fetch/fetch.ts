@@ -1,16 +1,17 @@
 import type { Caller } from "../admission/caller.ts";
-import { Budget, type Failure, failure, FairScheduler, type Timers } from "@sordini/base";
+import {
+  Budget,
+  type Failure,
+  failure,
+  FairScheduler,
+  pendingBytesMax,
+  type Timers,
+} from "@sordini/base";
 import type { FetchCursor, FetchPartition } from "../api.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { Cursor, type CursorHost } from "./fetch-cursor.ts";
 import { FetchReader, type FetchReaderOptions } from "./fetch-reader.ts";
-import {
-  clientShare,
-  costPerTickMax,
-  fetchCursorsMax,
-  fetchHeldBytesMax,
-  trackedEntriesMax,
-} from "../limits.ts";
+import { clientShare, costPerTickMax, fetchCursorsMax, trackedEntriesMax } from "../limits.ts";
 
 export interface FetchPathOptions extends FetchReaderOptions {
   readonly timers: Timers;
@@ -38,8 +39,8 @@ export class FetchPath {
       wheel,
       waits,
       bytes: new Budget({
-        total: fetchHeldBytesMax,
-        perClient: fetchHeldBytesMax * clientShare,
+        total: pendingBytesMax,
+        perClient: pendingBytesMax * clientShare,
       }),
       assignments: new Budget({
         total: trackedEntriesMax,

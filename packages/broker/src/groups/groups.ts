@@ -7,6 +7,7 @@ import {
   quoted,
   randomUuid,
   type Rng,
+  timeSliceMs,
 } from "@sordini/base";
 import {
   checkNames,
@@ -31,7 +32,7 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { PendingCall } from "../coordinator/pending-call.ts";
 import { type CoordinatorPorts, CoordinatorRuntime } from "../coordinator/runtime.ts";
-import { groupMentionsMax, costPerTickMax, timeSliceMs } from "../limits.ts";
+import { groupMentionsMax, costPerTickMax } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type {
   GroupRequest,

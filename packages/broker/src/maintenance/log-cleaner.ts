@@ -1,4 +1,13 @@
-import type { Clock, LogSink, Millis, Offset, Rng, Timer, Timers } from "@sordini/base";
+import {
+  type Clock,
+  type LogSink,
+  type Millis,
+  type Offset,
+  quickRetryMs,
+  type Rng,
+  type Timer,
+  type Timers,
+} from "@sordini/base";
 import {
   type CleaningReport,
   type DirtyPart,
@@ -8,7 +17,7 @@ import {
   yieldToEventLoop,
 } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { entriesPerStepMax, quickRetryMs } from "../limits.ts";
+import { entriesPerStepMax } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { retainedProducersOf } from "./retained-producers.ts";

@@ -1,5 +1,5 @@
-import type { Offset, Timers } from "@sordini/base";
-import { producersPerTickMax, ProducerTable } from "@sordini/replication";
+import { itemsPerTickMax, type Offset, type Timers } from "@sordini/base";
+import { ProducerTable } from "@sordini/replication";
 import { type RetainedProducers, yieldToEventLoop } from "@sordini/storage";
 import type { ProducerStateManager } from "../replicas/producer-state-manager.ts";
 
@@ -22,7 +22,7 @@ export async function retainedProducersOf(
     const hasExpired = producers.table?.has(entry.producerId) === false;
     if (!hasExpired) retained.restore(entry);
     count += 1;
-    if (count % producersPerTickMax === 0) await yieldToEventLoop(timers);
+    if (count % itemsPerTickMax === 0) await yieldToEventLoop(timers);
   }
   return {
     end: snapshot.end,

@@ -1,7 +1,6 @@
 import { type Failure, failure, isFailure, producerEpochMax } from "@sordini/base";
-import type { AllocateProducerIdsReply } from "@sordini/metadata";
+import { type AllocateProducerIdsReply, producerIdsPerBlock } from "@sordini/metadata";
 import type { ProducerIdentity } from "../api.ts";
-import { producerIdsLeftMin } from "../limits.ts";
 
 export interface ProducerIdsOptions {
   /** Requests a new block of ids from the active controller. */
@@ -49,7 +48,7 @@ export class ProducerIds {
   /** Requests another block in the background if few ids are left. */
   prepare(): void {
     const left = this.#blocks.reduce((sum, { next, end }) => sum + end - next, 0);
-    if (left < producerIdsLeftMin) void this.#allocateBlock();
+    if (left < producerIdsPerBlock / 2) void this.#allocateBlock();
   }
 
   #canBumpEpoch({ producerId, producerEpoch }: ProducerIdentity): boolean {

@@ -4,6 +4,7 @@ import {
   type NodeId,
   type PartitionKey,
   partitionKey,
+  readinessWaitMsMax,
   type Timers,
 } from "@sordini/base";
 import { partitionOf, type PartitionRef } from "@sordini/metadata";
@@ -11,7 +12,7 @@ import type { RequestedTopic } from "../api.ts";
 import type { Call, CallerId } from "../admission/caller.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
-import { clientShare, pendingEntriesMax, readinessWaitMsMax } from "../limits.ts";
+import { clientShare, pendingEntriesMax } from "../limits.ts";
 import type { PartitionWithEpoch, ReplicaLookup } from "./find-leader.ts";
 
 export interface LeaderWaitsOptions extends ReplicaLookup {

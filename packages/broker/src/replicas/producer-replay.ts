@@ -1,4 +1,11 @@
-import { assert, type Clock, type Offset, type Timers } from "@sordini/base";
+import {
+  assert,
+  chunkBytesMax,
+  type Clock,
+  itemsPerTickMax,
+  type Offset,
+  type Timers,
+} from "@sordini/base";
 import {
   type BatchHeader,
   codecNumber,
@@ -6,14 +13,9 @@ import {
   iterateBatches,
   recordsCrcOf,
 } from "@sordini/records";
-import {
-  decodeProducers,
-  type LoggedBatch,
-  producersPerTickMax,
-  ProducerTable,
-} from "@sordini/replication";
+import { decodeProducers, type LoggedBatch, ProducerTable } from "@sordini/replication";
 import { type LogSnapshot, type PartitionLog, yieldToEventLoop } from "@sordini/storage";
-import { chunkBytesMax, producerReplayOverheadBytes } from "../limits.ts";
+import { producerReplayOverheadBytes } from "../limits.ts";
 
 /** The producer state that a snapshot and the batches after it add up to. */
 export interface Replay {
@@ -87,7 +89,7 @@ async function restore(stored: LogSnapshot | null, job: ReplayJob): Promise<Prod
   for (const entry of snapshot.entries()) {
     table.restore(entry);
     count += 1;
-    if (count % producersPerTickMax === 0) await yieldToEventLoop(job.timers);
+    if (count % itemsPerTickMax === 0) await yieldToEventLoop(job.timers);
   }
   return table;
 }

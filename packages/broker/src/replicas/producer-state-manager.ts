@@ -1,4 +1,11 @@
-import type { Budget, Clock, Millis, Offset, Timers } from "@sordini/base";
+import {
+  type Budget,
+  chunkBytesMax,
+  type Clock,
+  type Millis,
+  type Offset,
+  type Timers,
+} from "@sordini/base";
 import type { BatchHeader } from "@sordini/records";
 import {
   decodeProducers,
@@ -11,7 +18,6 @@ import {
 } from "@sordini/replication";
 import { type PartitionLog, runWithin } from "@sordini/storage";
 import {
-  chunkBytesMax,
   maintenanceDelayMsMax,
   producerReplayBytesMax,
   producerReplayOverheadBytes,

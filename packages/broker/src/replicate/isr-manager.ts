@@ -1,13 +1,20 @@
-import type { BrokerEpoch, Failure, NodeId, Timers, Uuid } from "@sordini/base";
-import type { AlterPartition, AlterPartitionReply, PartitionRef } from "@sordini/metadata";
+import {
+  type BrokerEpoch,
+  type Failure,
+  livenessCheckMs,
+  type NodeId,
+  type Timers,
+  type Uuid,
+} from "@sordini/base";
+import {
+  type AlterPartition,
+  type AlterPartitionReply,
+  changesPerPlanMax,
+  type PartitionRef,
+} from "@sordini/metadata";
 import type { IsrProposal, ProposalOutcome } from "@sordini/replication";
 import type { ControllerClient } from "../controller/controller-client.ts";
-import {
-  controllerShortTimeoutMs,
-  entriesPerStepMax,
-  isrChangesPerCommandMax,
-  isrTickMsMax,
-} from "../limits.ts";
+import { controllerShortTimeoutMs, entriesPerStepMax } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 
 export interface IsrManagerOptions {
@@ -67,7 +74,7 @@ export class IsrManager {
   #startTicking(): void {
     if (this.#isTicking || this.#stopped) return;
     this.#isTicking = true;
-    this.#options.timers.after(isrTickMsMax, () => this.#checkLeaders(this.#watched.values()));
+    this.#options.timers.after(livenessCheckMs, () => this.#checkLeaders(this.#watched.values()));
   }
 
   /** Spreads the checks over several ticks, because a dead broker lags in all of its partitions. */
@@ -87,8 +94,8 @@ export class IsrManager {
   #flush(): void {
     const queued = this.#queued;
     this.#queued = [];
-    for (let i = 0; i < queued.length; i += isrChangesPerCommandMax) {
-      void this.#send(queued.slice(i, i + isrChangesPerCommandMax));
+    for (let i = 0; i < queued.length; i += changesPerPlanMax) {
+      void this.#send(queued.slice(i, i + changesPerPlanMax));
     }
   }
 

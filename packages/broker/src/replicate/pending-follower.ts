@@ -4,8 +4,15 @@ import type {
   ReplicationHello,
   ReplicationUpdate,
 } from "../replication-stream.ts";
-import { type Budget, type Failure, failure, type Timer, type Timers } from "@sordini/base";
-import { readinessWaitMsMax, waitingUpdatesMax } from "../limits.ts";
+import {
+  type Budget,
+  type Failure,
+  failure,
+  readinessWaitMsMax,
+  type Timer,
+  type Timers,
+} from "@sordini/base";
+import { waitingUpdatesMax } from "../limits.ts";
 
 export interface PendingFollowerOptions {
   readonly timers: Timers;

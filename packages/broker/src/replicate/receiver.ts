@@ -4,6 +4,7 @@ import {
   type Failure,
   type LogSink,
   type NodeId,
+  quickRetryMs,
   type Rng,
   type Timer,
   type Timers,
@@ -12,7 +13,6 @@ import {
 import { Backoff } from "../controller/backoff.ts";
 import {
   entriesPerStepMax,
-  quickRetryMs,
   reconnectDelayMsMax,
   reconnectDelayMsMin,
   replicationWindowBytesMax,

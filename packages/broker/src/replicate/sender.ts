@@ -1,10 +1,18 @@
-import type { BrokerEpoch, Clock, Failure, Millis, NodeId, Timer, Timers } from "@sordini/base";
+import {
+  type BrokerEpoch,
+  chunkBytesMax,
+  type Clock,
+  type Failure,
+  type Millis,
+  type NodeId,
+  type Timer,
+  type Timers,
+} from "@sordini/base";
 import { failure, Fifo, type PartitionKey, partitionKey } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import type { FollowerPosition } from "@sordini/replication";
 import { asStorageError } from "@sordini/storage";
 import {
-  chunkBytesMax,
   clientShare,
   diskReadsMax,
   entriesPerStepMax,

@@ -10,7 +10,7 @@ import {
   topicResource,
 } from "@sordini/metadata";
 import type { BrokerDescription, DirectoryDescription, MetadataView, TopicState } from "../api.ts";
-import { controllerTimeoutMs, entriesPerStepMax } from "../limits.ts";
+import { entriesPerStepMax, internalTimeoutMs } from "../limits.ts";
 import { mapInSlices, operation } from "./operation.ts";
 import { anyone, eachItem, onCluster } from "./rules.ts";
 
@@ -147,7 +147,7 @@ export const describeLogDirs = operation<null, readonly DirectoryDescription[]>(
 export const describeQuorum = operation<null, QuorumDescription>({
   authorize: onCluster("describe"),
   handle: (_, { core, context }) =>
-    core.client.describeQuorum(Math.min(context.timeoutMs, controllerTimeoutMs)),
+    core.client.describeQuorum(Math.min(context.timeoutMs, internalTimeoutMs)),
 });
 
 export interface ReplicaCounts {

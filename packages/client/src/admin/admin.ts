@@ -1,4 +1,4 @@
-import type { Endpoint } from "@sordini/base";
+import { type Endpoint, readinessWaitMsMax } from "@sordini/base";
 import {
   adminService,
   clientService,
@@ -15,7 +15,6 @@ import { errorOf, SordiniError } from "../errors.ts";
 import {
   attemptTimeoutMsMax,
   changesPerRequestMax,
-  leadersWaitMsMax,
   namesPerRequestMax,
   partitionsPerRequestMax,
 } from "../limits.ts";
@@ -406,7 +405,7 @@ export class ClusterAdmin implements Admin {
     if (names.length === 0) return;
     const { metadata, runtime } = this.#context;
     const { clock, rng } = runtime;
-    const deadlineMs = clock.monotonicMs() + leadersWaitMsMax;
+    const deadlineMs = clock.monotonicMs() + readinessWaitMsMax;
     for (let attempt = 1; clock.monotonicMs() < deadlineMs; attempt++) {
       if (await metadata.haveLeaders(names)) return;
       await pause(runtime, retryDelayMs(rng, attempt));

@@ -1,7 +1,6 @@
 import { formatEndpoint } from "@sordini/base";
-import { CallError } from "@sordini/rpc";
+import { CallError, streamsPerConnectionMax } from "@sordini/rpc";
 import { ConnectionError, SordiniError } from "../errors.ts";
-import { streamsPerConnectionMax } from "../limits.ts";
 import type { Connection, Transport } from "../runtime/transport.ts";
 import type { Address } from "../runtime/address.ts";
 import { fromCallError } from "./call-errors.ts";
@@ -38,7 +37,7 @@ export class Connections {
     if (this.#isClosed) throw new SordiniError("CLIENT_CLOSED", "The client is closed");
     const key = `${kind} ${formatEndpoint(address)}`;
     const pool = this.#pool.get(key) ?? [];
-    const known = pool.find(({ streamCount }) => streamCount < streamsPerConnectionMax);
+    const known = pool.find(({ streamCount }) => streamCount < streamsPerConnectionMax / 2);
     if (known !== undefined) return known;
     const pooled = { connection: this.#transport.connect(address), streamCount: 0 };
     this.#pool.set(key, [...pool, pooled]);

@@ -1,9 +1,9 @@
-import type { Millis } from "@sordini/base";
+import { groupTextLengthMax, type Millis, timeSliceMs } from "@sordini/base";
 import { Notifier } from "../notifier.ts";
 import { partitionName } from "../cluster/topic-partitions.ts";
 import { BatchIteration, type IterationContext } from "../consumer/batch-iteration.ts";
 import { SordiniError, TimeoutError } from "../errors.ts";
-import { timeSliceMs, groupTextLengthMax, leaveWaitMsMax, waitingAfterMs } from "../limits.ts";
+import { attemptTimeoutMsMax, waitingAfterMs } from "../limits.ts";
 import { checkArray, checkNumbers, checkTypes, checkOptionNames } from "../options.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
@@ -221,7 +221,7 @@ export class Membership {
     await Promise.race([this.#reconcileLoop, this.#overdue.promise]);
     this.#isDone = true;
     this.#session.leave({ keepsAssignment: !this.#isHanging });
-    await within(this.#runtime, this.#sessionLoop, leaveWaitMsMax);
+    await within(this.#runtime, this.#sessionLoop, attemptTimeoutMsMax);
     const left = new SordiniError("CLIENT_CLOSED", "The consumer has left its group");
     this.#ending.abort(left);
     this.#commits.failAll(left);

@@ -1,5 +1,6 @@
+import { groupTextLengthMax } from "@sordini/base";
 import { SordiniError } from "../errors.ts";
-import { autoCommitMsDefault, groupTextLengthMax, maxProcessingMsDefault } from "../limits.ts";
+import { autoCommitMsDefault, maxProcessingMsDefault } from "../limits.ts";
 import { checkNumbers, checkTypes, groupOptionNames, invalid } from "../options.ts";
 import type { GroupOptions } from "../types/group.ts";
 

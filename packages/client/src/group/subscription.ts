@@ -1,6 +1,6 @@
+import { groupTextLengthMax } from "@sordini/base";
 import { definitionOf, isPartitionSource, topicNameOf } from "../consumer/start.ts";
 import { SordiniError } from "../errors.ts";
-import { groupTextLengthMax } from "../limits.ts";
 import type { Source } from "../types/consumer.ts";
 import type { TopicDefinition } from "../types/topic.ts";
 

@@ -8,8 +8,7 @@ import {
   codecNumber,
   type CompressionCodec,
 } from "@sordini/records";
-import { nodeCompression } from "@sordini/compression";
-import { offLoopBytesMin } from "../limits.ts";
+import { inlineDecompressedBytesMax, nodeCompression } from "@sordini/compression";
 import { compressOffLoop, hasOffLoopForm } from "../off-loop.ts";
 
 /** An encoded batch without its sequence number and CRC. It may still be compressing. */
@@ -22,7 +21,7 @@ export type EncodedBatch =
  * compressed on the thread pool, and all others synchronously.
  */
 export function encodeBatch(builder: BatchBuilder, codec: CompressionCodec): EncodedBatch {
-  if (builder.sizeBytes < offLoopBytesMin || !hasOffLoopForm(codec)) {
+  if (builder.sizeBytes < inlineDecompressedBytesMax || !hasOffLoopForm(codec)) {
     const compressWith = { codec, compression: nodeCompression };
     return { bytes: builder.build({ crc32c: deferredCrc, compressWith }), plain: null };
   }

@@ -1,4 +1,4 @@
-import { type Clock, type Millis, producerBatchesMax } from "@sordini/base";
+import { type Clock, type Millis, producerBatchesMax, recordBatchBytesMax } from "@sordini/base";
 import {
   BatchBuilder,
   type CompressionCodec,
@@ -7,7 +7,7 @@ import {
 } from "@sordini/records";
 import { systemCrc32c } from "../crc.ts";
 import { SordiniError } from "../errors.ts";
-import { batchesPerRequestMax, uncompressedBatchBytesMax } from "../limits.ts";
+import { batchesPerRequestMax } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { Stuck } from "../wait-reporter.ts";
 import type { TopicPartition } from "../types/topic.ts";
@@ -312,9 +312,9 @@ export class PartitionQueue {
 
   /** Puts a record that exceeds the batch size into a batch of its own. */
   #appendAlone(content: RecordContent, timestampMs: Millis): Batch {
-    const builder = new BatchBuilder({ bytesMax: uncompressedBatchBytesMax });
+    const builder = new BatchBuilder({ bytesMax: recordBatchBytesMax });
     if (!builder.append(content, timestampMs)) {
-      const message = `The record exceeds the limit of ${uncompressedBatchBytesMax} bytes`;
+      const message = `The record exceeds the limit of ${recordBatchBytesMax} bytes`;
       throw new SordiniError("MESSAGE_TOO_LARGE", message, this.topicPartition);
     }
     const batch = new Batch(this.topicPartition, this.#context.clock.monotonicMs());

@@ -1,9 +1,8 @@
-import { assert, type Clock, Fifo, type Millis } from "@sordini/base";
+import { assert, type Clock, Fifo, itemsPerTickMax, type Millis } from "@sordini/base";
 import type { Brokers } from "../cluster/brokers.ts";
 import type { Connections } from "../cluster/connections.ts";
 import type { Metadata, TopicInfo } from "../cluster/metadata.ts";
 import { SordiniError } from "../errors.ts";
-import { sendsPerTickMax } from "../limits.ts";
 import {
   checkIterable,
   closeTimeoutMs,
@@ -336,7 +335,7 @@ export class RecordProducer implements Producer {
     const { writer, waiting } = entry;
     if (writer === null || entry.isYielding) return;
     for (let count = 0; this.#space.hasSpace; count++) {
-      if (count === sendsPerTickMax) return this.#yieldTick(entry);
+      if (count === itemsPerTickMax) return this.#yieldTick(entry);
       const next = waiting.first;
       if (next === undefined) break;
       if (next.kind === "many") {

@@ -1,4 +1,4 @@
-import { assert } from "@sordini/base";
+import { assert, recordBatchBytesMax } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import {
   BatchBuilder,
@@ -8,7 +8,6 @@ import {
   type RecordView,
 } from "@sordini/records";
 import type { SordiniError } from "../errors.ts";
-import { uncompressedBatchBytesMax } from "../limits.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { Batch, type Outcome } from "./batch.ts";
 
@@ -94,12 +93,12 @@ function recordsOf(batch: Batch): readonly RecordView[] {
   const bytes = batch.plain ?? batch.bytes;
   assert(bytes !== null, "Only a closed batch can be regrouped");
   const header = readBatchHeader(bytes, 0);
-  const decompression = { compression: nodeCompression, bytesMax: uncompressedBatchBytesMax };
+  const decompression = { compression: nodeCompression, bytesMax: recordBatchBytesMax };
   return [...iterateRecords(recordBytesOf(bytes, { position: 0, header }, decompression), header)];
 }
 
 function beginPart({ createdMs }: Batch, topicPartition: TopicPartition): Part {
-  const builder = new BatchBuilder({ bytesMax: uncompressedBatchBytesMax });
+  const builder = new BatchBuilder({ bytesMax: recordBatchBytesMax });
   return { batch: new Batch(topicPartition, createdMs), builder };
 }
 

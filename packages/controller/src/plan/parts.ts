@@ -1,4 +1,4 @@
-import { failure, isFailure } from "@sordini/base";
+import { entriesPerRequestMax, failure, isFailure } from "@sordini/base";
 import {
   type Command,
   type CommandReply,
@@ -12,7 +12,6 @@ import {
   type Redirect,
   topicById,
   topicByName,
-  itemsPerRequestMax,
 } from "@sordini/metadata";
 import { partitionsPerPartMax, topicsPerPartMax } from "../limits.ts";
 
@@ -78,7 +77,7 @@ function partsOfCreate(command: CreateTopics, defaultPartitions: number): readon
   const sizeOf = ({ partitions, assignments }: NewTopic) =>
     assignments.length || (partitions === -1 ? defaultPartitions : partitions);
   const partitions = topics.reduce((sum, topic) => sum + sizeOf(topic), 0);
-  if (topics.length <= 1 || topics.length > itemsPerRequestMax) return [command];
+  if (topics.length <= 1 || topics.length > entriesPerRequestMax) return [command];
   if (!(partitions <= partitionsPerPlanMax)) return [command];
   if (new Set(topics.map(({ name }) => name)).size < topics.length) return [command];
   return groupIntoParts(topics, sizeOf).map((part) => ({ ...command, topics: part }));
@@ -92,7 +91,7 @@ function partsOfDelete(command: DeleteTopics, image: Image): readonly DeleteTopi
     ...topicIds.map((topicId) => ({ topicId, topic: topicById(image, topicId) })),
   ];
   const count = references.length;
-  if (count <= 1 || count > itemsPerRequestMax) return [command];
+  if (count <= 1 || count > entriesPerRequestMax) return [command];
   if (new Set(names).size + new Set(topicIds).size < count) return [command];
   const known = references.flatMap(({ topic }) => topic ?? []);
   if (new Set(known).size < known.length) return [command];

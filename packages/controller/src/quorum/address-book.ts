@@ -9,7 +9,7 @@ import {
   type Millis,
 } from "@sordini/base";
 import { isSame, type Peer, peerKey, type Voter } from "@sordini/raft";
-import { advertisedEndpointsMax, endpointFallbackMs } from "../limits.ts";
+import { endpointFallbackMs, raftAddressesMax } from "../limits.ts";
 
 export interface AddressBookOptions {
   /** `controller.quorum.voters`. */
@@ -76,7 +76,7 @@ export class AddressBook {
       receivedAtMs: nowMs,
       hasLoggedDuplicate: false,
     });
-    if (this.#advertisements.size > advertisedEndpointsMax) {
+    if (this.#advertisements.size > raftAddressesMax) {
       // A controller that is still running advertises again with its next message.
       const [oldest] = this.#advertisements.keys();
       this.#advertisements.delete(oldest as string);

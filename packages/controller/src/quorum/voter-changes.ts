@@ -9,6 +9,7 @@ import {
   type Millis,
   type NodeId,
   abbreviateDirectoryId,
+  quickRetryMs,
   type Timers,
   unreachable,
 } from "@sordini/base";
@@ -26,12 +27,7 @@ import {
 } from "@sordini/raft";
 import type { AddressBook } from "./address-book.ts";
 import { resolvePeer } from "./directories.ts";
-import {
-  callerWaitShare,
-  newVoterWaitMs,
-  voterChangeRetryMs,
-  voterChangeWaitMs,
-} from "../limits.ts";
+import { callerWaitShare, newVoterWaitMs, voterChangeWaitMs } from "../limits.ts";
 import { inDoubt, notLeading, throttled } from "../plan/replies.ts";
 import type { ChangeResult } from "../raft-node/pending-requests.ts";
 
@@ -85,7 +81,7 @@ export async function changeVoters(
     if (waitedMs >= retryLimitMsOf(refusal, options)) {
       return explain(refusal, options, { ...change, peer, waitedMs });
     }
-    await pause(timers, voterChangeRetryMs);
+    await pause(timers, quickRetryMs);
   }
 }
 

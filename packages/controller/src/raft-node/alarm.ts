@@ -1,5 +1,4 @@
-import type { Clock, Millis, Timer, Timers } from "@sordini/base";
-import { stallToleratedMs } from "../limits.ts";
+import { type Clock, type Millis, stallToleratedMs, type Timer, type Timers } from "@sordini/base";
 
 export interface AlarmOptions {
   readonly clock: Clock;

@@ -1,6 +1,5 @@
-import { type Clock, type LogSink, unreachable } from "@sordini/base";
+import { type Clock, type LogSink, rejectionLogIntervalMs, unreachable } from "@sordini/base";
 import type { RaftEvent, RoleName } from "@sordini/raft";
-import { refusalLogMsMin } from "../limits.ts";
 
 const roleMessages: Readonly<Record<RoleName, string>> = {
   follower: "This controller is now a Raft follower",
@@ -50,7 +49,7 @@ export class RaftEventLog {
     const now = this.#clock.monotonicMs();
     const text = `${from.nodeId} ${from.directoryId} ${reason}`;
     const isRepeated = text === this.#lastRefusal.text;
-    if (isRepeated || now - this.#lastRefusal.at < refusalLogMsMin) return false;
+    if (isRepeated || now - this.#lastRefusal.at < rejectionLogIntervalMs) return false;
     this.#lastRefusal = { text, at: now };
     return true;
   }

@@ -1,5 +1,5 @@
+import { snapshotBytesMax } from "@sordini/base";
 import type { LogId, ReceivedChunk } from "@sordini/raft";
-import { snapshotBytesMax } from "../limits.ts";
 
 /** Assembles a snapshot file from the leader's chunks. */
 export class IncomingSnapshot {

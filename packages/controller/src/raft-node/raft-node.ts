@@ -35,13 +35,13 @@ import {
   type Voter,
   type VoterChange,
 } from "@sordini/raft";
+import { appendBytesMax } from "../limits.ts";
 import { Alarm } from "./alarm.ts";
 import { fillAppend } from "./append-split.ts";
 import { DiskQueue } from "./disk-queue.ts";
 import { EntryLog } from "./entry-log.ts";
 import { RaftEventLog } from "./event-log.ts";
 import { IncomingSnapshot } from "./incoming-snapshot.ts";
-import { snapshotChunkBytesMax } from "../limits.ts";
 import {
   type ChangeDone,
   PendingRequests,
@@ -337,7 +337,7 @@ export class RaftNode {
       this.#loadOutgoing(snapshot, () => this.#sendChunk(to, header));
       return;
     }
-    const bytes = file.subarray(position, position + snapshotChunkBytesMax);
+    const bytes = file.subarray(position, position + appendBytesMax);
     const done = position + bytes.length >= file.length;
     this.#transmit(to, { ...header, bytes, done });
     if (done) this.#outgoing = null;

@@ -1,6 +1,6 @@
-import type { NodeId, Timers } from "@sordini/base";
+import { type NodeId, retryBackoffMs, type Timers } from "@sordini/base";
 import type { BrokerEndpoint, BrokerImage } from "@sordini/metadata";
-import { absenceProbeDelayMs, sessionRetryMs } from "../limits.ts";
+import { absenceProbeDelayMs } from "../limits.ts";
 
 /** Checks whether a process is listening at a broker's address. */
 export interface BrokerProbe {
@@ -60,7 +60,7 @@ export class AbsentBrokers {
     if (broker === undefined) return;
     const isGone = results.length > 0 && results.every((refused) => refused);
     if (!isGone || broker.brokerEpoch !== before.brokerEpoch) {
-      this.#probeAfter(sessionRetryMs, { brokerId, watch });
+      this.#probeAfter(retryBackoffMs, { brokerId, watch });
       return;
     }
     this.#watches.delete(brokerId);

@@ -1,5 +1,13 @@
-import type { BrokerEpoch, Clock, Millis, NodeId, Timer, Timers } from "@sordini/base";
-import { sessionCheckMs, stallToleratedMs } from "../limits.ts";
+import {
+  type BrokerEpoch,
+  type Clock,
+  livenessCheckMs,
+  type Millis,
+  type NodeId,
+  stallToleratedMs,
+  type Timer,
+  type Timers,
+} from "@sordini/base";
 
 export interface BrokerLeasesOptions {
   readonly clock: Clock;
@@ -71,7 +79,7 @@ export class BrokerLeases {
     if (this.#stopped || this.#leases.size === 0) return;
     const now = this.#options.clock.monotonicMs();
     const earliest = Math.min(...[...this.#leases.values()].map((lease) => lease.deadline));
-    const at = Math.min(earliest, now + sessionCheckMs);
+    const at = Math.min(earliest, now + livenessCheckMs);
     if (this.#wake !== null && this.#wake.at <= at) return;
     this.#wake?.timer.cancel();
     const timer = this.#options.timers.after(Math.max(0, at - now), () =>

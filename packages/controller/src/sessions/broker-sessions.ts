@@ -4,6 +4,7 @@ import {
   failure,
   isFailure,
   type NodeId,
+  retryBackoffMs,
 } from "@sordini/base";
 import {
   type BrokerCommand,
@@ -27,7 +28,6 @@ import {
 } from "./broker-session.ts";
 import type { ControllerConfig } from "../config.ts";
 import { checkDuplicateRegistration } from "./duplicates.ts";
-import { sessionRetryMs } from "../limits.ts";
 import { submitUntilDone } from "../plan/submit-until-done.ts";
 import type { CommittedLog } from "./session-feed.ts";
 
@@ -237,7 +237,7 @@ export class BrokerSessions implements SessionHost {
       const { error, message } = reply;
       if (error === "STALE_BROKER_EPOCH" || error === "BROKER_ID_NOT_REGISTERED") return;
       this.log.warn("Failed to fence a broker; retrying", { brokerId, reason: message });
-      this.#options.timers.after(sessionRetryMs, () => this.#fence(brokerId, brokerEpoch));
+      this.#options.timers.after(retryBackoffMs, () => this.#fence(brokerId, brokerEpoch));
     });
   }
 

@@ -1,6 +1,6 @@
-import { isUuid, quoted } from "@sordini/base";
+import { isUuid, nodeResourcesMax, quoted } from "@sordini/base";
 import type { Registration } from "@sordini/metadata";
-import { endpointsMax, nameLengthMax, nodeIdMax, registeredDirectoriesMax } from "../limits.ts";
+import { endpointsMax, nameLengthMax, nodeIdMax } from "../limits.ts";
 
 type Endpoint = Registration["endpoints"][number];
 
@@ -15,8 +15,8 @@ export function validateRegistration(registration: Registration): string | null 
   }
   if (!isUuid(incarnationId))
     return `The incarnation id must be a uuid, found ${quoted(incarnationId)}`;
-  if (directoryIds.length < 1 || directoryIds.length > registeredDirectoriesMax) {
-    const range = `1 to ${registeredDirectoriesMax}`;
+  if (directoryIds.length < 1 || directoryIds.length > nodeResourcesMax) {
+    const range = `1 to ${nodeResourcesMax}`;
     return `A broker must have ${range} log directories, found ${directoryIds.length}`;
   }
   const invalidId = directoryIds.find((directoryId) => !isUuid(directoryId));

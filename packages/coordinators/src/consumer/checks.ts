@@ -1,8 +1,7 @@
-import { type Failure, failure, quoted } from "@sordini/base";
+import { type Failure, failure, groupTextLengthMax, quoted } from "@sordini/base";
 import { assignors } from "../assignors/assignors.ts";
 import type { ConsumerHeartbeat } from "../commands.ts";
 import type { Draft } from "../draft.ts";
-import { nameLengthMax } from "../limits.ts";
 import { checkNames } from "../errors.ts";
 import { staticLeaveEpoch } from "./group.ts";
 
@@ -38,8 +37,9 @@ function checkPattern(
 ): Failure | null {
   if (pattern === null || pattern === "") return null;
   // The pattern is stored in the member's record, which limits it even if the matcher does not.
-  if (pattern.length > nameLengthMax) {
-    const message = `The pattern has ${pattern.length} characters; the limit is ${nameLengthMax}`;
+  if (pattern.length > groupTextLengthMax) {
+    const { length } = pattern;
+    const message = `The pattern has ${length} characters; the limit is ${groupTextLengthMax}`;
     return failure("INVALID_REGULAR_EXPRESSION", message);
   }
   return patterns.check(pattern);

@@ -1,10 +1,9 @@
-import { type Failure, failure, quoted } from "@sordini/base";
+import { type Failure, failure, groupTextLengthMax, quoted } from "@sordini/base";
 import { topicByName } from "@sordini/metadata";
 import { checkGeneration, checkMember, renewSession } from "../classic/membership.ts";
 import type { CommitOffsets, CommitOffsetsReply, NewOffset } from "../commands.ts";
 import { checkConsumerCommit } from "../consumer/check-epoch.ts";
 import type { Draft } from "../draft.ts";
-import { nameLengthMax } from "../limits.ts";
 import { noSuchGroup, rebalancing } from "../errors.ts";
 import { offsetsPerRequestMax } from "./offsets.ts";
 
@@ -34,8 +33,8 @@ export function planCommitOffsets(
 }
 
 function checkGroupId(groupId: string): Failure | null {
-  if (groupId.length <= nameLengthMax) return null;
-  const message = `The group id is longer than ${nameLengthMax} characters`;
+  if (groupId.length <= groupTextLengthMax) return null;
+  const message = `The group id is longer than ${groupTextLengthMax} characters`;
   return failure("INVALID_GROUP_ID", message);
 }
 
@@ -90,7 +89,7 @@ function commitOffset(draft: Draft, offset: NewOffset, retentionMs: number): Fai
   if (offset.offset < earliest) {
     return failure("OFFSET_OUT_OF_RANGE", `Cannot commit the negative offset ${offset.offset}`);
   }
-  const metadataLengthMax = Math.min(settings.offsetMetadataLengthMax, nameLengthMax);
+  const metadataLengthMax = Math.min(settings.offsetMetadataLengthMax, groupTextLengthMax);
   if (offset.metadata.length > metadataLengthMax) {
     return failure(
       "OFFSET_METADATA_TOO_LARGE",

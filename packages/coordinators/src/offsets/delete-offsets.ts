@@ -1,4 +1,5 @@
 import { type Failure, failure, quoted } from "@sordini/base";
+import { changesPerPlanMax } from "@sordini/metadata";
 import type {
   DeleteOffsets,
   DeleteOffsetsReply,
@@ -6,7 +7,7 @@ import type {
   Remaining,
 } from "../commands.ts";
 import type { Draft } from "../draft.ts";
-import { groupIdLengthPerPlanMax, offsetsPerPlanMax } from "../limits.ts";
+import { groupIdLengthPerPlanMax } from "../limits.ts";
 import { noSuchGroup, notEmpty } from "../errors.ts";
 import { stateOf } from "../state.ts";
 import { scheduleExpiryCheck } from "../expiry-check.ts";
@@ -21,7 +22,7 @@ import { subscribedTopicsOf } from "./subscribed-topics.ts";
 /** Writes tombstones for as many offsets as fit in one plan. Returns how many are left. */
 export function deleteOffsets(draft: Draft, offsets: readonly KnownOffset[]): number {
   const fitting = Math.ceil(groupIdLengthPerPlanMax / draft.groupId.length);
-  const countMax = Math.min(offsetsPerPlanMax, fitting);
+  const countMax = Math.min(changesPerPlanMax, fitting);
   for (const { topic, partition } of offsets.slice(0, countMax)) {
     const key = { group: draft.groupId, topic, partition };
     draft.add({ kind: "offsetCommit", key, value: null });

@@ -1,4 +1,4 @@
-import { Budget, FairScheduler } from "@sordini/base";
+import { Budget, FairScheduler, timeSliceMs } from "@sordini/base";
 import * as limits from "../limits.ts";
 
 /** The budgets and schedulers that all listeners of a process share. Clients are connections. */
@@ -45,10 +45,10 @@ export function createBudgets(): Budgets {
     timers,
     costPerTick: limits.inboundBytesPerTickMax,
     // Time is limited too, because a few bytes can cause a lot of work.
-    timeSlice: { clock, ms: limits.timeSliceMs },
+    timeSlice: { clock, ms: timeSliceMs },
     // grpc-js decodes messages in microtasks and `nextTick` callbacks.
     afterTask: (next) => queueMicrotask(() => process.nextTick(next)),
   });
-  const timeSlice = { clock, ms: limits.timeSliceMs };
+  const timeSlice = { clock, ms: timeSliceMs };
   return { received, unread, inbound, unaryCalls: new FairScheduler({ timers, timeSlice }) };
 }

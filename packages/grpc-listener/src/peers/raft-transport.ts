@@ -5,10 +5,11 @@ import {
   type LogSink,
   type NodeId,
 } from "@sordini/base";
+import { raftAddressesMax } from "@sordini/controller";
 import { newestMetadataVersion } from "@sordini/metadata";
 import { type ClientStream, openStream, raftService, toCallError } from "@sordini/rpc";
 import { InputGuard } from "../input-guard.ts";
-import { raftLinksMax, raftQueuedMessagesMax } from "../limits.ts";
+import { raftQueuedMessagesMax } from "../limits.ts";
 import { Channels } from "./channels.ts";
 import { watchStream } from "./stream-events.ts";
 
@@ -74,7 +75,7 @@ export class GrpcRaftTransport {
     this.#links.delete(key);
     this.#links.set(key, link);
     for (const [oldKey, old] of this.#links) {
-      if (this.#links.size <= raftLinksMax) break;
+      if (this.#links.size <= raftAddressesMax) break;
       this.#links.delete(oldKey);
       end(old);
       this.#channels.forget(old.address);

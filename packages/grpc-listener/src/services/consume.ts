@@ -1,4 +1,4 @@
-import { type Failure, failure, isFailure } from "@sordini/base";
+import { chunkBytesMax, type Failure, failure, isFailure, quickRetryMs } from "@sordini/base";
 import type {
   BrokerApi,
   ClientCursor,
@@ -7,18 +7,16 @@ import type {
   FetchPartition,
   RequestContext,
 } from "@sordini/broker";
-import type {
-  clientService,
-  ConsumedPartitionMessage,
-  ReceivedRequestOf,
-  ServerStream,
+import {
+  type clientService,
+  type ConsumedPartitionMessage,
+  fetchWaitMsDefault,
+  type ReceivedRequestOf,
+  type ServerStream,
 } from "@sordini/rpc";
 import {
-  chunkBytesMax,
   consumeCreditBytesMax,
   consumeUnsentBytesMax,
-  consumeWaitMsDefault,
-  consumeWaitMsMin,
   fetchWaitMsMax,
   partitionsPerReaderMax,
   responsesInFlightMax,
@@ -55,7 +53,7 @@ export class ConsumeSession {
   #isFetching = false;
   #creditBytes = 0;
   #minBytes = 1;
-  #maxWaitMs = consumeWaitMsDefault;
+  #maxWaitMs = fetchWaitMsDefault;
   #bytesMax = chunkBytesMax;
   /** The responses that the transport has not sent yet, and the bytes of their batches. */
   #unsentResponses = 0;
@@ -87,7 +85,7 @@ export class ConsumeSession {
     this.#creditBytes = Math.min(this.#creditBytes + request.creditBytes, consumeCreditBytesMax);
     this.#minBytes = request.minBytes || this.#minBytes;
     const waitMs = Math.min(request.maxWaitMs || this.#maxWaitMs, fetchWaitMsMax);
-    this.#maxWaitMs = Math.max(waitMs, consumeWaitMsMin);
+    this.#maxWaitMs = Math.max(waitMs, quickRetryMs);
     this.#bytesMax = Math.min(request.maxBytes || this.#bytesMax, chunkBytesMax);
     for (const ref of request.unassign) cursor.forget(ref);
     for (const { topicId, partition, leaderEpoch, assignmentId, offset } of request.assign) {

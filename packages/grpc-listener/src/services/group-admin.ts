@@ -1,5 +1,5 @@
 import { type Failure, isFailure } from "@sordini/base";
-import type { BrokerApi, RequestContext } from "@sordini/broker";
+import { type BrokerApi, internalTimeoutMs, type RequestContext } from "@sordini/broker";
 import {
   type ConsumerGroupDescription,
   type GroupDescription,
@@ -11,7 +11,6 @@ import {
   type TopicPartitions,
 } from "@sordini/coordinators";
 import type { adminService, Handlers, Origin } from "@sordini/rpc";
-import { groupCallMs } from "../limits.ts";
 import { outcome } from "../translate/results.ts";
 import { invalidRequest, orThrow, requireDistinct } from "../translate/refuse.ts";
 import type { ContextOf } from "./request-context.ts";
@@ -26,7 +25,7 @@ const asNonMember = { memberId: "", instanceId: null, generation: -1, retentionM
 
 /** Implements the methods of AdminService that a group's coordinator serves. */
 export function groupAdminHandlers(broker: BrokerApi, contextOf: ContextOf): GroupAdminHandlers {
-  const groupContextOf = (origin: Origin) => contextOf(origin, groupCallMs);
+  const groupContextOf = (origin: Origin) => contextOf(origin, internalTimeoutMs);
   return {
     listGroups: ({ partitions }, origin) => listGroups(broker, partitions, groupContextOf(origin)),
     describeGroup: ({ groupId }, origin) => describeGroup(broker, groupId, groupContextOf(origin)),

@@ -1,7 +1,6 @@
 import { isFailure } from "@sordini/base";
-import type { BrokerApi, RequestContext } from "@sordini/broker";
+import { type BrokerApi, internalTimeoutMs, type RequestContext } from "@sordini/broker";
 import type { groupService, Handlers, ReceivedRequestOf, ResponseOf } from "@sordini/rpc";
-import { groupCallMs } from "../limits.ts";
 import { outcome } from "../translate/results.ts";
 import { GroupSession } from "./group-session.ts";
 import { contextsOn } from "./request-context.ts";
@@ -11,13 +10,14 @@ export function groupHandlers(broker: BrokerApi, listener: string): Handlers<typ
   const contextOf = contextsOn(listener);
   return {
     async findCoordinator({ groupId: key }, origin) {
-      const context = contextOf(origin, groupCallMs);
+      const context = contextOf(origin, internalTimeoutMs);
       const found = await broker.findCoordinator({ type: "group", key }, context);
       return isFailure(found) ? outcome(found) : found;
     },
-    session: (stream) => void new GroupSession(broker, stream, contextOf(stream, groupCallMs)),
+    session: (stream) =>
+      void new GroupSession(broker, stream, contextOf(stream, internalTimeoutMs)),
     fetchOffsets: (request, origin) =>
-      fetchOffsets(broker, request, contextOf(origin, groupCallMs)),
+      fetchOffsets(broker, request, contextOf(origin, internalTimeoutMs)),
   };
 }
 

@@ -1,6 +1,6 @@
 import type { Timers } from "@sordini/base";
+import { internalTimeoutMs } from "@sordini/broker";
 import type { Method, ServerStream } from "@sordini/rpc";
-import { helloMsMax } from "../limits.ts";
 import { refuse } from "../translate/refuse.ts";
 
 export type HelloTimers = Pick<Timers, "after">;
@@ -14,8 +14,8 @@ export function awaitHello(
   stream: Pick<ServerStream<Method>, "emit">,
   timers: HelloTimers,
 ): () => void {
-  const timer = timers.after(helloMsMax, () => {
-    refuse(stream, `The peer did not identify itself within ${helloMsMax} ms`);
+  const timer = timers.after(internalTimeoutMs, () => {
+    refuse(stream, `The peer did not identify itself within ${internalTimeoutMs} ms`);
   });
   return () => timer.cancel();
 }

@@ -1,4 +1,10 @@
-import { Budget, createLease, type FairScheduler, type Lease } from "@sordini/base";
+import {
+  Budget,
+  createLease,
+  type FairScheduler,
+  type Lease,
+  pendingBytesMax,
+} from "@sordini/base";
 import type {
   BrokerApi,
   Caller,
@@ -7,12 +13,7 @@ import type {
   ProduceSuccess,
 } from "@sordini/broker";
 import type { clientService, ProduceRequestMessage, ResponseOf, ServerStream } from "@sordini/rpc";
-import {
-  clientShare,
-  entryOverheadBytes,
-  produceResultsBytesMax,
-  produceWindowBytesMax,
-} from "../limits.ts";
+import { clientShare, entryOverheadBytes, produceWindowBytesMax } from "../limits.ts";
 import { refuse } from "../translate/refuse.ts";
 import { type FailureFields, success } from "../translate/results.ts";
 
@@ -29,7 +30,7 @@ export interface ProduceContext {
 
 /** Returns the budget for a listener's produce results that are pending or not yet sent. */
 export function createResultBudget(): Budget {
-  const limits = { total: produceResultsBytesMax, perClient: produceResultsBytesMax * clientShare };
+  const limits = { total: pendingBytesMax, perClient: pendingBytesMax * clientShare };
   return new Budget({ ...limits, eviction: { ...limits, subject: "Unsent produce results" } });
 }
 

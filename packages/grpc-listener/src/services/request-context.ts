@@ -1,7 +1,7 @@
-import { bounded } from "@sordini/base";
+import { bounded, requestTimeoutMsDefault } from "@sordini/base";
 import { anonymousPrincipal, type RequestContext } from "@sordini/broker";
 import type { Origin } from "@sordini/rpc";
-import { requestTimeoutMsDefault, requestTimeoutMsMax } from "../limits.ts";
+import { requestTimeoutMsMax } from "../limits.ts";
 
 /** Builds the context of a call. `timeoutMs` is the request's field, in which 0 means unset. */
 export type ContextOf = (origin: Origin, timeoutMs?: number) => RequestContext;

@@ -2,13 +2,14 @@ import { once } from "node:events";
 import { type ClientHttp2Session, type ClientHttp2Stream, connect, constants } from "node:http2";
 import { gzipSync } from "node:zlib";
 import { setTimeout as sleep } from "node:timers/promises";
-import { recordBatchBytesMax } from "@sordini/configs";
+import { recordBatchBytesMax } from "@sordini/base";
 import {
   adminService,
   channelOptions,
   clientService,
   endWithFailure,
   messageBytesMax,
+  streamsPerConnectionMax,
 } from "@sordini/rpc";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import { createBudgets } from "../../src/connections/budgets.ts";
@@ -16,7 +17,6 @@ import {
   connectionBytesMax,
   controlMessageBytesMax,
   responsesInFlightMax,
-  streamsPerConnectionMax,
 } from "../../src/limits.ts";
 import { GrpcServer } from "../../src/server.ts";
 import { type Serving, serving } from "../serving.ts";

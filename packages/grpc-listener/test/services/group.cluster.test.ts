@@ -1,7 +1,8 @@
 import { Client } from "@sordini/client";
+import { streamsPerConnectionMax } from "@sordini/rpc";
 import { startCluster } from "@sordini/testing";
 import { afterAll, expect, test } from "vitest";
-import { controlMessageBytesMax, streamsPerConnectionMax } from "../../src/limits.ts";
+import { controlMessageBytesMax } from "../../src/limits.ts";
 
 // Tests SDK group members at the listener's limits, which the simulated network does not have.
 

@@ -1,4 +1,4 @@
-import { type Budget, FairScheduler } from "@sordini/base";
+import { type Budget, FairScheduler, pendingBytesMax } from "@sordini/base";
 import type { BrokerApi, ProduceDone } from "@sordini/broker";
 import type { clientService, ProduceRequestMessage, ResponseOf } from "@sordini/rpc";
 import { expect, test } from "vitest";
@@ -6,7 +6,6 @@ import {
   clientShare,
   costPerTickMax,
   entryOverheadBytes,
-  produceResultsBytesMax,
   produceWindowBytesMax,
 } from "../../src/limits.ts";
 import { contextsOn } from "../../src/services/request-context.ts";
@@ -83,7 +82,7 @@ class Client {
   }
 }
 
-const resultsMax = (produceResultsBytesMax * clientShare) / entryOverheadBytes;
+const resultsMax = (pendingBytesMax * clientShare) / entryOverheadBytes;
 
 test("one response is in flight at a time, and later results share the next one", () => {
   const client = new Client();

@@ -1,8 +1,7 @@
-import { type Failure, isFailure } from "@sordini/base";
+import { type Failure, isFailure, requestTimeoutMsDefault } from "@sordini/base";
 import type { PartitionFailure, ProducePartition, ProduceSuccess } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
 import { ClosingError } from "../connections/closing-error.ts";
-import { requestTimeoutMsDefault } from "../limits.ts";
 import { byName, PartitionErrors } from "../translate/partition-errors.ts";
 import { topicIdOf } from "../translate/topic-ids.ts";
 import { checkProducedRecords } from "../translate/produced-records.ts";

@@ -1,4 +1,4 @@
-import { errorCode, isFailure } from "@sordini/base";
+import { errorCode, isFailure, quickRetryMs } from "@sordini/base";
 import {
   mapInSlices,
   type MissingTopic,
@@ -10,7 +10,7 @@ import { clusterResource } from "@sordini/metadata";
 import { isInternalTopic } from "@sordini/metadata";
 import { apis, operationsOmitted, type RequestOf, zeroUuid } from "@sordini/wire";
 import { ClosingError } from "../connections/closing-error.ts";
-import { metadataCatchUpMsMax, quickRetryMs } from "../limits.ts";
+import { metadataCatchUpMsMax } from "../limits.ts";
 import { authorizedOperationsOn } from "../translate/authorized-operations.ts";
 import { adminBroker, brokersOn, liveBrokersOn } from "../translate/brokers.ts";
 import { orClose, resultAt } from "../translate/outcome.ts";

@@ -1,5 +1,6 @@
+import { requestTimeoutMsDefault } from "@sordini/base";
 import type { RequestContext } from "@sordini/broker";
-import { requestTimeoutMsDefault, requestTimeoutMsMax } from "../limits.ts";
+import { requestTimeoutMsMax } from "../limits.ts";
 
 /** Applies the timeout field of a request to its context. Some clients send 0 for the default. */
 export function withTimeout({ caller }: RequestContext, timeoutMs: number): RequestContext {

@@ -1,9 +1,9 @@
-import { type Failure, failure, isFailure } from "@sordini/base";
+import { entriesPerRequestMax, type Failure, failure, isFailure } from "@sordini/base";
 import { checkConfig, configTypeOf, parseList, storedValue } from "@sordini/configs";
 import { type Decision, type PermissionChecks, resourceOfConfig } from "../authorization.ts";
 import { effectiveListValue } from "../effective-configs.ts";
 import { configResourceKey, configsOf, type Image } from "../image.ts";
-import { editedLengthPerPlanMax, forwardedEntriesMax, itemsPerRequestMax } from "../limits.ts";
+import { editedLengthPerPlanMax } from "../limits.ts";
 import { checkCompactionLags, checkConfigResource, checkPairs } from "../plan/configs.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import { checkGroupConfigs } from "../plan/group-configs.ts";
@@ -65,9 +65,9 @@ export const alterConfigs: AdminCommandDefinition<AlterConfigs, AlterConfigsRepl
         value: nullable(text),
         items: optional(oneOf("append", "subtract")),
       }),
-      forwardedEntriesMax,
+      entriesPerRequestMax,
     ),
-    replaced: optional(list(resourceShape, forwardedEntriesMax)),
+    replaced: optional(list(resourceShape, entriesPerRequestMax)),
     validateOnly: boolean,
   },
   authorize: authorizeAlterConfigs,
@@ -103,7 +103,7 @@ function planAlterConfigs(
   context: PlanContext,
 ): Plan<AlterConfigsReply> | Failure {
   if (!isSmallEnough(image, command)) {
-    const message = `A request can change at most ${itemsPerRequestMax} configurations`;
+    const message = `A request can change at most ${entriesPerRequestMax} configurations`;
     return failure("POLICY_VIOLATION", message);
   }
   const { changes, replaced = [], validateOnly } = command;
@@ -130,9 +130,9 @@ function planAlterConfigs(
 /** Each change becomes a record that every node must replay, so their number is bounded (B23). */
 function isSmallEnough(image: Image, { changes, replaced = [] }: AlterConfigs): boolean {
   const requested = changes.length + replaced.length;
-  if (requested > itemsPerRequestMax) return false;
+  if (requested > entriesPerRequestMax) return false;
   const resets = replaced.reduce((sum, resource) => sum + configsOf(image, resource).size, 0);
-  return requested + resets <= itemsPerRequestMax;
+  return requested + resets <= entriesPerRequestMax;
 }
 
 interface Alteration {

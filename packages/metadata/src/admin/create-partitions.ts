@@ -1,8 +1,14 @@
-import { type Failure, failure, isFailure, type Steps } from "@sordini/base";
+import {
+  entriesPerRequestMax,
+  type Failure,
+  failure,
+  isFailure,
+  itemsPerTickMax,
+  type Steps,
+} from "@sordini/base";
 import { topicResource } from "../authorization.ts";
 import { counted } from "../counted.ts";
 import { type Image, topicByName } from "../image.ts";
-import { forwardedEntriesMax, itemsPerRequestMax, partitionsPerStepMax } from "../limits.ts";
 import {
   assignByPlacement,
   assignManually,
@@ -52,7 +58,7 @@ export const createPartitions: AdminCommandDefinition<CreatePartitions, CreatePa
   fields: {
     topics: list(
       struct({ name: text, count: int32, assignments: assignmentsShape }),
-      forwardedEntriesMax,
+      entriesPerRequestMax,
     ),
     validateOnly: boolean,
   },
@@ -68,8 +74,11 @@ function* planCreatePartitions(
   { topics, validateOnly }: CreatePartitions,
   context: PlanContext,
 ): Steps<Plan<CreatePartitionsReply> | Failure> {
-  if (topics.length > itemsPerRequestMax) {
-    return failure("POLICY_VIOLATION", `A request can change at most ${itemsPerRequestMax} topics`);
+  if (topics.length > entriesPerRequestMax) {
+    return failure(
+      "POLICY_VIOLATION",
+      `A request can change at most ${entriesPerRequestMax} topics`,
+    );
   }
   const draft = new Draft(image);
   const repeated = repeatedNames(topics);
@@ -117,7 +126,7 @@ function* expandTopic(
       ? assignManually(draft.image, assignments, { firstPartition, replicationFactor })
       : assignByPlacement(draft.image, { partitions: added, replicationFactor }, context);
   if (isFailure(assignment)) return assignment;
-  if (assignment.length > partitionsPerStepMax) yield;
+  if (assignment.length > itemsPerTickMax) yield;
   const { image } = draft;
   yield* draft.addPartitions(
     assignment.map((replicas, i) =>

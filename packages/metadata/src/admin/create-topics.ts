@@ -1,7 +1,9 @@
 import {
+  entriesPerRequestMax,
   failure,
   type Failure,
   isFailure,
+  itemsPerTickMax,
   randomUuid,
   type Steps,
   type TopicId,
@@ -10,7 +12,6 @@ import { storedValue } from "@sordini/configs";
 import { clusterResource, topicResource } from "../authorization.ts";
 import { serverConfigValue } from "../effective-configs.ts";
 import type { Image } from "../image.ts";
-import { forwardedEntriesMax, itemsPerRequestMax, partitionsPerStepMax } from "../limits.ts";
 import {
   assignByPlacement,
   assignManually,
@@ -72,9 +73,9 @@ export const createTopics: AdminCommandDefinition<CreateTopics, CreateTopicsRepl
         partitions: int32,
         replicationFactor: int32,
         assignments: assignmentsShape,
-        configs: list(struct({ key: text, value: nullable(text) }), forwardedEntriesMax),
+        configs: list(struct({ key: text, value: nullable(text) }), entriesPerRequestMax),
       }),
-      forwardedEntriesMax,
+      entriesPerRequestMax,
     ),
     validateOnly: boolean,
   },
@@ -96,8 +97,8 @@ function* planCreateTopics(
   { topics, validateOnly }: CreateTopics,
   context: PlanContext,
 ): Steps<Plan<CreateTopicsReply> | Failure> {
-  if (topics.length > itemsPerRequestMax) {
-    const message = `A request can create at most ${itemsPerRequestMax} topics`;
+  if (topics.length > entriesPerRequestMax) {
+    const message = `A request can create at most ${entriesPerRequestMax} topics`;
     return failure("POLICY_VIOLATION", message);
   }
   const draft = new Draft(image);
@@ -121,7 +122,7 @@ function* createTopic(
   if (refused !== null) return refused;
   const assignment = assignTopic(draft, topic, context);
   if (isFailure(assignment)) return assignment;
-  if (assignment.length > partitionsPerStepMax) yield;
+  if (assignment.length > itemsPerTickMax) yield;
   return {
     name: topic.name,
     topicId: yield* addTopic(draft, topic, { assignment, context }),

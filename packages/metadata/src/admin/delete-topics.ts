@@ -1,4 +1,4 @@
-import { bounded, type Failure, failure, type TopicId } from "@sordini/base";
+import { bounded, entriesPerRequestMax, type Failure, failure, type TopicId } from "@sordini/base";
 import {
   clusterResource,
   type Decision,
@@ -7,7 +7,7 @@ import {
   topicResource,
 } from "../authorization.ts";
 import { type Image, topicById, topicByName, type TopicImage } from "../image.ts";
-import { forwardedEntriesMax, itemsPerRequestMax, partitionsPerPlanMax } from "../limits.ts";
+import { partitionsPerPlanMax } from "../limits.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import { list, text } from "../shapes.ts";
 import { unknownTopicName } from "../topic-names.ts";
@@ -37,7 +37,7 @@ export interface DeleteTopicFailure extends Failure {
 }
 
 export const deleteTopics: AdminCommandDefinition<DeleteTopics, DeleteTopicsReply> = {
-  fields: { names: list(text, forwardedEntriesMax), topicIds: list(text, forwardedEntriesMax) },
+  fields: { names: list(text, entriesPerRequestMax), topicIds: list(text, entriesPerRequestMax) },
   authorize: authorizeDeleteTopics,
   plan: planDeleteTopics,
   changesTopics: true,
@@ -89,8 +89,11 @@ function planDeleteTopics(
     const message = "Topic deletion is disabled: the controller has delete.topic.enable=false";
     return failure("TOPIC_DELETION_DISABLED", message);
   }
-  if (names.length + topicIds.length > itemsPerRequestMax) {
-    return failure("POLICY_VIOLATION", `A request can delete at most ${itemsPerRequestMax} topics`);
+  if (names.length + topicIds.length > entriesPerRequestMax) {
+    return failure(
+      "POLICY_VIOLATION",
+      `A request can delete at most ${entriesPerRequestMax} topics`,
+    );
   }
   const references: readonly TopicReference[] = [
     ...names.map((name) => ({ name, topicId: null, topic: topicByName(image, name) })),

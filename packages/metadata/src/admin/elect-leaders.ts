@@ -1,12 +1,15 @@
-import { type Failure, failure, type NodeId, quoted, type Steps } from "@sordini/base";
+import {
+  entriesPerRequestMax,
+  type Failure,
+  failure,
+  itemsPerTickMax,
+  type NodeId,
+  quoted,
+  type Steps,
+} from "@sordini/base";
 import { clusterResource } from "../authorization.ts";
 import { type Image, isLive, partitionsOf, topicByName, topicsOf } from "../image.ts";
-import {
-  changesPerPlanMax,
-  forwardedEntriesMax,
-  partitionsPerPlanMax,
-  partitionsPerStepMax,
-} from "../limits.ts";
+import { changesPerPlanMax, partitionsPerPlanMax } from "../limits.ts";
 import { Draft, type Plan } from "../plan/draft.ts";
 import { electClean, electUnclean, type Leadership, partitionChanged } from "../plan/leadership.ts";
 import type { PartitionState } from "../records.ts";
@@ -40,7 +43,7 @@ export interface ElectionFailure extends Failure, TopicPartition {}
 export const electLeaders: AdminCommandDefinition<ElectLeaders, ElectLeadersReply> = {
   fields: {
     election: oneOf("preferred", "unclean"),
-    partitions: nullable(list(struct({ topic: text, partition: int32 }), forwardedEntriesMax)),
+    partitions: nullable(list(struct({ topic: text, partition: int32 }), entriesPerRequestMax)),
   },
   authorize: (_, permissions) => permissions.check("alter", clusterResource),
   plan: planElectLeaders,
@@ -87,7 +90,7 @@ function* electWhereNeeded(image: Image, election: Election): Steps<Plan<ElectLe
   let seen = 0;
   for (const [topic, state] of allPartitions(image)) {
     seen += 1;
-    if (seen % partitionsPerStepMax === 0) yield;
+    if (seen % itemsPerTickMax === 0) yield;
     const elected = elect(image, state, election);
     if ("error" in elected) continue;
     draft.add(partitionChanged(state, elected));

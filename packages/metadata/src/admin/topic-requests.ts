@@ -1,6 +1,6 @@
-import { type Failure, failure } from "@sordini/base";
+import { entriesPerRequestMax, type Failure, failure, numbersPerRequestMax } from "@sordini/base";
 import { type Decision, splitItems } from "../authorization.ts";
-import { forwardedEntriesMax, forwardedReplicasMax, partitionsPerPlanMax } from "../limits.ts";
+import { partitionsPerPlanMax } from "../limits.ts";
 import type { ReplicaAssignment } from "../plan/assignments.ts";
 import { int32, list, struct } from "../shapes.ts";
 import { quotedTopic } from "../topic-names.ts";
@@ -13,8 +13,8 @@ export interface NamedFailure extends Failure {
 }
 
 export const assignmentsShape = list(
-  struct<ReplicaAssignment>({ partition: int32, replicas: list(int32, forwardedReplicasMax) }),
-  forwardedEntriesMax,
+  struct<ReplicaAssignment>({ partition: int32, replicas: list(int32, numbersPerRequestMax) }),
+  entriesPerRequestMax,
 );
 
 /** A command or a reply that lists topics by name. */

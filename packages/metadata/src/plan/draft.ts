@@ -1,6 +1,6 @@
-import type { Failure, Rng, Steps } from "@sordini/base";
+import { type Failure, itemsPerTickMax, type Rng, type Steps } from "@sordini/base";
 import type { Image } from "../image.ts";
-import { changesPerPlanMax, partitionsPerPlanMax, partitionsPerStepMax } from "../limits.ts";
+import { changesPerPlanMax, partitionsPerPlanMax } from "../limits.ts";
 import type { MetadataRecord, PartitionChanged, PartitionRecord } from "../records.ts";
 import { replay, replayAll } from "../replay.ts";
 
@@ -61,9 +61,9 @@ export class Draft {
 
   /** Adds independent partition records in bulk, yielding between steps. */
   *addPartitions(records: readonly (PartitionRecord | PartitionChanged)[]): Steps<void> {
-    for (let from = 0; from < records.length; from += partitionsPerStepMax) {
+    for (let from = 0; from < records.length; from += itemsPerTickMax) {
       if (from > 0) yield;
-      const chunk = records.slice(from, from + partitionsPerStepMax);
+      const chunk = records.slice(from, from + itemsPerTickMax);
       this.#image = replayAll(this.#image, chunk);
       for (const record of chunk) this.#records.push(record);
       this.#partitions += chunk.length;

@@ -1,17 +1,13 @@
-import { type Failure, failure, utf8Encode } from "@sordini/base";
-import {
-  configValueBytesMax,
-  type ConsumerGroupConfigKey,
-  consumerGroupConfigs,
-} from "@sordini/configs";
+import { type Failure, failure, stringBytesMax, utf8Encode } from "@sordini/base";
+import { type ConsumerGroupConfigKey, consumerGroupConfigs } from "@sordini/configs";
 import { type ConfigDefaults, groupConfigValue, serverConfigValue } from "../effective-configs.ts";
 import type { Image } from "../image.ts";
 import type { ConfigPair, ConfigResource } from "../records.ts";
 
 /** As in Kafka, a group may be configured before it exists, so any valid name is a resource. */
 export function checkGroupName(name: string): Failure | null {
-  if (name !== "" && utf8Encode(name).length <= configValueBytesMax) return null;
-  return failure("INVALID_REQUEST", `A group name must have 1 to ${configValueBytesMax} bytes`);
+  if (name !== "" && utf8Encode(name).length <= stringBytesMax) return null;
+  return failure("INVALID_REQUEST", `A group name must have 1 to ${stringBytesMax} bytes`);
 }
 
 /**

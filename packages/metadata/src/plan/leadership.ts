@@ -1,6 +1,5 @@
-import type { NodeId, Steps } from "@sordini/base";
+import { itemsPerTickMax, type NodeId, type Steps } from "@sordini/base";
 import { type Image, isLive, replicasOn } from "../image.ts";
-import { partitionsPerStepMax } from "../limits.ts";
 import type { PartitionChanged, PartitionState } from "../records.ts";
 import { topicConfigValue } from "../effective-configs.ts";
 import type { Draft, PlanContext } from "./draft.ts";
@@ -112,7 +111,7 @@ function* changeReplicas(
   const all: Change[] = [];
   for (const [index, state] of states.entries()) {
     // This also yields at index 0, because `replicasOn` itself takes about as long as one step.
-    if (index % partitionsPerStepMax === 0 && states.length > partitionsPerStepMax) yield;
+    if (index % itemsPerTickMax === 0 && states.length > itemsPerTickMax) yield;
     const next = decide(state);
     if (next !== null) all.push({ state, next });
   }

@@ -1,10 +1,10 @@
-import type { Budget } from "@sordini/base";
+import { type Budget, quickRetryMs } from "@sordini/base";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { BrokerApi } from "@sordini/broker";
 import type { KafkaServer, KafkaServerOptions } from "@sordini/kafka-listener";
 import { scheduleCompileCacheFlush } from "../flush-compile-cache.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";
-import { metadataWaitMsMax, quickRetryMs } from "./limits.ts";
+import { metadataWaitMsMax } from "./limits.ts";
 
 type KafkaOptions = Omit<KafkaServerOptions, "budgets" | "clock" | "timers"> & {
   readonly budgets: Omit<KafkaServerOptions["budgets"], "inFlight">;

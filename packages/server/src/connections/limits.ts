@@ -1,4 +1,4 @@
-export { limitLogIntervalMs, quickRetryMs } from "@sordini/broker";
+export { limitLogIntervalMs } from "@sordini/broker";
 
 /**
  * The share of connections that clients must leave to other nodes. By default, one address must

@@ -1,7 +1,6 @@
-import type { Millis, Offset } from "@sordini/base";
+import { chunkBytesMax, type Millis, type Offset } from "@sordini/base";
 import { maxTimestampAt } from "@sordini/records";
 import type { SegmentState } from "../journal/log-state.ts";
-import { ioBytesMax } from "../limits.ts";
 import { type File, FileError, type Files } from "../ports/files.ts";
 
 /** The identity of the segment to be written. */
@@ -52,7 +51,7 @@ export class SegmentWriter {
     this.#buffered.push(batch);
     this.#bufferedBytes += batch.length;
     this.#maxTimestamp = Math.max(this.#maxTimestamp, maxTimestampAt(batch, 0));
-    if (this.#bufferedBytes >= ioBytesMax) await this.#write();
+    if (this.#bufferedBytes >= chunkBytesMax) await this.#write();
   }
 
   /** Writes, syncs and closes the file. The caller must still sync the directory. */

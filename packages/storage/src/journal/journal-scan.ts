@@ -1,5 +1,5 @@
-import { assert, type Crc32c } from "@sordini/base";
-import { ioBytesMax, scannedPayloadBytesMax } from "../limits.ts";
+import { assert, chunkBytesMax, type Crc32c } from "@sordini/base";
+import { defaultLimits } from "../limits.ts";
 import type { FileCache } from "../ports/file-cache.ts";
 import { type File, type Files, withFile } from "../ports/files.ts";
 import { isJournalFileName, journalFileNames } from "./journal.ts";
@@ -55,7 +55,7 @@ export async function scanJournal(
   bounds: JournalBounds,
 ): Promise<JournalScan> {
   const found: ScannedGroup[] = [];
-  const budget = { bytesLeft: scannedPayloadBytesMax };
+  const budget = { bytesLeft: defaultLimits.tailBytesMax };
   const entries = await files.list(directory);
   const names = new Set(entries.map(({ name }) => name));
   const missing = journalFileNames(fileCount).find((name) => !names.has(name));
@@ -154,7 +154,7 @@ class ReadAheadBuffer {
     if (from >= 0 && from + length <= this.#buffer.length) {
       return this.#buffer.subarray(from, from + length);
     }
-    const wanted = Math.max(length, ioBytesMax);
+    const wanted = Math.max(length, chunkBytesMax);
     this.#buffer = await this.#file.read({ position, length: wanted });
     this.#start = position;
     return this.#buffer.subarray(0, length);

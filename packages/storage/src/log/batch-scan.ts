@@ -1,4 +1,11 @@
-import { type Crc32c, MalformedError, type Millis, type Offset, viewOf } from "@sordini/base";
+import {
+  chunkBytesMax,
+  type Crc32c,
+  MalformedError,
+  type Millis,
+  type Offset,
+  viewOf,
+} from "@sordini/base";
 import {
   baseOffsetAt,
   batchLengthAtByte,
@@ -8,7 +15,6 @@ import {
   nextOffsetAt,
 } from "@sordini/records";
 import { sizeOfPossibleBatch } from "../journal/journal-format.ts";
-import { ioBytesMax } from "../limits.ts";
 
 export interface ScannedBatch {
   /** The end offset of the previous batch. This batch's base offset may be higher. */
@@ -41,7 +47,7 @@ export async function* scanBatches(
   },
 ): AsyncGenerator<ScannedBatch, void> {
   let { position, offset } = from;
-  let length = ioBytesMax;
+  let length = chunkBytesMax;
   while (position < from.end) {
     const window = { position, length: Math.min(length, from.end - position) };
     const bytes = await from.segment.read(window);
@@ -55,7 +61,7 @@ export async function* scanBatches(
       offset = batch.nextOffset;
     }
     position += at;
-    length = ioBytesMax;
+    length = chunkBytesMax;
     if (at > 0) continue;
     length = claimedSize(bytes); // Either the batch is larger than the window, or it is invalid.
     if (length <= window.length || position + length > from.end) return;

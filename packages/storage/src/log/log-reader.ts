@@ -1,4 +1,11 @@
-import { assert, type Crc32c, type Millis, type Offset, viewOf } from "@sordini/base";
+import {
+  assert,
+  chunkBytesMax,
+  type Crc32c,
+  type Millis,
+  type Offset,
+  viewOf,
+} from "@sordini/base";
 import {
   baseOffsetAt,
   baseOffsetAtByte,
@@ -10,7 +17,7 @@ import {
   nextOffsetAt,
 } from "@sordini/records";
 import { LogCorruptError } from "../errors.ts";
-import { ioBytesMax, ioBytesMin, readEndsMax } from "../limits.ts";
+import { ioBytesMin, readEndsMax } from "../limits.ts";
 import type { RecordSet, ReadRequest, ReadResult } from "../types.ts";
 import { batchAt, claimedSize, type ScannedBatch, scanBatches } from "./batch-scan.ts";
 import type { LogContents } from "./log-contents.ts";
@@ -232,7 +239,7 @@ export class LogReader {
     location: BatchLocation,
     request: ReadRequest,
   ): Promise<ReadResult> {
-    const wanted = Math.min(Math.max(request.bytesMax, ioBytesMin), ioBytesMax);
+    const wanted = Math.min(Math.max(request.bytesMax, ioBytesMin), chunkBytesMax);
     let bytes = await bytesAt(location, wanted);
     const sizeBytes = claimedSize(bytes);
     const isFirst = location.offset === request.offset;
@@ -240,7 +247,7 @@ export class LogReader {
       return { recordSets: [], sizeBytes: 0, nextOffset: request.offset, isLimited: true };
     }
     // If the first batch is larger than the request, exactly that batch is read again.
-    const isPartial = sizeBytes > bytes.length && sizeBytes <= ioBytesMax;
+    const isPartial = sizeBytes > bytes.length && sizeBytes <= chunkBytesMax;
     if (isPartial) bytes = await bytesAt(location, sizeBytes + offsetBytes);
     const recordSet = wholeBatches(bytes, location.offset);
     if (recordSet === undefined || recordSet.nextOffset <= request.offset) {

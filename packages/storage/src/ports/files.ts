@@ -1,8 +1,7 @@
 // The port to the file system. Paths are absolute and use "/". Every operation reports its errors
 // as FileError.
 
-import { joinBytes } from "@sordini/base";
-import { ioBytesMax, wholeFileBytesMax } from "../limits.ts";
+import { chunkBytesMax, joinBytes, snapshotBytesMax } from "@sordini/base";
 
 /**
  * The errors that callers or operators handle differently. Most are POSIX codes. NOT_A_FILE means a
@@ -123,14 +122,14 @@ export async function readWhole(files: Files, path: string): Promise<Uint8Array>
     const chunks: Uint8Array[] = [];
     let position = 0;
     for (;;) {
-      const chunk = await file.read({ position, length: ioBytesMax });
+      const chunk = await file.read({ position, length: chunkBytesMax });
       chunks.push(chunk);
       position += chunk.length;
-      if (chunk.length < ioBytesMax) return joinBytes(chunks);
-      if (position < wholeFileBytesMax) continue;
+      if (chunk.length < chunkBytesMax) return joinBytes(chunks);
+      if (position < snapshotBytesMax) continue;
       throw new FileError(
         "NOT_A_FILE",
-        `${path} is too large: it exceeds ${wholeFileBytesMax} bytes`,
+        `${path} is too large: it exceeds ${snapshotBytesMax} bytes`,
       );
     }
   });

@@ -10,7 +10,7 @@ import { LogCorruptError } from "../errors.ts";
 import { prefixCrcOf, isRecordSetIntact, type JournalEntry } from "../journal/journal-format.ts";
 import { readJournaledAppend } from "../journal/journal-scan.ts";
 import { emptyLogState, type LogState, type SegmentState } from "../journal/log-state.ts";
-import { unsyncedTailBytesMax } from "../limits.ts";
+import { ioBytesMin } from "../limits.ts";
 import { type ScannedBatch, scanBatches } from "../log/batch-scan.ts";
 import { logDirectoryName } from "../log/names.ts";
 import type { FileCache } from "../ports/file-cache.ts";
@@ -393,8 +393,7 @@ class LogRecovery {
     const { baseOffset: segmentBase, from: position, to } = grown;
     const length = to - position;
     if (!this.#segments.isOnlyChange(segmentBase)) return null;
-    if (length <= 0 || length > unsyncedTailBytesMax || length > this.#budget.bytesLeft)
-      return null;
+    if (length <= 0 || length > ioBytesMin || length > this.#budget.bytesLeft) return null;
     this.#budget.bytesLeft -= length;
     await this.#segments.writeAgain(segmentBase, { position, length });
     const bytes = await this.#segments.read(segmentBase, { position, length });

@@ -1,6 +1,6 @@
-import { joinBytes, type Offset } from "@sordini/base";
+import { chunkBytesMax, joinBytes, type Offset } from "@sordini/base";
 import type { LogState } from "../journal/log-state.ts";
-import { ioBytesMax, unsyncedTailBytesMax } from "../limits.ts";
+import { ioBytesMin } from "../limits.ts";
 import { parseSegmentName, segmentPath } from "../log/names.ts";
 import type { FileCache } from "../ports/file-cache.ts";
 import type { File, Files } from "../ports/files.ts";
@@ -30,7 +30,7 @@ export class SegmentFiles {
   readonly #path: string;
   /** The segments that were created, written or truncated since the last sync. */
   readonly #touched = new Set<Offset>();
-  /** The latest contiguous bytes written to each segment, up to `unsyncedTailBytesMax`. */
+  /** The latest contiguous bytes written to each segment, up to `ioBytesMin`. */
   readonly #written = new Map<Offset, Piece>();
   #found: readonly FoundSegment[] = [];
   /** The files that the cleaner had replaced or not yet finished. */
@@ -121,8 +121,8 @@ export class SegmentFiles {
    */
   async writeAgain(baseOffset: Offset, { position, length }: Range): Promise<void> {
     const end = position + length;
-    for (let at = position; at < end; at += ioBytesMax) {
-      const range = { position: at, length: Math.min(ioBytesMax, end - at) };
+    for (let at = position; at < end; at += chunkBytesMax) {
+      const range = { position: at, length: Math.min(chunkBytesMax, end - at) };
       if (this.#writtenIn(baseOffset, range) !== undefined) continue;
       const bytes = await this.read(baseOffset, range);
       await this.#use(baseOffset, (file) => file.write([bytes], at));
@@ -188,7 +188,7 @@ export class SegmentFiles {
     const piece = isNext
       ? { position: before.position, bytes: joinBytes([before.bytes, bytes]) }
       : { position, bytes };
-    if (piece.bytes.length <= unsyncedTailBytesMax) this.#written.set(baseOffset, piece);
+    if (piece.bytes.length <= ioBytesMin) this.#written.set(baseOffset, piece);
     else this.#written.delete(baseOffset);
   }
 

@@ -1,11 +1,10 @@
-import type { Crc32c, Epoch, Millis, Offset } from "@sordini/base";
+import { chunkBytesMax, type Crc32c, type Epoch, type Millis, type Offset } from "@sordini/base";
 import {
   batchOverheadBytes,
   type CompressionCodec,
   isBatchIntact,
   readBatchHeader,
 } from "@sordini/records";
-import { ioBytesMax } from "../limits.ts";
 import type { Files } from "../ports/files.ts";
 
 /** The summary of one batch in a log dump. */
@@ -33,7 +32,7 @@ export async function* dumpLogFile(
   try {
     let position = 0;
     for (;;) {
-      let bytes = await file.read({ position, length: ioBytesMax });
+      let bytes = await file.read({ position, length: chunkBytesMax });
       let at = 0;
       while (bytes.length - at >= batchOverheadBytes) {
         const header = readBatchHeader(bytes, at);

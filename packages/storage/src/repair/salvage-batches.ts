@@ -1,4 +1,12 @@
-import { type Crc32c, type Epoch, MalformedError, type Offset, viewOf } from "@sordini/base";
+import {
+  chunkBytesMax,
+  type Crc32c,
+  type Epoch,
+  MalformedError,
+  type Offset,
+  recordBatchBytesMax,
+  viewOf,
+} from "@sordini/base";
 import {
   attributesAtByte,
   baseOffsetAt,
@@ -16,7 +24,7 @@ import {
   producerIdAtByte,
   stampBatch,
 } from "@sordini/records";
-import { ioBytesMax, salvagedBatchBytesMax, segmentOffsetsLimit } from "../limits.ts";
+import { segmentOffsetsLimit } from "../limits.ts";
 import type { File } from "../ports/files.ts";
 
 // Salvages every batch with a valid CRC from a corrupt segment file. The CRC does not cover the
@@ -171,14 +179,15 @@ class BatchReader {
     if (position + batchOverheadBytes > this.#sizeBytes) return undefined;
     const head = await this.#bytes(position, batchOverheadBytes);
     const size = viewOf(head).getInt32(batchLengthAtByte) + batchLengthEndsAtByte;
-    const isPossible = size >= batchOverheadBytes && size <= salvagedBatchBytesMax;
+    // A length far above what any topic accepts is corrupt.
+    const isPossible = size >= batchOverheadBytes && size <= 2 * recordBatchBytesMax;
     return isPossible && position + size <= this.#sizeBytes ? size : undefined;
   }
 
   async #bytes(position: number, length: number): Promise<Uint8Array> {
     const from = position - this.#start;
     if (from < 0 || from + length > this.#buffer.length) {
-      this.#buffer = await this.#file.read({ position, length: Math.max(length, ioBytesMax) });
+      this.#buffer = await this.#file.read({ position, length: Math.max(length, chunkBytesMax) });
       this.#start = position;
       return this.#buffer.subarray(0, length);
     }

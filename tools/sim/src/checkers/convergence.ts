@@ -1,15 +1,10 @@
-import { isSameEndpoint, type NodeId, type Offset } from "@sordini/base";
+import { isSameEndpoint, type NodeId, type Offset, recordBatchBytesMax } from "@sordini/base";
 import type { Broker, ReplicaView } from "@sordini/broker";
 import type { Controller } from "@sordini/controller";
 import { nodeCompression } from "@sordini/compression";
 import { type Image, type PartitionState, topicsOf } from "@sordini/metadata";
 import { isSame } from "@sordini/raft";
-import {
-  iterateBatches,
-  iterateRecords,
-  recordBytesOf,
-  decompressedBytesMax,
-} from "@sordini/records";
+import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
 import { type ClusterView, InvariantViolation } from "./cluster-view.ts";
 import { isSameImage } from "./image-text.ts";
@@ -201,7 +196,7 @@ async function compareReplicas(partitions: readonly ReplicaView[]): Promise<void
 }
 
 const readBytes = 1_048_576;
-const decompression = { compression: nodeCompression, bytesMax: decompressedBytesMax };
+const decompression = { compression: nodeCompression, bytesMax: recordBatchBytesMax };
 
 interface OffsetRange {
   readonly from: Offset;

@@ -1,3 +1,4 @@
+import { recordBatchBytesMax } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import {
   type RecordsQueryResult,
@@ -5,7 +6,6 @@ import {
   inspectRecords,
   requiresCompression,
   type RecordsQuery,
-  decompressedBytesMax,
 } from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
 import type { Chance } from "../chance.ts";
@@ -34,7 +34,7 @@ export class SimInspector implements RecordInspector {
     batch: OpaqueBatch,
     request: Q,
   ): RecordsQueryResult<Q> | Promise<RecordsQueryResult<Q>> {
-    const decompression = { compression: nodeCompression, bytesMax: decompressedBytesMax };
+    const decompression = { compression: nodeCompression, bytesMax: recordBatchBytesMax };
     const result = inspectRecords(batch, request, decompression);
     if (batch.header.compression === "none" && !requiresCompression(batch, request)) return result;
     const now = this.#process.monotonicMs();

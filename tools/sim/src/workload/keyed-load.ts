@@ -1,4 +1,4 @@
-import { crc32c, isFailure, type Millis, type Offset } from "@sordini/base";
+import { crc32c, isFailure, type Millis, type Offset, recordBatchBytesMax } from "@sordini/base";
 import {
   fetchOnce,
   type FetchedPartition,
@@ -13,7 +13,6 @@ import {
   iterateBatches,
   iterateRecords,
   recordBytesOf,
-  decompressedBytesMax,
 } from "@sordini/records";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { type KeyedRecord, findLostKey, findWrongKey } from "../checkers/last-values.ts";
@@ -28,7 +27,7 @@ export const keyedTopic = "latest";
 const partition = { topic: keyedTopic, partition: 0 };
 const keyCount = 8;
 const submitMs = 2_000;
-const decompression = { compression: nodeCompression, bytesMax: decompressedBytesMax };
+const decompression = { compression: nodeCompression, bytesMax: recordBatchBytesMax };
 
 /**
  * One producer that keeps overwriting a few keys, and one consumer that reads them from the start.

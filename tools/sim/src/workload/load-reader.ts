@@ -1,4 +1,4 @@
-import { crc32c, isFailure, type NodeId } from "@sordini/base";
+import { crc32c, isFailure, type NodeId, recordBatchBytesMax } from "@sordini/base";
 import {
   fetchOnce,
   type FetchedPartition,
@@ -6,13 +6,7 @@ import {
   type PartitionFailure,
 } from "@sordini/broker";
 import { nodeCompression } from "@sordini/compression";
-import {
-  isBatchIntact,
-  iterateBatches,
-  iterateRecords,
-  recordBytesOf,
-  decompressedBytesMax,
-} from "@sordini/records";
+import { isBatchIntact, iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { type RecordRules, checkRecordRules } from "../checkers/record-rules.ts";
 import { keepsRecords } from "../cluster/shape.ts";
@@ -37,7 +31,7 @@ export interface LoadReaderOptions {
 
 const latest = -1;
 const earliest = -2;
-const decompression = { compression: nodeCompression, bytesMax: decompressedBytesMax };
+const decompression = { compression: nodeCompression, bytesMax: recordBatchBytesMax };
 const bytesMaxes = [1, 200, 100_000];
 
 /** Reads every partition from its start, and keeps polling until it is stopped. */

@@ -1,13 +1,15 @@
-import { errorName, type Millis, type NodeId, type Offset, type TopicId } from "@sordini/base";
+import {
+  errorName,
+  type Millis,
+  type NodeId,
+  type Offset,
+  recordBatchBytesMax,
+  type TopicId,
+} from "@sordini/base";
 import { type Acks, metadataCatchUpMsMax } from "@sordini/broker";
 import { nodeCompression } from "@sordini/compression";
 import { partitionOf } from "@sordini/metadata";
-import {
-  iterateBatches,
-  iterateRecords,
-  recordBytesOf,
-  decompressedBytesMax,
-} from "@sordini/records";
+import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import { apis } from "@sordini/wire";
 import type { RecordName } from "../../checkers/history.ts";
 import {
@@ -46,7 +48,7 @@ type Read = ReadOutcome & { readonly records: Uint8Array | null };
 
 /** Half of the broker's shortest bound, which leaves a margin for a clock that runs fast. */
 const promptMs = metadataCatchUpMsMax / 2;
-const decompression = { compression: nodeCompression, bytesMax: decompressedBytesMax };
+const decompression = { compression: nodeCompression, bytesMax: recordBatchBytesMax };
 
 /**
  * A random mix of Produce, ListOffsets and Fetch requests for one partition, queued on a socket
