@@ -81,12 +81,17 @@ export function wordAt(bytes: Uint8Array, at: number): number {
   );
 }
 
-/** Reads a big-endian int64 as a number. Throws MalformedError beyond 2^53 - 1 (docs/adr/0003). */
-export function readInt64(view: DataView, position: number): number {
-  const value = view.getInt32(position) * 0x1_0000_0000 + view.getUint32(position + 4);
-  return safeInt64(value, position);
+/** Reads a big-endian int32 without the cost of creating a DataView. */
+export function int32At(bytes: Uint8Array, position: number): number {
+  return (
+    ((bytes[position] as number) << 24) |
+    ((bytes[position + 1] as number) << 16) |
+    ((bytes[position + 2] as number) << 8) |
+    (bytes[position + 3] as number)
+  );
 }
 
+/** Returns `value`, or throws MalformedError if it is beyond 2^53 - 1 (docs/adr/0003). */
 function safeInt64(value: number, position: number): number {
   if (!Number.isSafeInteger(value)) {
     throw new MalformedError(`64-bit value at byte ${position} is beyond 2^53 - 1`);
@@ -138,7 +143,7 @@ export class ByteReader {
   }
 
   int32(): number {
-    return this.#int32At(this.#take(4));
+    return int32At(this.bytes, this.#take(4));
   }
 
   uint32(): number {
@@ -147,7 +152,10 @@ export class ByteReader {
 
   int64(): number {
     const at = this.#take(8);
-    return safeInt64(this.#int32At(at) * 0x1_0000_0000 + (this.#int32At(at + 4) >>> 0), at);
+    return safeInt64(
+      int32At(this.bytes, at) * 0x1_0000_0000 + (int32At(this.bytes, at + 4) >>> 0),
+      at,
+    );
   }
 
   /**
@@ -193,16 +201,6 @@ export class ByteReader {
 
   string(length: number): string {
     return utf8Decode(this.view(length));
-  }
-
-  #int32At(at: number): number {
-    const { bytes } = this;
-    return (
-      ((bytes[at] as number) << 24) |
-      ((bytes[at + 1] as number) << 16) |
-      ((bytes[at + 2] as number) << 8) |
-      (bytes[at + 3] as number)
-    );
   }
 
   #take(length: number): number {

@@ -20,6 +20,6 @@ export type DirectoryId = Uuid;
 /** Identifies a partition in maps and between brokers. Unlike topic names, ids are never reused. */
 export type PartitionKey = `${TopicId}:${number}`;
 
-export function partitionKey(topicId: TopicId, partition: number): PartitionKey {
-  return `${topicId}:${partition}`;
+export function partitionKey(id: { topicId: TopicId; partition: number }): PartitionKey {
+  return `${id.topicId}:${id.partition}`;
 }

@@ -101,5 +101,7 @@ describe("uuids", () => {
 });
 
 test("a partition key consists of the topic id and the partition number", () => {
-  expect(partitionKey("AAAAAAAAAAAAAAAAAAAAAA", 3)).toBe("AAAAAAAAAAAAAAAAAAAAAA:3");
+  expect(partitionKey({ topicId: "AAAAAAAAAAAAAAAAAAAAAA", partition: 3 })).toBe(
+    "AAAAAAAAAAAAAAAAAAAAAA:3",
+  );
 });

@@ -87,6 +87,6 @@ export function isSame(a: Assignment, b: Assignment): boolean {
 /** Returns the key of every partition in the assignment. */
 export function keysOf(assignment: Assignment): readonly PartitionKey[] {
   return [...assignment].flatMap(([topicId, partitions]) =>
-    partitions.map((partition) => partitionKey(topicId, partition)),
+    partitions.map((partition) => partitionKey({ topicId, partition })),
   );
 }

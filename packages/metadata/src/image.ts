@@ -1,7 +1,7 @@
-import type { BrokerEpoch, DirectoryId, NodeId, TopicId, Uuid } from "@sordini/base";
+import type { BrokerEpoch, NodeId, TopicId } from "@sordini/base";
 import type { PersistentList } from "./persistent-list.ts";
 import { PersistentMap } from "./persistent-map.ts";
-import type { BrokerEndpoint, ConfigResource, PartitionState } from "./records.ts";
+import type { BrokerRegistered, ConfigResource, PartitionState } from "./records.ts";
 
 // An image is the immutable state of the metadata log at one offset. Consecutive images share all
 // unchanged data, so holding on to an old image is cheap.
@@ -25,17 +25,8 @@ export interface Image {
   readonly nextProducerId: number;
 }
 
-export interface BrokerImage {
-  readonly brokerId: NodeId;
-  readonly brokerEpoch: BrokerEpoch;
-  readonly incarnationId: Uuid;
-  readonly directoryIds: readonly DirectoryId[];
-  readonly endpoints: readonly BrokerEndpoint[];
-  readonly rack: string | null;
-  readonly fenced: boolean;
-  readonly inControlledShutdown: boolean;
-  readonly supportedLevel?: number;
-}
+/** The current registration of a broker. */
+export type BrokerImage = Omit<BrokerRegistered, "kind" | "v">;
 
 export interface TopicImage {
   readonly topicId: TopicId;
@@ -101,11 +92,6 @@ export function topicsOf(image: Image): readonly TopicImage[] {
 /** Returns all registered brokers, sorted by id. */
 export function brokersOf(image: Image): readonly BrokerImage[] {
   return [...image.brokers.values()].sort((a, b) => a.brokerId - b.brokerId);
-}
-
-/** Returns the live brokers, sorted by id. */
-export function liveBrokersOf(image: Image): readonly BrokerImage[] {
-  return brokersOf(image).filter(isLive);
 }
 
 /** A live broker is neither fenced nor shutting down. It may lead and join ISRs (KIP-841). */

@@ -7,7 +7,6 @@ export * from "./codec.ts";
 export * from "./commands.ts";
 export {
   type ConfigDefaults,
-  type ConfigSource,
   type ConfigSynonym,
   type DescribedConfig,
   describeConfigs,

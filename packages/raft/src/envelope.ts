@@ -1,6 +1,5 @@
 import { termMax } from "./limits.ts";
-import type { RaftState } from "./state.ts";
-import { currentVoters } from "./state.ts";
+import { currentVoters, type RaftState } from "./state.ts";
 import { isPinned, isSame } from "./voters.ts";
 import type { Input, Message, Voter } from "./types.ts";
 

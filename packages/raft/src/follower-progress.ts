@@ -1,8 +1,6 @@
-import { assert } from "@sordini/base";
-import type { Millis } from "@sordini/base";
+import { assert, type Millis } from "@sordini/base";
 import type { Progress, SnapshotMode } from "./roles.ts";
-import type { RaftState } from "./state.ts";
-import { currentTerm } from "./state.ts";
+import { currentTerm, type RaftState } from "./state.ts";
 import type {
   AppendAccepted,
   AppendRejected,

@@ -1,5 +1,4 @@
-import { assert } from "@sordini/base";
-import type { NodeId } from "@sordini/base";
+import { assert, type NodeId } from "@sordini/base";
 import { requestToObserve } from "./observing.ts";
 import type { Follower, Transition } from "./roles.ts";
 import { refuseReads } from "./reads.ts";
@@ -8,9 +7,9 @@ import {
   hintJitter,
   isEligible,
   otherVoters,
+  type RaftState,
   randomElectionTimeout,
 } from "./state.ts";
-import type { RaftState } from "./state.ts";
 import type { AppendMessage, Entry, Index, Peer, Term } from "./types.ts";
 import type { StepContext } from "./step-context.ts";
 

@@ -1,7 +1,7 @@
 export * from "./limits.ts";
 export { isChanging } from "./membership.ts";
 export { quorumSize } from "./quorum.ts";
-export type { Candidate, Follower, Leader, Progress, Prospective, Role } from "./roles.ts";
+export type { Candidate, Follower, Leader, Progress, Role } from "./roles.ts";
 export { createRaft, currentTerm, currentVoters, isEligible, knownLeader } from "./state.ts";
 export type { RaftState } from "./state.ts";
 export { step } from "./step.ts";

@@ -1,6 +1,5 @@
 import { assert } from "@sordini/base";
-import type { RaftState } from "./state.ts";
-import { currentTerm, isEligible, otherVoters } from "./state.ts";
+import { currentTerm, isEligible, otherVoters, type RaftState } from "./state.ts";
 import { peerKey } from "./voters.ts";
 import type { Index, Term } from "./types.ts";
 

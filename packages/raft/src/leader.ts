@@ -1,13 +1,11 @@
-import { assert } from "@sordini/base";
-import type { Millis, NodeId } from "@sordini/base";
+import { assert, type Millis, type NodeId } from "@sordini/base";
 import { directoriesPerNodeMax, proposalEntriesMax } from "./limits.ts";
 import { hasLeft } from "./membership.ts";
 import { createProgress, flushProgress } from "./follower-progress.ts";
 import { isQuorum, quorumValue } from "./quorum.ts";
 import { completeReads, startRound } from "./reads.ts";
 import type { Leader, Progress, Transition } from "./roles.ts";
-import { currentTerm, currentVoters, otherVoters } from "./state.ts";
-import type { RaftState } from "./state.ts";
+import { currentTerm, currentVoters, otherVoters, type RaftState } from "./state.ts";
 import { isMember, isPinned, isSame, peerKey, pin } from "./voters.ts";
 import type { EntryBody, Peer, ProposalResult, Voter } from "./types.ts";
 import type { StepContext } from "./step-context.ts";
@@ -120,11 +118,7 @@ export function leaderTick(context: StepContext, role: Leader): Transition | nul
   if (role.transfer !== null && now >= role.transfer.deadline) {
     const to = role.transfer.to.nodeId;
     role.transfer = null;
-    context.events.push({
-      kind: "transferFailed",
-      to,
-      reason: "the transfer timed out",
-    });
+    context.events.push({ kind: "transferFailed", to, reason: "the transfer timed out" });
   }
   for (const [key, progress] of role.followers) {
     if (now >= expiresAt(state, progress)) role.followers.delete(key);
@@ -177,11 +171,7 @@ export function leaderTransfer(context: StepContext, role: Leader, to: NodeId): 
   const successor = otherVoters(state).find((voter) => voter.nodeId === to);
   const progress = successor === undefined ? undefined : role.followers.get(peerKey(successor));
   if (progress === undefined) {
-    context.events.push({
-      kind: "transferFailed",
-      to,
-      reason: "the target is not another voter",
-    });
+    context.events.push({ kind: "transferFailed", to, reason: "the target is not another voter" });
     return;
   }
   const deadline = now + state.options.electionTimeoutMs.min;

@@ -2,8 +2,7 @@ import type { Millis } from "@sordini/base";
 import { votersMax } from "./limits.ts";
 import { isQuorum } from "./quorum.ts";
 import type { Leader, Progress } from "./roles.ts";
-import { currentTerm, currentVoters } from "./state.ts";
-import type { RaftState } from "./state.ts";
+import { currentTerm, currentVoters, type RaftState } from "./state.ts";
 import { isMember, isSame, peerKey } from "./voters.ts";
 import type {
   VoterChangeResult,

@@ -1,5 +1,4 @@
-import { assert, EpochHistory, randomBelow } from "@sordini/base";
-import type { Millis, Rng } from "@sordini/base";
+import { assert, EpochHistory, type Millis, randomBelow, type Rng } from "@sordini/base";
 import { Disk } from "./disk.ts";
 import { LogView } from "./log-view.ts";
 import type { Role } from "./roles.ts";

@@ -1,7 +1,5 @@
-import { assert } from "@sordini/base";
-import type { Millis } from "@sordini/base";
-import { currentVoters } from "./state.ts";
-import type { RaftState } from "./state.ts";
+import { assert, type Millis } from "@sordini/base";
+import { currentVoters, type RaftState } from "./state.ts";
 import type {
   VoterChangeResult,
   Entry,

@@ -1,5 +1,4 @@
-import { unreachable } from "@sordini/base";
-import type { Millis, NodeId } from "@sordini/base";
+import { type Millis, type NodeId, unreachable } from "@sordini/base";
 import { becomeCandidate, candidateOutcome, candidateTick } from "./candidate.ts";
 import { becomeFollower, followerLostPeer, followerPersisted, followerTick } from "./follower.ts";
 import { checkInvariants, milestonesOf } from "./invariants.ts";
@@ -19,8 +18,7 @@ import { requestRead } from "./reads.ts";
 import { receive } from "./receive.ts";
 import type { Transition } from "./roles.ts";
 import { snapshotFailed, snapshotLoaded, snapshotWritten } from "./snapshots.ts";
-import { knownLeader } from "./state.ts";
-import type { RaftState } from "./state.ts";
+import { knownLeader, type RaftState } from "./state.ts";
 import type {
   VoterChangeResult,
   EndpointUpdate,

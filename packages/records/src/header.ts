@@ -1,4 +1,11 @@
-import { type Crc32c, MalformedError, type Epoch, type Millis, type Offset } from "@sordini/base";
+import {
+  type Crc32c,
+  type Epoch,
+  int32At,
+  MalformedError,
+  type Millis,
+  type Offset,
+} from "@sordini/base";
 import { codecFromNumber, type CompressionCodec } from "./compression.ts";
 
 /** The size of a batch header. */
@@ -214,15 +221,6 @@ export function stampAppendTime(
 
 function int16At(bytes: Uint8Array, position: number): number {
   return (((bytes[position] as number) << 24) >> 16) | (bytes[position + 1] as number);
-}
-
-function int32At(bytes: Uint8Array, position: number): number {
-  return (
-    ((bytes[position] as number) << 24) |
-    ((bytes[position + 1] as number) << 16) |
-    ((bytes[position + 2] as number) << 8) |
-    (bytes[position + 3] as number)
-  );
 }
 
 function int64At(bytes: Uint8Array, position: number): number {

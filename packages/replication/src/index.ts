@@ -4,7 +4,7 @@ export * from "./isr.ts";
 export * from "./leader.ts";
 export * from "./limits.ts";
 export * from "./producer-codec.ts";
-export type { ProducerEntry, RecentBatch } from "./producer-entry.ts";
+export type { ProducerEntry } from "./producer-entry.ts";
 export * from "./producer-state.ts";
 export * from "./replica.ts";
 export * from "./client-checks.ts";

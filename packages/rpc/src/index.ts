@@ -5,7 +5,6 @@ export * from "./calls.ts";
 export { channelOptions } from "./channel-options.ts";
 export { readDescriptorSet } from "./descriptors.ts";
 export {
-  type CallFailure,
   endWithFailure,
   isStatusError,
   sendable,

@@ -88,9 +88,7 @@ export class NodeProcess {
     const options = ["--config", this.#configFile, "--end-with-stdin"];
     const server = [process.execPath, ...serverNodeFlags, program, ...options];
     const [command = process.execPath, ...args] = [...this.#launcher, ...server];
-    const child = spawn(command, args, {
-      stdio: ["pipe", "pipe", "pipe"],
-    });
+    const child = spawn(command, args, { stdio: ["pipe", "pipe", "pipe"] });
     this.#child = child;
     this.#onSpawn(child);
     this.#lastExit = null;

@@ -1,7 +1,7 @@
 export { type Api, type RequestOf, type ResponseOf, supportsVersion } from "./api.ts";
 export * from "./apis.ts";
 export * from "./frames.ts";
-export { layoutOf, type ResolvedField } from "./layout.ts";
+export { layoutOf } from "./layout.ts";
 export * from "./limits.ts";
 export { operationsOmitted } from "./messages/shared.ts";
 export type { Draft, FieldType, Message } from "./schema.ts";

@@ -1,5 +1,4 @@
-import type { Field, Fields, FieldType } from "./schema.ts";
-import { zeroUuid } from "./schema.ts";
+import { type Field, type Fields, type FieldType, zeroUuid } from "./schema.ts";
 
 // A layout is a schema resolved for one version. The decoder and the encoder are built from it.
 

@@ -116,7 +116,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     this.forget(requested);
     const rank = requested.rank ?? this.#nextRank++;
     const partition = new CursorPartition(requested, rank, (changed) => this.#onChanged(changed));
-    this.#partitions.set(partitionKey(requested.topicId, requested.partition), partition);
+    this.#partitions.set(partitionKey(requested), partition);
     this.#host.assignments.acquire(this.caller, 1);
     this.#onChanged(partition);
   }
@@ -126,7 +126,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   }
 
   forget(ref: PartitionRef): void {
-    const key = partitionKey(ref.topicId, ref.partition);
+    const key = partitionKey(ref);
     const partition = this.#partitions.get(key);
     if (partition === undefined) return;
     partition.remove();

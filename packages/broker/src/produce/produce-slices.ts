@@ -1,4 +1,4 @@
-import type { FairScheduler } from "@sordini/base";
+import { type FairScheduler, int32At } from "@sordini/base";
 import { batchLengthAtByte, batchLengthEndsAtByte } from "@sordini/records";
 import type { ProduceDone, ProducePartition, ProduceRequest } from "../api.ts";
 import { bytesPerCost, entriesPerStepMax } from "../limits.ts";
@@ -59,10 +59,4 @@ function costOf({ batches }: ProducePartition): number {
     position += batchLengthEndsAtByte + length;
   }
   return count + batches.length / bytesPerCost;
-}
-
-function int32At(bytes: Uint8Array, position: number): number {
-  let value = 0;
-  for (let i = 0; i < 4; i++) value = (value << 8) | (bytes[position + i] as number);
-  return value;
 }

@@ -55,7 +55,7 @@ export class LeaderWaits {
 
   /** Returns true if a request for the partition must `wait` before it is served or refused. */
   mustWait(requested: PartitionWithEpoch, caller: CallerId): boolean {
-    if (this.#waits.size > 0 && this.#waits.get(keyOf(requested))?.has(caller) === true) {
+    if (this.#waits.size > 0 && this.#waits.get(partitionKey(requested))?.has(caller) === true) {
       return true;
     }
     return this.#obstacleOf(requested) !== null && this.#budget.hasCapacity(caller);
@@ -70,7 +70,7 @@ export class LeaderWaits {
     { caller, timeoutMs }: { readonly caller: CallerId; readonly timeoutMs: Millis },
     resume: () => void,
   ): void {
-    const key = keyOf(requested);
+    const key = partitionKey(requested);
     const wait = new Wait(requested, resume, () => this.#expire(key, caller, wait));
     const byCaller = this.#waits.get(key) ?? new Map<CallerId, Set<Wait>>();
     byCaller.set(caller, (byCaller.get(caller) ?? new Set<Wait>()).add(wait));
@@ -108,7 +108,7 @@ export class LeaderWaits {
 
   /** Rechecks the partition's waits at the end of this tick, since its role may have changed. */
   onReplicaChanged(ref: PartitionRef): void {
-    if (this.#waits.size > 0) this.#checkSoon(keyOf(ref));
+    if (this.#waits.size > 0) this.#checkSoon(partitionKey(ref));
   }
 
   /** Rechecks all waits after the broker has replayed more metadata. */
@@ -219,8 +219,4 @@ class Wait extends Deadline {
   override onDue(): void {
     this.#expire();
   }
-}
-
-function keyOf({ topicId, partition }: PartitionRef): PartitionKey {
-  return partitionKey(topicId, partition);
 }

@@ -99,7 +99,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
     if (this.#isClosed) return;
     this.#creditBytes += creditBytes;
     for (const ref of detach) {
-      this.#earlyAttaches.delete(keyOf(ref));
+      this.#earlyAttaches.delete(partitionKey(ref));
       this.#detach(this.#followersOf(ref));
     }
     for (const position of positions) {
@@ -134,7 +134,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
 
   /** Handles an attach request that arrived before this broker became the partition's leader. */
   onLeadershipStarted({ ref, followers }: LeaderReplica): void {
-    const request = this.#earlyAttaches.get(keyOf(ref));
+    const request = this.#earlyAttaches.get(partitionKey(ref));
     if (request === undefined) return;
     this.#attach(followers, request);
     this.#flushSoon();
@@ -174,7 +174,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
   }
 
   #attach(followers: Followers | null, request: ReplicaPosition): void {
-    const key = keyOf(request);
+    const key = partitionKey(request);
     this.#earlyAttaches.delete(key);
     this.#detach(followers);
     if (followers === null) {
@@ -373,10 +373,6 @@ const notLeader = {
   kind: "refused",
   failure: failure("NOT_LEADER_OR_FOLLOWER", "This broker is not the leader of the partition"),
 } as const;
-
-function keyOf({ topicId, partition }: PartitionRef): PartitionKey {
-  return partitionKey(topicId, partition);
-}
 
 function attachOf({ followers, leaderEpoch, attachId }: AttachedPartition): AttachKey {
   return { ...followers.ref, leaderEpoch, attachId };

@@ -98,7 +98,7 @@ async function applyRepair(directory: LogDirectory, id: LogId): Promise<string> 
 }
 
 /** Describes which offsets the repair keeps and which are lost. */
-export function formatReport(report: RepairReport): string {
+function formatReport(report: RepairReport): string {
   const { logStart, endOffset, lostRanges, keptBatches, keptBytes } = report;
   const batches = counted(keptBatches, "batch", "batches");
   const size = inBytes(keptBytes);

@@ -71,11 +71,7 @@ export function toNewPartitions(newPartitions: NewPartitions) {
   });
   checkTypes(newPartitions, { name: "string", count: "int32" });
   const { name, count, assignments = [] } = newPartitions;
-  return {
-    name,
-    count,
-    assignments: toAssignments(assignments),
-  };
+  return { name, count, assignments: toAssignments(assignments) };
 }
 
 function toAssignments(assignments: readonly ReplicaAssignment[]) {

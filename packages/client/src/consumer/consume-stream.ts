@@ -70,7 +70,7 @@ export class ConsumeStream {
     partition.stream = this;
     partition.attachedTo = at;
     const target = { topicId: at.topicId, partition: partition.partition };
-    this.#assigned.set(partitionKey(target.topicId, target.partition), partition);
+    this.#assigned.set(partitionKey(target), partition);
     this.#change(target);
   }
 
@@ -78,7 +78,7 @@ export class ConsumeStream {
     partition.stream = null;
     const { topicId } = partition.attachedTo ?? { topicId: "" };
     const target = { topicId, partition: partition.partition };
-    if (this.#assigned.delete(partitionKey(target.topicId, target.partition))) this.#change(target);
+    if (this.#assigned.delete(partitionKey(target))) this.#change(target);
   }
 
   /** Returns credit for bytes that were read or dropped, so that the broker can send more. */
@@ -95,7 +95,7 @@ export class ConsumeStream {
   }
 
   #onConsumed(message: ConsumedPartitionMessage): void {
-    const key = partitionKey(message.topicId, message.partition);
+    const key = partitionKey(message);
     const partition = this.#assigned.get(key);
     if (partition === undefined || partition.assignmentId !== message.assignmentId) {
       this.release(bytesOf(message));
@@ -109,7 +109,7 @@ export class ConsumeStream {
   }
 
   #change(target: TopicIdPartition): void {
-    this.#changes.set(partitionKey(target.topicId, target.partition), target);
+    this.#changes.set(partitionKey(target), target);
     if (this.#isFlushScheduled) return;
     this.#isFlushScheduled = true;
     this.#options.timers.soon(() => this.#flushChanges());

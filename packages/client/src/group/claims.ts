@@ -81,10 +81,12 @@ export class Claims {
   assign({ partitions, isSettled }: Assignment): void {
     if (this.#isLeaving) return;
     const before = this.#targets;
-    const targets = partitions.map((each) => before.get(keyOf(each)) ?? { ...each, claim: null });
-    this.#targets = new Map(targets.map((target) => [keyOf(target), target]));
+    const targets = partitions.map(
+      (each) => before.get(partitionKey(each)) ?? { ...each, claim: null },
+    );
+    this.#targets = new Map(targets.map((target) => [partitionKey(target), target]));
     this.#isSettled = isSettled;
-    const added = targets.filter((target) => !before.has(keyOf(target)));
+    const added = targets.filter((target) => !before.has(partitionKey(target)));
     if (added.length > 0) this.#search(added);
     for (const [key, { claim }] of before) {
       if (this.#targets.has(key)) continue;
@@ -177,10 +179,12 @@ export class Claims {
     const { iteration, starts, onFailed } = this.#options;
     // Compare by identity: if a partition left and returned, its committed offset may differ.
     const left = () =>
-      targets.filter((each) => each.claim === null && this.#targets.get(keyOf(each)) === each);
+      targets.filter(
+        (each) => each.claim === null && this.#targets.get(partitionKey(each)) === each,
+      );
     const onFound = (claims: readonly Claim[]): void => {
-      const found = new Map(claims.map((claim) => [keyOf(claim), claim]));
-      for (const target of left()) target.claim = found.get(keyOf(target)) ?? null;
+      const found = new Map(claims.map((claim) => [partitionKey(claim), claim]));
+      for (const target of left()) target.claim = found.get(partitionKey(target)) ?? null;
       this.#wake();
     };
     iteration
@@ -241,8 +245,4 @@ export class Claims {
 export function notOwned({ topic, partition }: TopicPartition): SordiniError {
   const message = `Cannot commit ${topic}-${partition}: it is not assigned to this consumer`;
   return new SordiniError("INVALID_REQUEST", message, { topic, partition });
-}
-
-function keyOf({ topicId, partition }: GroupPartition): string {
-  return partitionKey(topicId, partition);
 }

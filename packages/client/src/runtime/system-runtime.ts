@@ -17,9 +17,7 @@ const systemTimers: Timers = withLongWaits({
   },
 });
 
-const systemRng: Rng = {
-  uint32: () => Math.floor(Math.random() * 0x1_0000_0000),
-};
+const systemRng: Rng = { uint32: () => Math.floor(Math.random() * 0x1_0000_0000) };
 
 /** Returns the runtime with the system clock, `Math.random` and gRPC. */
 export function systemRuntime(options: GrpcTransportOptions): Runtime {

@@ -44,7 +44,7 @@ export function checkConsumerCommit(draft: Draft, command: CommitOffsets): Failu
     const topicId = topicIds.get(topic) ?? "";
     // A partition that does not exist gets an error of its own, and nothing is written for it.
     if (topics.get(topicId)?.partitions.has(partition) !== true) return true;
-    const assignmentEpoch = current.assignmentEpochs.get(partitionKey(topicId, partition));
+    const assignmentEpoch = current.assignmentEpochs.get(partitionKey({ topicId, partition }));
     return assignmentEpoch !== undefined && assignmentEpoch <= generation;
   });
   return ownsAll ? null : staleEpoch(group, groupId, command);

@@ -65,7 +65,7 @@ function nextAssignment(
 
 function freeFor({ owners }: ConsumerGroup, memberId: string, missing: Assignment): Assignment {
   return filtered(missing, (topicId, partition) => {
-    const owner = owners.get(partitionKey(topicId, partition));
+    const owner = owners.get(partitionKey({ topicId, partition }));
     return owner === undefined || owner === memberId;
   });
 }

@@ -127,7 +127,7 @@ function assignmentEpochsOf(value: AssignmentValue): MemberAssignment["assignmen
   const epochs = new Map<PartitionKey, number>();
   for (const { topicId, partitions, assignmentEpochs } of topics) {
     for (const [i, partition] of partitions.entries()) {
-      epochs.set(partitionKey(topicId, partition), assignmentEpochs?.[i] ?? fallback);
+      epochs.set(partitionKey({ topicId, partition }), assignmentEpochs?.[i] ?? fallback);
     }
   }
   return epochs;
@@ -138,7 +138,7 @@ export function assignmentValue(current: MemberAssignment): AssignmentValue {
   const withEpochs = (assignment: Assignment) =>
     topicPartitionsOf(assignment).map(({ topicId, partitions }) => {
       const assignmentEpochs = partitions.map((partition) => {
-        const known = current.assignmentEpochs.get(partitionKey(topicId, partition));
+        const known = current.assignmentEpochs.get(partitionKey({ topicId, partition }));
         return known ?? Math.max(0, current.epoch);
       });
       return { topicId, partitions, assignmentEpochs };

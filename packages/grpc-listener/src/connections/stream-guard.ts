@@ -1,6 +1,5 @@
 import { type Budget, createLease, type Lease } from "@sordini/base";
-import type { ServerHttp2Stream } from "node:http2";
-import { constants } from "node:http2";
+import { constants, type ServerHttp2Stream } from "node:http2";
 import { status } from "@grpc/grpc-js";
 import { statusMsMax } from "../limits.ts";
 import { FrameTracker } from "./frames.ts";

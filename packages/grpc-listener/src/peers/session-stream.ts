@@ -36,9 +36,7 @@ export function openSessionStream(
   });
   return {
     heartbeat: ({ offlineDirectoryIds, ...heartbeat }) => {
-      stream.write({
-        heartbeat: { ...heartbeat, offlineDirectoryIds: [...offlineDirectoryIds] },
-      });
+      stream.write({ heartbeat: { ...heartbeat, offlineDirectoryIds: [...offlineDirectoryIds] } });
     },
     close: cancel,
   };

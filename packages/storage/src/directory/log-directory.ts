@@ -212,7 +212,7 @@ export class DiskLogDirectory implements LogDirectory {
   }
 
   get(id: LogId): PartitionLog | undefined {
-    return this.#logs.get(keyOf(id));
+    return this.#logs.get(partitionKey(id));
   }
 
   corruptLogs(): readonly CorruptLog[] {
@@ -229,7 +229,7 @@ export class DiskLogDirectory implements LogDirectory {
     const state = { ...emptyLogState(id, 0), corruption: corruption + this.inventoryLoss };
     try {
       await commits.commit({ kind: "synced", id, state }, () => {
-        this.#corrupt.set(keyOf(id), { id, reason: state.corruption });
+        this.#corrupt.set(partitionKey(id), { id, reason: state.corruption });
         this.#checkpointer.setState(state);
       });
       return null;
@@ -247,10 +247,10 @@ export class DiskLogDirectory implements LogDirectory {
     assert(isUuid(id.topicId), `a topic id has 22 base64url characters: ${id.topicId}`);
     return this.#operations.run(id, async () => {
       const name = logDirectoryName(id);
-      const corruption = this.#corrupt.get(keyOf(id));
+      const corruption = this.#corrupt.get(partitionKey(id));
       if (corruption !== undefined)
         return storageFailure(`Log ${name} is corrupt: ${corruption.reason}`);
-      if (this.#logs.has(keyOf(id))) {
+      if (this.#logs.has(partitionKey(id))) {
         return storageFailure(`Log ${name} already exists in ${this.path}`);
       }
       try {
@@ -297,7 +297,7 @@ export class DiskLogDirectory implements LogDirectory {
     const known = this.#stateOf(id);
     if (isFailure<LogState>(known)) return known;
     const { repairLog } = await import("../repair/repair-log.ts");
-    const key = keyOf(id);
+    const key = partitionKey(id);
     return repairLog(this.#shared, known, {
       closeLog: async () => {
         const log = this.#openLog(id);
@@ -323,7 +323,7 @@ export class DiskLogDirectory implements LogDirectory {
 
   /** Returns the log of this partition, even if it has become corrupt since it was opened. */
   #openLog(id: LogId): SegmentedLog | undefined {
-    return this.#logs.get(keyOf(id)) ?? this.#openCorruptLogs.get(keyOf(id));
+    return this.#logs.get(partitionKey(id)) ?? this.#openCorruptLogs.get(partitionKey(id));
   }
 
   /**
@@ -333,7 +333,7 @@ export class DiskLogDirectory implements LogDirectory {
   #remove(id: LogId, dispose: () => Promise<void>): Promise<void> {
     return this.#operations.run(id, async () => {
       const log = this.#openLog(id);
-      if (log === undefined && !this.#corrupt.has(keyOf(id))) return;
+      if (log === undefined && !this.#corrupt.has(partitionKey(id))) return;
       await log?.close();
       try {
         await dispose();
@@ -350,7 +350,7 @@ export class DiskLogDirectory implements LogDirectory {
     const log = this.#openLog(id);
     await this.#shared.commits.commit({ kind, id }, () => {
       if (log !== undefined) this.#detach(log);
-      this.#corrupt.delete(keyOf(id));
+      this.#corrupt.delete(partitionKey(id));
       this.#checkpointer.forget(id);
     });
     await log?.contents.segments.closeFiles();
@@ -358,8 +358,8 @@ export class DiskLogDirectory implements LogDirectory {
 
   /** Drops the directory's references to a closed log. */
   #detach(log: SegmentedLog): void {
-    this.#logs.delete(keyOf(log.id));
-    this.#openCorruptLogs.delete(keyOf(log.id));
+    this.#logs.delete(partitionKey(log.id));
+    this.#openCorruptLogs.delete(partitionKey(log.id));
     this.#checkpointer.forgetChanges(log.contents);
   }
 
@@ -384,7 +384,7 @@ export class DiskLogDirectory implements LogDirectory {
     const name = deletedName(id);
     await renameLogDirectory(this.#shared, { id, name });
     if (log !== undefined) this.#detach(log);
-    this.#corrupt.delete(keyOf(id));
+    this.#corrupt.delete(partitionKey(id));
     await removeContent(this.#shared.files, `${this.path}/${name}`);
   }
 
@@ -436,7 +436,7 @@ export class DiskLogDirectory implements LogDirectory {
     const state = emptyLogState(id, 0);
     const log = this.#newLog(state, config);
     await commits.commit({ kind: "create", id }, () => {
-      this.#logs.set(keyOf(id), log);
+      this.#logs.set(partitionKey(id), log);
       this.#checkpointer.setState(state);
       this.#checkpointer.noteDirty(log.contents);
     });
@@ -465,7 +465,7 @@ export class DiskLogDirectory implements LogDirectory {
   }
 
   #adopt({ state, synced }: Omit<RecoveredLog, "unsyncedTail">, config: LogConfig): void {
-    const key = keyOf(state.id);
+    const key = partitionKey(state.id);
     if (state.corruption !== null) {
       this.#corrupt.set(key, { id: state.id, reason: state.corruption });
       return;
@@ -481,14 +481,10 @@ export class DiskLogDirectory implements LogDirectory {
 
   #takeOutOfService(log: SegmentedLog, reason: string): void {
     const { id } = log;
-    this.#logs.delete(keyOf(id));
-    this.#openCorruptLogs.set(keyOf(id), log);
-    this.#corrupt.set(keyOf(id), { id, reason });
+    this.#logs.delete(partitionKey(id));
+    this.#openCorruptLogs.set(partitionKey(id), log);
+    this.#corrupt.set(partitionKey(id), { id, reason });
     this.#shared.log.error("Log is corrupt", { log: logDirectoryName(id), reason });
     this.#onProgress(new Set([log]));
   }
-}
-
-function keyOf(id: LogId): PartitionKey {
-  return partitionKey(id.topicId, id.partition);
 }

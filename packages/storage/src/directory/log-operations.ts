@@ -11,12 +11,12 @@ export class LogOperations {
 
   /** Returns true if an operation on the partition is running or waiting. */
   has({ topicId, partition }: LogId): boolean {
-    return this.#last.has(partitionKey(topicId, partition));
+    return this.#last.has(partitionKey({ topicId, partition }));
   }
 
   /** Runs `operation` after the partition's earlier ones, or immediately if there are none. */
   run<T>({ topicId, partition }: LogId, operation: () => Promise<T>): Promise<T> {
-    const key = partitionKey(topicId, partition);
+    const key = partitionKey({ topicId, partition });
     const result = this.#last.get(key)?.then(operation) ?? operation();
     const forget = (): void => {
       if (this.#last.get(key) === ended) this.#last.delete(key);

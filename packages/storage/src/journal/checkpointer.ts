@@ -47,7 +47,9 @@ export class Checkpointer {
     this.#journal = options.journal;
     this.#salt = options.salt;
     this.#onFailed = options.onFailed;
-    this.#states = new Map(options.states.map((state) => [keyOf(state.id), encodeLogState(state)]));
+    this.#states = new Map(
+      options.states.map((state) => [partitionKey(state.id), encodeLogState(state)]),
+    );
   }
 
   get isRunning(): boolean {
@@ -66,7 +68,7 @@ export class Checkpointer {
 
   /** Leaves a removed log out of the checkpoints that are written from now on. */
   forget(id: LogId): void {
-    this.#states.delete(keyOf(id));
+    this.#states.delete(partitionKey(id));
   }
 
   /** Ensures that no checkpoint, including the running one, syncs or records this closed log. */
@@ -76,12 +78,12 @@ export class Checkpointer {
   }
 
   stateOf(id: LogId): LogState | undefined {
-    const bytes = this.#states.get(keyOf(id));
+    const bytes = this.#states.get(partitionKey(id));
     return bytes === undefined ? undefined : decodeLogState(bytes);
   }
 
   setState(state: LogState): void {
-    this.#states.set(keyOf(state.id), encodeLogState(state));
+    this.#states.set(partitionKey(state.id), encodeLogState(state));
   }
 
   /** Takes a checkpoint, or waits for the running one. It must be called between two groups. */
@@ -129,8 +131,4 @@ export class Checkpointer {
       this.#onFailed(error);
     }
   }
-}
-
-function keyOf({ topicId, partition }: LogId): PartitionKey {
-  return partitionKey(topicId, partition);
 }

@@ -9,7 +9,7 @@ import type { Checkpointer } from "./checkpointer.ts";
 import { allEndedOrThrow } from "./concurrency.ts";
 import type { Journal } from "./journal.ts";
 import type { ControlEntry, JournalEntry } from "./journal-format.ts";
-import type { CommittedLog, CommittedSegment, QueuedAppend } from "./queued-append.ts";
+import type { CommittedLog, QueuedAppend } from "./queued-append.ts";
 
 // All appended bytes are written here. The appends that arrive while one group is being synced form
 // the next group. A worker thread writes and syncs the journal while the event loop writes the same
@@ -46,7 +46,7 @@ interface Group<Log extends CommittedLog> {
  * 4 MiB took 21 ms and 27 ms.) A device that is limited by bandwidth is better off without the
  * copy, so very large groups for few files bypass the journal.
  */
-export function shouldSyncDirectly(group: { fileCount: number; sizeBytes: number }): boolean {
+function shouldSyncDirectly(group: { fileCount: number; sizeBytes: number }): boolean {
   return group.fileCount <= 4 && group.sizeBytes / group.fileCount >= 2 * 1024 * 1024;
 }
 
@@ -314,7 +314,7 @@ export class GroupCommit<Log extends CommittedLog> {
     const writes: Promise<void>[] = [];
     let synchronousWrites = 0;
     try {
-      for (const [segment, appends] of bySegment(group.appends)) {
+      for (const [segment, appends] of Map.groupBy(group.appends, (each) => each.segment)) {
         const buffers = appends.map((append) => append.bytes);
         const pending = segment.write(buffers, (appends[0] as QueuedAppend).position);
         if (pending instanceof Promise) {
@@ -381,14 +381,4 @@ function entryOf(
 ): JournalEntry[] {
   if (operation.kind === "control") return operation.entry === null ? [] : [operation.entry];
   return paths.get(operation.log) === "journal" ? [operation] : [];
-}
-
-function bySegment(appends: readonly QueuedAppend[]): Map<CommittedSegment, QueuedAppend[]> {
-  const grouped = new Map<CommittedSegment, QueuedAppend[]>();
-  for (const append of appends) {
-    const same = grouped.get(append.segment);
-    if (same === undefined) grouped.set(append.segment, [append]);
-    else same.push(append);
-  }
-  return grouped;
 }

@@ -358,10 +358,7 @@ export class LogReader {
   }
 
   #scan(location: BatchLocation): AsyncGenerator<ScannedBatch, void> {
-    return scanBatches(this.#ports, {
-      ...location,
-      end: location.segment.writtenBytes,
-    });
+    return scanBatches(this.#ports, { ...location, end: location.segment.writtenBytes });
   }
 
   #remember(location: BatchLocation, offset = location.offset): void {

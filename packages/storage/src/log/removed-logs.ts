@@ -1,5 +1,4 @@
-import type { Millis, PartitionKey } from "@sordini/base";
-import { partitionKey } from "@sordini/base";
+import { type Millis, type PartitionKey, partitionKey } from "@sordini/base";
 import { type DirectoryEntry, FileError, type Files } from "../ports/files.ts";
 import type { QuarantineReason, LogId } from "../types.ts";
 import { logDirectoryName, parseLogDirectoryName } from "./names.ts";
@@ -84,14 +83,14 @@ export async function clearLeftovers(
   unknownLogs: readonly LogId[],
   { deleted, wallMs, onQuarantined }: Leftovers,
 ): Promise<void> {
-  const deletedKeys = new Set<PartitionKey>(deleted.map(keyOf));
+  const deletedKeys = new Set<PartitionKey>(deleted.map(partitionKey));
   for (const id of deletedWhileExhausted(await files.list(directory))) {
     await files.remove(`${directory}/${deletedName(id)}`);
   }
   for (const id of unknownLogs) {
     const path = `${directory}/${logDirectoryName(id)}`;
     const isEmpty = (await files.list(path)).length === 0;
-    if (isEmpty || deletedKeys.has(keyOf(id))) await files.remove(path);
+    if (isEmpty || deletedKeys.has(partitionKey(id))) await files.remove(path);
     else {
       const name = quarantineName(id, { reason: "stray", atMs: wallMs });
       await renameLogDirectory({ files, directory }, { id, name });
@@ -99,8 +98,4 @@ export async function clearLeftovers(
     }
   }
   await files.syncDirectory(directory);
-}
-
-function keyOf({ topicId, partition }: LogId): PartitionKey {
-  return partitionKey(topicId, partition);
 }

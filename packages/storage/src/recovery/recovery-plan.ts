@@ -51,7 +51,7 @@ export function planRecovery(
   groups: readonly ScannedGroup[],
 ): RecoveryPlan {
   const drafts = new Map<PartitionKey, Draft>();
-  for (const state of logs) drafts.set(keyOf(state.id), draftFrom(state));
+  for (const state of logs) drafts.set(partitionKey(state.id), draftFrom(state));
   for (const [index, group] of groups.entries()) {
     const isSurelyDurable = index < groups.length - 1 || group.number <= durableGroup;
     for (const entry of group.entries) apply(drafts, { group, entry, isSurelyDurable });
@@ -66,14 +66,10 @@ function deletedBy(
 ): LogId[] {
   const deleted = new Map<PartitionKey, LogId>();
   for (const { kind, id } of entries) {
-    if (kind === "delete") deleted.set(keyOf(id), id);
-    else if (kind === "quarantine") deleted.delete(keyOf(id));
+    if (kind === "delete") deleted.set(partitionKey(id), id);
+    else if (kind === "quarantine") deleted.delete(partitionKey(id));
   }
-  return [...deleted.values()].filter((id) => !drafts.has(keyOf(id)));
-}
-
-function keyOf(id: LogId): PartitionKey {
-  return partitionKey(id.topicId, id.partition);
+  return [...deleted.values()].filter((id) => !drafts.has(partitionKey(id)));
 }
 
 function draftFrom(state: LogState): Draft {
@@ -85,7 +81,7 @@ function apply(
   drafts: Map<PartitionKey, Draft>,
   { group, entry, isSurelyDurable }: Omit<PlannedAppend, "entry"> & { entry: ReadEntry },
 ): void {
-  const key = keyOf(entry.id);
+  const key = partitionKey(entry.id);
   const draft = drafts.get(key);
   switch (entry.kind) {
     case "create":

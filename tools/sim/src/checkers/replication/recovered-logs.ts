@@ -44,7 +44,7 @@ export class RecoveredLogs implements ReplicaRule {
 
   check({ model, nodeId, log, now }: ReplicaObservation): void {
     const logs = this.#left.get(nodeId)?.logs;
-    const key = keyOf(log.id);
+    const key = partitionKey(log.id);
     if (now.isBusy || log.config.durability !== "fsync") logs?.delete(key);
     else if (now.online) {
       const { logStart: start, durableEnd: end, epochs } = now;
@@ -54,7 +54,7 @@ export class RecoveredLogs implements ReplicaRule {
 
   /** Stops tracking a log that the node has closed. */
   forget(nodeId: NodeId, log: PartitionLog): void {
-    this.#left.get(nodeId)?.logs.delete(keyOf(log.id));
+    this.#left.get(nodeId)?.logs.delete(partitionKey(log.id));
   }
 
   /** Records that a fault has modified the node's log files or replaced its disk. */
@@ -88,7 +88,9 @@ function checkRecovered(
   const found = directory.get(id);
   const text = `${name} on ${nodeId} was durable up to ${end}, but after the next start`;
   if (found === undefined) {
-    const corrupt = directory.corruptLogs().find((each) => keyOf(each.id) === keyOf(id));
+    const corrupt = directory
+      .corruptLogs()
+      .find((each) => partitionKey(each.id) === partitionKey(id));
     // The corrupt bytes may have been the only record of an empty log. A directory that does not
     // know which logs it had leaves that to the metadata.
     const isReported = corrupt !== undefined || directory.inventoryLoss !== null;
@@ -106,8 +108,4 @@ function checkRecovered(
   const offset = firstDifference(epochs, found.epochs, { from: found.logStart, to: end });
   if (offset === null) return;
   throw new InvariantViolation("I13", `${text} offset ${offset} has a different epoch`);
-}
-
-function keyOf({ topicId, partition }: LogId): PartitionKey {
-  return partitionKey(topicId, partition);
 }

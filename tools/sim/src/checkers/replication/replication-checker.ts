@@ -68,19 +68,19 @@ export class ReplicationChecker implements StateChecker {
 
   /** Returns the highest log start offset that any replica ever had. */
   logStartOf({ topicId, partition }: Pick<Shown, "topicId" | "partition">): Offset {
-    return this.#models.get(partitionKey(topicId, partition))?.logStart ?? 0;
+    return this.#models.get(partitionKey({ topicId, partition }))?.logStart ?? 0;
   }
 
   /** Records a DeleteRecords request. Call it before the request reaches a broker. */
   onDeletionRequested(ref: PartitionRef, beforeOffset: Offset): void {
-    const model = this.#models.get(partitionKey(ref.topicId, ref.partition));
+    const model = this.#models.get(partitionKey(ref));
     if (model !== undefined)
       model.deletionRequestedTo = Math.max(model.deletionRequestedTo, beforeOffset);
   }
 
   /** Records the low watermark of a successful DeleteRecords response. */
   onDeletionAcknowledged(ref: PartitionRef, lowWatermark: Offset): void {
-    const model = this.#models.get(partitionKey(ref.topicId, ref.partition));
+    const model = this.#models.get(partitionKey(ref));
     if (model !== undefined) model.deletedTo = Math.max(model.deletedTo, lowWatermark);
   }
 
@@ -94,7 +94,7 @@ export class ReplicationChecker implements StateChecker {
 
   /** Checks that clients only see committed offsets (I24). */
   onShown({ topicId, partition, end }: Shown): void {
-    const model = this.#models.get(partitionKey(topicId, partition));
+    const model = this.#models.get(partitionKey({ topicId, partition }));
     const committed = model?.highWatermark ?? 0;
     if (end <= committed) return;
     const text = `clients see ${model?.name ?? topicId} up to ${end}`;
@@ -186,7 +186,7 @@ export class ReplicationChecker implements StateChecker {
   }
 
   #modelOf({ ref, name }: ReplicaView): PartitionModel {
-    const key = partitionKey(ref.topicId, ref.partition);
+    const key = partitionKey(ref);
     let model = this.#models.get(key);
     if (model === undefined) {
       model = new PartitionModel(name);
