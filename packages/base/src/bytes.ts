@@ -152,10 +152,9 @@ export class ByteReader {
 
   int64(): number {
     const at = this.#take(8);
-    return safeInt64(
-      int32At(this.bytes, at) * 0x1_0000_0000 + (int32At(this.bytes, at + 4) >>> 0),
-      at,
-    );
+    const high = int32At(this.bytes, at);
+    const low = int32At(this.bytes, at + 4) >>> 0;
+    return safeInt64(high * 0x1_0000_0000 + low, at);
   }
 
   /**

@@ -1,6 +1,6 @@
 import type { Millis } from "@sordini/base";
 
-/** The broker's group settings. `defaultSettings` gives the configuration key of each. */
+/** The broker's group settings. */
 export interface GroupSettings {
   readonly sessionTimeoutMsMin: Millis;
   readonly sessionTimeoutMsMax: Millis;
@@ -20,17 +20,3 @@ export interface GroupSettings {
   /** The longest metadata that a client may store with an offset, in characters. */
   readonly offsetMetadataLengthMax: number;
 }
-
-export const defaultSettings: GroupSettings = {
-  sessionTimeoutMsMin: 6_000, // group.min.session.timeout.ms
-  sessionTimeoutMsMax: 1_800_000, // group.max.session.timeout.ms
-  initialRebalanceDelayMs: 3_000, // group.initial.rebalance.delay.ms
-  groupSizeMax: 0x7fff_ffff, // group.max.size
-  consumerSessionTimeoutMs: 45_000, // group.consumer.session.timeout.ms
-  consumerHeartbeatIntervalMs: 5_000, // group.consumer.heartbeat.interval.ms
-  consumerGroupSizeMax: 0x7fff_ffff, // group.consumer.max.size
-  memberBytesMax: 256 * 1024 * 1024, // sordini.group.members.max.bytes
-  offsetsRetentionMs: 7 * 86_400_000, // offsets.retention.minutes
-  offsetsRetentionCheckIntervalMs: 600_000, // offsets.retention.check.interval.ms
-  offsetMetadataLengthMax: 4_096, // offset.metadata.max.bytes
-};

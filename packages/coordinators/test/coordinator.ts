@@ -3,7 +3,6 @@ import { type TopicImage, topicByName } from "@sordini/metadata";
 import {
   type CallId,
   decodeRecord,
-  defaultSettings,
   emptyImage,
   emptyState,
   encodeRecord,
@@ -21,6 +20,7 @@ import {
 } from "../src/index.ts";
 import { smallCluster, withPartition } from "./cluster.ts";
 import { checkPlan } from "./invariants.ts";
+import { defaultSettings } from "./default-settings.ts";
 
 /** A command without its call id, which `Coordinator.submit` assigns. */
 type Unnumbered<C> = C extends { readonly call: CallId } ? Omit<C, "call"> : C;

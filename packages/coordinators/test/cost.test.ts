@@ -1,7 +1,6 @@
 import { Prng } from "@sordini/base";
 import { expect, test } from "vitest";
 import {
-  defaultSettings,
   emptyImage,
   emptyState,
   type GroupCommand,
@@ -13,6 +12,7 @@ import {
 import { emptyMembership, type ClassicMembership, withMember } from "../src/live-group.ts";
 import { smallCluster } from "./cluster.ts";
 import { patternsOf } from "./coordinator.ts";
+import { defaultSettings } from "./default-settings.ts";
 
 // The cost of a command must be proportional to what it changes. These tests count the objects that
 // the new state does not share with the old one, which is independent of machine load.

@@ -1,7 +1,7 @@
 /**
  * A message that is already encoded, in consecutive parts. Protobuf merges concatenated encodings
  * of a message and appends their lists. A large response can therefore be encoded in steps, and its
- * parts can be cached. grpc-js uses it like a GatheredMessage (gathered.ts).
+ * parts can be cached. gathered.ts describes how grpc-js uses it.
  */
 export class EncodedMessage {
   readonly length: number;
@@ -28,23 +28,27 @@ export class EncodedMessage {
 /** Encodes a field whose value is a message in parts, such as one entry of a list. */
 export function encodedField(number: number, parts: readonly Uint8Array[]): Uint8Array {
   const size = parts.reduce((sum, part) => sum + part.length, 0);
-  const head = [...varint(number * 8 + lengthDelimited), ...varint(size)];
-  const field = new Uint8Array(head.length + size);
-  field.set(head);
-  let at = head.length;
-  for (const part of parts) {
-    field.set(part, at);
-    at += part.length;
-  }
+  const message = new EncodedMessage([fieldHead(number, size), ...parts]);
+  const field = new Uint8Array(message.length);
+  message.copy(field);
   return field;
 }
 
 const lengthDelimited = 2;
 
-function varint(value: number): number[] {
-  const bytes: number[] = [];
+/** Encodes the tag and length of a length-delimited field. */
+export function fieldHead(fieldNumber: number, bytes: number): Uint8Array {
+  const head: number[] = [];
+  pushVarint(head, fieldNumber * 8 + lengthDelimited);
+  pushVarint(head, bytes);
+  return Uint8Array.from(head);
+}
+
+function pushVarint(into: number[], value: number): void {
   let rest = value;
-  for (; rest >= 0x80; rest = Math.floor(rest / 128)) bytes.push((rest % 128) | 0x80);
-  bytes.push(rest);
-  return bytes;
+  while (rest >= 0x80) {
+    into.push((rest % 128) | 0x80);
+    rest = Math.floor(rest / 128);
+  }
+  into.push(rest);
 }

@@ -136,12 +136,7 @@ async function validateLogDirectory(
   clusterId: Uuid,
 ): Promise<void> {
   const directory = resolve(logDirectory);
-  const problem = await checkLogDirectory({
-    files: new NodeFiles(),
-    directory,
-    clusterId,
-    nodeId,
-  });
+  const problem = await checkLogDirectory({ files: new NodeFiles(), directory, clusterId, nodeId });
   if (problem !== null) throw new ServerError(problem.message);
 }
 

@@ -1,3 +1,4 @@
+import type { TopicPartition } from "@sordini/metadata";
 import type { Failure, NodeId } from "@sordini/base";
 import type {
   CommitOffsets,
@@ -18,7 +19,6 @@ import type {
   LeaveGroupReply,
   ListedGroup,
   MemberIdRequired,
-  PartitionName,
   SyncGroup,
   SyncGroupReply,
 } from "@sordini/coordinators";
@@ -130,7 +130,7 @@ export type ReplyOf<C extends GroupRequest> = Commands[C["kind"]]["reply"];
 export interface GroupOffsetsRequest {
   readonly groupId: string;
   /** The partitions to fetch, or null for all that have a committed offset. */
-  readonly partitions: readonly PartitionName[] | null;
+  readonly partitions: readonly TopicPartition[] | null;
   /**
    * The consumer group member that sends the request, or null for any other client. A member is
    * validated (UNKNOWN_MEMBER_ID, STALE_MEMBER_EPOCH).

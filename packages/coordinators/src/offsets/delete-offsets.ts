@@ -1,3 +1,4 @@
+import type { TopicPartition } from "@sordini/metadata";
 import { type Failure, failure, quoted } from "@sordini/base";
 import { changesPerPlanMax } from "@sordini/metadata";
 import type {
@@ -11,12 +12,7 @@ import { groupIdLengthPerPlanMax } from "../limits.ts";
 import { noSuchGroup, notEmpty } from "../errors.ts";
 import { stateOf } from "../state.ts";
 import { scheduleExpiryCheck } from "../expiry-check.ts";
-import {
-  type KnownOffset,
-  offsetsOf,
-  offsetsPerRequestMax,
-  type PartitionName,
-} from "./offsets.ts";
+import { type KnownOffset, offsetsOf, offsetsPerRequestMax } from "./offsets.ts";
 import { subscribedTopicsOf } from "./subscribed-topics.ts";
 
 /** Writes tombstones for as many offsets as fit in one plan. Returns how many are left. */
@@ -41,7 +37,7 @@ export function planDeleteOffsets(
     return notEmpty(groupId);
   }
   const countMax = offsetsPerRequestMax(groupId);
-  const committedAt = ({ topic, partition }: PartitionName) =>
+  const committedAt = ({ topic, partition }: TopicPartition) =>
     draft.image.offsets.get(groupId)?.get(topic)?.get(partition);
   const present = new Set(command.offsets.flatMap((each) => committedAt(each) ?? []));
   if (present.size > countMax) return tooMany(groupId, countMax);

@@ -1,17 +1,12 @@
 import type { TopicId } from "@sordini/base";
-import { type Image as ClusterImage, compareText } from "@sordini/metadata";
+import { compareText, type Image as ClusterImage, type TopicPartition } from "@sordini/metadata";
 import { zeroUuid } from "@sordini/wire/data";
 import type { CommittedOffset, Image } from "../image.ts";
 import { groupIdLengthPerRequestMax } from "../limits.ts";
 
-export interface PartitionName {
-  readonly topic: string;
-  readonly partition: number;
-}
+export type KnownOffset = TopicPartition & { readonly committed: CommittedOffset };
 
-export type KnownOffset = PartitionName & { readonly committed: CommittedOffset };
-
-export interface FetchedOffset extends PartitionName {
+export interface FetchedOffset extends TopicPartition {
   /** The id of the topic that had this name at the time of the lookup, or null if none had. */
   readonly topicId: TopicId | null;
   readonly committed: CommittedOffset | null;
@@ -31,7 +26,7 @@ export interface Images {
 export function fetchOffsets(
   { image, cluster }: Images,
   groupId: string,
-  partitions: readonly PartitionName[] | null,
+  partitions: readonly TopicPartition[] | null,
 ): readonly FetchedOffset[] {
   const ofGroup = image.offsets.get(groupId);
   return (partitions ?? offsetsOf(image, groupId)).map(({ topic, partition }) => {

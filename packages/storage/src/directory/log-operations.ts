@@ -10,13 +10,13 @@ export class LogOperations {
   readonly #last = new Map<PartitionKey, Promise<void>>();
 
   /** Returns true if an operation on the partition is running or waiting. */
-  has({ topicId, partition }: LogId): boolean {
-    return this.#last.has(partitionKey({ topicId, partition }));
+  has(id: LogId): boolean {
+    return this.#last.has(partitionKey(id));
   }
 
   /** Runs `operation` after the partition's earlier ones, or immediately if there are none. */
-  run<T>({ topicId, partition }: LogId, operation: () => Promise<T>): Promise<T> {
-    const key = partitionKey({ topicId, partition });
+  run<T>(id: LogId, operation: () => Promise<T>): Promise<T> {
+    const key = partitionKey(id);
     const result = this.#last.get(key)?.then(operation) ?? operation();
     const forget = (): void => {
       if (this.#last.get(key) === ended) this.#last.delete(key);
