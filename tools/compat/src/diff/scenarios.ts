@@ -1,8 +1,8 @@
-import { clusterVariations } from "./generated/cluster.ts";
-import { groupVariations } from "./generated/groups.ts";
-import { randomWalk } from "./generated/random-walk.ts";
-import { recordVariations } from "./generated/records.ts";
-import { topicVariations } from "./generated/topics.ts";
+import { clusterVariations } from "./variations/cluster.ts";
+import { groupVariations } from "./variations/groups.ts";
+import { randomWalk } from "./variations/random-walk.ts";
+import { recordVariations } from "./variations/records.ts";
+import { topicVariations } from "./variations/topics.ts";
 import { otherConfigs, topicConfigs } from "./scenarios/configs.ts";
 import { fetchSessions, offsetLookup } from "./scenarios/consume.ts";
 import {
