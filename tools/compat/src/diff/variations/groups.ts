@@ -92,7 +92,8 @@ export const groupVariations = [
       const { groupId, memberId } = await createStableGroup(session, topic);
       return {
         request: { groupId, memberId, members: [{ memberId }] },
-        compareEffect: (label) => session.compare(apis.describeGroups, label, { groups: [groupId] }),
+        compareEffect: (label) =>
+          session.compare(apis.describeGroups, label, { groups: [groupId] }),
       };
     }),
   }),

@@ -29,7 +29,10 @@ export function randomWalk(seed: number): Scenario {
       let written = 0;
       const send = <A extends Api>(api: A, detail: string, request: Request<A>) => {
         const [first, last] = api.versions;
-        const options = { label: `step ${step}, ${detail}`, version: first + below(last - first + 1) };
+        const options = {
+          label: `step ${step}, ${detail}`,
+          version: first + below(last - first + 1),
+        };
         return session.compare(api, options, request);
       };
       const produce = () => {
@@ -42,11 +45,15 @@ export function randomWalk(seed: number): Scenario {
       const actions: readonly ((offset: number, time: number) => Promise<unknown>)[] = [
         produce,
         produce,
-        (offset) => send(apis.fetch, `at ${offset}`, { ...fetchRequest(topic, offset), maxBytes: 1 }),
-        (_, time) => send(apis.listOffsets, `t+${time}`, listOffsetsRequest(topic, baseTimeMs + time)),
+        (offset) =>
+          send(apis.fetch, `at ${offset}`, { ...fetchRequest(topic, offset), maxBytes: 1 }),
+        (_, time) =>
+          send(apis.listOffsets, `t+${time}`, listOffsetsRequest(topic, baseTimeMs + time)),
         (_, time) => send(apis.listOffsets, "by name", listOffsetsRequest(topic, -1 - (time % 3))),
-        (offset) => send(apis.deleteRecords, `${offset >> 1}`, deleteRecordsRequest(topic, offset >> 1)),
-        (offset) => send(apis.offsetCommit, `${offset}`, commitRequest(nonMember(groupId), topic, offset)),
+        (offset) =>
+          send(apis.deleteRecords, `${offset >> 1}`, deleteRecordsRequest(topic, offset >> 1)),
+        (offset) =>
+          send(apis.offsetCommit, `${offset}`, commitRequest(nonMember(groupId), topic, offset)),
         () => send(apis.offsetFetch, "committed", offsetFetchRequest(groupId, topic)),
       ];
       for (; step < steps; step++) {

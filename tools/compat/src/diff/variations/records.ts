@@ -22,7 +22,8 @@ export const recordVariations = [
       const topic = await createTopic(session);
       return {
         request: produceRequest(topic, batch(["a"])),
-        compareEffect: (label) => session.compare(apis.listOffsets, label, listOffsetsRequest(topic)),
+        compareEffect: (label) =>
+          session.compare(apis.listOffsets, label, listOffsetsRequest(topic)),
       };
     },
   }),

@@ -117,7 +117,10 @@ export const topicVariations = [
 
 async function compareMetadata(session: Session, { name }: Topic, label: string): Promise<void> {
   await awaitMetadata(session);
-  await session.compare(apis.metadata, label, { topics: [{ name }], allowAutoTopicCreation: false });
+  await session.compare(apis.metadata, label, {
+    topics: [{ name }],
+    allowAutoTopicCreation: false,
+  });
 }
 
 async function compareConfigs(session: Session, topic: Topic, label: string): Promise<void> {
