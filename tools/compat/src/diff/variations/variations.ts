@@ -52,7 +52,8 @@ export function variationsOf<A extends Api>(api: A, template: Template<A>): Scen
       for (let version = api.versions[0]; version <= api.versions[1]; version++) {
         await send("valid", version);
         for (const variation of varyStruct(sample, api.request, { path: [], version })) {
-          const label = `${variation.path.filter((step) => step !== 0).join(".")} ${variation.description}`;
+          const path = variation.path.filter((step) => step !== 0).join(".");
+          const label = `${path} ${variation.description}`;
           const { versions = [] } = versionsByLabel.get(label) ?? {};
           versionsByLabel.set(label, { variation, versions: [...versions, version] });
         }
