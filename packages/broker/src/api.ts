@@ -43,7 +43,7 @@ export interface MetadataView {
   readonly metadataVersion: number;
   /** The offset up to which this broker has replayed the metadata log. */
   readonly metadataOffset: Offset;
-  /** True until metadata arrives: the broker is starting, or the controllers refuse it. */
+  /** True until metadata arrives, because the broker is starting or the controllers reject it. */
   readonly isEmpty: boolean;
   brokers(): readonly BrokerDescription[];
   /** Returns all topics, sorted by name. */
@@ -119,8 +119,9 @@ export interface PartitionFailure extends Failure {
   readonly recordErrors?: readonly RecordError[];
   readonly currentLeader?: CurrentLeader;
   /**
-   * Set by a fetch if the consumer's records differ from this log. They can agree only up to the
-   * end of this epoch, which is the largest epoch of the log that is not above the consumer's.
+   * Set by a fetch if the consumer's records diverge from this log. It holds the log's largest
+   * epoch that is not above the consumer's, and the end offset of that epoch. The two can match
+   * only up to that offset.
    */
   readonly diverging?: EpochEnd;
   /** The offsets of the partition, present together with `diverging`. */
@@ -136,7 +137,9 @@ export interface ProduceRequest extends Call {
 export interface ProducePartition extends PartitionRef {
   /** With -1 the epoch is not checked. */
   readonly leaderEpoch: Epoch;
-  /** Whole record batches. The core stamps offset and epoch into these bytes and keeps them. */
+  /**
+   * Whole record batches. The broker keeps these bytes and writes the offset and epoch into them.
+   */
   readonly batches: Uint8Array;
 }
 
@@ -174,7 +177,7 @@ export interface ProduceSuccess {
 }
 
 /**
- * Is called exactly once for each partition of a produce request, in any order, and possibly before
+ * Called exactly once for each partition of a produce request, in any order, and possibly before
  * `produce` returns.
  */
 export type ProduceDone = (index: number, result: ProduceSuccess | PartitionFailure) => void;
@@ -211,8 +214,9 @@ export interface FetchPartition extends PartitionRef {
   readonly lastEpoch?: Epoch;
   readonly bytesMax: number;
   /**
-   * The position in a cursor's read order, for all of its partitions or for none. By default they
-   * are read in the order of assignment, and a partition that returns batches moves to the back.
+   * The partition's position in the cursor's read order. Set it for all partitions or for none. By
+   * default partitions are read in the order of assignment, and one that returns batches moves to
+   * the back.
    */
   readonly rank?: number;
 }

@@ -53,15 +53,15 @@ export interface BrokerOptions extends PipelineOptions {
   /** Matches topic names for groups that subscribe by a pattern. */
   readonly matchTopics: MatchTopics;
   readonly log: LogSink;
-  /** Another process has registered with this broker's id, so this one must shut down. */
+  /** Called when another process has registered with this broker's id. This one must shut down. */
   readonly onReplaced: (reason: string) => void;
   /**
-   * A full log directory has free space again. The process should restart to recover its logs;
-   * until then they are read-only.
+   * Called when a full log directory has free space again. The process should restart to recover
+   * its logs, which are read-only until then.
    */
   readonly onSpaceFreed?: (reason: string) => void;
-  /** A dynamic setting may have changed (`MetadataView.setting`). */
+  /** Called when a dynamic setting may have changed (`MetadataView.setting`). */
   readonly onSettings?: (metadata: MetadataView) => void;
-  /** `isFenced` has changed. A broker starts fenced. */
+  /** Called when `isFenced` has changed. A broker starts fenced. */
   readonly onFencing?: (fenced: boolean) => void;
 }

@@ -28,7 +28,7 @@ import { type BrokerApi, createBrokerApi } from "./requests/broker-api.ts";
 
 /** A broker's lifecycle: it starts and stops the components. Requests go through `api`. */
 export class Broker {
-  /** What the listeners call. */
+  /** The operations that the listeners call. */
   readonly api: BrokerApi;
   readonly #options: BrokerOptions;
   readonly #components: Components;

@@ -5,24 +5,29 @@
 
 /** The share of a budget that one connection may use. */
 export const clientShare = 0.25;
-/** What a connection may still use while other connections have exhausted a budget of bytes. */
+/** The bytes that a connection may still use when other connections have exhausted a budget. */
 export const reservedBytes = 64 * 1024;
 /** The approximate memory of one pending append or result, apart from its records. */
 export const entryOverheadBytes = 256;
-/** The partitions or other entries in all fetch cursors, and likewise in all large requests. */
+/**
+ * The most partitions or other entries in all fetch cursors. Large requests have the same limit.
+ */
 export const trackedEntriesMax = 500_000;
 /** The partitions that one fetch session, consume stream or follower may name. */
 export const partitionsPerReaderMax = 100_000;
 /** The size of each table of pending work: leader waits, deletions, commands, producers. */
 export const pendingEntriesMax = 100_000;
 
-/** The work of one kind per event-loop tick. A partition, batch, result or step costs 1. */
+/**
+ * The cost that one scheduler may spend per event-loop tick. A partition, batch, result or step
+ * costs 1.
+ */
 export const costPerTickMax = 1_500;
 /** Appending or fetching this many bytes also costs 1. */
 export const bytesPerCost = 8 * 1024;
 /** The partitions or other entries that are cheap enough to process without yielding. */
 export const entriesPerStepMax = 256;
-/** The large requests, and likewise the timestamp lookups, that run at the same time. */
+/** How many large requests run at the same time. Timestamp lookups have the same limit. */
 export const slowRequestsRunningMax = 4;
 /** The concurrent disk reads of one fetch cursor, of one follower, or of producer state loading. */
 export const diskReadsMax = 16;
@@ -49,7 +54,9 @@ export const limitLogIntervalMs = 10_000;
 
 /** The share of the produce budget that one connection may use. */
 export const produceCallerShare = 0.5;
-/** Above this multiple of the budget, requests fail. It guards against ignoring `canAccept`. */
+/**
+ * Produce requests fail above this multiple of the budget, in case a listener ignores `canAccept`.
+ */
 export const produceInFlightOverrunMax = 2;
 /** The batches in one produce request, per partition and in total. */
 export const produceBatchCountMax = 1024;
@@ -60,15 +67,16 @@ export const produceRecordsMax = 1_000_000_000;
 // Producer state
 
 /**
- * A producer snapshot is taken when a load would have to replay this much, even if the segment has
- * not rolled. Periodic maintenance and a clean shutdown take one from `chunkBytesMax` on.
+ * A producer snapshot is taken when a load would have to replay this many bytes, even if the
+ * segment has not rolled. Periodic maintenance and a clean shutdown use the lower threshold
+ * `chunkBytesMax`.
  */
 export const producerReplayBytesMax = 64 * 1024 * 1024;
 /** Replaying one batch takes about as long as reading this many more bytes. */
 export const producerReplayOverheadBytes = 4096;
-/** A producer snapshot waits until its size is at most this share of what it saves replaying. */
+/** A producer snapshot is delayed until its size is at most this share of the bytes to replay. */
 export const producerSnapshotShareMax = 0.1;
-/** The largest producer snapshot that a leader sends: at least 890,000 producers of a partition. */
+/** The largest producer snapshot that a leader sends. It holds at least 890,000 producers. */
 export const pushedSnapshotBytesMax = 120 * 1024 * 1024;
 /** How many producers expire in one event-loop tick. */
 export const producersExpiredPerTickMax = 10_000;
@@ -98,9 +106,9 @@ export const replicationWindowBytesMax = 16 * 1024 * 1024;
 export const offsetsDelayMsMax = 20;
 /** The same delay if clients fetch from followers. */
 export const offsetsDelayForReadersMsMax = 2;
-/** The followers that may wait for their registration to arrive, and the messages of each. */
-export const waitingFollowersMax = 100;
-export const waitingUpdatesMax = 64;
+/** How many followers may wait for their registration, and how many messages each may buffer. */
+export const pendingFollowersMax = 100;
+export const pendingUpdatesMax = 64;
 
 // The controller
 
@@ -120,7 +128,7 @@ export const duplicateWaitMsMax = 10_000;
  */
 export const shutdownMsMax = 30_000;
 /** How long a stopping broker waits for an active controller. An election takes less time. */
-export const shutdownAloneMsMax = 1_500;
+export const shutdownNoControllerMsMax = 1_500;
 /** Topics that are being created automatically at the same time. */
 export const topicCreationsMax = 100;
 /** An admin command counts as this many pending entries, plus one per item that it names. */
@@ -141,7 +149,7 @@ export const maintenanceDelayMsMax = 3_600_000;
 // Coordinators
 
 /** How often one request may repeat a group or partition. Kafka allows repetitions. */
-export const groupMentionsMax = 4;
+export const groupRepeatsMax = 4;
 /** The bytes that a coordinator replays in one event-loop tick: about a thousand records. */
 export const coordinatorReplayBytesPerTick = 128 * 1024;
 /** The largest batch of a coordinator: enough for a group of 10,000 members of 1 kB each. */
@@ -149,7 +157,10 @@ export const coordinatorBatchBytesMax = 10 * 1024 * 1024;
 /** The uncommitted commands, and bytes, at which a coordinator shard rejects client requests. */
 export const coordinatorCommandsInFlightMax = 10_000;
 export const coordinatorBytesInFlightMax = 16 * 1024 * 1024;
-/** How long a coordinator waits for its followers to confirm it before it tries the controllers. */
+/**
+ * How long a coordinator waits for followers to confirm its leadership before it checks with the
+ * controllers.
+ */
 export const leadershipProbeWaitMs = 20;
 /** How long a request waits for a loading coordinator before it fails. */
 export const coordinatorLoadWaitMsMax = 500;

@@ -77,7 +77,7 @@ export interface ReplicaPush extends PartitionRef {
 /** Returns the credit that a push consumes, in bytes. Both ends use this function. */
 export function pushSizeBytes(push: ReplicaPush): number {
   let size = pushOverheadBytes + (push.producers?.content.length ?? 0);
-  for (const run of push.recordSets) size += run.length;
+  for (const recordSet of push.recordSets) size += recordSet.length;
   return size;
 }
 

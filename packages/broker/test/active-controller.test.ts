@@ -7,7 +7,7 @@ const at = (nodeId: number, host: string) => ({ nodeId, host, port: 9093 });
 function rotation(active: ActiveController, count: number): string[] {
   return Array.from({ length: count }, () => {
     const { candidate } = active;
-    active.refute(candidate);
+    active.markInactive(candidate);
     return candidate.host;
   });
 }
@@ -20,9 +20,9 @@ test("the voters from the log are tried first, and the configured addresses afte
 
 test("a redirect leads to a controller that neither the log nor the settings list", () => {
   const active = new ActiveController([at(1, "a")]);
-  expect(active.refute(at(1, "a"), { controllerId: 4 })).toBe(false);
+  expect(active.markInactive(at(1, "a"), { controllerId: 4 })).toBe(false);
   const hint = { controllerId: 4, controllerEndpoint: { host: "d", port: 9093 } };
-  expect(active.refute(at(1, "a"), hint)).toBe(true);
+  expect(active.markInactive(at(1, "a"), hint)).toBe(true);
   expect(rotation(active, 2)).toEqual(["d", "a"]);
 });
 

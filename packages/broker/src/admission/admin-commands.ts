@@ -4,7 +4,7 @@ import { clientShare, commandCost, pendingEntriesMax } from "../limits.ts";
 import type { CallerId } from "./caller.ts";
 import { type LargeRequestLimits, runInTimeSlices } from "./large-requests.ts";
 
-/** What the admin commands of one node share. See `admitCommand`. */
+/** The limits that all admin commands on one node share. See `admitCommand`. */
 export interface CommandLimits {
   /** The cost of the commands that are waiting for the active controller. */
   readonly budget: Budget;
@@ -13,7 +13,7 @@ export interface CommandLimits {
 }
 
 export interface PendingCommand {
-  /** The command or the request for it. Its cost grows with the length of its arrays. */
+  /** The command, or the request that contains it. The cost grows with the length of its arrays. */
   readonly command: object;
   readonly caller: CallerId;
   readonly timeoutMs: Millis;
@@ -34,10 +34,11 @@ export function controllerCommandLimits(): CommandLimits {
 }
 
 /**
- * Calls `submit` with the time that the command has left, if the limits allow it. A command stays
- * in memory until its response or its timeout, which is long while there is no active controller.
+ * Calls `submit` with the command's remaining time, if the limits allow it. A command stays in
+ * memory until it completes or times out, which can take a long time if there is no active
+ * controller.
  *
- * Resolves to THROTTLING_QUOTA_EXCEEDED if too many commands are in flight, or to an error of
+ * Resolves to THROTTLING_QUOTA_EXCEEDED if too many commands are in flight, or to an error from
  * `runInTimeSlices`. In those cases `submit` is never called.
  */
 export async function admitCommand<T extends object>(

@@ -2,7 +2,7 @@ import type { Millis } from "@sordini/base";
 
 /** Identifies the client of a connection. All requests on one connection share one value. */
 export interface Caller {
-  /** The client's `host:port`. Some work is shared between hosts before connections. */
+  /** The client's `host:port`. */
   readonly address: string;
   /** The name of the listener that accepted the connection. */
   readonly listener: string;

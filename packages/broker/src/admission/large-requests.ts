@@ -17,7 +17,7 @@ import {
 } from "../limits.ts";
 import type { CallerId } from "./caller.ts";
 
-/** What the large requests of one kind share. See `runInTimeSlices`. */
+/** The limits that all large requests of one kind share. See `runInTimeSlices`. */
 export interface LargeRequestLimits {
   readonly clock: Clock;
   readonly timers: Timers;
@@ -33,7 +33,7 @@ export interface SizedRequest {
   readonly caller: CallerId;
   /** The number of topics, partitions or other items in the request or its response. */
   readonly entries: number;
-  /** How long the request may be queued. Default: without limit. */
+  /** How long the request may be queued. By default there is no limit. */
   readonly withinMs?: Millis | undefined;
 }
 

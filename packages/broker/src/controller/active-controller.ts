@@ -49,7 +49,7 @@ export class ActiveController {
     this.#candidates = distinctEndpoints([...voters, ...this.#configured]);
   }
 
-  /** The node at this address responded as the active controller. */
+  /** Records that the node at this address responded as the active controller. */
   confirm(address: ControllerAddress): void {
     this.#known = address;
   }
@@ -58,7 +58,7 @@ export class ActiveController {
    * Records that this node is unreachable or not the active controller. Returns true if the hint
    * names another controller, which can be tried immediately.
    */
-  refute(address: ControllerAddress, hint: ControllerHint = {}): boolean {
+  markInactive(address: ControllerAddress, hint: ControllerHint = {}): boolean {
     const named = this.#addressOf(hint);
     if (named !== undefined && named.nodeId !== address.nodeId) {
       this.#known = named;

@@ -42,7 +42,10 @@ import type {
 import type { ActiveController } from "./active-controller.ts";
 import type { Endpoint } from "../ports.ts";
 
-/** A cache, because sorting thousands of topic names would dominate most Metadata responses. */
+/**
+ * The sorted topics are cached, because sorting thousands of names would dominate the cost of a
+ * Metadata response.
+ */
 interface SortedTopics {
   readonly topics: Image["topics"];
   readonly states: readonly TopicImage[];

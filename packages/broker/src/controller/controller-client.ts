@@ -96,7 +96,7 @@ export class ControllerClient {
     });
   }
 
-  async #send<R extends object>(request: ControllerRequest<R>): Promise<R | Failure> {
+  async #send<R extends object>(request: SendOptions<R>): Promise<R | Failure> {
     const { timeoutMs, attemptMsMax = internalTimeoutMs } = request;
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
     const backoff = new Backoff({
@@ -106,16 +106,16 @@ export class ControllerClient {
     });
     for (;;) {
       const node = this.#active.candidate;
-      const leftMs = deadlineMs - this.#clock.monotonicMs();
-      const response = await request.attempt(node, Math.min(leftMs, attemptMsMax));
+      const remainingMs = deadlineMs - this.#clock.monotonicMs();
+      const response = await request.attempt(node, Math.min(remainingMs, attemptMsMax));
       if (!isFailure<R>(response)) {
         this.#active.confirm(node);
         return response;
       }
       const unsent = unsentErrors.has(response.error);
-      if (!unsent && !(request.repeatable && lostErrors.has(response.error))) return response;
+      if (!unsent && !(request.repeatable && unknownOutcomeErrors.has(response.error))) return response;
       const hint = "controllerId" in response ? response : {};
-      const pauseMs = this.#active.refute(node, hint) ? 0 : backoff.next();
+      const pauseMs = this.#active.markInactive(node, hint) ? 0 : backoff.next();
       if (this.#clock.monotonicMs() + pauseMs >= deadlineMs) return timeoutError(response, request);
       if (pauseMs > 0) await this.#pause(pauseMs);
       // Stale hints can make two controllers redirect to each other, so a redirect also pauses.
@@ -130,7 +130,7 @@ export class ControllerClient {
   }
 }
 
-interface ControllerRequest<R> {
+interface SendOptions<R> {
   readonly timeoutMs: Millis;
   readonly repeatable: boolean;
   /** Defaults to `internalTimeoutMs`. */
@@ -145,7 +145,7 @@ const unsentErrors: ReadonlySet<ErrorName> = new Set<ErrorName>([
 ]);
 
 /** After these errors it is unknown whether the command took effect. */
-const lostErrors: ReadonlySet<ErrorName> = new Set<ErrorName>([
+const unknownOutcomeErrors: ReadonlySet<ErrorName> = new Set<ErrorName>([
   "REQUEST_TIMED_OUT",
   "NETWORK_EXCEPTION",
 ]);

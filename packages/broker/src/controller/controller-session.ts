@@ -29,7 +29,7 @@ import {
   reconnectDelayMsMax,
   reconnectDelayMsMin,
   sessionAcceptMsMax,
-  shutdownAloneMsMax,
+  shutdownNoControllerMsMax,
 } from "../limits.ts";
 import type { MetadataFeed } from "./metadata-feed.ts";
 import type { ControllerSessionStream, Peers } from "../ports.ts";
@@ -58,14 +58,15 @@ export interface ControllerSessionOptions {
   readonly onNewBrokerEpoch: (brokerEpoch: BrokerEpoch) => void;
   /** The broker epoch stored in the log directories, or 0. */
   readonly recordedBrokerEpoch: () => BrokerEpoch;
-  /** The active controller has listed the voters, as it does with every heartbeat response. */
+  /** Called with the voters that the active controller lists in every heartbeat response. */
   readonly onVoters: (voters: readonly ControllerAddress[]) => void;
   /** Called when everything that was committed at the start of the session has been applied. */
   readonly onCaughtUp: () => void;
-  /** The controller fenced or unfenced this broker. */
+  /** Called when the controller has fenced or unfenced this broker. */
   readonly onFencing: (fenced: boolean) => void;
   /**
-   * Another process has registered this broker id, so this one must exit. This is the last call.
+   * Called when another process has registered this broker id, so that this one must exit. No other
+   * callback follows.
    */
   readonly onReplaced: (reason: string) => void;
 }
@@ -178,14 +179,14 @@ export class ControllerSession {
   #startNoControllerTimer(): void {
     const { timers } = this.#options;
     if (this.#noControllerTimer !== undefined || this.#current?.isAccepted === true) return;
-    this.#noControllerTimer = timers.after(shutdownAloneMsMax, () => this.#shuttingDown?.done());
+    this.#noControllerTimer = timers.after(shutdownNoControllerMsMax, () => this.#shuttingDown?.done());
   }
 
   #connect(): void {
     this.#retry = undefined;
     const node = this.#options.active.candidate;
     const attempt = new Attempt(node, this.#options, {
-      heartbeatNow: () => this.#heartbeat(attempt),
+      buildHeartbeat: () => this.#heartbeat(attempt),
       onAccepted: (accepted) => this.#accepted(node, accepted),
       onRejected: (redirect) => this.#rejected(attempt, redirect),
       onCaughtUp: () => this.#caughtUp(),
@@ -226,7 +227,7 @@ export class ControllerSession {
   }
 
   #rejected(attempt: Attempt, redirect: Redirect): void {
-    const redirected = this.#options.active.refute(attempt.node, redirect);
+    const redirected = this.#options.active.markInactive(attempt.node, redirect);
     const isKnown = this.#refusals.get(nameOf(attempt.node)) === redirect.message;
     this.#refusals.set(nameOf(attempt.node), redirect.message);
     if (redirect.error !== "NOT_CONTROLLER" && !isKnown) {
@@ -273,7 +274,7 @@ export class ControllerSession {
         reason,
       });
     }
-    this.#options.active.refute(attempt.node);
+    this.#options.active.markInactive(attempt.node);
     this.#refusals.set(nameOf(attempt.node), reason);
     // If the session broke before it caught up, the metadata itself may be the cause. The next
     // session would get the same metadata, so it backs off.
@@ -293,7 +294,7 @@ function nameOf(controller: ControllerAddress): string {
 }
 
 interface AttemptOwner {
-  readonly heartbeatNow: () => SessionHeartbeat;
+  readonly buildHeartbeat: () => SessionHeartbeat;
   readonly onAccepted: (accepted: SessionAccepted) => void;
   readonly onRejected: (redirect: Redirect) => void;
   readonly onCaughtUp: () => void;
@@ -353,7 +354,7 @@ class Attempt {
 
   heartbeat(): void {
     if (this.#accepted === undefined || this.#ended) return;
-    this.#stream?.heartbeat(this.#owner.heartbeatNow());
+    this.#stream?.heartbeat(this.#owner.buildHeartbeat());
   }
 
   /** Closes the stream without notifying the owner. */
@@ -407,7 +408,8 @@ class Attempt {
   }
 
   #checkCaughtUp(highWatermark: Offset): void {
-    // The target is fixed, or a broker might never catch up with a busy metadata log (B40).
+    // The target is set only once. Otherwise a broker might never catch up with a busy metadata log
+    // (B40).
     this.#target ??= highWatermark;
     if (this.caughtUp || this.#options.feed.nextOffset < this.#target) return;
     this.caughtUp = true;

@@ -21,7 +21,7 @@ export interface MetadataSyncOptions {
   readonly client: Pick<ControllerClient, "submit" | "describeQuorum">;
   readonly clock: Clock;
   readonly timers: Timers;
-  /** Whether the broker has a session with the active controller, which pushes it the metadata. */
+  /** Whether the broker has a session with the active controller, over which metadata arrives. */
   readonly hasSession: () => boolean;
 }
 
@@ -34,7 +34,7 @@ export interface MetadataSyncOptions {
  */
 export class MetadataSync {
   readonly #options: MetadataSyncOptions;
-  /** Waiters that need a high watermark which is read after they arrived. */
+  /** Waiters that still need a high watermark. It must be read after they arrived. */
   readonly #queued = new Set<Waiter>();
   /** Waiters that know the offset up to which the broker must replay. */
   readonly #replaying = new Map<Waiter, Offset>();
@@ -50,7 +50,7 @@ export class MetadataSync {
     return this.#options.hasSession();
   }
 
-  /** The broker has replayed every entry below `nextOffset`. */
+  /** Called when the broker has replayed every entry below `nextOffset`. */
   onReplayed(nextOffset: Offset): void {
     this.#nextOffset = nextOffset;
     for (const [waiter, target] of this.#replaying) if (target <= nextOffset) waiter.end(true);
@@ -68,9 +68,10 @@ export class MetadataSync {
    * Forwards a command to the active controller, and resolves when this broker has replayed its
    * effect, so that the client's next request sees it. Never rejects.
    *
-   * A change of topics that is not replayed within `timeoutMs` returns REQUEST_TIMED_OUT: after a
-   * success the client could otherwise write to a topic that it has deleted. Other commands wait
-   * only as long as `catchUp`, because operators send them to repair a broker that has no session.
+   * A command that changes topics fails with REQUEST_TIMED_OUT if it is not replayed within
+   * `timeoutMs`. If it reported success instead, the client could still write to a topic that it
+   * has just deleted. Other commands wait only as long as `catchUp` does, because operators send
+   * them to repair a broker that has no session.
    */
   async submit<C extends AdminCommand>(
     command: C,

@@ -47,7 +47,7 @@ export interface Marker extends BatchProducer {
   readonly coordinatorEpoch: number;
 }
 
-/** What a plan appends: records, which commit together or not at all, or a marker. */
+/** The batch that a plan appends: either records, which commit atomically, or a marker. */
 export type BatchToWrite<R> =
   | { readonly kind: "data"; readonly records: readonly R[]; readonly transaction?: BatchProducer }
   | Marker;

@@ -11,9 +11,9 @@ export interface CoordinatorLogOptions<Image> extends LeadershipCheckOptions {
   readonly leader: LeaderReplica;
   readonly timers: Timers;
   readonly emptyImage: Image;
-  /** Returns the image after the encoded batches. */
+  /** Applies the encoded batches to `image` and returns the new image. */
   readonly replay: (image: Image, batches: Uint8Array) => Image;
-  /** False if this broker has lost its controller session and may have been replaced unawares. */
+  /** False if this broker has lost its controller session, so it may not know of a new leader. */
   readonly hasControllerSession: () => boolean;
   /** Called at most once, when everything that earlier leaders may have committed is replayed. */
   readonly onLoaded: () => void;

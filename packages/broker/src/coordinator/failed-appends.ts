@@ -2,7 +2,7 @@
 export class FailedAppends {
   /** The keys of the failures since the last rollback, or null if there were no failures. */
   #keys: Set<string> | null = null;
-  /** The keys of appends that may still commit. They occur only once the log has gone offline. */
+  /** The keys of failed appends that may still commit. This happens only if the log is offline. */
   readonly #inDoubtKeys = new Set<string>();
   #imageAtLastRollback: unknown = null;
 

@@ -78,7 +78,7 @@ export class LeadershipCheck {
     this.#scheduleFallback();
   }
 
-  /** The image is consulted because a replica's role may lag behind it. */
+  /** Checks the metadata image, because the replica's role may lag behind it. */
   get #isLeaderInImage(): boolean {
     const { ref, state } = this.#leader;
     return partitionOf(this.#options.view.image, ref)?.leaderEpoch === state.leaderEpoch;

@@ -16,7 +16,7 @@ import { PendingCall } from "./pending-call.ts";
 import { CoordinatorShard, type ShardOptions } from "./shard.ts";
 import type { CoordinatorTypes, ShardHandler } from "./state-machine.ts";
 
-/** What every coordinator needs from the broker. */
+/** The services that every coordinator needs from the broker. */
 export interface CoordinatorPorts
   extends Pick<InternalTopicOptions, "view" | "client">,
     Pick<
@@ -27,11 +27,11 @@ export interface CoordinatorPorts
   readonly crc32c: Crc32c;
 }
 
-/** What distinguishes one kind of coordinator from another. */
+/** The parts that differ between kinds of coordinator. */
 export interface CoordinatorSpec<T extends CoordinatorTypes, H extends ShardHandler<T>>
   extends Pick<InternalTopicOptions, "topic">,
     Pick<ShardOptions<T, H>, "machine" | "createHandler" | "tooLargeError"> {
-  /** What error messages call a key, for example "group". */
+  /** The word for a key in error messages, for example "group". */
   readonly keyName: string;
 }
 

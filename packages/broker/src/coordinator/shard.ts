@@ -44,12 +44,15 @@ export interface ShardOptions<T extends CoordinatorTypes, H extends ShardHandler
   readonly onEnded: () => void;
 }
 
-/** What a `ShardHandler` may use of its shard. */
+/** The part of a shard that its `ShardHandler` may use. */
 export interface Shard<T extends CoordinatorTypes> {
   readonly leader: LeaderReplica;
   /** The state after the latest plan. It includes changes that have not committed yet. */
   readonly state: T["state"];
-  /** Runs a command of the coordinator itself. Resolves after the commit, to null if deferred. */
+  /**
+   * Runs a command that the coordinator issues itself. Resolves after the commit to the reply, or
+   * to null if the reply is deferred.
+   */
   execute(command: T["command"]): Promise<ReplyOf<T> | null>;
   /** Runs the key's wake command now. */
   wake(key: string): void;
@@ -137,7 +140,7 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     this.#log.start();
   }
 
-  /** Detaches a shard whose log was unreadable from the partition, so that it can be replaced. */
+  /** Stops observing the partition, so that a shard with an unreadable log can be replaced. */
   detach(): void {
     this.#log.stop();
   }

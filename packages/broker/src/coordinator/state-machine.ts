@@ -20,7 +20,7 @@ export type ImageOf<T extends CoordinatorTypes> = T["state"]["image"];
  */
 export interface StateMachine<T extends CoordinatorTypes> extends RecordCodec<T["record"]> {
   readonly emptyState: T["state"];
-  /** Returns the image after the batches, which are in log order. Replay cannot fail. */
+  /** Applies the batches, which are in log order, and returns the new image. It cannot fail. */
   replay(image: ImageOf<T>, batches: Iterable<LogBatch<T["record"]>>): ImageOf<T>;
   /** Returns all keys that have state in the image. */
   keysOf(image: ImageOf<T>): readonly string[];
@@ -64,7 +64,10 @@ export interface CoordinatorPlan<T extends CoordinatorTypes> {
 export interface ShardHandler<T extends CoordinatorTypes> {
   /** Returns the context of the next plan. Its batch will start at `nextOffset`. */
   context(nextOffset: Offset): T["context"];
-  /** Called once the log is loaded. Resume here the effects that an earlier leader left undone. */
+  /**
+   * Called once the log is loaded. The handler resumes any effects that an earlier leader left
+   * unfinished.
+   */
   onLoaded(): void;
   /** Called after a plan or a rollback has changed the state of a key, before any commit. */
   onChanged?(change: StateChange<T>): void;

@@ -2,7 +2,7 @@ import type { Offset } from "@sordini/base";
 import type { FetchedPartition, FetchPartition, PartitionFailure } from "../api.ts";
 import type { ReadableReplica, ReplicaObserver } from "../replicas/readable-replica.ts";
 
-/** One partition of a fetch cursor: its position, and what the current round has read of it. */
+/** One partition of a fetch cursor, with its position and the result of the current round. */
 export class CursorPartition<P extends FetchPartition> implements ReplicaObserver {
   readonly requested: P;
   readonly #onChanged: (partition: CursorPartition<P>) => void;
@@ -11,7 +11,7 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
   /** Partitions are read in ascending order of rank. */
   rank: number;
   nextOffset: Offset;
-  /** The replica may have changed since the cursor last checked it. */
+  /** True if the replica may have changed since the cursor last checked it. */
   hasChanged = true;
   hasAwaitedLeader = false;
   isRemoved = false;
@@ -22,7 +22,7 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
   chargedBytes = 0;
   /** The bytes that count towards the round's `minBytes`. */
   availableBytes = 0;
-  /** The next batch does not fit into the current response. */
+  /** True if the next batch does not fit into the current response. */
   isLimited = false;
 
   constructor(requested: P, rank: number, onChanged: (partition: CursorPartition<P>) => void) {

@@ -24,7 +24,7 @@ export function readSkippingEmptyBatches(
   return read instanceof Promise ? read.then(filter) : filter(read);
 }
 
-/** Searches for the next batch with records, and repeats the request there with its limits. */
+/** Finds the next batch that has records, and repeats the original request at that offset. */
 async function readAfterEmptyBatches(
   log: Log,
   request: ReadRequest,

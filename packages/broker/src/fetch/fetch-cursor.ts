@@ -30,7 +30,7 @@ import {
 } from "./fetch-reader.ts";
 import { ResponseBuilder } from "./response-builder.ts";
 
-/** What the cursors of one broker share. */
+/** The services and budgets that all cursors of one broker share. */
 export interface CursorHost {
   readonly reader: FetchReader;
   readonly wheel: DeadlineWheel;
@@ -51,11 +51,11 @@ interface Round<P extends FetchPartition> extends FetchRound {
   readonly done: (results: readonly CursorResult<P>[]) => void;
   /** The pass in progress, or null while the round waits. */
   pass: Pass<P> | null;
-  /** A partition changed after the latest pass started. */
+  /** True if a partition changed after the latest pass started. */
   needsPass: boolean;
-  /** `maxWaitMs` has passed. */
+  /** True once `maxWaitMs` has passed. */
   isDue: boolean;
-  /** The response must not wait for `minBytes`, for example because a partition failed. */
+  /** True if the response must not wait for `minBytes`, for example because a partition failed. */
   isUrgent: boolean;
 }
 
@@ -63,7 +63,7 @@ interface Round<P extends FetchPartition> extends FetchRound {
 interface Pass<P extends FetchPartition> {
   /** The remaining partitions, in reverse order. */
   readonly stack: CursorPartition<P>[];
-  /** The response had no batches when the pass started, so it is filled in order of rank. */
+  /** True if the response had no batches when the pass started, so it is filled in rank order. */
   readonly isInOrder: boolean;
 }
 
@@ -191,7 +191,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     });
   }
 
-  /** Continues the current pass, or starts one, as far as this tick's allowance lasts. */
+  /** Continues the current pass, or starts one, until this tick's budget is used up. */
   #continuePass(): void {
     const { scheduler } = this.#host;
     const round = this.#round;
@@ -259,8 +259,9 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   }
 
   /**
-   * While a round waits for `minBytes`, it collects batches in the order of their arrival. If they
-   * do not all fit, the order of the partitions must decide which ones do.
+   * Discards the collected batches and reads the partitions again in rank order. While a round
+   * waits for `minBytes`, it collects batches as they arrive. If they do not all fit, the order of
+   * the partitions must decide which ones are returned.
    */
   #readAgain(round: Round<P>): void {
     round.isUrgent = true;
@@ -280,7 +281,10 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     return requested.bytesMax - chargedBytes > this.#remainingBytes(round) - this.#diskReadBytes;
   }
 
-  /** When other clients hold all the memory, this one still makes progress with small responses. */
+  /**
+   * Returns how many more bytes the response may hold. When other clients hold all the memory, this
+   * client still makes progress with small responses.
+   */
   #remainingBytes({ bytesMax }: Round<P>): number {
     const { used, total } = this.#host.bytes;
     const limitBytes = used < total ? bytesMax : Math.min(bytesMax, reservedBytes);
@@ -332,7 +336,10 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     return true;
   }
 
-  /** A client that holds too many unsent bytes gets what has been read, and no more for now. */
+  /**
+   * Returns false if the client holds too many unsent bytes. The round then responds with what it
+   * has read so far, or waits for memory if it has read nothing.
+   */
   #hasMemory(round: Round<P>): boolean {
     if (this.#host.bytes.hasCapacity(this.caller)) return true;
     if (this.#response.sizeBytes > 0) {
@@ -389,8 +396,8 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
       round.isUrgent = true;
       return false;
     }
-    // If the next batch exceeds the response's limit rather than the partition's, waiting is
-    // futile.
+    // If the next batch exceeds the response's limit rather than the partition's, waiting for more
+    // data cannot help.
     const partitionLimitBytes = partition.requested.bytesMax - partition.chargedBytes;
     if (read.isLimited === true && limitBytes < partitionLimitBytes) round.isUrgent = true;
     this.#response.add(partition, read, limitBytes);

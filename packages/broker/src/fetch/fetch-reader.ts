@@ -45,8 +45,8 @@ export class FetchReader {
   /** Returns the local leader replica, or a follower if the consumer is in this broker's rack. */
   find(requested: FetchPartition, { rack }: ConsumerLocation): ReadableReplica | PartitionFailure {
     const { partitions, view } = this.#options;
-    const isNear = rack !== "" && rack === this.#options.rack;
-    const follower = isNear ? followerReplicaOf(partitions.get(requested)) : null;
+    const isInSameRack = rack !== "" && rack === this.#options.rack;
+    const follower = isInSameRack ? followerReplicaOf(partitions.get(requested)) : null;
     if (follower === null) return findLeaderReplica(this.#options, requested);
     const fenced = checkClientEpoch(follower.state, requested.leaderEpoch);
     return fenced === null ? follower : view.withLeader(fenced, requested);
@@ -61,16 +61,16 @@ export class FetchReader {
     const { rack, selectsByRack } = this.#options;
     if (!selectsByRack || location.rack === "" || location.rack === rack) return null;
     if (!(from instanceof LeaderReplica)) return null;
-    const near = from.state.followers.find(
+    const nearby = from.state.followers.find(
       (follower) =>
-        this.#isNear(follower.nodeId, location) && canServeConsumer(follower, requested.offset),
+        this.#isInSameRack(follower.nodeId, location) && canServeConsumer(follower, requested.offset),
     );
-    return near === undefined
+    return nearby === undefined
       ? null
-      : { ...emptyResult(from, requested), preferredReplica: near.nodeId };
+      : { ...emptyResult(from, requested), preferredReplica: nearby.nodeId };
   }
 
-  #isNear(nodeId: NodeId, { rack, listener }: ConsumerLocation): boolean {
+  #isInSameRack(nodeId: NodeId, { rack, listener }: ConsumerLocation): boolean {
     const { view } = this.#options;
     const broker = view.image.brokers.get(nodeId);
     const isReachable = isLive(broker) && view.endpointOf(nodeId, listener) !== undefined;

@@ -33,7 +33,7 @@ interface Found {
   readonly timestampMs: number;
 }
 
-const tooLate = failure(
+const timedOut = failure(
   "REQUEST_TIMED_OUT",
   "The request timed out behind other timestamp lookups",
 );
@@ -84,7 +84,7 @@ export class OffsetLister {
     }
   }
 
-  /** Gives up its slot after every few lookups, and reads nothing after the timeout. */
+  /** Runs the lookups. It yields its slot after every few, and reads nothing after the timeout. */
   async #lookUp(
     partitions: readonly ListOffsetsPartition[],
     { caller, dueMs }: { readonly caller: CallerId; readonly dueMs: Millis },
@@ -98,13 +98,13 @@ export class OffsetLister {
       }
       try {
         for (const partition of partitions.slice(start, start + timeLookupsPerStepMax)) {
-          listed.push(isLate() ? tooLate : await this.#listOne(partition));
+          listed.push(isLate() ? timedOut : await this.#listOne(partition));
         }
       } finally {
         this.#scheduler.finish(caller);
       }
     }
-    return partitions.map((_, index) => listed[index] ?? tooLate);
+    return partitions.map((_, index) => listed[index] ?? timedOut);
   }
 
   async #listOne(requested: ListOffsetsPartition): Promise<ListedOffset | PartitionFailure> {

@@ -28,7 +28,10 @@ export class ResponseBuilder<P extends FetchPartition> {
     return [...this.#partitions.keys()];
   }
 
-  /** Kafka ends a wait when either the response or the data that is available is large enough. */
+  /**
+   * Returns whether the wait for `minBytes` is over. As in Kafka, it ends when either the response
+   * or the available data is large enough.
+   */
   reaches(minBytes: number): boolean {
     return this.chargedBytes >= minBytes || this.#availableBytes >= minBytes;
   }

@@ -80,7 +80,7 @@ export interface MemberName {
 }
 
 export interface MemberEvents {
-  /** Called when a heartbeat would bring the member a new epoch, new partitions or an error. */
+  /** Called when a heartbeat would return a new epoch, new partitions or an error to the member. */
   onUpdate(): void;
   /** Called at most once. After it, no further request of this stream may be executed. */
   onEnded(reason: Failure): void;
@@ -91,7 +91,8 @@ export interface MemberSession {
   /** Returns whether the member has exactly its target assignment for its epoch. */
   isSettled(): boolean;
   /**
-   * Reports that the stream closed. The member is removed unless it reconnects in `memberGraceMs`.
+   * Reports that the stream closed. The member is removed unless it reconnects within
+   * `memberGraceMs`.
    */
   close(): void;
 }

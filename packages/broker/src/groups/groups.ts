@@ -32,7 +32,7 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { PendingCall } from "../coordinator/pending-call.ts";
 import { type CoordinatorPorts, CoordinatorRuntime } from "../coordinator/runtime.ts";
-import { groupMentionsMax, costPerTickMax } from "../limits.ts";
+import { groupRepeatsMax, costPerTickMax } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type {
   GroupRequest,
@@ -224,10 +224,13 @@ export class Groups implements GroupsApi {
   }
 }
 
-/** Limits repeated entries, because a few request bytes can produce megabytes of response. */
+/**
+ * Rejects a request that repeats an entry too often, because a few request bytes can produce
+ * megabytes of response.
+ */
 function checkRepeats(what: string, entries: readonly unknown[]): Failure | null {
   const repeats = [...Map.groupBy(entries, (each) => each).values()];
-  if (repeats.every(({ length }) => length <= groupMentionsMax)) return null;
+  if (repeats.every(({ length }) => length <= groupRepeatsMax)) return null;
   return failure("INVALID_REQUEST", `The request names one ${what} many times; name each once`);
 }
 

@@ -18,7 +18,7 @@ export class MemberMemory {
 
   /**
    * Adds bytes, or releases them if negative. It logs a warning well before the limit is reached,
-   * because a JoinGroup response cannot carry an error message.
+   * because a rejected JoinGroup cannot tell the client why: its response has no error message.
    */
   add(bytes: number): void {
     this.#bytes += bytes;

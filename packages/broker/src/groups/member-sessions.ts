@@ -78,7 +78,7 @@ export class MemberSessions {
     };
   }
 
-  /** Notifies the connected members of a changed group that have an update to fetch. */
+  /** Notifies each connected member of the group for which the change has produced an update. */
   onChanged(groupId: string): void {
     if (!this.#groups.has(groupId) || this.#changed.has(groupId)) return;
     this.#changed.add(groupId);

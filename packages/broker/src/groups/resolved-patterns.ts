@@ -5,8 +5,8 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import { parsePattern } from "./internal-topic-patterns.ts";
 
 /**
- * Returns those of `names` that `pattern` (RE2 syntax) matches as a whole, or
- * INVALID_REGULAR_EXPRESSION. The time for one name must be bounded, whatever the pattern.
+ * Returns the `names` that `pattern` (RE2 syntax) matches in full, or INVALID_REGULAR_EXPRESSION.
+ * Matching one name must take bounded time for any pattern.
  */
 export type MatchTopics = (
   pattern: string,
@@ -18,7 +18,7 @@ export interface ResolvedPatternsOptions {
   readonly matchTopics: MatchTopics;
   /** Shared by all groups of a broker, so that an expensive pattern delays only its own group. */
   readonly scheduler: FairScheduler<object>;
-  /** Called when a pattern of the group may match other topics than before. */
+  /** Called when the set of topics that one of the group's patterns matches may have changed. */
   readonly onResolved: (groupId: string) => void;
 }
 
@@ -28,7 +28,7 @@ export interface ResolvedPatternsOptions {
  */
 export class ResolvedPatterns implements TopicPatterns {
   readonly #options: ResolvedPatternsOptions;
-  /** By group id and pattern. */
+  /** The resolutions by group id and pattern. */
   readonly #groups = new Map<string, Map<string, Resolution>>();
 
   constructor(options: ResolvedPatternsOptions) {
@@ -52,7 +52,7 @@ export class ResolvedPatterns implements TopicPatterns {
     return resolution.topics;
   }
 
-  /** Topics with these names were created or deleted, or have grown. */
+  /** Matches the patterns again against topics that were created, deleted or expanded. */
   onTopics(names: ReadonlySet<string>): void {
     const changed = [...names];
     for (const ofGroup of this.#groups.values()) {
@@ -104,7 +104,10 @@ class Resolution {
     this.#advance();
   }
 
-  /** Matches names while the tick allows, and queues the rest. Returns true if none are left. */
+  /**
+   * Matches names until this tick's budget is used up, and queues the rest. Returns true if none
+   * are left.
+   */
   #advance(): boolean {
     const { scheduler, onResolved } = this.#options;
     while (this.#unmatched.length > 0 && scheduler.tryStart(this)) this.#matchNext();

@@ -125,13 +125,13 @@ export class PartitionManager {
   }
 
   /**
-   * Runs once after startup, when the broker has caught up with the metadata (B25) and has looked
-   * for the log of every assigned replica. A directory that had lost its list of logs now has a
-   * complete one again, and logs that are not assigned to this broker are quarantined.
+   * Quarantines the logs that are not assigned to this broker. It runs once after startup, when the
+   * broker has caught up with the metadata (B25) and has searched for the log of every assigned
+   * replica. At that point a directory that had lost its list of logs has a complete one again.
    *
    * Controllers that have lost their metadata cannot trigger this, because they reject this
-   * broker's directories (docs/adr/0015). They would accept a directory from another cluster with
-   * the same id, however, which is why stray logs are never deleted.
+   * broker's directories (docs/adr/0015). They would, however, accept a directory from another
+   * cluster with the same cluster id, so stray logs are never deleted.
    */
   #quarantineStrays(): void {
     const { logs, partitions, log } = this.#options;
@@ -272,8 +272,8 @@ export class PartitionManager {
     const { partitions, hosts } = this.#options;
     let partition = partitions.get(state);
     if (partition === undefined) {
-      const { topicId, partition: number } = state;
-      const ref: PartitionRef = { topicId, partition: number };
+      const { topicId } = state;
+      const ref: PartitionRef = { topicId, partition: state.partition };
       const topicName = image.topics.get(topicId)?.name ?? topicId;
       const config = this.#configs.of(image, topicName);
       partition = new Partition({ ref, topicName }, config, hosts.partition);
@@ -385,10 +385,10 @@ export class PartitionManager {
       return;
     }
     const isNew = state.partitionEpoch === 0 && state.leaderEpoch === 0;
-    const noted = isNew || !state.isr.includes(nodeId) ? null : logs.markMissing(partition.ref);
-    if (noted !== null) {
+    const marking = isNew || !state.isr.includes(nodeId) ? null : logs.markMissing(partition.ref);
+    if (marking !== null) {
       partition.exclusively(async () => {
-        const failed = await noted;
+        const failed = await marking;
         if (failed !== null) this.#openLater(partition, failed);
       });
       return;
@@ -436,8 +436,8 @@ export class PartitionManager {
   }
 
   #leaveIsr(partition: Partition, { leaderEpoch, partitionEpoch, isr }: PartitionState): void {
-    if (partition.resignedEpoch === partitionEpoch) return;
-    partition.resignedEpoch = partitionEpoch;
+    if (partition.leaveProposedEpoch === partitionEpoch) return;
+    partition.leaveProposedEpoch = partitionEpoch;
     const { log, nodeId } = this.#options;
     log.warn("Removing a corrupt replica from the ISR", { partition: partition.name });
     const remaining = isr.filter((member) => member !== nodeId);

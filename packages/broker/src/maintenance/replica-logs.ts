@@ -29,10 +29,13 @@ export type OpenLogDirectory = (events: LogDirectoryEvents) => Promise<LogDirect
 /** Presents the logs in all of this broker's log directories as one collection. */
 export class ReplicaLogs {
   readonly #directories: readonly LogDirectory[];
-  /** Orders operations across directories: a replica's next log may be in another one. */
+  /**
+   * Orders the operations on each log across directories, since a recreated log may be in another
+   * directory.
+   */
   readonly #operations = new LogOperations();
-  /** The results of recording logs as missing. */
-  readonly #noted: Promise<Failure | null>[] = [];
+  /** The results of all `markMissing` calls. */
+  readonly #markings: Promise<Failure | null>[] = [];
   /** Thousands of concurrent creations would delay the Raft log's disk I/O. */
   readonly #creations = new Budget<null>({ total: logCreationsMax });
 
@@ -137,7 +140,7 @@ export class ReplicaLogs {
   }
 
   /**
-   * Yields the corrupt logs of online directories. Those in other directories cannot be replaced.
+   * Yields the corrupt logs of online directories. Logs in an offline directory cannot be replaced.
    */
   *corruptLogs(): Generator<{ readonly log: CorruptLog; readonly directoryId: DirectoryId }, void> {
     for (const directory of this.#directories) {
@@ -174,14 +177,17 @@ export class ReplicaLogs {
   markMissing(id: LogId): Promise<Failure | null> | null {
     const directory = this.#directories.find(({ inventoryLoss }) => inventoryLoss !== null);
     if (directory === undefined) return null;
-    const noted = this.#operations.run(id, () => directory.markMissing(id));
-    this.#noted.push(noted);
-    return noted;
+    const marking = this.#operations.run(id, () => directory.markMissing(id));
+    this.#markings.push(marking);
+    return marking;
   }
 
-  /** Call this once every assigned log has been checked. Logs that are missing later are new. */
+  /**
+   * Call this once every assigned log has been checked. From then on a missing log is treated as a
+   * new one.
+   */
   async clearInventoryLoss(): Promise<void> {
-    const outcomes = await Promise.all(this.#noted);
+    const outcomes = await Promise.all(this.#markings);
     if (outcomes.some((failed) => failed !== null)) return;
     for (const directory of this.#directories) directory.clearInventoryLoss();
   }

@@ -15,7 +15,7 @@ export interface TombstoneSchedulerOptions {
 
 interface LogState {
   /** When the latest pass ended, or when the log was first seen. Monotonic clock. */
-  passedAtMs: Millis;
+  lastPassAtMs: Millis;
   /** The replicas that delay removal, since when, and whether that has been logged. */
   lag: { readonly key: string; readonly sinceMs: Millis; isLogged: boolean } | null;
 }
@@ -54,7 +54,7 @@ export class TombstoneScheduler {
     const { tombstones } = log;
     const pauseMs =
       tombstones === null ? Math.min(retentionMs, maintenanceDelayMsMax) : retentionMs;
-    if (this.#options.clock.monotonicMs() - state.passedAtMs < pauseMs) return null;
+    if (this.#options.clock.monotonicMs() - state.lastPassAtMs < pauseMs) return null;
     const { highWatermark, tombstoneBounds } = replica;
     const { removalEnd, cleaningTarget } = tombstoneBounds;
     // After a restart the replica's high watermark may not have caught up yet.
@@ -72,7 +72,7 @@ export class TombstoneScheduler {
 
   /** Called after each completed pass, whatever triggered it. */
   onCleaned(log: PartitionLog): void {
-    this.#stateOf(log).passedAtMs = this.#options.clock.monotonicMs();
+    this.#stateOf(log).lastPassAtMs = this.#options.clock.monotonicMs();
   }
 
   /** Whether a pass would start the retention of a tombstone, or remove one. */
@@ -84,7 +84,7 @@ export class TombstoneScheduler {
   #stateOf(log: PartitionLog): LogState {
     let state = this.#logs.get(log);
     if (state === undefined) {
-      state = { passedAtMs: this.#options.clock.monotonicMs(), lag: null };
+      state = { lastPassAtMs: this.#options.clock.monotonicMs(), lag: null };
       this.#logs.set(log, state);
     }
     return state;
@@ -93,9 +93,9 @@ export class TombstoneScheduler {
   /** Logs the replicas that delay tombstone removal. A connected one first gets time to clean. */
   #logLag(
     leader: LeaderReplica,
-    of: { readonly partition: Partition; readonly state: LogState; readonly retentionMs: Millis },
+    options: { readonly partition: Partition; readonly state: LogState; readonly retentionMs: Millis },
   ): void {
-    const { partition, state, retentionMs } = of;
+    const { partition, state, retentionMs } = options;
     const { clock, log, backoffMs } = this.#options;
     const lagging = laggingCleaners(leader.state, partition.cleaningProgress);
     const disconnected = lagging.filter(({ isConnected }) => !isConnected);

@@ -47,8 +47,8 @@ function* slicesOf(partitions: readonly ProducePartition[]) {
 }
 
 /**
- * The partition and each of its batches cost 1, plus a cost for their bytes. Counting stops at a
- * malformed length, because such a partition is cheap to reject.
+ * Returns 1 for the partition and 1 for each of its batches, plus a cost for their bytes. Counting
+ * stops at a malformed length, because such a partition is cheap to reject.
  */
 function costOf({ batches }: ProducePartition): number {
   let count = 1;

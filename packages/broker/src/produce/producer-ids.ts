@@ -27,8 +27,8 @@ export class ProducerIds {
   /**
    * Handles InitProducerId. A new producer gets a new id. A known producer gets its next epoch,
    * which fences late batches of the previous epoch (KIP-360). It gets a new id instead if its
-   * epochs are exhausted, or if this cluster has not allocated its id and could later give it to
-   * another producer.
+   * epochs are exhausted. The same applies if this cluster has not allocated its id, because that
+   * id could later go to another producer.
    *
    * Fails with COORDINATOR_LOAD_IN_PROGRESS if no ids are left and the controller provides none.
    */

@@ -42,7 +42,7 @@ export class RetryComparer {
 
   /**
    * Resolves to null if the keys, values and headers are the same. OUT_OF_ORDER_SEQUENCE_NUMBER
-   * means that they differ, or that the stored records are gone and cannot prove otherwise. Other
+   * means that they differ, or that the stored records are gone and cannot be compared. Other
    * errors are retriable, except for malformed records.
    */
   async compare(retry: Retry, source: ComparisonSource): Promise<Failure | null> {

@@ -11,7 +11,7 @@ export interface PartitionWithEpoch extends PartitionRef {
   readonly leaderEpoch: Epoch;
 }
 
-/** What is needed to look up a replica on this broker. */
+/** The state that is needed to look up a replica on this broker. */
 export interface ReplicaLookup {
   readonly partitions: PartitionTable;
   readonly view: ClusterView;

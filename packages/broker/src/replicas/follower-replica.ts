@@ -390,13 +390,13 @@ export class FollowerReplica implements Role, ReadableReplica {
   }
 
   /**
-   * A follower can serve an offset only while it replicates. It also does not report records as out
-   * of range if its own retention deleted them but the leader still has them. A client should check
-   * that error with the leader, but kafkajs resets its offset immediately.
+   * A follower can serve an offset only while it replicates. If its own retention has deleted
+   * records that the leader still has, it does not report them as out of range. A client should
+   * verify that error with the leader, but kafkajs resets its offset immediately.
    */
   knowsOffset(offset: Offset): boolean {
-    const isAtLeader = offset >= this.#leaderStart && offset < this.logStart;
-    return this.isReplicating && offset <= this.highWatermark && !isAtLeader;
+    const isOnlyOnLeader = offset >= this.#leaderStart && offset < this.logStart;
+    return this.isReplicating && offset <= this.highWatermark && !isOnlyOnLeader;
   }
 
   read(request: ReadRequest): ReadResult | Promise<ReadResult> {

@@ -216,7 +216,7 @@ export class Followers {
     return this.probes.start();
   }
 
-  /** Recomputes the tombstone bounds with the leader's `own` progress, and sends new ones. */
+  /** Recomputes the tombstone bounds, given the leader's `own` progress, and pushes any change. */
   advanceTombstoneBounds(own: CleaningProgress): void {
     if (advanceTombstoneBounds(this.#leader.state, own)) this.onLeaderChanged();
   }

@@ -128,7 +128,10 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     this.#host.onEpochStarted(this);
   }
 
-  /** Followers must attach again. Produce requests keep waiting, since nothing was truncated. */
+  /**
+   * Continues in a new leader epoch. Followers must attach again, but produce requests keep
+   * waiting, since nothing was truncated.
+   */
   onReelected(state: Leader, error: Failure): void {
     this.#state = state;
     this.followers.drop(error);
@@ -256,11 +259,13 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   }
 
   /**
-   * Responds to the producer once the batches meet its `acks`, which a duplicate may already do.
+   * Responds to the producer once the batches satisfy its `acks`. For a duplicate, that may already
+   * be the case.
    */
   waitFor(pending: PendingAppend, timeoutMs: Millis): void {
-    // With one replica Kafka's acks=1 record is readable when it is acknowledged, and clients rely
-    // on that. Here it becomes readable when it is durable, so the response waits until then.
+    // In Kafka, an acks=1 record of a partition with one replica is readable once it is
+    // acknowledged, and clients rely on that. In Sordini it becomes readable when it is durable, so
+    // the response waits until then.
     const waitsForCommit = pending.acks === 1 && this.#state.replicas.length === 1;
     this.#waiters.add(waitsForCommit ? { ...pending, acks: -1 } : pending, timeoutMs);
     this.#waiters.onWritten(this.#log.writtenEnd, this.logStart);
@@ -290,8 +295,8 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   }
 
   /**
-   * The high watermark to report to clients. It is undefined while a new leader's may still be
-   * lower than the previous leader's (KIP-207).
+   * The high watermark to report to clients. It is undefined while this leader's high watermark may
+   * still be lower than the previous leader's (KIP-207).
    */
   get visibleHighWatermark(): Offset | undefined {
     return clientHighWatermark(this.#state);

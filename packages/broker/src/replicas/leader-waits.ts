@@ -181,7 +181,10 @@ export class LeaderWaits {
     }
   }
 
-  /** The earlier waits end first, because the replica may have become ready in this very tick. */
+  /**
+   * Ends an expired wait. Earlier waits end first to keep their order, because the replica may have
+   * just become ready.
+   */
   #expire(key: PartitionKey, caller: CallerId, expired: Wait): void {
     for (const wait of this.#waits.get(key)?.get(caller) ?? []) {
       this.#end(key, caller, wait);

@@ -39,8 +39,8 @@ export class LeadershipProbes {
   }
 
   /**
-   * Returns the latest probe that every electable follower has echoed, or Infinity without any
-   * followers.
+   * Returns the id of the latest probe that every electable follower has echoed, or Infinity if
+   * there is no such follower.
    */
   confirmedId({ followers }: Leader): number {
     let confirmedId = Number.POSITIVE_INFINITY;

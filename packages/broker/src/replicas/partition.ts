@@ -66,8 +66,8 @@ export class Partition implements ReplicaView {
   /** The last leader epoch in which this replica sent an attach request, or -1. */
   attachedEpoch = -1;
   /** The partition epoch in which this replica proposed to leave the ISR, or -1. */
-  resignedEpoch = -1;
-  /** After a failed load of the producer state, a follower waits until then (monotonic clock). */
+  leaveProposedEpoch = -1;
+  /** The monotonic time at which a follower may retry a failed load of the producer state. */
   #nextLoadMs = 0;
   #workCount = 0;
   #work: Promise<void> = Promise.resolve();
@@ -92,7 +92,7 @@ export class Partition implements ReplicaView {
     return this.role.state;
   }
 
-  /** How far the log is compacted. Records below the log start are gone too, so they count. */
+  /** How far the log is compacted. Records below the log start offset count as compacted. */
   get cleaningProgress(): CleaningProgress {
     const { log } = this;
     if (log === null || log.config.compaction === null) return noCleaningProgress;
@@ -149,7 +149,8 @@ export class Partition implements ReplicaView {
 
   /** Reports failed work on the log. Rethrows anything but a storage error, since that is a bug. */
   failed(error: unknown): void {
-    if (error instanceof LogClosedError) return; // The log is being removed, or the broker stops.
+    // The log is being removed, or the broker is stopping.
+    if (error instanceof LogClosedError) return;
     this.#host.failed(this, asStorageError(error));
   }
 

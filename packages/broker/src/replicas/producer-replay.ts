@@ -17,7 +17,7 @@ import { decodeProducers, type LoggedBatch, ProducerTable } from "@sordini/repli
 import { type LogSnapshot, type PartitionLog, yieldToEventLoop } from "@sordini/storage";
 import { producerReplayOverheadBytes } from "../limits.ts";
 
-/** The producer state that a snapshot and the batches after it add up to. */
+/** The producer state that results from a snapshot and the batches after it. */
 export interface Replay {
   readonly table: ProducerTable;
   /** The offset at which the replay of batches began. */

@@ -125,7 +125,10 @@ export class ProducerStateManager {
     }
   }
 
-  /** Call it for every appended batch, in order. A running load finds the batch in the log. */
+  /**
+   * Must be called for every appended batch, in order. It does nothing during a load, which reads
+   * the batch from the log.
+   */
   appended(header: BatchHeader, baseOffset: Offset): void {
     const table = this.#table;
     if (table === null) return;
@@ -164,8 +167,8 @@ export class ProducerStateManager {
   }
 
   /**
-   * For periodic maintenance. Takes a snapshot if that shortens the next load noticeably, or if the
-   * stored idle times are out of date: they do not advance on disk.
+   * Called by periodic maintenance. Takes a snapshot if that shortens the next load noticeably, or
+   * if the idle times in the stored snapshot are out of date.
    */
   refreshSnapshot(): Promise<void> | null {
     const { takenAtMs } = this.#snapshot;
@@ -176,7 +179,7 @@ export class ProducerStateManager {
     return this.#snapshotIf(isStale || this.#replayBytes >= chunkBytesMax);
   }
 
-  /** For a clean shutdown. Takes a snapshot if that shortens the next start noticeably. */
+  /** Takes a snapshot during a clean shutdown if that shortens the next start noticeably. */
   snapshotBeforeShutdown(): Promise<void> | null {
     return this.#snapshotIf(this.#replayBytes >= chunkBytesMax);
   }

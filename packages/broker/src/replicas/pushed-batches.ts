@@ -10,7 +10,7 @@ import { isBatchIntact, iterateBatches, readBatchHeader } from "@sordini/records
 import type { PartitionLog } from "@sordini/storage";
 import type { ReplicaPush } from "../replication-stream.ts";
 
-/** What a follower expects of the batches that its leader pushes. */
+/** The conditions that pushed batches must meet. */
 export interface Expected {
   readonly baseOffset: Offset;
   /** No batch may have a newer epoch than the leader that pushes it. */

@@ -77,7 +77,10 @@ export class IsrManager {
     this.#options.timers.after(livenessCheckMs, () => this.#checkLeaders(this.#watched.values()));
   }
 
-  /** Spreads the checks over several ticks, because a dead broker lags in all of its partitions. */
+  /**
+   * Spreads the checks over several ticks, because a dead broker lags in all of its partitions at
+   * once.
+   */
   #checkLeaders(remaining: Iterator<LeaderReplica, void>): void {
     for (let i = 0; i < entriesPerStepMax; i++) {
       const next = remaining.next();

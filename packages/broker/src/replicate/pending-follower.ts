@@ -12,14 +12,14 @@ import {
   type Timer,
   type Timers,
 } from "@sordini/base";
-import { waitingUpdatesMax } from "../limits.ts";
+import { pendingUpdatesMax } from "../limits.ts";
 
 export interface PendingFollowerOptions {
   readonly timers: Timers;
   /** Bounds the buffered positions, in total and for each claimed follower id. */
   readonly positions: Budget;
   /** Called when the follower is admitted, is refused or disconnects. */
-  readonly onEnd: (waiting: PendingFollower) => void;
+  readonly onEnd: (follower: PendingFollower) => void;
 }
 
 /**
@@ -56,7 +56,7 @@ export class PendingFollower implements SenderEvents {
 
   get #hasCapacity(): boolean {
     return (
-      this.#updates.length < waitingUpdatesMax && this.#options.positions.hasCapacity(this.#caller)
+      this.#updates.length < pendingUpdatesMax && this.#options.positions.hasCapacity(this.#caller)
     );
   }
 

@@ -154,7 +154,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
   onNewOffsets(followers: Followers): void {
     const attached = this.#attached.get(followers);
     if (attached === undefined || attached.isReading) return;
-    this.#put(attached);
+    this.#addToQueue(attached);
     const { timers, offsetsDelayMs } = this.#options;
     this.#offsetsTimer ??= timers.after(offsetsDelayMs, () => {
       this.#offsetsTimer = undefined;
@@ -245,11 +245,11 @@ export class ReplicationSender implements SenderEvents, PushSender {
 
   #enqueue(attached: AttachedPartition): void {
     if (attached.isReading) return;
-    this.#put(attached);
+    this.#addToQueue(attached);
     this.#flushSoon();
   }
 
-  #put(attached: AttachedPartition): void {
+  #addToQueue(attached: AttachedPartition): void {
     if (attached.isQueued) return;
     attached.isQueued = true;
     this.#queue.push(attached);

@@ -32,8 +32,8 @@ export class ReplicationSenders {
   readonly #options: ReplicationSendersOptions;
   readonly #senders = new Map<NodeId, ReplicationSender>();
   /** Followers whose registration this broker has not replayed yet. */
-  readonly #waiting = new Set<PendingFollower>();
-  readonly #waitingPositions = new Budget({
+  readonly #pending = new Set<PendingFollower>();
+  readonly #pendingPositions = new Budget({
     total: 2 * partitionsPerReaderMax,
     perClient: partitionsPerReaderMax,
   });
@@ -51,17 +51,17 @@ export class ReplicationSenders {
     const status = this.#checkHello(hello);
     if (status === "known") return this.#admit(hello, stream);
     if (status !== "ahead") return status;
-    if (this.#waiting.size >= waitingFollowersMax) {
+    if (this.#pending.size >= waitingFollowersMax) {
       const message = `${unknownRegistration(hello)}, and too many other followers are waiting`;
       return failure("BROKER_ID_NOT_REGISTERED", message);
     }
-    const waiting = new PendingFollower(hello, stream, {
+    const pending = new PendingFollower(hello, stream, {
       timers: this.#options.timers,
-      positions: this.#waitingPositions,
-      onEnd: (ended) => this.#waiting.delete(ended),
+      positions: this.#pendingPositions,
+      onEnd: (ended) => this.#pending.delete(ended),
     });
-    this.#waiting.add(waiting);
-    return waiting;
+    this.#pending.add(pending);
+    return pending;
   }
 
   #admit({ followerId, brokerEpoch }: ReplicationHello, stream: SenderStream): ReplicationSender {
@@ -93,7 +93,7 @@ export class ReplicationSenders {
       }
       sender.close(failure("STALE_BROKER_EPOCH", `Broker ${brokerId} has registered again`));
     }
-    if (deltas.length > 0) for (const waiting of [...this.#waiting]) this.#recheck(waiting);
+    if (deltas.length > 0) for (const pending of [...this.#pending]) this.#recheck(pending);
   }
 
   /** Handles the attach requests that arrived before this broker became the partition's leader. */
@@ -103,13 +103,13 @@ export class ReplicationSenders {
 
   closeAll(error: Failure): void {
     for (const sender of [...this.#senders.values()]) sender.close(error);
-    for (const waiting of [...this.#waiting]) waiting.refuse(error);
+    for (const pending of [...this.#pending]) pending.refuse(error);
   }
 
-  #recheck(waiting: PendingFollower): void {
-    const status = this.#checkHello(waiting.hello);
-    if (status === "known") waiting.admit(this.#admit(waiting.hello, waiting.stream));
-    else if (status !== "ahead") waiting.refuse(status);
+  #recheck(pending: PendingFollower): void {
+    const status = this.#checkHello(pending.hello);
+    if (status === "known") pending.admit(this.#admit(pending.hello, pending.stream));
+    else if (status !== "ahead") pending.refuse(status);
   }
 
   #checkHello(hello: ReplicationHello): "known" | "ahead" | Failure {

@@ -19,7 +19,9 @@ export interface Authorizer {
 export interface Action {
   readonly operation: AclOperation;
   readonly resource: Resource;
-  /** False if a denial only filters a list or leads to another check, and so refuses nothing. */
+  /**
+   * False if a denial refuses nothing, because it only filters a list or leads to another check.
+   */
   readonly isRequired: boolean;
 }
 

@@ -52,7 +52,7 @@ interface FetchMethod {
   ): Promise<readonly CursorResult<P>[]>;
 }
 
-/** What a listener needs for flow control and translation. None of it reads or changes records. */
+/** Helpers for a listener's flow control and translation. None reads or changes records. */
 export interface ListenerSupport {
   readonly metadata: ListenerMetadata;
   /**
@@ -64,10 +64,11 @@ export interface ListenerSupport {
   /** Returns whether the caller has a permission, for responses that list the permissions. */
   isAllowed(caller: Caller, operation: AclOperation, resource: Resource): boolean;
   /**
-   * Prepares a request whose protocol has no topic ids or no leader epochs, from which the broker
-   * could tell that the client has newer metadata. If a partition is not assigned to this broker,
-   * the broker first catches up with the controller; then it waits for the logs that it is opening.
-   * Both waits are bounded. Returns null when there is nothing to wait for. Never rejects.
+   * Waits until this broker is ready to serve the partitions. It is meant for requests without
+   * topic ids or leader epochs, where the broker cannot tell that the client has newer metadata. If
+   * a partition is not assigned to this broker, the broker first catches up with the controller;
+   * then it waits for the logs that it is opening. Both waits are bounded. Returns null when there
+   * is nothing to wait for. Never rejects.
    *
    * The listener resolves topic names afterwards. `produce`, `fetch`, `listOffsets` and
    * `deleteRecords` wait in the same way for the topic ids and leader epochs that they are given.
@@ -76,8 +77,9 @@ export interface ListenerSupport {
   /** If false, the listener must accept no more batches until `onceAccepting` calls back. */
   canAccept(caller: Caller): boolean;
   /**
-   * Never calls back from within the core. Memory is released in the middle of appends, and a
-   * request that a listener started there would overtake the batches being appended (I49).
+   * Calls back when the caller may send batches again, but never synchronously. Memory is released
+   * in the middle of appends, and a request that a listener started at that point would overtake
+   * the batches being appended (I49).
    */
   onceAccepting(caller: Caller, callback: () => void): void;
   /**

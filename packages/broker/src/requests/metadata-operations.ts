@@ -158,7 +158,10 @@ export interface ReplicaCounts {
 /** The counts of each topic. An entry is valid for as long as its `TopicState` is current. */
 const countsByTopic = new WeakMap<TopicState, ReadonlyMap<NodeId, ReplicaCounts>>();
 
-/** Counts the replicas and the leaders on each broker. The counts reveal no topic. */
+/**
+ * Counts the replicas and the leaders on each broker. Anyone may call it, since the counts name no
+ * topic.
+ */
 export const countReplicas = operation<null, ReadonlyMap<NodeId, ReplicaCounts>>({
   authorize: anyone,
   cost: (_, { view }) =>

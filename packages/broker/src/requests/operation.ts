@@ -4,7 +4,7 @@ import type { Pause } from "../admission/large-requests.ts";
 import type { BrokerCore } from "./core.ts";
 import type { Rule } from "./rules.ts";
 
-/** What a listener knows about a request: the caller, and how long the caller will wait. */
+/** The context of a request: the caller, and how long the caller will wait. */
 export interface RequestContext extends Call {
   /**
    * The connection's requests that may wait for a long time, such as JoinGroup. The listener
@@ -29,7 +29,7 @@ export interface Operation<Request, Response> {
   ) => Response | Failure | Promise<Response | Failure>;
 }
 
-/** What a handler receives besides its request. */
+/** The arguments that a handler receives in addition to its request. */
 export interface HandlerScope {
   readonly core: BrokerCore;
   readonly context: RequestContext;

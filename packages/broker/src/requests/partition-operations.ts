@@ -112,8 +112,8 @@ export const listOffsets = operation<
 });
 
 /**
- * Finds the largest epoch of each log that is not above the requested one, and its end offset. A
- * consumer that has read beyond that offset read records that an unclean election lost (KIP-320).
+ * Finds the largest epoch of each log that is not above the requested one, and its end offset. If a
+ * consumer is beyond that offset, an unclean election has lost records that it read (KIP-320).
  */
 export const findEpochEnds = operation<
   readonly EpochPartition[],
@@ -174,7 +174,6 @@ export const describeProducers = operation<
       );
       await pause();
     }
-    // A leader responds only after it has loaded its producer state.
     releaseSlot();
     return Promise.all(lookups);
   },
@@ -186,7 +185,9 @@ export interface InitProducerRequest {
   readonly transactionalId: string | null;
 }
 
-/** Assigns a producer id and epoch. COORDINATOR_LOAD_IN_PROGRESS means that no id is free yet. */
+/**
+ * Assigns a producer id and epoch. Fails with COORDINATOR_LOAD_IN_PROGRESS if no id is available.
+ */
 export const initProducer = operation<InitProducerRequest, ProducerIdentity>({
   authorize({ transactionalId: id }, permissions) {
     if (id !== null) return permissions.check("write", transactionalIdResource(id));

@@ -26,7 +26,7 @@ export interface CompletedRequest {
   readonly caller: Caller;
   /** Includes the wait for admission. */
   readonly durationMs: Millis;
-  /** The error of the request as a whole. It is null even if single items have failed. */
+  /** The error of the request as a whole. It is null if only individual items failed. */
   readonly error: ErrorName | null;
 }
 
@@ -77,7 +77,7 @@ export class RequestPipeline {
     this.#core = core;
     this.#options = options;
     this.#largeRequests = createLargeRequestLimits(core);
-    // Large commands run one at a time and apart from reads, since the controller may be slow.
+    // Large commands have their own queue and run one at a time, since the controller may be slow.
     this.#commands = brokerCommandLimits(createLargeRequestLimits(core, 1));
   }
 
