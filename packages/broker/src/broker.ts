@@ -137,7 +137,7 @@ export class Broker {
       recordedBrokerEpoch: () => logs.brokerEpoch,
       onNewBrokerEpoch: (brokerEpoch) => {
         logs.recordBrokerEpoch(brokerEpoch);
-        receivers.onOwnEpoch();
+        receivers.onBrokerEpochChanged();
       },
       onVoters: (voters) => {
         active.setVoters(voters);

@@ -17,7 +17,7 @@ import { describe, expect, test } from "vitest";
 import { ActiveController } from "../src/controller/active-controller.ts";
 import type { LeaderReplica } from "../src/replicas/leader-replica.ts";
 import { ReplicationSenders } from "../src/replicate/senders.ts";
-import { partitionsPerReaderMax, waitingFollowersMax, waitingUpdatesMax } from "../src/limits.ts";
+import { partitionsPerReaderMax, pendingFollowersMax, pendingUpdatesMax } from "../src/limits.ts";
 import { ClusterView } from "../src/controller/cluster-view.ts";
 import { PartitionTable } from "../src/replicas/partition-table.ts";
 import { VirtualTime } from "./virtual-time.ts";
@@ -194,9 +194,9 @@ describe("a hello that is ahead of the metadata", () => {
   test("is limited in number, and in the messages that it may send", () => {
     const world = new World(4);
     const first = sessionOf(world.accept(validHello));
-    for (let i = 1; i < waitingFollowersMax; i++) sessionOf(world.accept(validHello));
+    for (let i = 1; i < pendingFollowersMax; i++) sessionOf(world.accept(validHello));
     expect(world.accept(validHello)).toMatchObject({ error: "BROKER_ID_NOT_REGISTERED" });
-    for (let i = 0; i <= waitingUpdatesMax; i++) first.onUpdate(attach);
+    for (let i = 0; i <= pendingUpdatesMax; i++) first.onUpdate(attach);
     expect(world.closed).toMatchObject([{ error: "INVALID_REQUEST" }]);
     sessionOf(world.accept(validHello)).onClosed();
     sessionOf(world.accept(validHello));

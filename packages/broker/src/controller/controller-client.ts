@@ -113,7 +113,8 @@ export class ControllerClient {
         return response;
       }
       const unsent = unsentErrors.has(response.error);
-      if (!unsent && !(request.repeatable && unknownOutcomeErrors.has(response.error))) return response;
+      if (!unsent && !(request.repeatable && unknownOutcomeErrors.has(response.error)))
+        return response;
       const hint = "controllerId" in response ? response : {};
       const pauseMs = this.#active.markInactive(node, hint) ? 0 : backoff.next();
       if (this.#clock.monotonicMs() + pauseMs >= deadlineMs) return timeoutError(response, request);

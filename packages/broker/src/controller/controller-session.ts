@@ -179,7 +179,9 @@ export class ControllerSession {
   #startNoControllerTimer(): void {
     const { timers } = this.#options;
     if (this.#noControllerTimer !== undefined || this.#current?.isAccepted === true) return;
-    this.#noControllerTimer = timers.after(shutdownNoControllerMsMax, () => this.#shuttingDown?.done());
+    this.#noControllerTimer = timers.after(shutdownNoControllerMsMax, () =>
+      this.#shuttingDown?.done(),
+    );
   }
 
   #connect(): void {

@@ -63,7 +63,8 @@ export class FetchReader {
     if (!(from instanceof LeaderReplica)) return null;
     const nearby = from.state.followers.find(
       (follower) =>
-        this.#isInSameRack(follower.nodeId, location) && canServeConsumer(follower, requested.offset),
+        this.#isInSameRack(follower.nodeId, location) &&
+        canServeConsumer(follower, requested.offset),
     );
     return nearby === undefined
       ? null

@@ -93,7 +93,11 @@ export class TombstoneScheduler {
   /** Logs the replicas that delay tombstone removal. A connected one first gets time to clean. */
   #logLag(
     leader: LeaderReplica,
-    options: { readonly partition: Partition; readonly state: LogState; readonly retentionMs: Millis },
+    options: {
+      readonly partition: Partition;
+      readonly state: LogState;
+      readonly retentionMs: Millis;
+    },
   ): void {
     const { partition, state, retentionMs } = options;
     const { clock, log, backoffMs } = this.#options;

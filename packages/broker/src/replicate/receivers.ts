@@ -50,7 +50,7 @@ export class ReplicationReceivers {
   }
 
   /** Reconnects all streams after this broker's epoch has changed, so that leaders learn it. */
-  onOwnEpoch(): void {
+  onBrokerEpochChanged(): void {
     for (const receiver of this.#receivers.values()) receiver.refresh({ isNewEpoch: true });
   }
 

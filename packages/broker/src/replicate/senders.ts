@@ -12,7 +12,7 @@ import {
 } from "@sordini/base";
 import type { BrokerDelta } from "@sordini/metadata";
 import { ReplicationSender } from "./sender.ts";
-import { partitionsPerReaderMax, waitingFollowersMax } from "../limits.ts";
+import { partitionsPerReaderMax, pendingFollowersMax } from "../limits.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
@@ -51,7 +51,7 @@ export class ReplicationSenders {
     const status = this.#checkHello(hello);
     if (status === "known") return this.#admit(hello, stream);
     if (status !== "ahead") return status;
-    if (this.#pending.size >= waitingFollowersMax) {
+    if (this.#pending.size >= pendingFollowersMax) {
       const message = `${unknownRegistration(hello)}, and too many other followers are waiting`;
       return failure("BROKER_ID_NOT_REGISTERED", message);
     }
