@@ -23,8 +23,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/replicas/follower-replica.ts",
-      fragment: "this.isReplicating && offset <= this.highWatermark && !isAtLeader",
-      replacement: "offset >= 0 || isAtLeader",
+      fragment: "this.isReplicating && offset <= this.highWatermark && !isOnlyOnLeader",
+      replacement: "offset >= 0 || isOnlyOnLeader",
     },
   ],
 } satisfies Mutant;
