@@ -2,7 +2,7 @@ import type { Epoch, Failure, Millis, Offset, TopicId } from "@sordini/base";
 import type { TopicPartitions } from "./assignment.ts";
 
 // The commands of the group coordinator and their replies. Each command concerns one group.
-// Protocol versions end at the listener, so a client's capabilities appear here as fields.
+// The listener handles protocol versions, so a client's capabilities appear here as fields.
 
 export type GroupCommand =
   | JoinGroup
@@ -138,7 +138,7 @@ export interface LeaveGroupReply {
   readonly members: readonly (Identity & { readonly failure: Failure | null })[];
 }
 
-/** Runs the group's due work: its `wakeAt` time has come, or a subscribed topic has changed. */
+/** Runs the group's pending work when its `wakeAt` time has come or a subscribed topic changes. */
 export interface WakeGroup {
   readonly kind: "wakeGroup";
   readonly groupId: string;
@@ -153,7 +153,9 @@ export interface WakeGroup {
 export interface ConsumerHeartbeat {
   readonly kind: "consumerHeartbeat";
   readonly groupId: string;
-  /** The id that the client generated. With "", the coordinator generates one when it joins. */
+  /**
+   * The id that the client generated. If a joining member sends "", the coordinator generates one.
+   */
   readonly memberId: string;
   /** 0 joins the group, -1 leaves it, and -2 leaves it temporarily as a static member. */
   readonly memberEpoch: number;
@@ -201,7 +203,7 @@ export interface CommitOffsets extends Identity {
 
 export interface NewOffset {
   readonly topic: string;
-  /** The topic id, if the client sent one. The topic may be recreated before this is planned. */
+  /** The topic id, if the client sent one. It detects a topic that has been recreated since. */
   readonly topicId?: TopicId | undefined;
   readonly partition: number;
   /** The offset of the next record to consume. */

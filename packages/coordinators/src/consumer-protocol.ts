@@ -20,7 +20,7 @@ export const consumerSubscription = data({
   },
 });
 
-/** An extensible schema reads every later version as its last one. */
+/** The version 0 fields of a subscription. The schema is extensible, so it reads any version. */
 export const subscriptionPrefix = data({ ...consumerSubscription, versions: [0, 0] });
 
 export const consumerAssignment = data({
@@ -53,9 +53,9 @@ export interface TopicNamePartitions {
 }
 
 /**
- * The subscribed topics in order of name, or null if the bytes cannot be parsed. Like Kafka, this
- * reads only the fields of version 0, with which every version begins: some clients send fewer
- * fields than their version number claims.
+ * Returns the subscribed topics sorted by name, or null if the bytes cannot be parsed. Like Kafka,
+ * it reads only the fields of version 0, with which every version begins, because some clients send
+ * fewer fields than their version number claims.
  */
 export function subscribedTopics(subscription: Uint8Array): readonly string[] | null {
   return nullIfMalformed(() =>

@@ -54,13 +54,13 @@ export interface PlanContext {
   readonly memberBytes: number;
 }
 
-/** Subscription patterns, in RE2 syntax. Matching can take long, so it happens outside of plans. */
+/** Resolves subscription patterns (RE2 syntax). Matching can be slow, so it runs outside plans. */
 export interface TopicPatterns {
   /** Returns INVALID_REGULAR_EXPRESSION, or null if the pattern is valid. */
   check(pattern: string): Failure | null;
   /**
-   * The names of the topics that the pattern matches, internal ones included, or null if they are
-   * not known yet. The result may lag behind the metadata. The group is woken when it changes.
+   * Returns the names of the topics that the pattern matches, or null if they are not known yet.
+   * The result may lag behind the metadata. The group is woken when it changes.
    */
   topicsOf(groupId: string, pattern: string): readonly string[] | null;
 }
@@ -166,7 +166,7 @@ export class Draft {
     return this.membership.members.get(memberId);
   }
 
-  /** Finishes the plan. A group without any deadline needs no live state, so that is dropped. */
+  /** Finishes the plan. The live state is dropped if the group has no deadline. */
   plan(reply: GroupReply | null, { survivesFailedAppend } = { survivesFailedAppend: false }): Plan {
     const { liveGroups } = this.#before;
     const { wakeAt } = this.#live;

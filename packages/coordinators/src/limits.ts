@@ -1,8 +1,8 @@
-/** The most member ids that one group may have issued and not yet seen used (KIP-394). */
+/** The most unused member ids that one group may have issued at a time (KIP-394). */
 export const pendingIdsMax = 10_000;
 /**
  * How long a new member may wait for its first generation. It cannot send heartbeats until then, so
- * without this limit the group could wait for a client that has gone.
+ * without this limit the group could wait for a client that has died.
  */
 export const newMemberWaitMsMax = 300_000;
 /** Every tombstone repeats the group id. This limits the total length of those ids in one plan. */
@@ -25,11 +25,9 @@ export const rebalanceTimeoutMsMin = 1_000;
  */
 export const newMembersShareMax = 0.75;
 /**
- * The total size of the record keys of a consumer group's members, enough for 10,000 typical ones.
- * One plan may write each key four times and must fit in a 10 MB batch.
+ * The largest total size of the record keys of a consumer group's members. It is enough for 10,000
+ * typical members. One plan may write each key four times and must fit in a 10 MB batch.
  */
 export const memberKeysBytesMax = 1_500_000;
-/**
- * The largest total member metadata with which a consumer group is downgraded to a classic group.
- */
+/** A consumer group is downgraded to a classic group only if its member metadata fits in this. */
 export const downgradeBytesMax = 3_000_000;

@@ -108,7 +108,7 @@ export function asClassic(live: LiveGroup): ClassicMembership {
   return { ...emptyMembership, expiryCheckAt: live.expiryCheckAt, wakeAt: live.wakeAt };
 }
 
-/** Returns `live` if it is a consumer group's, and otherwise no sessions with the same schedule. */
+/** Returns `live` for a consumer group, and otherwise empty sessions with the same schedule. */
 export function asConsumer(live: LiveGroup): ConsumerSessions {
   if (live.type === "consumer") return live;
   return {
@@ -207,7 +207,9 @@ export function withRound(
   };
 }
 
-/** Returns the earliest deadline of the group. It visits every member, so only a wake calls it. */
+/**
+ * Returns the group's earliest deadline. It visits every member, so only `planWakeGroup` calls it.
+ */
 export function nextDeadline(live: LiveGroup): Millis {
   const deadlines =
     live.type === "consumer"

@@ -19,8 +19,8 @@ export function memberBytesOf(state: CoordinatorState, groupId: string): number 
 
 /**
  * Rejects a command that would exceed the memory limit with COORDINATOR_NOT_AVAILABLE, which
- * clients retry. Leaving and waking are never rejected, although they can complete a generation,
- * which counts its members a second time.
+ * clients retry. Leave and wake commands are never rejected. They can still add memory, because
+ * completing a generation stores a second copy of each member.
  */
 export function checkMemberMemory(
   command: GroupCommand,

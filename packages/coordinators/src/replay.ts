@@ -51,12 +51,12 @@ function withGroup(
  */
 export function replayAll(before: Image, records: Iterable<CoordinatorRecord>): Image {
   let image = before;
-  let pending: { readonly of: GroupTopic; readonly offsets: [number, CommittedOffset][] } | null =
+  let pending: { readonly key: GroupTopic; readonly offsets: [number, CommittedOffset][] } | null =
     null;
   const flush = (): void => {
     if (pending === null) return;
-    const { of, offsets } = pending;
-    image = changeOffsets(image, of, (ofTopic) => ofTopic.setAll(offsets));
+    const { key, offsets } = pending;
+    image = changeOffsets(image, key, (ofTopic) => ofTopic.setAll(offsets));
     pending = null;
   };
   for (const record of records) {
@@ -66,8 +66,8 @@ export function replayAll(before: Image, records: Iterable<CoordinatorRecord>): 
       continue;
     }
     const { key, value } = record;
-    if (pending?.of.group !== key.group || pending.of.topic !== key.topic) flush();
-    pending ??= { of: key, offsets: [] };
+    if (pending?.key.group !== key.group || pending.key.topic !== key.topic) flush();
+    pending ??= { key, offsets: [] };
     pending.offsets.push([key.partition, committedOffsetOf(value)]);
   }
   flush();
@@ -89,8 +89,8 @@ function changeOffsets(
   change: (ofTopic: TopicOffsets) => TopicOffsets,
 ): Image {
   const ofGroup: GroupOffsets = image.offsets.get(group) ?? PersistentMap.empty();
-  const left = change(ofGroup.get(topic) ?? PersistentMap.empty());
-  const offsets = left.size > 0 ? ofGroup.set(topic, left) : ofGroup.delete(topic);
+  const changed = change(ofGroup.get(topic) ?? PersistentMap.empty());
+  const offsets = changed.size > 0 ? ofGroup.set(topic, changed) : ofGroup.delete(topic);
   return {
     ...image,
     offsets: offsets.size > 0 ? image.offsets.set(group, offsets) : image.offsets.delete(group),

@@ -12,7 +12,7 @@ export interface GroupSettings {
   readonly consumerHeartbeatIntervalMs: Millis;
   /** The most members that a consumer group may have. */
   readonly consumerGroupSizeMax: number;
-  /** Memory for the members of all groups of one broker. */
+  /** The memory limit for the members of all groups on one broker. */
   readonly memberBytesMax: number;
   /** How long the offsets of a group are kept after its last member has left. */
   readonly offsetsRetentionMs: Millis;

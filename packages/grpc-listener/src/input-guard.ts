@@ -137,5 +137,5 @@ function invalidRequest(message: string) {
 export const silentLog: LogSink = { debug: ignore, info: ignore, warn: ignore, error: ignore };
 
 function ignore(): void {
-  // The message is discarded.
+  // This function intentionally does nothing.
 }

@@ -161,18 +161,15 @@ export class GrpcServer {
     new ReflectionService(definition).addToServer(this.#server);
   }
 
-  /**
-   * Serves a connection, starting with its first byte. `onIdle` is called when the connection has
-   * no call in flight (true) or has one again. It starts idle.
-   */
+  /** Serves a connection, starting with its first byte. See `Accepted.onIdle` for the callback. */
   serve(stream: Duplex, onIdle: (isIdle: boolean) => void = () => undefined): void {
     this.#accepted = { stream, onIdle, isPeer: false };
     this.#injector.injectConnection(stream);
   }
 
   /**
-   * Like `serve`, for a connection that counts against the limit for other nodes. On a server that
-   * also serves clients, it is closed when it calls a service that `addForPeers` did not add.
+   * Like `serve`, for a connection that counts against the limit for other nodes. If the server
+   * also serves clients, the connection is closed as soon as it calls a service for clients.
    */
   servePeer(stream: Duplex, onIdle: (isIdle: boolean) => void = () => undefined): void {
     this.#accepted = { stream, onIdle, isPeer: true };

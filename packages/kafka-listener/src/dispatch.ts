@@ -65,7 +65,10 @@ export function dispatch(
   });
 }
 
-/** No later request of the connection starts during the wait, so the wait cannot reorder them. */
+/**
+ * Waits until the broker is ready for the request's partitions, then runs the handler. No later
+ * request of the connection starts meanwhile, so the wait cannot reorder requests.
+ */
 function handleWhenReady(
   handler: Handler,
   request: RequestOf<Api>,
@@ -84,9 +87,9 @@ function handleWhenReady(
 }
 
 /**
- * A response may repeat a value that another client sent through gRPC or in another version, and
- * that this version cannot encode. Encoding changes no state, so such a failure closes only the
- * connection and does not end the process.
+ * Encodes a response. It may contain a value that another client sent through gRPC or in another
+ * version, and that this version cannot encode. Encoding changes no state, so such a failure closes
+ * only the connection and does not end the process.
  */
 function encodeOrClose(
   api: Api,

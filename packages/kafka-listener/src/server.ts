@@ -48,7 +48,10 @@ export interface Accepted {
   readonly transport: Transport;
   /** The client's `host:port`. */
   readonly address: string;
-  /** Called when the connection has no request in flight (true) or has one. It starts idle. */
+  /**
+   * Called with true when the connection becomes idle, and with false when it has a request in
+   * flight again. It starts idle.
+   */
   readonly onIdle: (isIdle: boolean) => void;
 }
 

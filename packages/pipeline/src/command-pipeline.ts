@@ -64,10 +64,10 @@ interface InFlight<Change> {
 }
 
 /**
- * Executes the commands of one leadership. Each command is planned against the state that the
+ * Executes commands for one term of leadership. Each command is planned against the state that the
  * earlier commands will produce, so it does not wait for their commits, but it completes only after
  * its own commit. A slow command is planned in time slices, and later commands wait until it has
- * been appended. The next leadership uses a new pipeline, which starts from the committed state.
+ * been appended. The next term uses a new pipeline, which starts from the committed state.
  */
 export class CommandPipeline<State, Command, Change, Reply> {
   readonly #options: CommandPipelineOptions<State, Command, Change, Reply>;

@@ -6,16 +6,21 @@ import type { BrokerStatus, FollowerProgress } from "./types.ts";
  * Creates the leader's state for one follower. Its position starts as unknown, because positions
  * from an earlier leader epoch are not valid (B28).
  */
-export function newProgress(of: {
+export function newProgress({
+  nodeId,
+  registered,
+  inIsr,
+  now,
+}: {
   readonly nodeId: NodeId;
   readonly registered: BrokerStatus | null;
   readonly inIsr: boolean;
   readonly now: Millis;
 }): FollowerProgress {
   return {
-    nodeId: of.nodeId,
+    nodeId,
     brokerEpoch: -1,
-    registered: of.registered,
+    registered,
     attached: false,
     attachId: 0,
     cursor: 0,
@@ -27,9 +32,9 @@ export function newProgress(of: {
     logEnd: -1,
     durableEnd: -1,
     lastEpoch: -1,
-    caughtUpAtMs: of.inIsr ? of.now : Number.NEGATIVE_INFINITY,
+    caughtUpAtMs: inIsr ? now : Number.NEGATIVE_INFINITY,
     markOffset: 0,
-    markAtMs: of.now,
+    markAtMs: now,
     inIsr: false,
     inMaximalIsr: false,
     isAwaited: false,

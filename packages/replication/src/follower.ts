@@ -58,7 +58,7 @@ export function beginAttach(
   return positionOf(follower);
 }
 
-/** Returns the position to send to the leader, on attach and after `followerDurable` is true. */
+/** Returns the position to send to the leader on attach, or when `followerDurable` returns true. */
 export function positionOf(follower: Follower): Position {
   const { leaderEpoch, brokerEpoch, attachId, logEnd, durableEnd, lastEpoch } = follower;
   return { leaderEpoch, brokerEpoch, attachId, logEnd, durableEnd, lastEpoch };

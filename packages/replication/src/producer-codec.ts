@@ -50,8 +50,9 @@ export function* encodeProducers(snapshot: ProducerSnapshot, nowMs: Millis): Ite
 }
 
 /**
- * Decodes the snapshot of a log below `end`. The idle times continue from `nowMs` on the monotonic
- * clock. Returns null for an unknown version or malformed content, which a peer may have sent.
+ * Decodes a snapshot that covers the log below `end`. The idle times continue from `nowMs` on the
+ * monotonic clock. Returns null for an unknown version or malformed content, which a peer may have
+ * sent.
  */
 export function decodeProducers(
   { content, end }: { readonly content: Uint8Array; readonly end: Offset },

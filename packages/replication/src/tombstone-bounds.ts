@@ -15,8 +15,8 @@ export const noCleaningProgress: CleaningProgress = { cleanedEnd: 0, heldTombsto
  * Recomputes the bounds from the leader's `own` progress and the latest reports of all assigned
  * followers, whether or not they are in the ISR or alive. Returns true if a bound rose.
  *
- * The removal end does not fall when a follower is rebuilt from empty: the records that tombstones
- * below it deleted no longer exist anywhere, so the follower cannot copy them.
+ * The removal end does not fall when a follower is rebuilt from an empty log. Every replica has
+ * already removed the records that those tombstones delete, so the follower cannot copy them.
  */
 export function advanceTombstoneBounds(leader: Leader, own: CleaningProgress): boolean {
   const all = [own, ...leader.followers.map(({ cleaning }) => cleaning)];

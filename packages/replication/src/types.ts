@@ -84,8 +84,8 @@ export interface Leader {
   proposal: IsrProposal | null;
   /**
    * The replicas added by proposals whose response was lost, sorted. The controller may still
-   * commit those proposals, so they stay in the maximal ISR until the partition epoch changes
-   * (I19).
+   * commit those proposals, so these replicas stay in the maximal ISR until the partition epoch
+   * changes (I19).
    */
   uncertainMembers: readonly NodeId[];
   /** The end of the backoff after a failed proposal. */
@@ -266,7 +266,7 @@ export interface LeaderOutput {
   readonly propose: IsrProposal | null;
 }
 
-/** What `applyAssignment` needs besides the assignment. */
+/** The inputs of `applyAssignment` other than the assignment. */
 export interface RoleContext {
   readonly nodeId: NodeId;
   readonly brokerEpoch: BrokerEpoch;

@@ -76,7 +76,10 @@ export function implementation<Service extends Record<string, Method>>(
   return Object.fromEntries(entries) as UntypedServiceImplementation;
 }
 
-/** Streams are passed on unchanged. The types check here that they offer what handlers need. */
+/**
+ * Adapts one handler. Streams are passed on unchanged; the type annotations verify that grpc-js's
+ * streams satisfy the handlers' interfaces.
+ */
 function adapted(method: Method, handler: unknown, schedule: Schedule) {
   if (method.requestStream) {
     const serve = handler as (stream: ServerStream<Method>) => void;

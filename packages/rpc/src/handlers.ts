@@ -3,7 +3,7 @@ import type { Method, ReceivedRequestOf, ResponseOf } from "./services.ts";
 // The types of a service's handlers, independent of the transport. Both the calls of grpc-js
 // (calls.ts) and the streams of the simulated network satisfy these interfaces.
 
-/** The client's side of a call. */
+/** Identifies the client that made a call. */
 export interface Origin {
   /** Returns the client's address, which identifies the connection. */
   getPeer(): string;
@@ -20,7 +20,8 @@ export interface ServerStream<M extends Method> extends Origin {
   on(event: "cancelled", listener: () => void): unknown;
   on(event: "error", listener: (error: Error) => void): unknown;
   /**
-   * Returns false if the caller should wait for "drain". Calls `sent` when the message has left.
+   * Returns false if the caller should wait for "drain". Calls `sent` once the message has been
+   * sent.
    */
   write(message: ResponseOf<M>, sent?: () => void): boolean;
   /** Ends the stream successfully. */

@@ -393,8 +393,7 @@ function asBuffer(bytes: Uint8Array): Buffer {
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
-// grpc-js calls only `length`, `byteLength` and `copy` of what a serializer returns; see
-// gathered.ts.
+// grpc-js uses only `length`, `byteLength` and `copy` of a serializer's result (gathered.ts).
 function asFrame(message: GatheredMessage): Buffer {
   return message as unknown as Buffer;
 }

@@ -16,7 +16,7 @@ export function planDeleteGroup(draft: Draft): Remaining | Failure {
   const remaining = deleteOffsets(draft, offsetsOf(image, groupId));
   if (remaining === 0) {
     deleteGroupRecords(draft);
-    // Pending member ids and the expiry check go too, or the group would still be listed.
+    // Pending member ids and the expiry check are dropped too, or the group would still be listed.
     draft.setLive(emptyMembership);
   }
   return { kind: "remaining", remaining };

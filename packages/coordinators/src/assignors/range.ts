@@ -4,10 +4,11 @@ import { assignmentOf, type TopicPartitions } from "../assignment.ts";
 import type { AssignorInput, AssignorMember, AssignorTopic, Targets } from "./assignor.ts";
 
 /**
- * Assigns each topic in contiguous ranges. A member gets the same partition numbers of all topics
+ * Assigns each topic in contiguous ranges. A member gets the same partition numbers in all topics
  * that have the same partition count, so that it can join their records. Static members are ordered
- * by instance id and therefore keep their partitions across a restart. If racks are known, a member
- * preferably gets the numbers that have a replica in its rack in all of these topics (KIP-881).
+ * by instance id and therefore keep their partitions across a restart. If racks are known, the
+ * assignor prefers to give a member the partition numbers for which each of these topics has a
+ * replica in the member's rack (KIP-881).
  */
 export function range({ members, topics }: AssignorInput): Targets {
   const ordered = members.toSorted((a, b) => compareText(sortKeyOf(a), sortKeyOf(b)));

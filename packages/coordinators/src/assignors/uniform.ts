@@ -41,7 +41,8 @@ export function uniform({ members, topics }: AssignorInput): Targets {
 }
 
 /**
- * Starts from those partitions of the previous target that still exist and are still subscribed.
+ * Returns a member's initial share: the partitions of its previous target that still exist and that
+ * it still subscribes to.
  */
 function shareOf(member: AssignorMember, topics: AssignorInput["topics"]): Share {
   const partitions: Share["partitions"] = new Map();
@@ -117,7 +118,8 @@ function give(share: Share, topicId: TopicId, partition: number): void {
 function balance(subscribers: readonly Share[], topicId: TopicId, topic: AssignorTopic): boolean {
   const small = subscribers.toSorted((a, b) => a.size - b.size);
   const large = small.filter((share) => heldBy(share, topicId).length > 0).reverse();
-  // Sorting once per giver is enough: members join one at a time, so there is usually one taker.
+  // Each giver's partitions are sorted only once. That is enough because members join one at a
+  // time, so there is usually only one taker.
   const sorted = new Set<Share>();
   let [to, from, moves] = [0, 0, 0];
   for (;;) {
@@ -136,7 +138,10 @@ function balance(subscribers: readonly Share[], topicId: TopicId, topic: Assigno
   }
 }
 
-/** Sorts last the partitions that have a replica in the taker's rack and none in the giver's. */
+/**
+ * Sorts `held` so that the best partitions to move come last: those with a replica in the taker's
+ * rack and none in the giver's.
+ */
 function sortByGain(
   held: number[],
   topic: AssignorTopic,

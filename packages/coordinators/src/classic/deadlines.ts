@@ -30,7 +30,7 @@ function endRound(draft: Draft): void {
     return;
   }
   for (const memberId of round.missing.keys()) removeMember(draft, memberId);
-  // The leader was among the missing members if there is no assignment yet.
+  // If there is no assignment yet, the leader was among the missing members.
   if (draft.group?.settledAt === -1) beginRebalance(draft);
   else draft.setLive(withRound(draft.membership, null));
 }

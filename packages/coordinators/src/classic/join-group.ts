@@ -100,7 +100,10 @@ function checkCompatible(draft: Draft, command: JoinGroup): Failure | null {
   );
 }
 
-/** Issues a member id to rejoin with, so that a lost response leaves no member behind (KIP-394). */
+/**
+ * Issues a member id with which the client must rejoin, so that a lost response does not leave an
+ * orphaned member in the group (KIP-394).
+ */
 function issuePendingId(draft: Draft, command: JoinGroup, memberId: string): JoinResult {
   const { membership } = draft;
   if (membership.pendingIds.size >= pendingIdsMax) return groupIsFull(draft.groupId, pendingIdsMax);

@@ -11,8 +11,8 @@ import { syncRound } from "./rebalance.ts";
 
 /**
  * Handles SyncGroup, in which a member fetches its assignment and the leader supplies the
- * assignments of all members. Returns null if the response is deferred until the leader's request
- * is written.
+ * assignments of all members. Returns null if the response is deferred until the leader's
+ * assignment has been written.
  */
 export function planSyncGroup(draft: Draft, command: SyncGroup): SyncGroupReply | Failure | null {
   const { memberId } = command;

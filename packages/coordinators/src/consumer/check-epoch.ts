@@ -12,7 +12,7 @@ export interface MemberWithEpoch {
 }
 
 /**
- * Validates an OffsetFetch of a consumer group's member, which must use its current epoch.
+ * Validates an OffsetFetch from a member of a consumer group, which must use its current epoch.
  * Returns UNKNOWN_MEMBER_ID, STALE_MEMBER_EPOCH (ILLEGAL_GENERATION for a classic member) or null.
  */
 export function checkOffsetFetch(

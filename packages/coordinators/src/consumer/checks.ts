@@ -36,7 +36,7 @@ function checkPattern(
   { subscribedTopicRegex: pattern }: ConsumerHeartbeat,
 ): Failure | null {
   if (pattern === null || pattern === "") return null;
-  // The pattern is stored in the member's record, which limits it even if the matcher does not.
+  // The pattern is stored in the member's record, so it must fit in a Kafka string.
   if (pattern.length > groupTextLengthMax) {
     const { length } = pattern;
     const message = `The pattern has ${length} characters; the limit is ${groupTextLengthMax}`;

@@ -10,8 +10,8 @@ import { writeTarget } from "./write.ts";
 
 /**
  * Starts a new group epoch and computes its target assignment, after members, subscriptions or
- * topics have changed. Kafka computes the target at a later heartbeat. Here it always belongs to
- * the current epoch.
+ * topics have changed. Kafka computes the target at a later heartbeat. Sordini computes it
+ * immediately, so the target always belongs to the current epoch.
  */
 export function beginEpoch(draft: Draft): void {
   const { groupId } = draft;

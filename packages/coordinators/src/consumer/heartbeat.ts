@@ -46,8 +46,9 @@ export function planConsumerHeartbeat(
   const { rebalanceTimeoutMs, subscribedTopicNames } = command;
   const isFullRequest =
     rebalanceTimeoutMs !== null && subscribedTopicNames !== null && owned !== null;
-  // librdkafka does not send a full request after a timeout. If the lost response revoked
-  // partitions, the group would wait for them until the rebalance timeout, five minutes by default.
+  // librdkafka does not send a full request after a timeout, so a pending revocation is sent again.
+  // Otherwise, after a lost response, the group would wait for those partitions until the rebalance
+  // timeout, which is five minutes by default.
   const isRevoking = draft.consumerGroup?.assignments.get(memberId)?.state === "unrevoked";
   const mayHaveMissed = isRevoking && owned === null;
   const sendsAssignment = isJoining || isFullRequest || mayHaveMissed || !isSame(assigned, before);

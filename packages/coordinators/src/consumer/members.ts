@@ -51,7 +51,8 @@ export function replaceStaticMember(
 ): Failure | null {
   const member = members.get(replacedId) as ConsumerMember;
   const current = assignments.get(replacedId) ?? initialAssignment;
-  // The classic protocol has no temporary leave, so there the new member always wins (I42).
+  // The classic protocol has no temporary leave, so if either member uses it, the new member always
+  // replaces the old one (I42).
   if (current.epoch !== staticLeaveEpoch && member.classicMemberMetadata === null && !isClassic) {
     return failure(
       "UNRELEASED_INSTANCE_ID",

@@ -80,7 +80,7 @@ export function mustReconcile(group: ConsumerGroup, memberId: string): boolean {
   return current.state === "unrevoked" || (isClassic && hasUpdate(group, memberId));
 }
 
-/** Returns whether a heartbeat would bring the member a new epoch, new partitions or an error. */
+/** Returns whether a heartbeat would give the member a new epoch, new partitions or an error. */
 export function hasUpdate(group: ConsumerGroup | undefined, memberId: string): boolean {
   const current = group?.assignments.get(memberId);
   if (group === undefined || current === undefined) return true;

@@ -133,7 +133,10 @@ function assignmentEpochsOf(value: AssignmentValue): MemberAssignment["assignmen
   return epochs;
 }
 
-/** The record value for `part`. A partition without an assignment epoch gets the member's epoch. */
+/**
+ * Returns the record value for an assignment. A partition without an assignment epoch gets the
+ * member's epoch.
+ */
 export function assignmentValue(current: MemberAssignment): AssignmentValue {
   const withEpochs = (assignment: Assignment) =>
     topicPartitionsOf(assignment).map(({ topicId, partitions }) => {

@@ -102,8 +102,8 @@ export function decodeRecord({ key, value }: KeyAndValue): CoordinatorRecord {
     throw new MalformedError(`Unknown group record type ${type}; this version supports ${known}`);
   }
   const format: Format = formats[kind];
-  // Offset records have no byte fields and dominate loading. Copying them would add 50% to its
-  // cost.
+  // Offset records are not copied, because they have no byte fields. They dominate loading, and
+  // copying would make it 50% slower.
   const kept = kind === "offsetCommit" || value === null ? value : new Uint8Array(value);
   return {
     kind,

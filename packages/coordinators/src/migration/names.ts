@@ -4,9 +4,7 @@ import { consumerAssignment, type TopicNamePartitions } from "../consumer-protoc
 
 // Classic members identify topics by name, whereas a consumer group identifies them by id.
 
-/**
- * Converts topic names to ids. It drops partitions that do not exist, since clients can name any.
- */
+/** Converts topic names to ids, and drops any partitions that do not exist. */
 export function withIds(cluster: ClusterImage, named: readonly TopicNamePartitions[]): Assignment {
   return assignmentOf(
     named.flatMap(({ topic, partitions }) => {

@@ -41,7 +41,8 @@ interface Converted {
   readonly member: ConsumerMember;
   readonly owned: Assignment;
   /**
-   * The partitions that it owned when it last joined. A cooperative member rejoins after revoking.
+   * The partitions that the member reported as owned when it last joined. A cooperative member may
+   * still be revoking some of them, because it rejoins only after it has done so.
    */
   readonly claimed: Assignment;
 }

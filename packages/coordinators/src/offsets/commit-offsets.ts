@@ -25,7 +25,7 @@ export function planCommitOffsets(
   });
   const { offsetsRetentionMs, offsetsRetentionCheckIntervalMs } = draft.context.settings;
   const retentionMs = command.retentionMs < 0 ? offsetsRetentionMs : command.retentionMs;
-  // Waking a group with members costs time for each of them, so it must not follow every commit.
+  // A wake visits every member, so a group with members must not be woken after every commit.
   const delayMsMin = draft.hasMembers ? offsetsRetentionCheckIntervalMs : 0;
   const isWritten = offsets.some((each) => each.failure === null);
   if (isWritten) draft.wakeWithin(Math.max(retentionMs, delayMsMin));

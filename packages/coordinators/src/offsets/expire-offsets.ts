@@ -46,8 +46,9 @@ export function expireOffsets(draft: Draft): Millis {
 function retentionStartOf(draft: Draft, { committedAt }: CommittedOffset): Millis {
   const { group, consumerGroup } = draft;
   if (draft.hasMembers) return committedAt;
-  // Kafka counts from the commit alone here, so a KIP-848 group that reads a quiet topic can lose
-  // its position during a short restart. The last assignment is the one that emptied the group.
+  // Kafka counts from the commit alone, so a KIP-848 group that reads a quiet topic can lose its
+  // position during a short restart. Sordini also considers `assignedAt`, which is when the last
+  // member left.
   if (consumerGroup !== undefined) return Math.max(committedAt, consumerGroup.assignedAt);
   return group === undefined || group.settledAt === -1 ? committedAt : group.settledAt;
 }

@@ -38,7 +38,7 @@ export function fetchOffsets(
   });
 }
 
-/** How many offsets one request may commit or delete: each record repeats the group's id. */
+/** Returns how many offsets one request may commit or delete. Each record repeats the group id. */
 export function offsetsPerRequestMax(groupId: string): number {
   return Math.floor(groupIdLengthPerRequestMax / groupId.length);
 }

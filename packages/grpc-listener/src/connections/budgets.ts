@@ -1,7 +1,9 @@
 import { Budget, FairScheduler, timeSliceMs } from "@sordini/base";
 import * as limits from "../limits.ts";
 
-/** The budgets and schedulers that all listeners of a process share. Clients are connections. */
+/**
+ * The budgets and schedulers that all listeners of a process share. Each connection is a client.
+ */
 export interface Budgets {
   /** Bytes of requests that are incomplete or have not started. */
   readonly received: Budget<object>;

@@ -6,7 +6,10 @@ import { pauseReading, resumeReading } from "./internals.ts";
 /** A connection that the server's acceptor has handed over. */
 export interface Accepted {
   readonly stream: Duplex;
-  /** Called when the connection has no call in flight (true) or has one again. It starts idle. */
+  /**
+   * Called with true when the connection becomes idle, and with false when it has a call in flight
+   * again. It starts idle.
+   */
   readonly onIdle: (isIdle: boolean) => void;
 }
 
@@ -27,8 +30,8 @@ export class Connection {
 
   /**
    * Calls `deliver` now and returns its result, or queues it for a later tick and returns false.
-   * The connection is not read while input is queued, so further input stays in the kernel. Buffers
-   * that waited here would be promoted to the old generation and be freed only much later.
+   * The connection is not read while input is queued, so further input stays in the kernel. If many
+   * buffers waited here, V8 would promote them to the old generation and free them much later.
    */
   scheduleInput(bytes: number, deliver: () => boolean): boolean {
     const { inbound } = this.#budgets;
@@ -54,9 +57,9 @@ export class Connection {
   }
 
   /**
-   * Starts a unary call once few enough are running and the client has read earlier responses,
-   * because a unary response is written without backpressure. Returns a function that must be
-   * called when the call has closed.
+   * Starts a unary call once fewer than `responsesInFlightMax` are running and the client has read
+   * its earlier responses. This limit is needed because a unary response is written without
+   * backpressure. Returns a function that must be called when the call has closed.
    */
   scheduleUnaryCall(start: () => void): () => void {
     let isRunning = false;

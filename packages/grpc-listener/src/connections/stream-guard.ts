@@ -134,7 +134,7 @@ export class StreamGuard {
     stream.write = countingWrite as typeof stream.write;
   }
 
-  /** Resets the stream without a status, which a client that does not read would never see. */
+  /** Resets the stream. No status is sent, since a client that does not read would never see it. */
   #reset(): void {
     this.#end();
     this.#stream.close(constants.NGHTTP2_ENHANCE_YOUR_CALM);

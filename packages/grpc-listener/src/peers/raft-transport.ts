@@ -21,7 +21,7 @@ export interface RaftTransportOptions {
   readonly directoryId: string;
   /** Where this controller listens. Every stream advertises it, so that peers can respond. */
   readonly endpoint: Endpoint | undefined;
-  /** The stream to that address broke or could not be opened. */
+  /** Called when the stream to an address broke or could not be opened. */
   readonly onConnectionFailed: (address: ControllerAddress) => void;
   readonly log: LogSink;
 }
@@ -56,7 +56,7 @@ export class GrpcRaftTransport {
     if (link.stream.writableLength < raftQueuedMessagesMax) link.stream.write({ message });
   }
 
-  /** That controller has opened its stream to this one, so there is no need to back off. */
+  /** Skips the reconnect backoff for a controller that has just opened a stream to this one. */
   peerFound(nodeId: NodeId): void {
     for (const { address } of this.#links.values()) {
       if (address.nodeId === nodeId) this.#channels.retry(address);
@@ -112,7 +112,7 @@ export class GrpcRaftTransport {
     return stream;
   }
 
-  /** Only an operator can fix a refusal, so each one is logged once. */
+  /** Logs each distinct refusal only once, because it repeats until an operator fixes the cause. */
   #logRefusal(link: Link, reason: string): void {
     if (link.refusal === reason) return;
     link.refusal = reason;

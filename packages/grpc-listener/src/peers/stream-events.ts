@@ -7,7 +7,7 @@ export interface StreamEvents<M extends Method> {
   readonly inputGuard: InputGuard;
   readonly from: Source;
   onMessage(message: ReceivedResponseOf<M>): void;
-  /** Is called once when the stream ends, unless it was cancelled locally. No event follows it. */
+  /** Called once when the stream ends, unless it was cancelled locally. No event follows it. */
   onClosed(reason: string, error: ServiceError | null): void;
 }
 

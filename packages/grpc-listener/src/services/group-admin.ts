@@ -20,7 +20,7 @@ type GroupAdminHandlers = Pick<
   "listGroups" | "describeGroup" | "deleteGroup" | "alterGroupOffsets" | "deleteGroupOffsets"
 >;
 
-/** The coordinator accepts such a commit only while the group has no members (I40). */
+/** The identity of a non-member, which may commit only while the group has no members (I40). */
 const asNonMember = { memberId: "", instanceId: null, generation: -1, retentionMs: -1 };
 
 /** Implements the methods of AdminService that a group's coordinator serves. */
@@ -78,12 +78,12 @@ async function describeGroup(broker: BrokerApi, groupId: string, context: Reques
   if (isFailure<GroupDescription>(group)) return outcome(group);
   const { type, state, protocolType } = group;
   if (state === "Dead") return outcome(missing);
-  if (type === "classic") return { type, state, protocolType, ...ofClassicGroup(group) };
+  if (type === "classic") return { type, state, protocolType, ...classicGroupFields(group) };
   if (isFailure<ConsumerGroupDescription>(consumerGroup)) return outcome(consumerGroup);
-  return { type, state, protocolType, ...ofConsumerGroup(consumerGroup, broker) };
+  return { type, state, protocolType, ...consumerGroupFields(consumerGroup, broker) };
 }
 
-function ofClassicGroup({ protocol, protocolType, members }: GroupDescription) {
+function classicGroupFields({ protocol, protocolType, members }: GroupDescription) {
   const described = members.map((member) => {
     const topics = protocolType === "consumer" ? readAssignment(member.assignment) : null;
     const assignment = (topics ?? []).map(({ topic, partitions }) => {
@@ -94,7 +94,7 @@ function ofClassicGroup({ protocol, protocolType, members }: GroupDescription) {
   return { assignor: protocol, members: described };
 }
 
-function ofConsumerGroup({ assignor, members }: ConsumerGroupDescription, { metadata }: BrokerApi) {
+function consumerGroupFields({ assignor, members }: ConsumerGroupDescription, { metadata }: BrokerApi) {
   const named = (topics: readonly TopicPartitions[]) =>
     topics.flatMap(({ topicId, partitions }) => {
       const topic = metadata.topicName(topicId); // A topic may have just been deleted.

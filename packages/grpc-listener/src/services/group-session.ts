@@ -36,7 +36,9 @@ export class GroupSession {
   /** Null until the hello has been accepted. */
   #member: Member | null = null;
   #isHandling = false;
-  /** The member already knows that it must send a heartbeat, so it needs no further notice. */
+  /**
+   * True if the member already knows that it must send a heartbeat, so it is not notified again.
+   */
   #owesHeartbeat = true;
   #unsentResponses = 0;
   #isOpen = true;
@@ -57,7 +59,7 @@ export class GroupSession {
   async #onRequest(request: Request): Promise<void> {
     if (!this.#isOpen) return;
     if (this.#isHandling || this.#unsentResponses >= responsesInFlightMax) {
-      return this.#refuse(tooEarly);
+      return this.#refuse(requestTooEarly);
     }
     this.#isHandling = true;
     const response = await this.#handle(request);
@@ -66,7 +68,7 @@ export class GroupSession {
     else this.#write(response);
   }
 
-  /** A Failure ends the stream. */
+  /** Returns the response, or a Failure that ends the stream. */
   #handle({ hello, heartbeat, commit }: Request): Promise<Response | Failure> | Failure {
     const member = this.#member;
     if (member === null) return hello === null ? outOfOrder : this.#welcome(hello);
@@ -164,7 +166,7 @@ export class GroupSession {
   }
 }
 
-const tooEarly = failure(
+const requestTooEarly = failure(
   "INVALID_REQUEST",
   "A member must read each response before its next request",
 );

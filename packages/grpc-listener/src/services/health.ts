@@ -9,7 +9,9 @@ import {
 
 const { ServingStatus } = grpc.health.v1.HealthCheckResponse;
 
-/** Implements the standard gRPC health service. It knows only the whole server, named "". */
+/**
+ * Implements the standard gRPC health service. It reports only on the whole server (service "").
+ */
 export class Health {
   #serving = false;
   readonly #watchers = new Set<ServerCall<typeof healthService.watch>>();

@@ -125,7 +125,10 @@ export class ProduceSession {
     });
   }
 
-  // While the broker is full, results are sent without credit, which makes the producer wait.
+  /**
+   * Sends up to `resultsMax` results and returns how many. While the broker is full, they are sent
+   * without credit, which makes the producer wait.
+   */
   #flush(resultsMax: number): number {
     if (!this.#open || this.#isSending) return 0;
     const results = this.#takeResults(resultsMax);

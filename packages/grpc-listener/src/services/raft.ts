@@ -14,9 +14,12 @@ export interface RaftServiceOptions {
   readonly nodeId: number;
   /** `advertised` is the sender's endpoint. A MalformedError from this function ends the stream. */
   readonly receive: (from: RaftSender, message: Uint8Array, advertised?: Endpoint) => void;
-  /** A controller has opened its stream. It reads `metadata.version` up to `supportedLevel`. */
+  /**
+   * Called when a controller opens its stream. `supportedLevel` is the highest `metadata.version`
+   * that it can read.
+   */
   readonly onPeerFound: (peer: RaftSender, supportedLevel: number) => void;
-  /** That controller's stream has ended or broken. */
+  /** Called when a controller's stream has ended or broken. */
   readonly onPeerLost: (peer: RaftSender) => void;
   readonly timers: HelloTimers;
 }

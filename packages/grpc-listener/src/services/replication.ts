@@ -26,16 +26,16 @@ type ReplicateRequest = ReceivedRequestOf<typeof replicationService.replicate>;
  * hello, then its positions and credit. The leader pushes batches.
  */
 export function replicationHandlers(
-  broker: Leader,
+  broker: LeaderBroker,
   timers: HelloTimers,
 ): Handlers<typeof replicationService> {
   return { replicate: (stream) => serveReplicate({ broker, timers }, stream) };
 }
 
-type Leader = Pick<Broker, "acceptReplication">;
+type LeaderBroker = Pick<Broker, "acceptReplication">;
 
 function serveReplicate(
-  { broker, timers }: { readonly broker: Leader; readonly timers: HelloTimers },
+  { broker, timers }: { readonly broker: LeaderBroker; readonly timers: HelloTimers },
   stream: ReplicateStream,
 ): void {
   let sender: SenderEvents | null = null;

@@ -74,7 +74,7 @@ export function toQuorumChange(
   };
 }
 
-/** Passes an unknown type on, so that the broker or the controller refuses that resource alone. */
+/** Converts a resource. An unknown type is passed on, so that only this resource is refused. */
 export function toResource(
   resource: { readonly type: string; readonly name: string } | null,
 ): ConfigResource {

@@ -9,7 +9,7 @@ import {
   toStatusError,
 } from "@sordini/rpc";
 
-// The ways in which a handler fails a whole call or stream.
+// Helpers with which a handler fails a whole call or stream.
 
 /** Ends a stream whose client has violated the protocol. */
 export function refuse(stream: Pick<ServerStream<Method>, "emit">, message: string): void {

@@ -30,8 +30,8 @@ export interface EncodedResponse {
 /** Lets a running Produce request tell its connection that the next one may start. */
 export interface Pipelining {
   /**
-   * The broker has all batches of this request and will append them before any that it is given
-   * later. With `expectsResponse` false the request must end without a response.
+   * Reports that the broker has all batches of this request and will append them before any later
+   * ones. If `expectsResponse` is false, the request must end without a response.
    */
   releaseNext(options: { readonly expectsResponse: boolean }): void;
 }
@@ -45,11 +45,14 @@ export type Serve = (
   pipelining: Pipelining,
 ) => EncodedResponse | null | Promise<EncodedResponse | null>;
 
-/** The budgets that all listeners of a process share. Their clients are connections. */
+/** The budgets that all listeners of a process share. Each connection is a client. */
 export interface Budgets {
   /** Bytes of requests that are incomplete or have not started. */
   readonly received: Budget<object>;
-  /** Bytes of running requests and queued responses. The broker counts Produce requests. */
+  /**
+   * Bytes of running requests and queued responses, except Produce requests, which the broker core
+   * counts.
+   */
   readonly inFlight: Budget<object>;
   /** Bytes of responses that have been written but not sent yet. */
   readonly unread: Budget<object>;
@@ -66,7 +69,10 @@ export interface ConnectionOptions {
   /** Calls back once the broker core accepts more requests from this client. */
   readonly onceAccepting: (callback: () => void) => void;
   readonly canAccept: () => boolean;
-  /** Called when the connection has no request in flight (true) or has one. It starts idle. */
+  /**
+   * Called with true when the connection becomes idle, and with false when it has a request in
+   * flight again. It starts idle.
+   */
   readonly onIdle: (isIdle: boolean) => void;
   /** Called when the broker closes the connection, with the reason. */
   readonly onRejected: (reason: string) => void;
@@ -76,7 +82,7 @@ export interface ConnectionOptions {
 
 interface Request {
   /** The bytes that are charged to `Budgets.inFlight` for this request. */
-  weight: number;
+  chargedBytes: number;
   /** Undefined while the request runs. */
   response: EncodedResponse | null | undefined;
 }
@@ -110,7 +116,7 @@ export class Connection {
   #exclusive: Request | null = null;
   /** Whether the request that started last was a Produce request. */
   #isProducing = true;
-  /** The client is gone, but Produce requests that it sent before have yet to start. */
+  /** True if the client has disconnected, but its last Produce requests have yet to start. */
   #isDraining = false;
   /** False while `#next` is queued in the scheduler. */
   #isAdmitted = true;
@@ -148,8 +154,8 @@ export class Connection {
   }
 
   /**
-   * The socket has closed, and no response is sent any more. A producer with acks=0 may close right
-   * after sending, so the Produce requests that were received in full are still appended.
+   * Called when the socket has closed. No more responses are sent. A producer with acks=0 may close
+   * right after sending, so the Produce requests that were received in full are still appended.
    */
   closed(): void {
     if (!this.#isOpen) return;
@@ -157,7 +163,10 @@ export class Connection {
     this.#advance();
   }
 
-  /** Draining stops at any other request, which might wait long and whose client is gone. */
+  /**
+   * Draining stops at the first request that is not a Produce request. Such a request could wait
+   * for a long time, and its client is gone.
+   */
   get #isDrained(): boolean {
     if (this.#exclusive !== null && !this.#isProducing) return true;
     return this.#next === null ? this.#unparsed.length === 0 : !this.#options.isProduce(this.#next);
@@ -220,11 +229,11 @@ export class Connection {
     if (!this.#isAdmitted) return false;
     const isProduce = this.#options.isProduce(frame);
     if (isProduce ? this.#exclusive !== null : this.#runningCount > 0) return false;
-    const weight = isProduce ? 0 : frame.length;
-    if (!this.#canStart(weight)) return false;
+    const chargedBytes = isProduce ? 0 : frame.length;
+    if (!this.#canStart(chargedBytes)) return false;
     this.#next = null;
     this.#isProducing = isProduce;
-    this.#start(frame, weight);
+    this.#start(frame, chargedBytes);
     return true;
   }
 
@@ -233,12 +242,12 @@ export class Connection {
     return this.#frames.isBetweenRequests && !this.#canStart(0);
   }
 
-  #canStart(weight: number): boolean {
+  #canStart(chargedBytes: number): boolean {
     const { budgets, canAccept, onceAccepting } = this.#options;
     if (this.#started.length >= requestsPerConnectionMax || this.#isWaitingForCapacity)
       return false;
     if (!this.#hasCapacity(budgets.unread)) return false;
-    if (weight > 0 && !this.#hasCapacity(budgets.inFlight)) return false;
+    if (chargedBytes > 0 && !this.#hasCapacity(budgets.inFlight)) return false;
     if (canAccept()) return true;
     this.#waitForCapacity(onceAccepting);
     return false;
@@ -258,12 +267,12 @@ export class Connection {
     });
   }
 
-  #start(frame: Uint8Array, weight: number): void {
-    const request: Request = { weight: 0, response: undefined };
+  #start(frame: Uint8Array, chargedBytes: number): void {
+    const request: Request = { chargedBytes: 0, response: undefined };
     this.#started.push(request);
     this.#runningCount += 1;
     this.#exclusive = request;
-    this.#setWeight(request, weight);
+    this.#setChargedBytes(request, chargedBytes);
     if (!this.#isOpen) return; // The budget has evicted this connection.
     this.#closeOnClientError(() => {
       const response = this.#options.serve(frame, {
@@ -299,7 +308,7 @@ export class Connection {
     this.#runningCount -= 1;
     if (this.#exclusive === request) this.#exclusive = null;
     if (request === this.#started[0]) this.#sendFinished();
-    else this.#setWeight(request, queuedBytesOf(response));
+    else this.#setChargedBytes(request, queuedBytesOf(response));
     if (this.#isOpen && this.isIdle) this.#options.onIdle(true);
     this.#advance();
   }
@@ -310,17 +319,17 @@ export class Connection {
     transport.cork();
     for (let first = this.#started[0]; first?.response !== undefined; first = this.#started[0]) {
       this.#started.shift();
-      this.#setWeight(first, 0);
+      this.#setChargedBytes(first, 0);
       if (first.response !== null && !this.#isDraining) this.#send(first.response);
     }
     transport.uncork();
   }
 
-  #setWeight(request: Request, weight: number): void {
+  #setChargedBytes(request: Request, chargedBytes: number): void {
     if (!this.#isOpen) return;
     const { inFlight } = this.#options.budgets;
-    const change = weight - request.weight;
-    request.weight = weight;
+    const change = chargedBytes - request.chargedBytes;
+    request.chargedBytes = chargedBytes;
     inFlight.resize(this.#inFlight, this.#inFlight.bytes + change);
   }
 
@@ -364,7 +373,10 @@ export class Connection {
   }
 }
 
-/** A response with `onSent` counts as 0, because its handler charges it to another budget. */
+/**
+ * Returns the bytes to charge for a queued response. A response with `onSent` counts as 0, because
+ * its handler charges it to another budget.
+ */
 function queuedBytesOf(response: EncodedResponse | null): number {
   return response === null || response.onSent !== undefined ? 0 : bytesOf(response.parts);
 }

@@ -38,7 +38,7 @@ export interface SessionResponse {
   readonly sent: () => void;
 }
 
-/** What a request adds to, updates in and removes from its session. */
+/** The partitions that a request adds to its session or updates, and those that it removes. */
 export interface Change {
   readonly wanted: readonly WantedPartition[];
   readonly forgotten: readonly NamedPartition[];
@@ -64,8 +64,7 @@ interface CachedPartition {
 }
 
 /**
- * The partitions of one fetch session (KIP-227). A fetch without a session uses one for a single
- * request.
+ * The partitions of one fetch session (KIP-227). A sessionless fetch uses a temporary instance.
  *
  * The session reads through a cursor of the connection on which it was last used. A cursor advances
  * past what it returns and drops partitions that fail, whereas a Kafka client's fetch offset only

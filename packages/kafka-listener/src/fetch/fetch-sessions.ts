@@ -28,7 +28,7 @@ export interface OpenSession {
 
 type Broker = Pick<ListenerSupport, "openCursor" | "resolveTopic" | "isAllowed" | "metadata">;
 
-/** The epochs of a full fetch: one creates a session, the other does not. */
+/** The session epochs that request a full fetch. Only `initialEpoch` creates a session. */
 const initialEpoch = 0;
 const finalEpoch = -1;
 const epochMax = 0x7fff_ffff;
@@ -38,9 +38,9 @@ export class FetchSessions implements SessionOwner {
   readonly #broker: Broker;
   readonly #caller: Caller;
   readonly #cache: FetchSessionCache;
-  /** Every session that has a cursor here. */
+  /** Every session that has a cursor on this connection. */
   readonly #attached = new Set<FetchSession>();
-  /** Those among them that are in the cache, least recently used first. */
+  /** The attached sessions that are also in the cache, least recently used first. */
   readonly #cached = new Map<FetchSession, CachedSession>();
 
   constructor(broker: Broker, caller: Caller, cache: FetchSessionCache) {

@@ -23,7 +23,7 @@ const sessionIdMax = 0x7fff_ffff;
 /**
  * The fetch sessions of a listener, by id (KIP-227). A session outlives its connection, because the
  * client may continue it on another one. The broker's cursor budgets bound the sessions that have a
- * connection. Of the others, the oldest are evicted.
+ * connection. Sessions without one have their own limit, and the oldest are evicted first.
  */
 export class FetchSessionCache {
   readonly #sessions = new Map<number, CachedSession>();

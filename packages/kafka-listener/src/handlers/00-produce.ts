@@ -39,7 +39,7 @@ export const produce = handler({
   },
 });
 
-/** Returns each partition as the core takes it, or the error that refuses it. */
+/** Converts each partition to the broker's form, or to an error if it is invalid. */
 function toPartitions(topic: Topic, context: Context): (ProducePartition | Failure)[] {
   const topicId = topicIdOf(context, topic);
   return topic.partitionData.map(({ index: partition, records }) => {
@@ -59,8 +59,8 @@ function toPartitions(topic: Topic, context: Context): (ProducePartition | Failu
 const noRecords = new Uint8Array(0);
 
 /**
- * Resolves to the results in the order of `entries`. The core has all batches when this returns.
- * With acks=0 the first error rejects, which closes the connection.
+ * Resolves to the results in the order of `entries`. The broker has all batches when this returns.
+ * With acks=0 the promise rejects at the first error, which closes the connection.
  */
 function append(
   entries: readonly (ProducePartition | Failure)[],
@@ -97,9 +97,10 @@ function append(
 }
 
 /**
- * An acks=0 request finishes when an acks=1 request would, so that the next request of its
- * connection sees the same in both cases. As in Kafka, the timeout limits only the wait for
- * replicas: some clients send 0 with acks=0 or acks=1.
+ * Returns the acks and the timeout to pass to the broker. An acks=0 request is run as acks=1, so
+ * that the next request of its connection sees its records just as it would with acks=1. As in
+ * Kafka, the request's timeout limits only the wait for replicas, because some clients send a
+ * timeout of 0 with acks=0 or acks=1.
  */
 function completionOf({ acks, timeoutMs }: ProduceRequest) {
   if (acks !== 0 && acks !== 1) return { acks, timeoutMs };

@@ -80,7 +80,7 @@ function changeOf({ topics, forgottenTopicsData }: FetchRequest): Change {
   };
 }
 
-/** Java's consumer stops at any error that it does not expect from a fetch. */
+/** The Java consumer treats any error that it does not expect from a fetch as fatal. */
 function substitutesFor(version: number): Substitutes {
   return {
     LEADER_NOT_AVAILABLE: "NOT_LEADER_OR_FOLLOWER",

@@ -64,7 +64,7 @@ const specialSince = new Map([
   [earliestPendingUpload, 11],
 ]);
 
-/** Returns `PARTITION TOPIC` for every partition that the request names more than once. */
+/** Returns the key "partition topic" of every partition that the request names more than once. */
 function repeatedPartitions(topics: readonly Topic[]): ReadonlySet<string> {
   const seen = new Set<string>();
   const repeated = new Set<string>();
@@ -78,7 +78,7 @@ function repeatedPartitions(topics: readonly Topic[]): ReadonlySet<string> {
   return repeated;
 }
 
-/** Returns each partition as the broker takes it, or its result if that is already known. */
+/** Converts each partition to the broker's form, or to its result if that is already known. */
 function toPartitions(
   { name, partitions }: Topic,
   repeated: ReadonlySet<string>,

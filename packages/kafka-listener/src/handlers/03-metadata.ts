@@ -25,8 +25,8 @@ type Topic = Awaited<ReturnType<typeof describeTopics>>[number];
  * Metadata v0-13 returns the brokers on the caller's listener, and topics by name or id. A missing
  * topic is created if both the client and `auto.create.topics.enable` allow it.
  *
- * A broker that is starting waits briefly for its metadata and then closes the connection. It would
- * otherwise report every topic as unknown, although the client could try another broker.
+ * A broker that is starting waits briefly for its metadata. If none arrives, it closes the
+ * connection so that the client tries another broker, instead of reporting every topic as unknown.
  */
 export const metadata = handler({
   api: apis.metadata,
@@ -58,7 +58,7 @@ async function awaitBrokers({ broker, caller, timers }: Context): Promise<void> 
   throw new ClosingError("This broker has no metadata yet");
 }
 
-/** A request may omit a topic's name from v10 on, but a response only from this version on. */
+/** The first version whose response may have a null topic name. Requests may omit it from v10. */
 const nullNameSince = 12;
 
 async function describeTopics(request: Request, context: MetadataContext) {
@@ -91,8 +91,8 @@ async function describeTopics(request: Request, context: MetadataContext) {
 }
 
 /**
- * Returns each requested topic once, or null for all topics, which v0 requests by an empty list. An
- * id takes precedence over a name, because Java's clients send an empty name instead of null.
+ * Returns each requested topic once, or null for all topics (in v0, an empty list means all). An id
+ * takes precedence over a name, because the Java client sends an empty name instead of null.
  */
 function selectorsOf({ topics }: Request, version: number): readonly TopicSelector[] | null {
   if (topics === null || (version === 0 && topics.length === 0)) return null;

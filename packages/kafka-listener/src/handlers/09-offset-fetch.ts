@@ -39,7 +39,7 @@ export const offsetFetch = handler({
 
 const batchedSince = 8;
 
-/** Consumers before Kafka 3.9 stop at COORDINATOR_NOT_AVAILABLE instead of retrying. */
+/** Consumers before Kafka 3.9 treat COORDINATOR_NOT_AVAILABLE as fatal instead of retrying. */
 const substitutes: Substitutes = { COORDINATOR_NOT_AVAILABLE: "NOT_COORDINATOR" };
 
 function onlyGroupOf({ groupId, topics }: Request): Group {

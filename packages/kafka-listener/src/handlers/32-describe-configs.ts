@@ -11,7 +11,8 @@ type Resource = Request["resources"][number];
 
 /**
  * DescribeConfigs v1-4 returns each effective config with its source and its documentation. A
- * broker describes only its own broker configs, and clients send such requests accordingly.
+ * broker can describe only its own broker configs, so clients send that request to the broker in
+ * question.
  */
 export const describeConfigs = handler({
   api: apis.describeConfigs,

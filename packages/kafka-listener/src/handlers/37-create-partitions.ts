@@ -14,7 +14,7 @@ export const createPartitions = handler({
   versions: [0, 3],
   operations: ["createPartitions"],
   async handle({ topics, timeoutMs, validateOnly }, context) {
-    // Only null leaves the placement to the controller.
+    // An empty list is an error. Only null lets the controller assign the replicas.
     const unassigned = topics.filter(({ assignments }) => assignments?.length === 0);
     const grown = topics
       .filter(({ assignments }) => assignments?.length !== 0)

@@ -39,7 +39,10 @@ export const consumerGroupHeartbeat = handler({
 const ownIdsSince = 1;
 const noMember = { memberEpoch: 0, heartbeatIntervalMs: 0 };
 
-/** A client sends null for an id that it does not have. Before v1 it may lack a member id. */
+/**
+ * Rejects empty ids, because a client must send null for an id that it does not have. Before v1 the
+ * member id may be empty.
+ */
 function checkNotEmpty(
   request: RequestOf<typeof apis.consumerGroupHeartbeat>,
   version: number,

@@ -44,7 +44,10 @@ function hasValidCursor({ topics, cursor }: Request): boolean {
   return topics.length === 0 || topics.some(({ name }) => name === cursor.topicName);
 }
 
-/** Each topic fills at least one entry, so a page and its next cursor need no more than these. */
+/**
+ * Returns the topics to look up, or null for all. Each topic takes at least one entry of a page, so
+ * `describedPartitionsMax` topics, plus one for the next cursor, are always enough.
+ */
 function selectorsOf({ topics, cursor }: Request): readonly TopicSelector[] | null {
   if (topics.length === 0) return null;
   return [...new Set(topics.map(({ name }) => name))]

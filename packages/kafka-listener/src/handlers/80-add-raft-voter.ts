@@ -6,7 +6,7 @@ import { withTimeout } from "../translate/timeouts.ts";
 import { handler } from "./handler.ts";
 
 /**
- * AddRaftVoter v0-1 makes a running controller that has caught up a voter (KIP-853). It always
+ * AddRaftVoter v0-1 promotes a running, caught-up controller to a voter (KIP-853). It always
  * responds after the commit, even if the client asks for an earlier response.
  *
  * The log records the endpoint that the controller itself advertises. The request's listeners must

@@ -5,8 +5,8 @@ import { checkClusterId } from "../translate/brokers.ts";
 import { handler } from "./handler.ts";
 
 /**
- * RemoveRaftVoter v0 removes a voter from the quorum (KIP-853). The directory id needs to match
- * only as far as DescribeQuorum shows it.
+ * RemoveRaftVoter v0 removes a voter from the quorum (KIP-853). Only the prefix of the directory id
+ * that DescribeQuorum shows has to match.
  */
 export const removeRaftVoter = handler({
   api: apis.removeRaftVoter,

@@ -21,7 +21,10 @@ export interface Handler<A extends Api = Api, Name extends OperationName = Opera
   readonly api: A;
   /** The versions that are served, which may be fewer than the schema has. */
   readonly versions: Versions;
-  /** What ApiVersions lists instead, if clients check for versions that they never send. */
+  /**
+   * The versions that ApiVersions lists instead, for clients that check for versions they never
+   * send.
+   */
   readonly announced?: Versions;
   /** The rows of the broker's operation table that the handler calls. It can call no others. */
   readonly operations: readonly [Name, ...Name[]];
@@ -53,7 +56,7 @@ export interface Context<Name extends OperationName = never> extends RequestCont
   readonly onceSent: (callback: () => void) => void;
 }
 
-/** Checks a handler against the types of its API, which the table of all handlers cannot keep. */
+/** Type-checks a handler against its API, and erases those types for the table of all handlers. */
 export function handler<A extends Api, Name extends OperationName>(
   definition: Handler<A, Name>,
 ): Handler {

@@ -14,7 +14,9 @@ export const topicResource = 2;
 export const brokerResource = 4;
 export const groupResource = 32;
 
-/** Passes an unknown type on as text, so that the broker refuses that resource alone. */
+/**
+ * Converts a resource. An unknown type is passed on as text, so that only this resource is refused.
+ */
 export function toResource({ resourceType, resourceName: name }: NumberedResource): ConfigResource {
   if (resourceType === topicResource) return { type: "topic", name };
   if (resourceType === groupResource) return { type: "group", name };

@@ -1,7 +1,7 @@
 import { type Failure, failure } from "@sordini/base";
 import { newestMetadataVersion } from "@sordini/metadata";
 
-/** The level of Sordini's own metadata records. It is the only feature that can be changed. */
+/** The feature that versions Sordini's metadata records. No other feature can be changed. */
 export const levelFeature = "sordini.metadata.version";
 
 /** A feature as ApiVersions lists it (KIP-584). */
@@ -35,7 +35,7 @@ export function featuresAt(finalized: number): Feature[] {
 
 /**
  * Returns INVALID_UPDATE_VERSION for an update that can never succeed. A fixed feature may be set
- * to the level that it has, and one that Sordini lacks to 0, which means disabled.
+ * to its current level. A feature that Sordini lacks may be set to 0, which means disabled.
  */
 export function checkFeatureUpdate(name: string, level: number): Failure | null {
   const invalid = (reason: string) =>

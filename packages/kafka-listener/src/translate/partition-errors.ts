@@ -4,7 +4,7 @@ import { brokersOn } from "./brokers.ts";
 
 const noLeader: CurrentLeader = { leaderId: -1, leaderEpoch: -1 };
 
-/** Maps errors that clients do not expect from an API or a version to those that they get. */
+/** Maps each error that clients do not expect from an API version to the error to send instead. */
 export type Substitutes = Readonly<Partial<Record<ErrorName, ErrorName>>>;
 
 /** The substitute for requests that name topics by name, if the topic was deleted meanwhile. */
@@ -24,7 +24,7 @@ export class PartitionErrors {
     readonly errorCode: number;
     readonly currentLeader: CurrentLeader;
   } {
-    // With this error the client's metadata is newer than this broker's.
+    // UNKNOWN_LEADER_EPOCH gets no hint, since the client's metadata is newer than this broker's.
     const currentLeader = error === "UNKNOWN_LEADER_EPOCH" ? noLeader : knownLeader;
     if (currentLeader !== noLeader) this.#leaders.add(currentLeader.leaderId);
     return { errorCode: errorCode(this.#substitutes[error] ?? error), currentLeader };

@@ -14,8 +14,8 @@ import {
 const zstdSince = 7;
 
 /**
- * Checks the rules that Kafka's protocol adds to those of the broker core for the records of one
- * partition in a Produce request of the given version. Returns null if they hold.
+ * Validates one partition's records in a Produce request of the given version. It checks only the
+ * rules that the Kafka protocol adds to the broker's own. Returns null if they hold.
  */
 export function checkProducedRecords(records: Uint8Array, version: number): Failure | null {
   if (records.length < batchOverheadBytes) return notOneBatch(records);

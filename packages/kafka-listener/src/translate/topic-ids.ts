@@ -3,8 +3,8 @@ import type { Caller, ListenerSupport, TopicState } from "@sordini/broker";
 import type { PartitionRef } from "@sordini/metadata";
 
 /**
- * Resolves a topic of a request, whose version has either names or ids. The field that the version
- * lacks is empty; for the id that may also be `zeroUuid`.
+ * Returns the id of a requested topic. Depending on its version, a request has either names or ids.
+ * The missing field is empty; a missing id may also be `zeroUuid`.
  */
 export function topicIdOf(
   { broker, caller }: { readonly broker: ListenerSupport; readonly caller: Caller },
