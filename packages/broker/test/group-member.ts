@@ -85,7 +85,7 @@ export class GroupClient {
   /** Fetches the committed offset from one broker, without retrying. */
   async committedAt(broker: NodeId, topic: string): Promise<number | null | Failure> {
     const request = { groupId: this.groupId, partitions: [{ topic, partition: 0 }] };
-    const requests = [{ ...request, reader: null, requireStable: false }];
+    const requests = [{ ...request, member: null, requireStable: false }];
     const responses = await this.#groupsOf(broker)?.fetchOffsets(
       requests,
       callFrom(this.#name, timeoutMs),

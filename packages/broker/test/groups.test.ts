@@ -276,7 +276,7 @@ test("a commit for a deleted topic does not apply to a new topic with the same n
   const request = {
     groupId: "readers",
     partitions: [topicPartition],
-    reader: null,
+    member: null,
     requireStable: false,
   };
   const fetched = cluster

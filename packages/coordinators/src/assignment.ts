@@ -50,13 +50,13 @@ export function filtered(
 }
 
 /** Returns the partitions that are in `a` or in `b`. */
-export function joined(a: Assignment, b: Assignment): Assignment {
+export function union(a: Assignment, b: Assignment): Assignment {
   if (a.size === 0) return b;
   return b.size === 0 ? a : assignmentOf([...topicPartitionsOf(a), ...topicPartitionsOf(b)]);
 }
 
 /** Returns the partitions that are in both `a` and `b`. */
-export function common(a: Assignment, b: Assignment): Assignment {
+export function intersection(a: Assignment, b: Assignment): Assignment {
   return selectByPresence(a, b, true);
 }
 
@@ -75,7 +75,7 @@ function selectByPresence(a: Assignment, b: Assignment, isCommon: boolean): Assi
 }
 
 /** Returns whether every partition of `a` is also in `b`. */
-export function isWithin(a: Assignment, b: Assignment): boolean {
+export function isSubset(a: Assignment, b: Assignment): boolean {
   return without(a, b).size === 0;
 }
 

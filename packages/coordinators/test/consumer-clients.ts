@@ -5,8 +5,8 @@ import {
   assignmentOf,
   consumerGroupOf,
   type ConsumerHeartbeatReply,
-  isWithin,
-  joined,
+  isSubset,
+  union,
   keysOf,
   noPartitions,
   topicPartitionsOf,
@@ -116,7 +116,7 @@ export class Clients {
   }
 
   #heartbeat(client: Client, isLingering: boolean): void {
-    const read = topicPartitionsOf(joined(client.owned, client.assigned));
+    const read = topicPartitionsOf(union(client.owned, client.assigned));
     const owned = client.needsFullRequest ? read : null;
     const reply = this.#send(isLingering ? { ...heartbeatOf(client), owned } : heartbeatOf(client));
     client.needsFullRequest = reply === null;
@@ -130,7 +130,7 @@ export class Clients {
     const group = consumerGroupOf(this.coordinator.state.image, groupId);
     const current = group?.assignments.get(client.memberId);
     assert(
-      current !== undefined && isWithin(client.assigned, current.assigned),
+      current !== undefined && isSubset(client.assigned, current.assigned),
       "a client received partitions that the coordinator has not assigned to it",
     );
   }

@@ -136,7 +136,7 @@ export interface GroupOffsetsRequest {
    * The consumer group member that sends the request, or null for any other client. A member is
    * validated (UNKNOWN_MEMBER_ID, STALE_MEMBER_EPOCH).
    */
-  readonly reader: { readonly memberId: string; readonly generation: number } | null;
+  readonly member: { readonly memberId: string; readonly generation: number } | null;
   /** Whether to reject offsets that a transaction may still change. It has no effect yet. */
   readonly requireStable: boolean;
 }

@@ -160,12 +160,12 @@ export class Groups implements GroupsApi {
   ): Promise<readonly (readonly FetchedOffset[] | Failure)[]> {
     const groupIds = requests.map(({ groupId }) => groupId);
     const refused = checkRepeats("group", groupIds);
-    const results = requests.map(async ({ groupId, partitions, reader }) => {
+    const results = requests.map(async ({ groupId, partitions, member }) => {
       if (refused !== null) return refused;
       const state = await this.#runtime.read(groupId, { timeoutMs, isLinearizable: true });
       if (isFailure<CoordinatorState>(state)) return state;
       const { image } = state;
-      const invalidMember = reader === null ? null : checkOffsetFetch(image, groupId, reader);
+      const invalidMember = member === null ? null : checkOffsetFetch(image, groupId, member);
       if (invalidMember !== null) return invalidMember;
       // The metadata is read after the offsets, so that it is never older than they are.
       const cluster = this.#options.view.image;

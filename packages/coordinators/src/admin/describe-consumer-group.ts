@@ -1,5 +1,5 @@
 import { compareText } from "@sordini/metadata";
-import { joined, type TopicPartitions, topicPartitionsOf } from "../assignment.ts";
+import { union, type TopicPartitions, topicPartitionsOf } from "../assignment.ts";
 import { selectAssignor } from "../consumer/epoch.ts";
 import { type ConsumerMember, initialAssignment } from "../consumer/group.ts";
 import { consumerGroupOf } from "../image.ts";
@@ -38,7 +38,7 @@ export function describeConsumerGroup(
       revoking,
     } = group.assignments.get(member.memberId) ?? initialAssignment;
     const target = group.targets.get(member.memberId) ?? new Map();
-    const owned = joined(assigned, revoking);
+    const owned = union(assigned, revoking);
     return {
       ...member,
       memberEpoch,

@@ -1,6 +1,6 @@
 import { type Failure, failure, quoted } from "@sordini/base";
 import { compareText } from "@sordini/metadata";
-import { type Assignment, isWithin } from "../assignment.ts";
+import { type Assignment, isSubset } from "../assignment.ts";
 import type { ConsumerHeartbeat } from "../commands.ts";
 import type { Draft } from "../draft.ts";
 import { fencedInstance, groupIsFull, unknownMember } from "../errors.ts";
@@ -88,7 +88,7 @@ export function checkMemberEpoch(
   // The previous epoch is accepted if the response with the new epoch may have been lost.
   const isBehind = memberEpoch === current.previousEpoch && owned !== null;
   // A static member that has left temporarily must rejoin instead.
-  if (isBehind && current.epoch !== staticLeaveEpoch && isWithin(owned, current.assigned)) {
+  if (isBehind && current.epoch !== staticLeaveEpoch && isSubset(owned, current.assigned)) {
     return null;
   }
   return failure(

@@ -1,10 +1,10 @@
 import { partitionKey } from "@sordini/base";
 import {
   type Assignment,
-  common,
+  intersection,
   filtered,
   isSame,
-  joined,
+  union,
   keysOf,
   noPartitions,
   without,
@@ -44,7 +44,7 @@ function nextAssignment(
   { memberId, current, owned }: Step,
 ): MemberAssignment {
   const target = group.targets.get(memberId) ?? noPartitions;
-  const kept = common(current.assigned, target);
+  const kept = intersection(current.assigned, target);
   const revoking = without(current.assigned, target);
   if (revoking.size > 0 && isHolding(revoking, owned)) {
     return { ...current, state: "unrevoked", assigned: kept, revoking };
@@ -57,7 +57,7 @@ function nextAssignment(
     epoch: group.epoch,
     previousEpoch: current.previousEpoch,
     state: isSame(free, missing) ? "stable" : "unreleased",
-    assigned: joined(kept, free),
+    assigned: union(kept, free),
     revoking: noPartitions,
     assignmentEpochs: new Map([...current.assignmentEpochs].filter(([key]) => keptKeys.has(key))),
   };
@@ -93,7 +93,7 @@ export function hasUpdate(group: ConsumerGroup | undefined, memberId: string): b
 
 /** A member that does not report its partitions may still be consuming them. */
 function isHolding(revoking: Assignment, owned: Assignment | null): boolean {
-  return owned === null || common(owned, revoking).size > 0;
+  return owned === null || intersection(owned, revoking).size > 0;
 }
 
 function isSameAssignment(a: MemberAssignment, b: MemberAssignment): boolean {

@@ -27,7 +27,7 @@ async function fetchOffsets(
   context: RequestContext,
 ): Promise<ResponseOf<typeof groupService.fetchOffsets>> {
   const partitions = named.length === 0 ? null : named;
-  const query = { groupId, partitions, reader: null, requireStable: true };
+  const query = { groupId, partitions, member: null, requireStable: true };
   const results = await broker.fetchOffsets([query], context);
   const [fetched = []] = isFailure(results) ? [results] : results;
   if (isFailure(fetched)) return outcome(fetched);

@@ -52,8 +52,8 @@ function toQuery(group: Group, requireStable: boolean, { broker }: Context): Gro
   const partitions = partitionsOf(group)?.map(({ partition, ...topic }) => {
     return { topic: nameOf(broker, topic), partition };
   });
-  const reader = generation < 0 ? null : { memberId: memberId ?? "", generation };
-  return { groupId, partitions: partitions ?? null, reader, requireStable };
+  const member = generation < 0 ? null : { memberId: memberId ?? "", generation };
+  return { groupId, partitions: partitions ?? null, member, requireStable };
 }
 
 /** Returns null if the request is for all committed offsets of the group. */

@@ -166,7 +166,7 @@ export class GroupClient {
     const request: GroupOffsetsRequest = {
       groupId: this.groupId,
       partitions: [partition],
-      reader: null,
+      member: null,
       requireStable: false,
     };
     const response = await this.#request("fetch offsets", async (groups) => {
