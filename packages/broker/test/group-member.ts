@@ -140,7 +140,7 @@ export class GroupMember extends GroupClient {
       rebalanceTimeoutMs: 20_000,
       protocolType: "consumer",
       protocols: [{ name: "range", metadata: new Uint8Array(0) }],
-      takesMemberId: true,
+      supportsMemberIdRequired: true,
       canSkipAssignment: false,
     } as const;
     const reply = await this.send(request);

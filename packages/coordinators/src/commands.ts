@@ -73,7 +73,7 @@ export interface JoinGroup {
   /** The supported protocols, most preferred first. */
   readonly protocols: readonly Protocol[];
   /** Whether the client can handle MEMBER_ID_REQUIRED (KIP-394). */
-  readonly takesMemberId: boolean;
+  readonly supportsMemberIdRequired: boolean;
   /** Whether the client can lead a generation that already has an assignment (KIP-814). */
   readonly canSkipAssignment: boolean;
 }

@@ -183,7 +183,7 @@ function joinAs({ name, memberId, instanceId }: Client): Request {
     rebalanceTimeoutMs: 8_000,
     protocolType: "consumer",
     protocols: [{ name: "range", metadata: subscription }],
-    takesMemberId: name !== "client0",
+    supportsMemberIdRequired: name !== "client0",
     canSkipAssignment: name !== "client3",
   };
 }

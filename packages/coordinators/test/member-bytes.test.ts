@@ -17,7 +17,7 @@ function join({ coordinator }: World, protocols: readonly Protocol[], memberId =
     rebalanceTimeoutMs: 10_000,
     protocolType: "connect",
     protocols,
-    takesMemberId: false,
+    supportsMemberIdRequired: false,
     canSkipAssignment: false,
   }).plan;
 }

@@ -120,7 +120,7 @@ const verbs: Readonly<Record<string, Verb>> = {
       rebalanceTimeoutMs: Number(options.get("rebalance") ?? 60_000),
       protocolType: options.get("type") ?? "consumer",
       protocols: protocolsOf(options),
-      takesMemberId: !flags.includes("old"),
+      supportsMemberIdRequired: !flags.includes("old"),
       canSkipAssignment: flags.includes("skips"),
     };
     return world.send(name, request, command);

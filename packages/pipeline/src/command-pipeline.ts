@@ -1,5 +1,5 @@
 import { assert, type Failure, isFailure, type Steps, type Timers } from "@sordini/base";
-import type { AppendEnd, InDoubt, Refused, ReplicatedLog } from "./replicated-log.ts";
+import type { AppendOutcome, InDoubt, Refused, ReplicatedLog } from "./replicated-log.ts";
 
 /** The pure part of a replicated state machine. */
 export interface Core<State, Command, Change, Reply> {
@@ -76,7 +76,7 @@ export class CommandPipeline<State, Command, Change, Reply> {
   /** The committed state plus all changes in flight, or null if it must be recomputed. */
   #planned: { readonly state: State } | null = null;
   /** The latest append in flight. A command that is planned now may depend on it. */
-  #lastAppend: Promise<AppendEnd> | null = null;
+  #lastAppend: Promise<AppendOutcome> | null = null;
   /** Resolves when the command that is being planned in time slices is appended or abandoned. */
   #slowPlan: Promise<void> | null = null;
   /** The number of failed appends. A plan that depends on one must not be appended. */
@@ -167,11 +167,11 @@ export class CommandPipeline<State, Command, Change, Reply> {
     return state;
   }
 
-  #append(command: Command, entry: Uint8Array, changes: readonly Change[]): Promise<AppendEnd> {
+  #append(command: Command, entry: Uint8Array, changes: readonly Change[]): Promise<AppendOutcome> {
     const item = { changes, sizeBytes: entry.length };
     this.#inFlight.add(item);
     this.#bytesInFlight += item.sizeBytes;
-    const end = new Promise<AppendEnd>((resolve) => {
+    const end = new Promise<AppendOutcome>((resolve) => {
       this.#options.log.append(entry, (result) => {
         this.#settle(item, result);
         if (result.outcome !== "committed") this.#options.onDiscarded?.(command, result.outcome);
@@ -183,7 +183,7 @@ export class CommandPipeline<State, Command, Change, Reply> {
   }
 
   /** Runs synchronously in the log's callback, after the committed state has been updated. */
-  #settle(item: InFlight<Change>, { outcome }: AppendEnd): void {
+  #settle(item: InFlight<Change>, { outcome }: AppendOutcome): void {
     assert(this.#inFlight.delete(item), "the log completed an append twice");
     this.#bytesInFlight -= item.sizeBytes;
     if (outcome !== "committed") this.#failures += 1;

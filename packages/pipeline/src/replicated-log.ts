@@ -12,7 +12,7 @@ export interface ReplicatedLog<State> {
    * `committed()` includes the entry. If an entry fails, so do all entries that were appended after
    * it and before its `done` was called.
    */
-  append(entry: Uint8Array, done: (end: AppendEnd) => void): void;
+  append(entry: Uint8Array, done: (end: AppendOutcome) => void): void;
   /**
    * Resolves to null once it is certain that this node was still the leader at the time of the
    * call, and that `committed()` includes everything that had been committed by then.
@@ -20,7 +20,7 @@ export interface ReplicatedLog<State> {
   confirm(): Promise<Refused | null>;
 }
 
-export type AppendEnd = { readonly outcome: "committed" } | Refused | InDoubt;
+export type AppendOutcome = { readonly outcome: "committed" } | Refused | InDoubt;
 
 /** The entry is not in the log and never will be. */
 export interface Refused {

@@ -1,5 +1,5 @@
 import { assert, failure, type NodeId } from "@sordini/base";
-import type { AppendEnd, Core, Refused, ReplicatedLog } from "../src/index.ts";
+import type { AppendOutcome, Core, Refused, ReplicatedLog } from "../src/index.ts";
 
 // A minimal state machine that detects a stale plan: each change records the total that it was
 // planned on, and replay asserts that total.
@@ -34,7 +34,7 @@ function replay(total: number, { from, to }: Change): number {
 
 interface Appended {
   readonly changes: readonly Change[];
-  readonly done: (end: AppendEnd) => void;
+  readonly done: (end: AppendOutcome) => void;
 }
 
 /** A log whose entries commit or fail when the test decides. */
@@ -66,7 +66,7 @@ export class ScriptedLog implements ReplicatedLog<number> {
   }
 
   /** Fails all waiting entries except the oldest `kept`. */
-  fail(end: Exclude<AppendEnd, { outcome: "committed" }>, kept = 0): void {
+  fail(end: Exclude<AppendOutcome, { outcome: "committed" }>, kept = 0): void {
     for (const { done } of this.waiting.splice(kept)) done(end);
   }
 

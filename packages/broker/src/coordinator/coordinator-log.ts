@@ -1,5 +1,5 @@
 import { type Failure, failure, Fifo, type Offset, type Timers } from "@sordini/base";
-import type { AppendEnd, Refused, ReplicatedLog } from "@sordini/pipeline";
+import type { AppendOutcome, Refused, ReplicatedLog } from "@sordini/pipeline";
 import { iterateBatches } from "@sordini/records";
 import type { ReadResult } from "@sordini/storage";
 import { coordinatorReplayBytesPerTick } from "../limits.ts";
@@ -25,7 +25,7 @@ export interface CoordinatorLogOptions<Image> extends LeadershipCheckOptions {
 
 interface Uncommitted {
   readonly end: Offset;
-  readonly done: (end: AppendEnd) => void;
+  readonly done: (end: AppendOutcome) => void;
 }
 
 /**
@@ -76,7 +76,7 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
     return this.#image;
   }
 
-  append(entry: Uint8Array, done: (end: AppendEnd) => void): void {
+  append(entry: Uint8Array, done: (end: AppendOutcome) => void): void {
     if (this.#isStopped) return done(notLeading);
     if (this.#leader.checkAppendable(-1) !== null) return done(busy);
     const end = this.#leader.append(entry, [...iterateBatches(entry)]);

@@ -11,7 +11,7 @@ import {
   replay,
 } from "@sordini/metadata";
 import {
-  type AppendEnd,
+  type AppendOutcome,
   type Core,
   CommandPipeline,
   type Refused,
@@ -95,7 +95,7 @@ function metadataLog(proposer: Proposer, committed: () => Image): ReplicatedLog<
   };
 }
 
-function toAppendEnd(result: ProposeResult): AppendEnd {
+function toAppendEnd(result: ProposeResult): AppendOutcome {
   switch (result.outcome) {
     case "committed":
       return { outcome: "committed" };

@@ -24,7 +24,7 @@ type JoinResult = JoinGroupReply | MemberIdRequired | Failure | null;
 export function planJoinGroup(draft: Draft, command: JoinGroup): JoinResult {
   const refused = checkJoinRequest(draft, command) ?? checkCompatible(draft, command);
   if (refused !== null) return refused;
-  const { memberId, instanceId, takesMemberId } = command;
+  const { memberId, instanceId, supportsMemberIdRequired } = command;
   const { membership } = draft;
   if (membership.pendingIds.has(memberId) && instanceId === null) {
     return addMember(draft, command, memberId);
@@ -36,7 +36,7 @@ export function planJoinGroup(draft: Draft, command: JoinGroup): JoinResult {
     const member = memberFrom(command, newId, draft.now + command.sessionTimeoutMs);
     return replaceStaticMember(draft, { command, replacedId, member });
   }
-  if (instanceId === null && takesMemberId) return issuePendingId(draft, command, newId);
+  if (instanceId === null && supportsMemberIdRequired) return issuePendingId(draft, command, newId);
   return addMember(draft, command, newId);
 }
 

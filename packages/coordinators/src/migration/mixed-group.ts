@@ -40,7 +40,7 @@ export function planJoinMixedGroup(
   if (refused !== null) return refused;
   const { instanceId, protocols, protocolType, rebalanceTimeoutMs, sessionTimeoutMs } = command;
   const memberId = command.memberId || newMemberId(draft, command);
-  if (command.memberId === "" && instanceId === null && command.takesMemberId) {
+  if (command.memberId === "" && instanceId === null && command.supportsMemberIdRequired) {
     const message = `Rejoin the group with member id ${memberId}`;
     return { ...failure("MEMBER_ID_REQUIRED", message), memberId };
   }

@@ -7,7 +7,7 @@ import {
   toElectLeaders,
   toQuorumChange,
 } from "../translate/admin-commands.ts";
-import { toQuorumResponse, toShownVoters } from "../translate/quorum.ts";
+import { toQuorumResponse, toAbbreviatedVoters } from "../translate/quorum.ts";
 import { orThrow } from "../translate/refuse.ts";
 import { outcome } from "../translate/results.ts";
 import { describeCluster, describeConfigs, describeLogDirs } from "./describe.ts";
@@ -82,12 +82,12 @@ function clusterHandlers(broker: BrokerApi, contextOf: ContextOf) {
     async addQuorumVoter(request, origin) {
       const change = toQuorumChange("addVoter", request);
       const context = contextOf(origin, request.timeoutMs);
-      return toShownVoters(orThrow(await broker.changeQuorum(change, context)));
+      return toAbbreviatedVoters(orThrow(await broker.changeQuorum(change, context)));
     },
     async removeQuorumVoter(request, origin) {
       const change = toQuorumChange("removeVoter", request);
       const context = contextOf(origin, request.timeoutMs);
-      return toShownVoters(orThrow(await broker.changeQuorum(change, context)));
+      return toAbbreviatedVoters(orThrow(await broker.changeQuorum(change, context)));
     },
   } satisfies Partial<AdminHandlers>;
 }

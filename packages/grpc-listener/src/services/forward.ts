@@ -3,7 +3,7 @@ import { admitCommand, controllerCommandLimits } from "@sordini/broker";
 import type { Controller } from "@sordini/controller";
 import type { controllerService, UnaryHandler } from "@sordini/rpc";
 import { decodeCommand, encodeReply } from "../translate/forwarding.ts";
-import { toShownVoters } from "../translate/quorum.ts";
+import { toAbbreviatedVoters } from "../translate/quorum.ts";
 import { orThrow } from "../translate/refuse.ts";
 import { boundedTimeout } from "./request-context.ts";
 
@@ -38,7 +38,7 @@ export function forwardHandler(
     });
     if ("peer" in command) {
       const voters = orThrow(await controller.changeVoters(command, timeoutMs));
-      return { reply: encodeReply(toShownVoters(voters)) };
+      return { reply: encodeReply(toAbbreviatedVoters(voters)) };
     }
     const pending = { command, caller: origin.getPeer(), timeoutMs };
     const reply = await admitCommand(limits, pending, () => controller.submit(command));

@@ -39,7 +39,7 @@ export function toQuorumDescription(quorum: ReceivedResponseOf<DescribeQuorum>):
   };
 }
 
-export function toShownVoters({ voters }: QuorumVoters) {
+export function toAbbreviatedVoters({ voters }: QuorumVoters) {
   return {
     voters: voters.map(({ nodeId, directoryId }) => ({
       nodeId,

@@ -19,7 +19,7 @@ export const joinGroup = handler({
       kind: "joinGroup" as const,
       ...fields,
       instanceId,
-      takesMemberId: version >= memberIdRequiredSince,
+      supportsMemberIdRequired: version >= memberIdRequiredSince,
       canSkipAssignment: version >= skippingSince,
     };
     const reply = await broker.joinGroup(command, context);

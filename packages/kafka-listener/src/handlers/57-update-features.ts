@@ -1,6 +1,6 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
 import { apis, type RequestOf } from "@sordini/wire";
-import { checkFeatureUpdate, levelFeature } from "../translate/features.ts";
+import { checkFeatureUpdate, metadataVersionFeature } from "../translate/features.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { withTimeout } from "../translate/timeouts.ts";
 import { type Context, handler } from "./handler.ts";
@@ -42,7 +42,7 @@ async function finalize(
   context: Context<"finalizeMetadataVersion">,
 ): Promise<object | Failure> {
   const { featureUpdates, validateOnly, timeoutMs } = request;
-  const update = featureUpdates.find(({ feature }) => feature === levelFeature);
+  const update = featureUpdates.find(({ feature }) => feature === metadataVersionFeature);
   if (update === undefined) return {};
   const level = update.maxVersionLevel;
   const command = { kind: "finalizeMetadataVersion", level, validateOnly } as const;

@@ -2,7 +2,7 @@ import { type Failure, failure } from "@sordini/base";
 import { newestMetadataVersion } from "@sordini/metadata";
 
 /** The feature that versions Sordini's metadata records. No other feature can be changed. */
-export const levelFeature = "sordini.metadata.version";
+export const metadataVersionFeature = "sordini.metadata.version";
 
 /** A feature as ApiVersions lists it (KIP-584). */
 export interface Feature {
@@ -29,7 +29,7 @@ export function featuresAt(finalized: number): Feature[] {
   });
   return [
     ...fixed,
-    { name: levelFeature, minVersion: 1, maxVersion: newestMetadataVersion, finalized },
+    { name: metadataVersionFeature, minVersion: 1, maxVersion: newestMetadataVersion, finalized },
   ];
 }
 
@@ -43,11 +43,11 @@ export function checkFeatureUpdate(name: string, level: number): Failure | null 
       "INVALID_UPDATE_VERSION",
       `Invalid update version ${level} for feature ${name}. ${reason}`,
     );
-  if (name === levelFeature) return level >= 1 ? null : invalid("It cannot be disabled.");
+  if (name === metadataVersionFeature) return level >= 1 ? null : invalid("It cannot be disabled.");
   const fixed = fixedLevels.get(name);
   if (level === (fixed ?? 0)) return null;
   if (fixed === undefined) return invalid("Sordini does not support this feature.");
   return invalid(
-    `Sordini supports only version ${fixed}; after an upgrade, update ${levelFeature}.`,
+    `Sordini supports only version ${fixed}; after an upgrade, update ${metadataVersionFeature}.`,
   );
 }

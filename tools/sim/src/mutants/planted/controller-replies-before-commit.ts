@@ -10,7 +10,7 @@ export default {
       fragment: "const end = await this.#append(command, entry, changes);",
       replacement:
         "void this.#append(command, entry, changes);\n    " +
-        'const end = { outcome: "committed" } as AppendEnd;',
+        'const end = { outcome: "committed" } as AppendOutcome;',
     },
   ],
 } satisfies Mutant;

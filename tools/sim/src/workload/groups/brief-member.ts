@@ -27,7 +27,7 @@ export async function joinClassic(group: GroupClient, topic: string): Promise<Br
     rebalanceTimeoutMs: sessionMs,
     protocolType: "consumer",
     protocols: [{ name: "range", metadata }],
-    takesMemberId: false,
+    supportsMemberIdRequired: false,
     canSkipAssignment: false,
   });
   if (joined === null || isFailure<typeof joined>(joined)) return null;

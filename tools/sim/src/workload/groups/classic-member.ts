@@ -24,7 +24,7 @@ export class ClassicMember extends GroupMember {
       rebalanceTimeoutMs: sessionMs,
       protocolType: "consumer",
       protocols: [{ name: "range", metadata: this.#subscription }],
-      takesMemberId: true,
+      supportsMemberIdRequired: true,
       canSkipAssignment: false,
     });
     if (reply === null) return;

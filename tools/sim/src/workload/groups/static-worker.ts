@@ -60,7 +60,7 @@ export class StaticWorker extends LoadLoop {
       groupId,
       memberId: "",
       instanceId,
-      takesMemberId: true,
+      supportsMemberIdRequired: true,
       canSkipAssignment: true,
       sessionTimeoutMs: sessionMs,
       rebalanceTimeoutMs: sessionMs,
