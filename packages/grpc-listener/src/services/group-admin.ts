@@ -94,7 +94,10 @@ function classicGroupFields({ protocol, protocolType, members }: GroupDescriptio
   return { assignor: protocol, members: described };
 }
 
-function consumerGroupFields({ assignor, members }: ConsumerGroupDescription, { metadata }: BrokerApi) {
+function consumerGroupFields(
+  { assignor, members }: ConsumerGroupDescription,
+  { metadata }: BrokerApi,
+) {
   const named = (topics: readonly TopicPartitions[]) =>
     topics.flatMap(({ topicId, partitions }) => {
       const topic = metadata.topicName(topicId); // A topic may have just been deleted.
