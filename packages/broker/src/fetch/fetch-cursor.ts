@@ -178,6 +178,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     this.#host.wheel.remove(this.#deadline);
     for (const partition of this.#partitions.values()) partition.remove();
     this.#host.assignments.release(this.caller, this.#partitions.size);
+    this.#partitions.clear(); // A later `forget` must not release anything a second time.
     this.#host.bytes.release(this.caller, this.#response.sizeBytes + this.#unsentBytes);
     this.#host.closed(this.caller);
   }

@@ -80,11 +80,18 @@ export const fetch = operation<
       const result = permissions.checkTopicId("read", requested.topicId);
       return result === null ? [] : [{ requested, result }];
     });
-    if (denied.length === 0) return null;
     for (const { requested } of denied) cursor.forget(requested);
+    // A consume stream can assign partitions while the round runs, so the results are checked too.
+    const checkResult = ({ requested, result }: CursorResult<FetchPartition>) => {
+      const denial = permissions.checkTopicId("read", requested.topicId);
+      if (denial === null) return { requested, result };
+      cursor.forget(requested);
+      if (!("error" in result)) cursor.sent(result.sizeBytes);
+      return { requested, result: denial };
+    };
     return {
-      request: { cursor, round: { ...round, maxWaitMs: 0 } },
-      amend: (results) => [...results, ...denied],
+      request: { cursor, round: denied.length === 0 ? round : { ...round, maxWaitMs: 0 } },
+      amend: (results) => [...results.map(checkResult), ...denied],
     };
   },
   handle({ cursor, round }) {

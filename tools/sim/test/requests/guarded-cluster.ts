@@ -85,8 +85,11 @@ export class GuardedCluster {
     });
   }
 
-  /** Sends one message to a gRPC method. Returns the first result, or the status as `errorCode`. */
-  grpc(method: Method, request: object): Promise<object> {
+  /**
+   * Sends a message to a gRPC method, and `laterRequest` 100 ms afterwards on the same stream.
+   * Returns the first result, or the status as `errorCode`.
+   */
+  grpc(method: Method, request: object, laterRequest?: object): Promise<object> {
     const { broker, process } = this.#small.cluster.node(1);
     if (broker === null || process === null) throw new Error("The broker is not running");
     const server = new InMemoryServer();
@@ -107,7 +110,10 @@ export class GuardedCluster {
         hasCapacity: () => true,
         end: (error) => resolve({ errorCode: error?.failure?.errorCode ?? -1 }),
       });
-      call?.receive(bytesOf(method.requestSerialize(request as never)));
+      const send = (message: object) =>
+        call?.receive(bytesOf(method.requestSerialize(message as never)));
+      send(request);
+      if (laterRequest !== undefined) process.after(100, () => send(laterRequest));
       return promise.finally(() => call?.cancel());
     });
   }

@@ -211,6 +211,28 @@ describe("a caller with some permissions", () => {
     expect(results?.map(({ records }) => records?.length !== 0)).toEqual([false, true]);
   });
 
+  test("cannot read a topic by assigning it to a consume stream that is waiting", async () => {
+    const request = { topics: ["idle", "private"].map(newTopic) };
+    const created = await cluster.kafka(apis.createTopics, 7, request);
+    const [idleId = "", privateId = ""] = created?.topics.map(({ topicId }) => topicId) ?? [];
+    const topicData = [produceTo("private", cluster.wallMs)];
+    const produced = await cluster.kafka(apis.produce, 9, {
+      acks: -1,
+      timeoutMs: 5_000,
+      topicData,
+    });
+    expect(errorsIn(produced)).toEqual([]);
+    allowOnly("read topic idle");
+    const response = await cluster.grpc(
+      grpcMethods.consume,
+      { creditBytes: 1_000, maxWaitMs: 10_000, assign: partitionOf(idleId) },
+      { assign: partitionOf(privateId) },
+    );
+    expect(response).toMatchObject({
+      partitions: [{ topicId: privateId, errorCode: denied, highWatermark: -1, recordSets: [] }],
+    });
+  });
+
   test("sees only the topics that it may describe, and its own permissions on them", async () => {
     allowOnly(`describe topic ${name}`, `read topic ${name}`);
     const request = { topics: null, includeTopicAuthorizedOperations: true };
