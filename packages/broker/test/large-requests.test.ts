@@ -12,7 +12,8 @@ function setUp() {
   const stepsAt = new Map<number, number>();
   /** Runs a request that takes one step per entry. */
   const run = async (caller: string, entries = entriesPerStepMax + 1, withinMs?: number) => {
-    const result = await runInTimeSlices(limits, { caller, entries, withinMs }, async (pause) => {
+    const request = { caller, entries, withinMs };
+    const result = await runInTimeSlices(limits, request, async ({ pause }) => {
       events.push(`${caller} starts`);
       for (let i = 0; i < entries; i++) {
         stepsAt.set(time.monotonicMs(), (stepsAt.get(time.monotonicMs()) ?? 0) + 1);

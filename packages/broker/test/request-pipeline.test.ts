@@ -1,8 +1,8 @@
 import { expect, test, vi } from "vitest";
-import { entriesPerStepMax } from "../src/limits.ts";
+import { entriesPerStepMax, slowRequestsRunningMax, trackedEntriesMax } from "../src/limits.ts";
 import type { Authorizer } from "../src/requests/authorizer.ts";
-import { createBrokerApi } from "../src/requests/broker-api.ts";
-import { operation } from "../src/requests/operation.ts";
+import { type BrokerApi, createBrokerApi } from "../src/requests/broker-api.ts";
+import { operation, type RequestContext } from "../src/requests/operation.ts";
 import { type PipelineOptions, RequestPipeline } from "../src/requests/pipeline.ts";
 import { anyone } from "../src/requests/rules.ts";
 import { callFrom } from "./client.ts";
@@ -12,6 +12,7 @@ import { VirtualTime } from "./virtual-time.ts";
 
 const context = callFrom("client:1");
 const allowAll: Authorizer = { authorize: () => true, authorizeAny: () => true };
+const never = () => new Promise<object>(() => undefined);
 
 function pipelineIn(time: VirtualTime, options: PipelineOptions = {}): RequestPipeline {
   return new RequestPipeline({ clock: time, timers: time } as never, options);
@@ -55,6 +56,57 @@ test.each([
   finish.resolve({ isDone: true });
   await time.advance(100);
   expect(await responses).toEqual([{ isDone: true }, { isDone: true }]);
+});
+
+test("a large request counts against the entry limit after it has released its slot", async () => {
+  const time = new VirtualTime();
+  const row = operation<null, object>({
+    authorize: anyone,
+    cost: () => trackedEntriesMax,
+    handle(_request, { releaseSlot }) {
+      releaseSlot();
+      return never();
+    },
+  });
+  const method = pipelineIn(time).methodOf("row", row);
+  void method(null, context);
+  await time.advance(100);
+  const onResponse = vi.fn();
+  void method(null, context).then(onResponse);
+  await time.advance(100);
+  expect(onResponse.mock.calls).toMatchObject([[{ error: "THROTTLING_QUOTA_EXCEEDED" }]]);
+});
+
+const manyPartitions = (timestampMs: number) =>
+  Array.from({ length: entriesPerStepMax + 1 }, (_, partition) => {
+    return { topicId: "topic", partition, leaderEpoch: -1, timestampMs };
+  });
+
+test.each<[string, object, (broker: BrokerApi, call: RequestContext) => Promise<object>]>([
+  [
+    "ListOffsets requests that wait for a leader",
+    { waits: { waitForAll: never } },
+    (broker, call) => broker.listOffsets(manyPartitions(-1), call),
+  ],
+  [
+    "ListOffsets requests that wait for timestamp lookups",
+    { waits: { waitForAll: () => null }, offsets: { list: never } },
+    (broker, call) => broker.listOffsets(manyPartitions(1_000), call),
+  ],
+  [
+    "DescribeLogDirs requests that wait for a disk",
+    { partitions: manyPartitions(-1), describeDirectories: never },
+    (broker, call) => broker.describeLogDirs(null, call),
+  ],
+])("%s do not block large Metadata requests", async (_, components, send) => {
+  const time = new VirtualTime();
+  const view = { topics: () => [{ partitions: { size: entriesPerStepMax + 1 } }] };
+  const broker = createBrokerApi({ clock: time, timers: time, view, ...components } as never, {});
+  for (let i = 0; i < slowRequestsRunningMax; i++) void send(broker, callFrom(`other:${i}`));
+  const onResponse = vi.fn();
+  void broker.describeTopics({ topics: null }, context).then(onResponse);
+  await time.advance(100);
+  expect(onResponse).toHaveBeenCalledWith(view.topics());
 });
 
 test("a group request is pending on its connection only until it completes", async () => {

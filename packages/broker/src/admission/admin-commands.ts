@@ -58,7 +58,7 @@ export async function admitCommand<T extends object>(
   try {
     if (largeCommands === null) return await submit(timeoutMs);
     const request = { caller, entries, withinMs: timeoutMs };
-    return await runInTimeSlices(largeCommands, request, (_, waitedMs) =>
+    return await runInTimeSlices(largeCommands, request, ({ waitedMs }) =>
       submit(timeoutMs - waitedMs),
     );
   } finally {

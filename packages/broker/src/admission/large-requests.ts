@@ -40,6 +40,17 @@ export interface SizedRequest {
 /** A handler awaits this between steps. It returns a promise if the time slice is used up. */
 export type Pause = () => Promise<void> | undefined;
 
+/** What the handler of an admitted request receives. */
+export interface Admission {
+  readonly pause: Pause;
+  /** Lets the next large request start. The entries stay in the budget until the handler ends. */
+  readonly releaseSlot: () => void;
+  /** How long the request was queued. */
+  readonly waitedMs: Millis;
+}
+
+const immediate: Admission = { pause: () => undefined, releaseSlot: () => undefined, waitedMs: 0 };
+
 /** Returns limits under which at most `concurrency` large requests run, one per connection. */
 export function createLargeRequestLimits(
   { clock, timers }: { readonly clock: Clock; readonly timers: Timers },
@@ -58,7 +69,7 @@ export function createLargeRequestLimits(
 
 /**
  * Runs the handler of a request that may be large enough to delay heartbeats. A small request runs
- * immediately. A large one is queued and then runs in time slices; `waitedMs` is its queue time.
+ * immediately. A large one is queued and then runs in time slices.
  *
  * Resolves to THROTTLING_QUOTA_EXCEEDED if too many entries are queued, and to REQUEST_TIMED_OUT if
  * the request was queued for `withinMs`. In both cases the handler is never called.
@@ -66,27 +77,34 @@ export function createLargeRequestLimits(
 export async function runInTimeSlices<T extends object>(
   limits: LargeRequestLimits,
   request: SizedRequest,
-  handler: (pause: Pause, waitedMs: Millis) => Promise<T>,
+  handler: (admission: Admission) => Promise<T>,
 ): Promise<T | Failure> {
   const { caller, entries } = request;
-  if (entries <= entriesPerStepMax) return handler(() => undefined, 0);
+  if (entries <= entriesPerStepMax) return handler(immediate);
   if (!limits.entries.hasCapacity(caller)) return tooManyEntries(limits.entries, caller);
   const queuedAtMs = limits.clock.monotonicMs();
   limits.entries.acquire(caller, entries);
   const timedOut = await waitForSlot(limits, request);
   if (timedOut !== null) return timedOut;
+  let hasSlot = true;
+  const releaseSlot = (): void => {
+    // After the first call, the caller's slot may belong to its next request.
+    if (hasSlot) limits.slots.finish(caller);
+    hasSlot = false;
+  };
   try {
     const pause = createPause(limits, caller);
     await pause();
-    return await handler(pause, limits.clock.monotonicMs() - queuedAtMs);
+    return await handler({ pause, releaseSlot, waitedMs: limits.clock.monotonicMs() - queuedAtMs });
   } finally {
-    leave(limits, request);
+    releaseSlot();
+    limits.entries.release(caller, entries);
   }
 }
 
 /** A request that times out stays in the queue, and in the budget, until it reaches the front. */
 function waitForSlot(limits: LargeRequestLimits, request: SizedRequest): Promise<Failure | null> {
-  const { caller, withinMs } = request;
+  const { caller, entries, withinMs } = request;
   return new Promise((resolve) => {
     let hasTimedOut = false;
     const onTimeout = (): void => {
@@ -97,15 +115,11 @@ function waitForSlot(limits: LargeRequestLimits, request: SizedRequest): Promise
     const timer = withinMs === undefined ? null : limits.timers.after(withinMs, onTimeout);
     limits.slots.enqueue(caller, () => {
       timer?.cancel();
-      if (hasTimedOut) leave(limits, request);
-      else resolve(null);
+      if (!hasTimedOut) return resolve(null);
+      limits.slots.finish(caller);
+      limits.entries.release(caller, entries);
     });
   });
-}
-
-function leave(limits: LargeRequestLimits, { caller, entries }: SizedRequest): void {
-  limits.slots.finish(caller);
-  limits.entries.release(caller, entries);
 }
 
 /** Steps are counted as well as timed, because the simulator's clock stands still during work. */

@@ -126,7 +126,8 @@ export class OffsetLister {
   }
 }
 
-function isByTime({ timestampMs }: ListOffsetsPartition): boolean {
+/** Returns whether finding the offset may require reading the log. */
+export function isByTime({ timestampMs }: ListOffsetsPartition): boolean {
   return timestampMs !== latest && timestampMs !== earliest;
 }
 

@@ -140,7 +140,11 @@ export const listConfigResources = operation<
 export const describeLogDirs = operation<null, readonly DirectoryDescription[]>({
   authorize: onCluster("describe"),
   cost: (_, { partitions }) => [...partitions].length,
-  handle: (_, { core }) => core.describeDirectories(),
+  handle(_, { core, releaseSlot }) {
+    // A disk that hangs must not block the large requests of other clients.
+    releaseSlot();
+    return core.describeDirectories();
+  },
 });
 
 /** Describes the controller quorum as the active controller sees it. */

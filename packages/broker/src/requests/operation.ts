@@ -34,7 +34,7 @@ export interface HandlerScope {
   readonly core: BrokerCore;
   readonly context: RequestContext;
   readonly pause: Pause;
-  /** Lets the next large request start. A handler calls it before it waits for other brokers. */
+  /** Lets the next large request start. A handler calls it before it waits for I/O. */
   readonly releaseSlot: () => void;
 }
 

@@ -16,6 +16,7 @@ import type {
   ProduceRequest,
   ProducerIdentity,
 } from "../api.ts";
+import { isByTime } from "../fetch/list-offsets.ts";
 import { entriesPerStepMax } from "../limits.ts";
 import { scheduleProduce } from "../produce/produce-slices.ts";
 import { findLeaderReplica } from "../replicas/find-leader.ts";
@@ -108,8 +109,11 @@ export const listOffsets = operation<
 >({
   authorize: eachItem(onTopicOf("describe")),
   cost: (partitions) => partitions.length,
-  async handle(partitions, { core, context, pause }) {
-    await core.waits.waitForAll(partitions, context);
+  async handle(partitions, { core, context, pause, releaseSlot }) {
+    const waiting = core.waits.waitForAll(partitions, context);
+    // Waits for leaders and timestamp lookups can take seconds, and both have their own limits.
+    if (waiting !== null || partitions.some(isByTime)) releaseSlot();
+    await waiting;
     const deadlineMs = core.clock.monotonicMs() + context.timeoutMs;
     const listed = await mapInSlices(chunksOf(partitions, entriesPerStepMax), pause, (chunk) =>
       core.offsets.list(chunk, { ...context, timeoutMs: deadlineMs - core.clock.monotonicMs() }),

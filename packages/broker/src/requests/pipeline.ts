@@ -139,16 +139,12 @@ export class RequestPipeline {
   #admit({ cost }: Row, next: Invoke): Invoke {
     if (cost === undefined) return next;
     if (cost === "command") return this.#admitCommand(next);
-    return async (invocation) => {
+    return (invocation) => {
       const { request, core, context } = invocation;
       const sized = { caller: context.caller.address, entries: cost(request, core) };
-      let response: Promise<object> | undefined;
-      const refusal = await runInTimeSlices(this.#largeRequests, sized, (pause) => {
-        const released = Promise.withResolvers<object>();
-        response = next({ ...invocation, pause, releaseSlot: () => released.resolve({}) });
-        return Promise.race([response, released.promise]);
-      });
-      return response ?? refusal;
+      return runInTimeSlices(this.#largeRequests, sized, ({ pause, releaseSlot }) =>
+        next({ ...invocation, pause, releaseSlot }),
+      );
     };
   }
 
