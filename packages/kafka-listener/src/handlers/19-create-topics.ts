@@ -58,6 +58,8 @@ function checkConfigValues({ name, configs }: Topic): NamedFailure | null {
 }
 
 function toNewTopic({ name, numPartitions, replicationFactor, ...topic }: Topic): NewTopic {
+  // If a config key is repeated, its last value wins, as in Kafka.
+  const configs = new Map(topic.configs.map((config) => [config.name, config.value]));
   return {
     name,
     partitions: numPartitions,
@@ -66,7 +68,7 @@ function toNewTopic({ name, numPartitions, replicationFactor, ...topic }: Topic)
       partition,
       replicas,
     })),
-    configs: topic.configs.map(({ name: key, value }) => ({ key, value })),
+    configs: Array.from(configs, ([key, value]) => ({ key, value })),
   };
 }
 
