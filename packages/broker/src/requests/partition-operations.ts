@@ -176,18 +176,11 @@ export const describeProducers = operation<
 >({
   authorize: eachItem(onTopicOf("read")),
   cost: (partitions) => partitions.length,
-  async handle(partitions, { core, pause, releaseSlot }) {
-    const lookups: Promise<readonly ActiveProducer[] | PartitionFailure>[] = [];
-    for (const partition of partitions) {
+  handle: (partitions, { core, pause }) =>
+    mapInSlices(partitions, pause, (partition) => {
       const leader = findLeaderReplica(core, { ...partition, leaderEpoch: -1 });
-      lookups.push(
-        Promise.resolve(isFailure<LeaderReplica>(leader) ? leader : leader.activeProducers()),
-      );
-      await pause();
-    }
-    releaseSlot();
-    return Promise.all(lookups);
-  },
+      return isFailure<LeaderReplica>(leader) ? leader : leader.activeProducers();
+    }),
 });
 
 export interface InitProducerRequest {

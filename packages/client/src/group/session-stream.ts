@@ -30,7 +30,7 @@ export class SessionStream {
     const target = { ...options, timers: options.runtime.timers, kind: "session" } as const;
     this.#stream = openStream(target, groupService.session, {
       onMessage: (message) =>
-        message.hasNews ? options.onChange() : this.#response?.resolve(message),
+        message.assignmentChanged ? options.onChange() : this.#response?.resolve(message),
       onDrain: () => {},
       onClosed: (error) => this.close(error),
     });

@@ -79,7 +79,7 @@ export class GroupSession {
   async #welcome(hello: Payload<"hello">): Promise<Response | Failure> {
     const events = {
       onUpdate: () => {
-        if (!this.#owesHeartbeat) this.#write({ hasNews: true });
+        if (!this.#owesHeartbeat) this.#write({ assignmentChanged: true });
         this.#owesHeartbeat = true;
       },
       onEnded: (reason: Failure) => this.#refuse(reason),

@@ -2895,8 +2895,8 @@ export namespace sordini {
                 /** Unknown fields preserved while decoding when enabled */
                 $unknowns?: Uint8Array[];
 
-                /** SessionResponse hasNews. */
-                hasNews: boolean;
+                /** SessionResponse assignmentChanged. */
+                assignmentChanged: boolean;
 
                 /** SessionResponse errorCode. */
                 errorCode: number;
@@ -2942,8 +2942,8 @@ export namespace sordini {
                 /** Properties of a SessionResponse. */
                 interface $Properties {
 
-                    /** SessionResponse hasNews */
-                    hasNews?: (boolean|null);
+                    /** SessionResponse assignmentChanged */
+                    assignmentChanged?: (boolean|null);
 
                     /** SessionResponse errorCode */
                     errorCode?: (number|null);

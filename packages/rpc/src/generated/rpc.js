@@ -4224,7 +4224,7 @@ export const sordini = $root.sordini = (() => {
                                 this[keys[i]] = properties[keys[i]];
                 };
 
-                SessionResponse.prototype.hasNews = false;
+                SessionResponse.prototype.assignmentChanged = false;
                 SessionResponse.prototype.errorCode = 0;
                 SessionResponse.prototype.errorMessage = "";
                 SessionResponse.prototype.welcome = null;
@@ -4241,8 +4241,8 @@ export const sordini = $root.sordini = (() => {
                         _depth = 0;
                     if (_depth > $util.recursionLimit)
                         throw $Error("max depth exceeded");
-                    if (message.hasNews != null && $Object.hasOwnProperty.call(message, "hasNews") && message.hasNews !== false)
-                        writer.uint32(8).bool(message.hasNews);
+                    if (message.assignmentChanged != null && $Object.hasOwnProperty.call(message, "assignmentChanged") && message.assignmentChanged !== false)
+                        writer.uint32(8).bool(message.assignmentChanged);
                     if (message.errorCode != null && $Object.hasOwnProperty.call(message, "errorCode") && message.errorCode !== 0)
                         writer.uint32(16).int32(message.errorCode);
                     if (message.errorMessage != null && $Object.hasOwnProperty.call(message, "errorMessage") && message.errorMessage !== "")
@@ -4288,9 +4288,9 @@ export const sordini = $root.sordini = (() => {
                                 if (wireType !== 0)
                                     break;
                                 if (value = reader.bool())
-                                    message.hasNews = value;
+                                    message.assignmentChanged = value;
                                 else
-                                    delete message.hasNews;
+                                    delete message.assignmentChanged;
                                 continue;
                             }
                         case 2: {
