@@ -53,7 +53,7 @@ export async function withStoppedCluster<T>(
 
 /** Returns an error with the log of a node that exited by itself, the likely cause of a failure. */
 function nodeExitError({ nodes }: Cluster): Error | undefined {
-  const exited = nodes.find(({ lastExit: exit }) => exit !== null && exit.signal === null);
+  const exited = nodes.find(({ lastExit }) => lastExit !== null && lastExit.signal === null);
   if (exited === undefined) return undefined;
   const logTail = readFileSync(exited.logFile, "utf8").split("\n").slice(-logTailLines).join("\n");
   return new Error(`Node ${exited.nodeId} exited with code ${exited.lastExit?.code}:\n${logTail}`);

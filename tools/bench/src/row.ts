@@ -34,7 +34,7 @@ export interface Target {
   readonly measured: number;
   readonly limit: number;
   readonly unit: string;
-  /** Whether a miss fails the run. This suits only metrics that other load cannot affect. */
+  /** Whether a miss fails the run. Set it only for metrics that background load cannot affect. */
   readonly isStrict?: boolean;
 }
 

@@ -27,7 +27,8 @@ export class SteadyLoad implements AsyncDisposable {
     this.#pacer = new Pacer(periodMs, (dueMs) => {
       const partition = this.#sent++ % topic.partitions;
       const isExcluded = dueMs < this.#excludedUntilMs;
-      // `enqueue` would reject the record while the topic is unknown or the buffer is full.
+      // This uses `send`, because `enqueue` rejects records while the topic is unknown or the
+      // buffer is full.
       producer.send(topic.name, { partition, value, key: topic.key ?? null }).then(
         () => {
           if (!isExcluded) this.latency.record(nowMs() - dueMs);

@@ -125,7 +125,9 @@ interface DemoContext {
   readonly clock: RunClock;
 }
 
-/** Produces one share of the flights and kills a leader halfway. Returns the failover in ms. */
+/**
+ * Produces one share of the flights and kills a leader halfway. Returns the failover time in ms.
+ */
 async function produceThroughKill(
   context: DemoContext,
   { client }: { client: string },

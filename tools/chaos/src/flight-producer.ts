@@ -5,7 +5,7 @@ import type { Generator } from "./generators/generator.ts";
 import { Recovery } from "./recovery.ts";
 import type { RunClock } from "./run-clock.ts";
 
-/** The header with the flight's index, which tells a duplicate from an identical flight. */
+/** The header with the flight's index, which distinguishes a duplicate from an identical flight. */
 export const indexHeader = "flight";
 
 /** Flights [from, to) of the data set. */
@@ -23,7 +23,10 @@ export interface FlightProducerOptions {
 }
 
 const tickMs = 10;
-/** The producer pauses at this fraction until the kill, so that some flights always follow it. */
+/**
+ * The producer pauses after this fraction of its flights until the leader is killed, so that some
+ * flights are always sent after the kill.
+ */
 const shareBeforeFaultMax = 3 / 4;
 
 /** Produces a range of the flights in order at a fixed rate, and records a history. */

@@ -27,7 +27,10 @@ export class Recovery {
     if (this.#waiting.size === 0) this.#done.resolve(acknowledgedAtMs - this.sinceMs);
   }
 
-  /** Returns the ms from the fault until all partitions accepted a write, or null after `maxMs`. */
+  /**
+   * Returns the time in ms from the fault until all partitions accepted a write, or null if that
+   * does not happen within `maxMs`.
+   */
   async within(maxMs: number): Promise<number | null> {
     const late = Promise.withResolvers<null>();
     const timer = setTimeout(() => late.resolve(null), maxMs);

@@ -14,7 +14,10 @@ export interface LoadReport extends Omit<Metrics, "kills" | "failoverP50Ms" | "f
 /** The report of a run that measures failovers. */
 export interface CommonReport extends LoadReport, Metrics {}
 
-/** Builds the report of a run that always keeps a majority up, so a failed send is a violation. */
+/**
+ * Builds the report of a run that always keeps a majority of the nodes up. In such a run, a failed
+ * send is a violation.
+ */
 export function loadReportOf(outcome: LoadOutcome, verdict: Verdict): LoadReport {
   const { sent, failed, lastFailure, startMs } = outcome;
   const { acknowledged, read, lost, reordered, duplicated } = verdict;

@@ -57,7 +57,7 @@ export function reportOf(outcome: ChaosOutcome, verdict: Verdict): ChaosReport {
   };
 }
 
-/** Returns violations for a run that did not do its job, because such a run proves nothing. */
+/** Returns violations for a run that was incomplete or made no progress, and so proves nothing. */
 function violationsOfRun(outcome: ChaosOutcome): string[] {
   const { options, kills, failed, lastFailure } = outcome;
   const violations = violationsOfEnd(outcome);

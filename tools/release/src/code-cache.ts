@@ -37,7 +37,7 @@ const loaded = new Map<string, Loaded>();
 export function run(path: string): void {
   const cache = getCompileCacheDir();
   const nodeRequire = createRequire(path);
-  // Node applies source maps only to modules that its temporaryFile loader has loaded.
+  // Node applies source maps only to modules that its own loader has loaded.
   if (cache === undefined || process.sourceMapsEnabled) return void nodeRequire(path);
   const directory = dirname(path);
   const load = (file: string): unknown => {
@@ -64,12 +64,12 @@ export function run(path: string): void {
 
 /** Stores the bytecode of the files that are not cached yet. */
 export function cacheLoadedCode(): void {
-  keep(extents.loaded);
+  writeCache(extents.loaded);
 }
 
 /** Stores the bytecode of all functions that have run, unless an earlier process has done so. */
 export function cacheExecutedCode(): void {
-  keep(extents.used);
+  writeCache(extents.used);
 }
 
 function compile(filename: string, cache: string): Loaded {
@@ -98,7 +98,7 @@ function read(cacheFile: string, sourceCrc: number): Buffer | null {
   return stored.readUInt32BE(1) === crc32(stored.subarray(headerBytes), sourceCrc) ? stored : null;
 }
 
-function keep(extent: number): void {
+function writeCache(extent: number): void {
   for (const each of loaded.values()) {
     if (each.extent >= extent) continue;
     each.extent = extent;

@@ -87,7 +87,7 @@ async function sendPaced(
 interface PacedRecords {
   readonly topic: string;
   readonly count: number;
-  /** Is called for each record. `index` starts at 1. */
+  /** Called for each record. `index` starts at 1. */
   readonly onRecord: (dueMs: number, index: number) => void;
 }
 

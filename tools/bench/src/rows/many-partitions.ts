@@ -65,7 +65,10 @@ class Trial {
     this.#topic = { name: "bench", partitions: Math.ceil(partitionCount * scale) };
   }
 
-  /** Times the creation until every leader serves requests, after a small topic as a warm-up. */
+  /**
+   * Measures the time from creating the topic until every leader serves requests. A small topic is
+   * created first as a warm-up.
+   */
   async create({ client }: BenchCluster): Promise<void> {
     await client.admin().createTopics([{ name: "first", partitions: nodes }]);
     await client.producer({ acks: "all" }).send("first", { value: "first" });
@@ -84,8 +87,8 @@ class Trial {
     await this.#pause(settleMs);
     const cpuPercent = (await busiestCpuPercent(pids, () => this.#pause(idleMs))) ?? 0;
     const rssMb = Math.max(...pids.map((pid) => rssMbOf(pid) ?? 0));
-    this.#note({ what: "idle CPU", measured: cpuPercent, limit: 3, unit: "% a node" });
-    this.#note({ what: "idle RSS", measured: rssMb, limit: 250, unit: "MB a node" });
+    this.#note({ what: "idle CPU", measured: cpuPercent, limit: 3, unit: "% per node" });
+    this.#note({ what: "idle RSS", measured: rssMb, limit: 250, unit: "MB per node" });
     this.#endPhase("idle");
     return rssMb;
   }
@@ -113,7 +116,7 @@ class Trial {
     await this.#pause(loadedMs);
     await load.end();
     const p50Ms = load.latency.percentileMs(50);
-    // Without samples, NaN misses the target.
+    // Without samples the value is NaN, which counts as a missed target.
     const p99Ms = load.latency.percentileMs(99) ?? Number.NaN;
     this.#note({ what: "p99 of 1,000 records/s", measured: p99Ms, limit: 20, unit: "ms" });
     await this.#until(bench, ({ isr }) => isr.length === nodes);

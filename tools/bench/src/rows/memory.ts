@@ -27,8 +27,8 @@ function measureIdle(scale: number): Promise<Metrics> {
     );
     const rssMb = largestRssMb(bench);
     const targets = [
-      { what: "idle CPU", measured: cpuPercent, limit: 0.5, unit: "% a node" },
-      { what: "idle RSS", measured: rssMb, limit: 90, unit: "MB a node" },
+      { what: "idle CPU", measured: cpuPercent, limit: 0.5, unit: "% per node" },
+      { what: "idle RSS", measured: rssMb, limit: 90, unit: "MB per node" },
     ].flatMap(({ measured, ...target }) => (measured === null ? [] : [{ ...target, measured }]));
     return { ...noMetrics, rssMb, targets };
   });

@@ -141,7 +141,9 @@ async function prepare(cluster: Cluster, attack: Attack) {
   return { target, node: cluster.node(nodeId) };
 }
 
-/** Tolerates an existing topic: on a busy machine, a retry may follow a successful request. */
+/**
+ * Creates the topic unless it exists. On a busy machine, a retry may follow a successful request.
+ */
 async function createOnce(admin: Admin, topic: NewTopic): Promise<void> {
   try {
     await admin.createTopics([topic]);

@@ -47,7 +47,7 @@ async function callEach(
   calls: readonly { readonly path: string; readonly message: Buffer }[],
 ): Promise<string> {
   const connections = await openConnections(target.client, calls.length);
-  const responded = connections.map(async (connection, index) => {
+  const outcomes = connections.map(async (connection, index) => {
     const { path, message } = calls[index] as (typeof calls)[number];
     const call = connection.call(path);
     await Promise.race([call.send(message), sleep(leftMs(target))]);
@@ -55,7 +55,7 @@ async function callEach(
     await Promise.race([call.ended, sleep(leftMs(target))]);
     return `${path.split("/").at(-1)} ${call.status ?? "no response"}`;
   });
-  return (await Promise.all(responded)).join(", ");
+  return (await Promise.all(outcomes)).join(", ");
 }
 
 export const timestampLookups: Attack = {

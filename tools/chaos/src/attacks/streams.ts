@@ -77,7 +77,7 @@ export const unreadProduce: Attack = {
     };
     await Promise.all(calls.map(pump));
     const open = calls.filter((call) => call.isOpen).length;
-    return `${sent} requests of 1,000 results, ${open} of ${calls.length} streams still open`;
+    return `${sent} requests of 1,000 batches, ${open} of ${calls.length} streams still open`;
   },
 };
 

@@ -6,7 +6,10 @@ import { promisify } from "node:util";
 
 const run = promisify(execFile);
 
-/** The size of each disk. The journal uses 256 MiB. The image is sparse, so free space is free. */
+/**
+ * The size of each disk, of which the journal uses 256 MiB. The image is sparse, so unused space
+ * costs nothing.
+ */
 const sizeBytes = 1 << 30;
 /**
  * These options make the loss of unsynced data reliable. `commit=600` stops ext4 from writing back
@@ -128,7 +131,7 @@ export class LoopDisk {
     }
   }
 
-  /** Copies the image. The kernel may write back pages at any time; if it did, this retries. */
+  /** Copies the image, and retries if the kernel wrote back pages during the copy. */
   async #copyWhileIdle(copy: string): Promise<void> {
     for (let attempt = 0; attempt < copyAttemptsMax; attempt++) {
       const before = this.#writeCounters();

@@ -79,7 +79,9 @@ function pickPartition(
   }
 }
 
-/** Returns the nodes that no other fault targets. Stopped nodes send no traffic to block. */
+/**
+ * Returns the nodes that no other fault targets, because a stopped node has no traffic to block.
+ */
 function aliveNodeIds({ freeNodeIds, cluster }: FaultContext): readonly number[] {
   return freeNodeIds.length > 0 ? freeNodeIds : cluster.nodes.map(({ nodeId }) => nodeId);
 }

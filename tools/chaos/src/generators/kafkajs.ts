@@ -55,18 +55,18 @@ class KafkaJsGenerator implements Generator {
   async ready(): Promise<void> {
     this.#connecting ??= this.#producer.connect();
     await this.#connecting;
-    await Promise.all(this.#queues.map((queue) => queue.hasSpace()));
+    await Promise.all(this.#queues.map((queue) => queue.waitForSpace()));
   }
 
   enqueue(record: GeneratedRecord, onDelivery: OnDelivery): boolean {
     const { key, value, headers } = record;
     const partition = this.#partitionOf(record);
     const message = { key, value, partition, ...(headers === undefined ? {} : { headers }) };
-    return (this.#queues[partition] as PartitionQueue).take({ message, onDelivery });
+    return (this.#queues[partition] as PartitionQueue).enqueue({ message, onDelivery });
   }
 
   async flush(): Promise<void> {
-    await Promise.all(this.#queues.map((queue) => queue.isEmpty()));
+    await Promise.all(this.#queues.map((queue) => queue.flush()));
   }
 
   close(): Promise<void> {
@@ -89,18 +89,18 @@ class PartitionQueue {
     this.partition = partition;
   }
 
-  take(sent: QueuedRecord): boolean {
+  enqueue(record: QueuedRecord): boolean {
     if (this.#waiting.length >= waitingMax) return false;
-    this.#waiting.push(sent);
+    this.#waiting.push(record);
     this.#sending ??= this.#sendAll();
     return true;
   }
 
-  async isEmpty(): Promise<void> {
+  async flush(): Promise<void> {
     await this.#sending;
   }
 
-  async hasSpace(): Promise<void> {
+  async waitForSpace(): Promise<void> {
     if (this.#waiting.length >= waitingMax) await this.#sending;
   }
 

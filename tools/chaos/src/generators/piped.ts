@@ -27,17 +27,17 @@ class PipedGenerator implements Generator {
   /** Each waiter is resolved once at most `countMax` records are in flight. */
   readonly #waiters = new Set<{ readonly countMax: number; readonly resolve: () => void }>();
   #next = 0;
-  #args = "";
+  #stderr = "";
 
   constructor(command: readonly string[], { bootstrap, clientId, topic }: GeneratorOptions) {
     const [program = "", ...args] = command;
     this.#process = spawn(program, [...args, bootstrap, clientId, topic]);
     this.#started.promise.catch(() => undefined); // `ready` rethrows the error.
     this.#process.on("error", (error) => this.#end(`${program}: ${error.message}`));
-    this.#process.on("close", () => this.#end(`${command.join(" ")} ended: ${this.#args}`));
+    this.#process.on("close", () => this.#end(`${command.join(" ")} exited: ${this.#stderr}`));
     this.#process.stdin?.on("error", () => undefined); // The "close" handler reports the exit.
     this.#process.stderr?.on("data", (data) => {
-      this.#args = `${this.#args}${data}`.slice(-2000);
+      this.#stderr = `${this.#stderr}${data}`.slice(-2000);
     });
     const lines = createInterface({ input: this.#process.stdout as NodeJS.ReadableStream });
     lines.on("line", (line) => this.#onLine(JSON.parse(line) as Line));

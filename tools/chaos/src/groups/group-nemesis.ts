@@ -21,7 +21,10 @@ type GroupFault = () => Promise<void>;
 const groupSize = 6;
 const calmMs = 2_000;
 const rejoinMsMax = 60_000;
-/** A node is killed within 500 ms, so a member's fault may come before or after the kill. */
+/**
+ * The longest delay of a member's fault that accompanies a coordinator kill. The kill comes within
+ * 500 ms, so either of the two may happen first.
+ */
 const overlapMsMax = 1_000;
 
 /**

@@ -108,7 +108,9 @@ export class Group implements AsyncDisposable {
     await Promise.all(this.running.map((member) => member.leave()));
   }
 
-  /** Returns the history. It first kills all members, so that no commit follows the log read. */
+  /**
+   * Returns the history. It first kills all members, so that none commits after the log is read.
+   */
   async history(): Promise<GroupHistory> {
     await this[Symbol.asyncDispose]();
     return {

@@ -18,7 +18,7 @@ const partitions = 12;
 const settings = {
   "group.consumer.session.timeout.ms": String(consumerProtocolTimes.sessionTimeoutMs),
   "group.consumer.heartbeat.interval.ms": String(consumerProtocolTimes.heartbeatIntervalMs),
-  // The coordinator must move only in steps that intend it.
+  // The coordinator must move only when a step moves it on purpose.
   "auto.leader.rebalance.enable": "false",
   "log.cleaner.enable": "false", // The checkers need every commit.
 };

@@ -41,14 +41,14 @@ export class Pipe {
     const { from, to, link } = this.#ends;
     this.#unsubscribe = link.onChange(() => this.#deliver());
     let hasEnded = false;
-    from.on("data", (bytes: Uint8Array) => this.#take(bytes, bytes.length));
+    from.on("data", (bytes: Uint8Array) => this.#enqueue(bytes, bytes.length));
     from.once("end", () => {
       hasEnded = true;
-      this.#take("end", 0);
+      this.#enqueue("end", 0);
     });
     // A close that follows an orderly FIN is not a reset.
     from.once("close", (hadError) => {
-      if (hadError || !hasEnded) this.#take("reset", 0);
+      if (hadError || !hasEnded) this.#enqueue("reset", 0);
     });
     to.on("drain", () => {
       this.#isFull = false;
@@ -66,7 +66,7 @@ export class Pipe {
     this.#ends.from.pause();
   }
 
-  #take(content: Uint8Array | Ending, sizeBytes: number): void {
+  #enqueue(content: Uint8Array | Ending, sizeBytes: number): void {
     if (this.#isClosed) return;
     const { link } = this.#ends;
     const { isBlocked, delayMs, bytesPerSecond } = link.conditions;
@@ -92,13 +92,13 @@ export class Pipe {
         break;
       }
       this.#chunks.shift();
-      this.#put(chunk.content);
+      this.#write(chunk.content);
     }
     if (this.#heldBytes >= heldBytesMax) from.pause();
     else if (!this.#isClosed) from.resume();
   }
 
-  #put(content: Uint8Array | Ending): void {
+  #write(content: Uint8Array | Ending): void {
     const { to } = this.#ends;
     if (content === "reset") {
       resetSocket(to);
@@ -111,7 +111,10 @@ export class Pipe {
   }
 }
 
-/** Resets a socket. If it is sending a FIN, libuv would leave it open, so it is destroyed. */
+/**
+ * Resets a socket. One that is sending a FIN is destroyed instead, because libuv would leave it
+ * open after a reset.
+ */
 export function resetSocket(socket: Socket): void {
   if (socket.writableEnded) socket.destroy();
   else socket.resetAndDestroy();

@@ -12,7 +12,9 @@ export interface OffsetWatchOptions {
   readonly clock: RunClock;
 }
 
-/** Polls and records the end offsets, so that a checker can verify they never decrease (I15). */
+/**
+ * Polls and records the end offsets, so that a checker can verify that they never decrease (I15).
+ */
 export class OffsetWatch {
   readonly #options: OffsetWatchOptions;
   #isStopped = false;

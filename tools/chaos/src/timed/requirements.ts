@@ -33,7 +33,7 @@ export async function supportedFaults(
   const kinds: FaultKind[] = [];
   const skipped: Skipped[] = [];
   for (const kind of wanted) {
-    const reason = kind.needs.map((need) => reasons[need]).find((reason) => reason !== null);
+    const reason = kind.needs.map((need) => reasons[need]).find((text) => text !== null);
     if (reason === undefined) kinds.push(kind);
     else skipped.push({ fault: kind.name, reason });
   }

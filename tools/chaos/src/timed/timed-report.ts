@@ -141,7 +141,7 @@ function falseFailovers({ calmChanges }: TimedOutcome): readonly CalmChange[] {
   return calmChanges.filter(({ isFailover }) => isFailover);
 }
 
-/** Returns violations for a run that did not do its job, because such a run proves nothing. */
+/** Returns the violations of the run itself, as opposed to those in its history. */
 function violationsOfRun(outcome: TimedOutcome): string[] {
   const { options, episodes, abortError, convergence, idlePhases } = outcome;
   const violations = violationsOfEnd(outcome);
@@ -157,7 +157,8 @@ function violationsOfRun(outcome: TimedOutcome): string[] {
   }
   if (idlePhases > 0) violations.push(`no progress in ${idlePhases} fault-free phases`);
   violations.push(...(convergence?.differences ?? []).map((text) => `Convergence: ${text}`));
-  // A change between faults may be a delayed effect, so it fails only a run without any faults.
+  // A leader change between episodes may be a delayed effect of a fault, so it counts as a
+  // violation only in a run without any faults.
   if (options.faults.length > 0) return violations;
   return [...violations, ...falseFailovers(outcome).map(({ what }) => `false failover: ${what}`)];
 }

@@ -134,7 +134,7 @@ class TimedRun {
       await admin.electLeaders();
       await this.#readBack(load);
       await tail.stop();
-      // Any corrupt replica that the readers found has been repaired by then.
+      // This waits for the repair of any corrupt replica that the readers found.
       await clusterView.untilInSync(inSyncMsMax);
       await cluster.stop();
       convergence = compareReplicas(cluster.nodes.map(({ dataDirectory }) => dataDirectory));

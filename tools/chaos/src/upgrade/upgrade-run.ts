@@ -24,7 +24,7 @@ export interface UpgradeReport extends LoadReport, GroupVerdict {
 }
 
 const partitions = 6;
-/** Each mix of versions must acknowledge this many seconds of load. */
+/** Each mix of versions must acknowledge this many seconds' worth of records. */
 const loadSeconds = 3;
 const loadMsMax = 60_000;
 

@@ -63,10 +63,10 @@ export async function readAll({ sordini, topic }: CheckContext): Promise<readonl
   await using consumer = sordini.consumer({ from: "earliest", stopAtEnd: true });
   const found: FoundRecord[] = [];
   for await (const { partition, offset, key, value, headers } of consumer.subscribe([topic])) {
-    const names = Object.fromEntries(
+    const textHeaders = Object.fromEntries(
       [...headers].map(([name, text]) => [name, textOf(text) ?? ""]),
     );
-    found.push({ partition, offset, key: textOf(key), value: textOf(value), headers: names });
+    found.push({ partition, offset, key: textOf(key), value: textOf(value), headers: textHeaders });
   }
   return found.sort((a, b) => a.partition - b.partition || a.offset - b.offset);
 }

@@ -34,7 +34,10 @@ export const brokerSettings = {
 
 export interface Result {
   readonly check: string;
-  /** "unsupported" means that the client lacks the feature, "untested" that its adapter does. */
+  /**
+   * "unsupported" means that the client lacks the feature, and "untested" that its adapter does not
+   * exercise it.
+   */
   readonly outcome: "passed" | "failed" | "unsupported" | "untested";
   /** The reason why the check did not pass. */
   readonly reason: string | null;
@@ -48,9 +51,7 @@ export interface RunChecksOptions {
   readonly onResult?: (result: Result) => void;
 }
 
-/**
- * An address without a listener. It comes first in the bootstrap list, which clients must survive.
- */
+/** An unreachable address. It comes first in the bootstrap list, so every client must skip it. */
 const deadAddress = "127.0.0.1:1";
 const checkMsMax = 180_000;
 

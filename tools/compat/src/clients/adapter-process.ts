@@ -1,5 +1,5 @@
-// Runs the adapter of an npm client in its own process, so that a check can kill it. Usage: `node
-// adapter-process.ts NAME BOOTSTRAP`. stdio-adapter.ts describes the protocol.
+// Runs the adapter of an npm client in its own process, so that a check can kill it.
+// Usage: `node adapter-process.ts NAME BOOTSTRAP`. stdio-adapter.ts describes the protocol.
 
 import { createInterface } from "node:readline";
 import {

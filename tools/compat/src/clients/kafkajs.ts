@@ -137,7 +137,8 @@ async function read(kafka: Kafka, admin: Admin, request: Operations["read"]["req
         if (records.length >= count) done.resolve();
       },
     });
-    // kafkajs allows a seek only after `run`. Seeking before the await precedes the first fetch.
+    // kafkajs allows a seek only after `run`. Seeking before the `await` ensures that the seek
+    // precedes the first fetch.
     consumer.seek({ topic, partition, offset });
     await Promise.all([running, done.promise]);
     return records.slice(0, count);

@@ -115,8 +115,8 @@ function toRecord(line: string): ReadRecord {
     /** Alternating header names and values. */
     readonly headers?: readonly string[];
   };
-  const { offset, key, payload: value, headers: args = [] } = record;
-  const headers = args.flatMap((name, i) => (i % 2 === 0 ? [[name, args[i + 1] ?? ""]] : []));
+  const { offset, key, payload: value, headers: parts = [] } = record;
+  const headers = parts.flatMap((name, i) => (i % 2 === 0 ? [[name, parts[i + 1] ?? ""]] : []));
   return { offset, key, value, headers: Object.fromEntries(headers) as Record<string, string> };
 }
 

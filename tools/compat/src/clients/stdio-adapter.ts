@@ -31,7 +31,7 @@ export function openStdioAdapter(command: readonly string[], bootstrap: string):
     stderr = (stderr + chunk.toString()).slice(-stderrLengthMax);
   });
   child.on("error", (error) => (stderr += error.message));
-  child.stdin.on("error", () => undefined); // The missing response reports the exit.
+  child.stdin.on("error", () => undefined); // `invoke` reports the exit when no response arrives.
 
   const invoke = async <V extends OperationName>(
     operation: V,

@@ -1,7 +1,7 @@
 import type { Json, JsonObject } from "./normalize.ts";
 import type { Observation } from "./session.ts";
 
-/** A deliberate or known difference from Kafka. The three texts appear in the documentation. */
+/** A deliberate or known difference from Kafka. The four texts appear in the documentation. */
 export interface AcceptedDifference {
   readonly request: string;
   readonly kafka: string;

@@ -72,9 +72,9 @@ export async function untilServed(session: Session, name: string, count: number)
 const markers = new WeakMap<Session, { readonly topic: Topic; value: number }>();
 
 /**
- * Waits until the broker has applied every metadata change that was acknowledged so far, by
- * changing a marker and waiting for it. Kafka shows a change before it has finished applying it,
- * so only a second change proves that the first is complete.
+ * Waits until the broker has applied every metadata change that was acknowledged so far. It changes
+ * a config of a marker topic and waits to see the new value. Kafka shows a change before it has
+ * finished applying it, so only a second change proves that the first is complete.
  */
 export async function awaitMetadata(session: Session): Promise<void> {
   const marker = markers.get(session) ?? {
@@ -197,7 +197,10 @@ export function commitRequest(member: Member, topic: Topic, committedOffset = 3)
   return { groupId, memberId, generationIdOrMemberEpoch, topics: [{ ...topic, partitions }] };
 }
 
-/** Requests partition 0 of `topic`, or for all offsets if it is null. Valid in every version. */
+/**
+ * Requests the offset of partition 0 of `topic`, or all offsets if `topic` is null. The request is
+ * valid in every version.
+ */
 export function offsetFetchRequest(groupId: string, topic: Topic | null) {
   const topics = topic === null ? null : [{ ...topic, partitionIndexes: [0] }];
   return { groupId, topics, groups: [{ groupId, topics }] };

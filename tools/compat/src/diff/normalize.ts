@@ -16,7 +16,7 @@ export interface Exchange {
   readonly request: Struct;
 }
 
-/** The wording of errors is our own. */
+/** Error messages are not compared, because Sordini words them differently. */
 const ignoredFields = new Set(["errorMessage", "batchIndexErrorMessage"]);
 
 /** These differ between any two nodes. Only whether they have a value is compared. */
@@ -57,7 +57,9 @@ const keyFields = [
   "replicaId",
 ];
 
-/** The arrays that can list what other scenarios created, and the field that names an entry. */
+/**
+ * Maps each array that can list other scenarios' topics or groups to the field that names an entry.
+ */
 const listings: Readonly<Record<string, string>> = {
   "Metadata.topics": "name",
   "ListGroups.groups": "groupId",

@@ -19,7 +19,10 @@ export const kafkaSettings = {
   "group.consumer.assignor.offload.enable": "false",
 };
 
-/** Additional settings of the Sordini node. A stalled machine must not change a leader epoch. */
+/**
+ * Additional settings of the Sordini node. The long session timeout keeps a stall of the machine
+ * from fencing the broker, which would change leader epochs.
+ */
 const sordiniSettings = { "broker.session.timeout.ms": "120000" };
 
 /** Parses `HOST:PORT`. */
@@ -47,7 +50,9 @@ export async function runScenario(scenario: Scenario, address: Address): Promise
   return session.observations;
 }
 
-/** Leftover topics would slow down the scenarios that list all topics. */
+/**
+ * Deletes the scenario's topics, which would otherwise slow down scenarios that list all topics.
+ */
 async function deleteTopics(session: Session): Promise<void> {
   const all = await session.send(apis.metadata, { topics: null });
   const topics = all.topics

@@ -9,7 +9,7 @@ export type Response<A extends Api> = Message<A["response"]>;
 
 /** A sequence of requests that is sent to both Kafka and Sordini. */
 export interface Scenario {
-  /** Also the name of the file with Kafka's responses. */
+  /** The scenario's name, which is also that of the file with Kafka's responses. */
   readonly name: string;
   run(session: Session): Promise<void>;
 }
@@ -46,7 +46,7 @@ export const int64Max = 0x1f_edcb_a987_6543;
 const waitMsMax = 60_000;
 const pollMs = 2;
 
-/** What a scenario uses to send requests to one node. It collects the responses to compare. */
+/** Sends a scenario's requests to one node, and collects the responses to compare. */
 export class Session implements Disposable {
   readonly names = new Names();
   readonly normalizer = new Normalizer(this.names);

@@ -21,7 +21,9 @@ export interface ConvergenceExemptions {
   readonly isLockedOut: (nodeId: NodeId) => boolean;
 }
 
-/** Why the cluster has not converged. It is computed per event, so it avoids an Error's cost. */
+/**
+ * Why the cluster has not converged. It is not an Error, because it is created after every event.
+ */
 export interface Divergence {
   /** L1, L2, L3, L8 or L9. */
   readonly invariant: string;

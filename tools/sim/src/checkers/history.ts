@@ -1,5 +1,5 @@
-// The history of what clients did and saw. It is recorded during a run and checked afterwards.
-// Simulated clusters and chaos tests use the same format.
+// The history of the clients' requests and results. It is recorded during a run and checked
+// afterwards. Simulated clusters and chaos tests use the same format.
 
 /**
  * Identifies a record. Records are numbered from 0 in the order of sending, so that the checkers

@@ -6,7 +6,7 @@ import { InvariantViolation } from "./cluster-view.ts";
 export interface PipelinedRequests {
   /** Identifies the partition and the broker in a violation message. */
   readonly name: string;
-  /** In the order of sending, up to the last request that had a response. */
+  /** The outcomes in the order of sending, up to the last request that had a response. */
   readonly outcomes: readonly RequestOutcome[];
   /** The partition was created for these requests, and no other client writes to it. */
   readonly isNew: boolean;
@@ -56,7 +56,7 @@ const denials: ReadonlySet<ErrorName> = new Set<ErrorName>([
  */
 export function checkPipelinedRequests(requests: PipelinedRequests): void {
   const { name, outcomes, isNew, isOnlyReplica } = requests;
-  /** The log reaches at least this far; exactly this far while `isEndExact`. */
+  /** A lower bound of the log end offset, which is exact while `isEndExact` is true. */
   let logEnd = 0;
   let isEndExact = isNew;
   /** The end offset of the last batch that was acknowledged with acks=all. */

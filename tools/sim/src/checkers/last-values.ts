@@ -33,9 +33,9 @@ export interface Deletions {
 }
 
 /**
- * Checks I44 for a topic whose tombstones expire: a key is missing only if it was deleted last, and
- * no key has a value older than its last acknowledged record. Returns a description of the first
- * violation, or null.
+ * Checks I44 for a topic whose tombstones expire: a key is missing only if its last record was a
+ * tombstone, and no key has a value older than its last acknowledged record. Returns a description
+ * of the first violation, or null.
  */
 export function findWrongKey(
   records: Iterable<KeyedRecord>,

@@ -18,7 +18,7 @@ export class LogDirectoryUsers {
     this.#inFlight.delete(operation);
   }
 
-  /** Throws InvariantViolation if `operation` takes away a directory that is still in use. */
+  /** Throws InvariantViolation if `operation` removes or renames a directory that is in use. */
   check({ kind, path }: FileOperation): void {
     if (kind !== "remove" && kind !== "rename") return;
     const directory = logDirectoryPattern.exec(path)?.[1];

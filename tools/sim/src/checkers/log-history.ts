@@ -29,7 +29,7 @@ export interface Verdict {
   readonly violations: readonly Violation[];
 }
 
-/** A broken run can have a violation for every record, and listing all would not help. */
+/** The number of violations listed per checker. A broken run can have one for every record. */
 export const violationsMax = 20;
 
 const readCheckers = historyCheckers.filter(({ onRead }) => onRead !== undefined);

@@ -9,14 +9,20 @@ export interface AcknowledgedBatch {
   readonly sentMs: Millis;
 }
 
-/** I30 for a topic with one partition: producers expire on every replica, and never too early. */
+/**
+ * Checks that the producers of a topic with one partition expire on every replica, and never too
+ * early (I30).
+ */
 export class ProducerExpiryChecker {
   readonly #cluster: Pick<ClusterView, "nowMs" | "nodes">;
   readonly #topic: string;
   readonly #retainedMs: () => Millis;
   #recent: AcknowledgedBatch[] = [];
 
-  /** `retainedMs` returns the shortest idle time, in true time, after which a producer expires. */
+  /**
+   * `retainedMs` returns the shortest idle time after which a producer may expire, even on a broker
+   * whose clock runs fast.
+   */
   constructor(
     cluster: Pick<ClusterView, "nowMs" | "nodes">,
     { topic, retainedMs }: { readonly topic: string; readonly retainedMs: () => Millis },
@@ -50,7 +56,7 @@ export class ProducerExpiryChecker {
     }
   }
 
-  /** The brokers that still hold producers although all of their batches are committed. */
+  /** Returns the brokers that still hold producer state although their whole log is committed. */
   brokersWithProducers(): number[] {
     const holders = this.#replicas().filter(([, { producers, replica, log }]) => {
       const isCommitted = log?.online === true && replica.highWatermark >= log.logEnd;

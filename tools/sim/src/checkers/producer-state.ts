@@ -78,7 +78,10 @@ function findDropped(state: ProducerSnapshot, batches: readonly BatchHeader[]): 
   return null;
 }
 
-/** The headers below `end`, or null if retention or a truncation removed some of them meanwhile. */
+/**
+ * Returns the batch headers below `end`, or null if retention or a truncation removed some of them
+ * during the read.
+ */
 async function batchesOf(log: PartitionLog, end: Offset): Promise<BatchHeader[] | null> {
   const batches: BatchHeader[] = [];
   let offset = log.logStart;

@@ -11,8 +11,8 @@ export interface FetchedRecord extends KeyedRecord {
 
 /**
  * Checks that a consumer that has read a value has `delete.retention.ms` to reach the tombstone
- * that deletes it (I44). The methods describe the violation or return null. They assume correct
- * clocks.
+ * that deletes it (I44). Each method returns a description of the violation, or null. The checks
+ * assume correct clocks.
  */
 export class TombstoneRetentionChecker {
   readonly #retentionMs: Millis;

@@ -63,7 +63,7 @@ export interface Shape {
   readonly timestampMsMax: { readonly before: Millis; readonly after: Millis };
   /** The number of administrators that delete records. */
   readonly deleters: number;
-  /** True if readers stop within uncommitted records and resume there later. */
+  /** True if some readers stop within uncommitted records and resume there later (`Stragglers`). */
   readonly straggles: boolean;
   readonly timestampType: TopicConfig["timestampType"];
   readonly compression: TopicConfig["compression"];
@@ -83,7 +83,7 @@ export interface Shape {
   readonly expiresProducers: boolean;
 }
 
-/** Returns the rack of the node or reader with this number. */
+/** Returns the rack of the node or reader with this number, or null if the run has no racks. */
 export function rackOf({ racks }: Shape, number: number): string | null {
   return racks === 0 ? null : `rack-${number % racks}`;
 }

@@ -13,7 +13,7 @@ import type { SimProcess } from "../world/sim-process.ts";
 
 /** The longest time that inspecting a batch takes on a real node's worker thread. */
 const inspectMsMax = 20;
-/** The same for a queued batch. It is short so that the thread keeps up with any workload. */
+/** The same limit for a queued batch. It is short so that the thread keeps up with any workload. */
 const queuedInspectMsMax = 1;
 
 /**

@@ -74,7 +74,7 @@ export class SimNode implements NodeView {
   readonly roles: NodeRoles;
   readonly disk: SimDisk;
   incarnation = 0;
-  /** How often its controller listener has moved to another address. */
+  /** The number of times that the node's controller listener has moved to another address. */
   moves = 0;
   /** `controller.quorum.voters`, as the next process will read it. */
   configuredVoters: readonly ControllerAddress[] = [];
@@ -84,7 +84,7 @@ export class SimNode implements NodeView {
   logDirectory: LogDirectory | null = null;
   /** Counts the logs accessed per tick. It is only set in runs with many partitions. */
   readonly touchedLogs: TouchedLogs | null;
-  /** When the broker's present session with a controller began; Infinity while it has none. */
+  /** When the broker's current session with a controller began, or Infinity while it has none. */
   sessionSinceMs = Number.POSITIVE_INFINITY;
   #kafka: KafkaEndpoint | undefined;
   readonly #host: NodeHost;
@@ -107,7 +107,7 @@ export class SimNode implements NodeView {
     return this.process !== null;
   }
 
-  /** Where its controller listens, or will listen at the next start. */
+  /** The address at which the node's controller listens, or will listen after the next start. */
   get controllerAddress(): ControllerAddress {
     return { nodeId: this.nodeId, host: `controller-${this.nodeId}-${this.moves}`, port: 9093 };
   }
@@ -133,7 +133,7 @@ export class SimNode implements NodeView {
     });
   }
 
-  /** The broker's Kafka listener. As in a real server, it is created for its first client. */
+  /** Returns the broker's Kafka listener. As in a real server, the first client creates it. */
   kafkaEndpoint(): KafkaEndpoint | undefined {
     const { process, broker } = this;
     if (process === null || broker === null) return undefined;

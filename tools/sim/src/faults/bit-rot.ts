@@ -10,7 +10,7 @@ import { type BitFlip, drawBitFlip, logPathOf } from "./segment-bits.ts";
 
 /**
  * Cuts the power of up to three machines and flips a bit in a durable journal group, whose records
- * the segments may not have yet (F15). The corruption budget limits the machines.
+ * may not be in the segments yet (F15). The corruption budget limits which machines are hit.
  */
 export const journalRot: Fault = {
   name: "journal rot",
@@ -34,8 +34,8 @@ export const journalRot: Fault = {
 };
 
 /**
- * Flips a bit of a segment while the process is down (F15). Recovery does not read it, so the
- * replica stays in sync and may lead until the batch is read, at the latest by `readThrough`.
+ * Flips a bit of a segment while the process is down (F15). Recovery does not read that segment, so
+ * the replica stays in sync and may lead until the batch is read, at the latest by `readAllLogs`.
  */
 export const silentRot: Fault = {
   name: "silent rot",
@@ -88,8 +88,8 @@ export const slowJobAndRot: Fault = {
     };
     const onHeld = (held: FileOperation) => nemesis.later(0, "rot", () => corruptLogOf(held));
     node.disk.holdNext({ matches: belongsToJob, forMs, onHeld });
-    // Other jobs are rare in most clusters, so a read is often started to be the one that is held.
-    if (chance.isHit(0.5)) node.process?.run(() => void readThrough(node));
+    // Other jobs are rare in most clusters, so this often starts a read for the fault to delay.
+    if (chance.isHit(0.5)) node.process?.run(() => void readAllLogs(node));
     return `n${node.nodeId} for ${forMs} ms`;
   },
 };
@@ -110,14 +110,14 @@ function corrupt(
   const { path, position, value } = flip;
   node.disk.files.corrupt(path, flip);
   nemesis.budget.spendByte(node, { path, at: position, wrong: value });
-  nemesis.later(readAfterMs, `n${node.nodeId} is read through`, () => {
-    node.process?.run(() => void readThrough(node));
+  nemesis.later(readAfterMs, `n${node.nodeId} reads all its logs`, () => {
+    node.process?.run(() => void readAllLogs(node));
   });
   return `n${node.nodeId}, ${path}, byte ${position}`;
 }
 
 /** Reads each of the node's logs up to its end or its first corrupt batch. */
-export async function readThrough({ broker }: SimNode): Promise<void> {
+export async function readAllLogs({ broker }: SimNode): Promise<void> {
   for (const { log } of [...(broker?.replicas ?? [])]) {
     if (log !== null) await readLog(log).catch((error: unknown) => asStorageError(error));
   }

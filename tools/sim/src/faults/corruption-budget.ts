@@ -20,7 +20,7 @@ export class CorruptionBudget {
   /** The brokers with a corrupted disk, each with its incarnation at the time of the fault. */
   readonly #brokers = new Map<NodeId, number>();
   readonly #controllers = new Set<NodeId>();
-  /** The flipped bytes of each broker. It may still be in sync because it has not read them. */
+  /** The flipped bytes of each broker. A broker stays in sync until it reads one of them. */
   readonly #flips = new Map<NodeId, FlippedByte[]>();
 
   constructor(cluster: SimCluster) {
@@ -40,7 +40,10 @@ export class CorruptionBudget {
     return this.#corruptVoters(this.#cluster.voters.voters).size === 0;
   }
 
-  /** A controller that may lose its log needs current settings, or it could found a new quorum. */
+  /**
+   * Records that the controller may lose its log. Its `controller.quorum.voters` is updated first,
+   * because with stale settings it could start a second quorum.
+   */
   spendRaft(node: SimNode): void {
     this.#cluster.reconfigure(node);
     this.#controllers.add(node.nodeId);
@@ -62,9 +65,9 @@ export class CorruptionBudget {
   }
 
   /** Records a flipped byte, which the node will not notice when it starts. */
-  spendByte(node: SimNode, flips: FlippedByte): void {
+  spendByte(node: SimNode, flip: FlippedByte): void {
     this.#cluster.onDiskCorrupted(node, { isLatent: true });
-    this.#flips.set(node.nodeId, [...(this.#flips.get(node.nodeId) ?? []), flips]);
+    this.#flips.set(node.nodeId, [...(this.#flips.get(node.nodeId) ?? []), flip]);
   }
 
   /**

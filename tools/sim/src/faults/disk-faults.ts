@@ -87,7 +87,7 @@ const stall: Fault = {
 
 /**
  * Restarts a machine with an empty disk and thus a new directory id (F16). The other nodes either
- * notice the crash, or still count on the old process when the new one starts (B33).
+ * notice the crash, or still consider the old process alive when the new one starts (B33).
  */
 const lost: Fault = {
   name: "lost disk",
@@ -223,7 +223,10 @@ function isLogFile(path: string): boolean {
   return path.startsWith("/logs/") && !path.endsWith("meta.properties");
 }
 
-/** A snapshot is the only record of producers whose batches were deleted, so it cannot be lost. */
+/**
+ * Producer snapshots must be spared when records are deleted, because nothing else remembers the
+ * producers of those records.
+ */
 function isSnapshot(path: string): boolean {
   return path.endsWith(".producers");
 }

@@ -110,8 +110,8 @@ interface Chase {
 }
 
 /**
- * Strikes several successive leaders of one partition, each soon after its election. Returns the
- * initial state of the partition, or null if no partition has a leader.
+ * Calls `strike` on several successive leaders of one partition, each soon after its election.
+ * Returns the initial state of the partition, or null if no partition has a leader.
  */
 function chase(
   nemesis: Nemesis,
@@ -166,7 +166,7 @@ function delaySomeReplicas(nemesis: Nemesis, chance: Chance, { replicas }: Parti
 }
 
 function nameOf({ partition, leader }: PartitionState): string {
-  return `over partition ${partition}, led by n${leader}`;
+  return `partition ${partition}, led by n${leader}`;
 }
 
 export const leaderFaults: readonly Fault[] = [

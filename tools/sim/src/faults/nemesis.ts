@@ -10,7 +10,7 @@ import { CorruptionBudget } from "./corruption-budget.ts";
 /** The typical times for which a machine stays down. */
 const downMs = [0, 5, 50, 300, 1_500];
 
-/** Schedules and ends faults, and tracks how much more the cluster is guaranteed to survive. */
+/** Schedules and ends faults, and keeps them within what the cluster is guaranteed to survive. */
 export class Nemesis {
   readonly cluster: SimCluster;
   readonly topics: Topics;

@@ -158,11 +158,11 @@ function cut(nemesis: Nemesis, chance: Chance, links: readonly Pair[]): void {
   blockFor(nemesis, links, chance.pick(forMs));
 }
 
-/** Blocks these links for `lastsMs`. */
-export function blockFor(nemesis: Nemesis, links: readonly Pair[], lastsMs: Millis): void {
+/** Blocks these links for `durationMs`. */
+export function blockFor(nemesis: Nemesis, links: readonly Pair[], durationMs: Millis): void {
   const { network } = nemesis.cluster;
   for (const [from, to] of links) network.block(from, to);
-  nemesis.later(lastsMs, "links are restored", () => {
+  nemesis.later(durationMs, "links are restored", () => {
     for (const [from, to] of links) network.unblock(from, to);
   });
 }

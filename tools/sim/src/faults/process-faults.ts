@@ -7,7 +7,8 @@ import { blockTowardsOne } from "./network-faults.ts";
 
 /**
  * Kills a process (F1). Its connections are reset, so the other nodes notice immediately. Sometimes
- * one node misses that, and still counts on the old process when the new one starts (B33).
+ * one node misses the reset, and still considers the old process alive when the new one starts
+ * (B33).
  */
 const kill: Fault = {
   name: "kill",
@@ -127,7 +128,7 @@ const rolling: Fault = {
         if (target !== undefined) restartCleanly(nemesis, target, 5);
       });
     }
-    return `${brokerIds.join(" ")}, one each ${pauseMs} ms`;
+    return `${brokerIds.join(" ")}, one every ${pauseMs} ms`;
   },
 };
 

@@ -33,8 +33,9 @@ export function drawBitFlip(node: SimNode, chance: Chance, logPath?: string): Bi
   const path = chance.pick(cleaned.length > 0 && chance.isHit(0.5) ? cleaned : segments);
   const bytes = files.bytesOf(path);
   const position = chance.between(0, bytes.length - 1);
-  // No checksum covers a base offset, so a batch that moves within a gap that the cleaner has left
-  // cannot be noticed. That is a documented limit (docs/operations/disk-failures.md).
+  // No checksum covers a batch's base offset. If a flipped bit moves the batch within a gap left by
+  // the cleaner, the broker cannot detect it. This is a documented limit
+  // (docs/operations/disk-failures.md).
   if (isInBaseOffset(bytes, position) && mayHaveGaps(node, path)) return null;
   return { path, position, value: (bytes[position] as number) ^ (1 << chance.between(0, 7)) };
 }

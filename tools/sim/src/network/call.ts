@@ -6,7 +6,7 @@ import type { Network } from "./network.ts";
 
 /**
  * The outcome of a request. With `notSent`, the server definitely did not receive it. With
- * `timedOut` and `unknown`, it may have been executed or may still be.
+ * `timedOut` and `unknown`, the server may have executed it or may still do so.
  */
 export type CallResult<T> =
   | { readonly outcome: "responded"; readonly reply: T }

@@ -232,7 +232,7 @@ export class Connection {
     return side === "client" ? this.#options.from : this.#server;
   }
 
-  /** From and to of the messages that go to that side. */
+  /** Returns the sender and the receiver of the messages that go to the given side. */
   #ends(to: Side): [NodeId, NodeId] {
     const client = this.#options.from.nodeId;
     return to === "server" ? [client, this.#options.to] : [this.#options.to, client];

@@ -50,7 +50,9 @@ export class KafkaSocket {
   #accepted: AcceptedSocket | null = null;
   #unsent: Uint8Array[] = [];
   #received: Uint8Array = new Uint8Array(0);
-  /** One for each request that awaits its response, oldest first. Null means a lost connection. */
+  /**
+   * The callbacks of pending requests, oldest first. They receive null if the connection is lost.
+   */
   readonly #awaiting = new Fifo<(frame: Uint8Array | null) => void>();
   #correlationId = 0;
   #isOpen = true;

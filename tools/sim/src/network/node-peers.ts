@@ -73,7 +73,7 @@ export class NodePeers implements Peers {
         connection.deliver("client", () => events.onPushes(sent));
         return this.#hasCapacity(connection, () => sender?.onDrain());
       },
-      close: (why) => connection.break(why.message),
+      close: (reason) => connection.break(reason.message),
     };
     connection.deliver("server", () => {
       const accepted = this.#options.listeners.brokerAt(leader)?.acceptReplication(hello, stream);

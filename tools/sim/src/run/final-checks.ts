@@ -11,7 +11,7 @@ import { checkLogsAgree, findDivergence } from "../checkers/convergence.ts";
 import { checkHistory } from "../checkers/log-history.ts";
 import { checkProducerState } from "../checkers/producer-state.ts";
 import { hasManyPartitions, rackOf } from "../cluster/shape.ts";
-import { readThrough } from "../faults/bit-rot.ts";
+import { readAllLogs } from "../faults/bit-rot.ts";
 import { ClusterClient, type PartitionName } from "../workload/cluster-client.ts";
 import { expiringTopic } from "../workload/expiring-producers.ts";
 import { keyedTopic } from "../workload/keyed-load.ts";
@@ -49,7 +49,7 @@ export class FinalChecks {
 
   /** Reads every log, so that flipped bits that no client has read are detected and repaired. */
   async #detectCorruption(): Promise<void> {
-    const reading = Promise.all(this.#simulation.cluster.nodes().map(readThrough));
+    const reading = Promise.all(this.#simulation.cluster.nodes().map(readAllLogs));
     await this.#simulation.complete(reading, () => "the logs cannot be read");
     await this.#recovery.awaitInSync();
   }
@@ -88,7 +88,7 @@ export class FinalChecks {
     await this.#simulation.complete(keyed.check(), () => `${keyedTopic} cannot be read`);
   }
 
-  /** Lets two new readers read every available partition from start to end. */
+  /** Reads every available partition from start to end with each of two new readers. */
   async #readEverything(): Promise<void> {
     const { cluster, recorder, topics } = this.#simulation;
     for (const [i, name] of ["final 0", "final 1"].entries()) {

@@ -42,7 +42,7 @@ export function notInSync({ cluster, nemesis, exemptions }: RunParts): NotInSync
       const missing = replicas.filter((id) => !isr.includes(id) && live.has(id));
       if (missing.length === 0) continue;
       const waitsForDisk = missing.every((id) => exemptions.waitsForDisk(state, id));
-      return { text: `${missing.join(" ")} not in the ISR of ${name}`, waitsForDisk };
+      return { text: `the ISR of ${name} lacks ${missing.join(" ")}`, waitsForDisk };
     }
   }
   return null;

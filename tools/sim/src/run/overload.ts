@@ -2,11 +2,13 @@ import type { Millis } from "@sordini/base";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 
 /**
- * Producers wait only for the disks of the ISR. When they keep those busy, a disk that is no faster
- * cannot catch up (seeds 3294, 5354), and a coordinator's commits take longer than its members wait
- * (seed 19718). Call the returned function after each event with whether a disk is behind. It
- * returns true once, when that has been so for half of `msMax`. The cluster must then recover in
- * the other half, with less load.
+ * Detects a disk that stays behind because of the load. Producers wait only for the disks of the
+ * ISR. When they saturate those, a replica with an equally slow disk cannot catch up (seeds 3294,
+ * 5354), and a coordinator's commits outlast its members' timeouts (seed 19718).
+ *
+ * Call the returned function after each event with whether a disk is behind. It returns true
+ * exactly once, when a disk has been behind for half of `msMax`. The caller then reduces the load,
+ * and the cluster must recover in the other half.
  */
 export function watchOverload(
   { world, counts }: SimCluster,

@@ -31,8 +31,9 @@ export function drawScenario(seed: number): Scenario {
 }
 
 /**
- * Starts some runs by deposing a coordinator while the cluster is otherwise healthy. Among other
- * faults its successor rarely commits an offset, so the deposed one has nothing stale to serve.
+ * Starts some runs by deposing a coordinator while the cluster is otherwise healthy. While other
+ * faults are active, its successor rarely commits an offset, so the deposed coordinator would have
+ * nothing stale to serve.
  */
 function withOpeningDeposition(scenario: Scenario, chance: Chance): Scenario {
   const { shape, faultsMs, actions } = scenario;

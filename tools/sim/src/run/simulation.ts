@@ -39,7 +39,7 @@ export const deadlines = {
 
 /**
  * How many of a thousand partitions a broker may work on in one tick. When one of three brokers
- * fails, each of the others leads half of them, and all its leaders learn of that in one tick.
+ * fails, each of the others leads half of the partitions, and notifies all of them in one tick.
  */
 const partitionsPerTickMax = 600;
 

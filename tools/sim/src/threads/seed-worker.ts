@@ -1,5 +1,5 @@
-// The worker thread of seed-thread.ts. Its static imports are loaded before a bug is planted, so it
-// must not import any production code.
+// The worker thread of seed-thread.ts. Its static imports are loaded before a bug is planted, so
+// they must not include any production code.
 
 import { enableCompileCache, flushCompileCache } from "node:module";
 import { setImmediate } from "node:timers/promises";

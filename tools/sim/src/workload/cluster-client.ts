@@ -131,8 +131,9 @@ export class ClusterClient {
 
   /**
    * Returns true if a later leader epoch has been committed. `locateMonotonic` cannot detect every
-   * such case: a re-elected leader may respond to a request from its earlier epoch, and responses
-   * carry no epoch. The leader in between then looks like the newest one (seed 4815).
+   * such case, because responses carry no epoch. If a re-elected leader responds to a request from
+   * its earlier epoch, the client still takes the leader between those two epochs for the newest
+   * one (seed 4815).
    */
   isReplaced({ topicId, partition, leaderEpoch }: Location): boolean {
     const state = partitionOf(this.cluster.image, { topicId, partition });

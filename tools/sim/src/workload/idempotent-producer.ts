@@ -33,7 +33,7 @@ const resendProbability = 0.3;
 const rebuiltProbability = 0.3;
 /** The probability of bumping the epoch and restarting the sequence before a batch. */
 const nextEpochProbability = 0.1;
-/** The probability that a producer finally reuses its last sequence numbers for other records. */
+/** The probability that a producer ends by reusing its last sequence numbers for other records. */
 const reuseProbability = 0.2;
 /** The probability that an erratic client first sends a batch far too early or very late. */
 const erraticProbability = 0.25;

@@ -102,8 +102,12 @@ export class LoadProducer extends LoadLoop {
     const producer = recorder.newProducer();
     const names = [recorder.sent(producer), recorder.sent(producer)];
     recorder.pending += 1;
-    const isTimed = client.cluster.shape.timestampType === "CreateTime";
-    const batch = invalidBatch(names, client.chance, isTimed ? client.process.wallMs() : null);
+    const validatesTimestamps = client.cluster.shape.timestampType === "CreateTime";
+    const batch = invalidBatch(
+      names,
+      client.chance,
+      validatesTimestamps ? client.process.wallMs() : null,
+    );
     const result = await stream.send(batch);
     recorder.pending -= 1;
     if (!isFailure<ProduceSuccess>(result)) {

@@ -8,10 +8,10 @@ const liftedBound = 1_000_000;
 const submitMs = 500;
 
 /**
- * Simulates an operator whose brokers start with a tiny bound of the producer state. The operator
- * raises it in small steps for `faultsMs`, so that leaders keep refusing and then admitting
- * producers, and finally lifts it. No producer may be dropped before it expires. The promise only
- * resolves in a run with the default bound.
+ * Simulates an operator whose brokers start with a tiny limit on producer state entries. The
+ * operator raises it in small steps for `faultsMs`, so that leaders keep refusing and then
+ * admitting producers, and finally lifts it. No producer may be dropped before it expires. The
+ * promise never resolves unless the run uses the default limit.
  */
 export async function raiseProducerBound(cluster: SimCluster, faultsMs: Millis): Promise<void> {
   const { shape, world } = cluster;

@@ -49,7 +49,7 @@ export class Topics {
   /** Starts a random admin operation and returns its description. */
   runRandomOperation(chance: Chance): string {
     const name = chance.pick(churningTopics);
-    const runRandomOperation = chance.pick([
+    const operation = chance.pick([
       "create",
       "create",
       "delete",
@@ -61,7 +61,7 @@ export class Topics {
       "configure-group",
       "fuzz",
     ] as const);
-    switch (runRandomOperation) {
+    switch (operation) {
       case "create":
         void this.#create(name);
         break;
@@ -86,7 +86,7 @@ export class Topics {
       default:
         this.electPreferred();
     }
-    return `${runRandomOperation} ${name}`;
+    return `${operation} ${name}`;
   }
 
   /** Triggers a preferred leader election for all partitions. */
@@ -95,8 +95,8 @@ export class Topics {
   }
 
   /**
-   * Creates and deletes a topic with a unique name. No other command with an unknown outcome can
-   * then explain a wrong response.
+   * Creates and deletes a topic with a unique name, so that the checker cannot attribute a wrong
+   * response to some other command with an unknown outcome.
    */
   async createAndDelete(): Promise<void> {
     const name = `once-${this.#temporaryCount++}`;

@@ -1,7 +1,7 @@
 import type { Clock, Millis, NodeId, Timer, Timers } from "@sordini/base";
 import type { World } from "./world.ts";
 
-/** The error of a process's clock. A `rate` of 1.01 runs one percent fast. */
+/** The skew of a process's clock. A `rate` of 1.01 runs one percent fast. */
 export interface ClockFault {
   readonly rate: number;
   /** A jump, which only affects the wall clock. */

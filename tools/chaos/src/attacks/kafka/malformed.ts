@@ -52,11 +52,11 @@ export const wrongLengths = payloadAttack(
   "request sizes of 2^31-1, -1 and 0, a TLS handshake, HTTP/1 and an unknown API key",
   () => {
     const lengths = [0x7fff_ffff, -1, 0].map(lengthOf);
-    const behindGood = lengths.map((length) => Buffer.concat([apiVersionsRequest, length]));
+    const afterValidRequest = lengths.map((length) => Buffer.concat([apiVersionsRequest, length]));
     const tls = Buffer.from("160301020001000000", "hex");
     const http = Buffer.from("GET / HTTP/1.1\r\n\r\n");
     const unknownApi = Buffer.from("0000000a7fff0000000000010000", "hex");
-    return [...lengths, ...behindGood, tls, http, unknownApi];
+    return [...lengths, ...afterValidRequest, tls, http, unknownApi];
   },
 );
 

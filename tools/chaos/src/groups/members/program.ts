@@ -14,7 +14,8 @@ export function report(what: MemberReport): void {
 }
 
 /**
- * Resolves when stdin closes, which means that the parent wants the member to leave or has died.
+ * Resolves when stdin closes, which means that the parent process has died or wants the member to
+ * leave.
  */
 export async function untilAskedToLeave(): Promise<void> {
   await finished(process.stdin.resume());

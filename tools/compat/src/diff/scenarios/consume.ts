@@ -11,7 +11,7 @@ import {
 } from "../fixtures.ts";
 import type { Scenario, Session } from "../session.ts";
 
-/** Offsets by name and by time, in an empty log, a filled log and a trimmed log. */
+/** Named offsets and timestamp lookups, in an empty log, a filled log and after DeleteRecords. */
 export const offsetLookup: Scenario = {
   name: "offset-lookup",
   async run(session) {

@@ -174,7 +174,10 @@ export const offsets: Scenario = {
   },
 };
 
-/** Sends the requests whose response depends on the state of a group. An empty group is deleted. */
+/**
+ * Sends the requests whose response depends on the state of a group. The last one is DeleteGroups,
+ * which deletes the group if it is empty.
+ */
 async function probe(session: Session, label: string, member: Member & { readonly topic: Topic }) {
   const { groupId, topic } = member;
   await session.compareVersions(apis.describeGroups, { label, since: 5 }, { groups: [groupId] });

@@ -14,7 +14,7 @@ export interface Case<A extends Api> {
 export interface Template<A extends Api> {
   /** Distinguishes several templates of one API. */
   readonly name?: string;
-  /** Variations whose label starts with one of these are left out. Say why in a comment. */
+  /** The label prefixes of the variations to skip. Explain each in a comment. */
   readonly except?: readonly string[];
   /** Runs once, and returns a function that is called for each request. */
   prepare(session: Session): Promise<() => Case<A> | Promise<Case<A>>>;
@@ -68,7 +68,10 @@ export function variationsOf<A extends Api>(api: A, template: Template<A>): Scen
   };
 }
 
-/** Seeding by label keeps the other choices stable when a field is added. */
+/**
+ * Returns the newest version and a random older one. The choice is seeded by the label, so adding a
+ * field does not change the other choices.
+ */
 function chooseVersions(versions: readonly number[], label: string): number[] {
   if (versions.length === 1) return [...versions];
   const index = randomBelow(new Prng(crc32c(utf8Encode(label), seed)), versions.length - 1);

@@ -33,7 +33,7 @@ const initialState: Write = {
  * it is known which partitions were lost with a disk.
  */
 export class Commits {
-  /** By id. The id of a commit is its offset. */
+  /** The writes, indexed by id. The id of a commit is its offset. */
   readonly #writes: Write[] = [initialState];
   readonly #fetches: Fetch[] = [];
 

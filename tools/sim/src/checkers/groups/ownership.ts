@@ -30,8 +30,8 @@ export class Ownership {
   /** Records that `owner` received the partition in an assignment. Throws if it is still owned. */
   assigned(partition: string, owner: Owner, nowMs: Millis): void {
     const before = this.#owners.get(partition);
-    // A response that was delayed for a whole session may arrive after that of the next owner. In
-    // that case its receiver is the member that timed out, and the current owner stays.
+    // A response that was delayed for a whole session may arrive after the next owner's response.
+    // The member that receives it has then already timed out, so the current owner stays.
     const isOvertaken =
       before !== undefined &&
       owner.generation < before.generation &&
@@ -53,8 +53,8 @@ export class Ownership {
   }
 
   /**
-   * The latest generation below the owner's in which another member had the partition, or 0. A
-   * commit of the owner with that generation must be refused (I40, KIP-1251).
+   * Returns the latest generation before the owner's in which another member had the partition, or
+   * 0. If the owner commits with that generation, the commit must be refused (I40, KIP-1251).
    */
   lastGenerationOfOthers(partition: string, { name, generation }: Owner): number {
     for (let earlier = generation - 1; earlier > 0; earlier--) {

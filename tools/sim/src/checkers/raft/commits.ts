@@ -126,7 +126,8 @@ export class Commits implements RaftRule {
 }
 
 /**
- * Checks section 5.4.2 of the Raft paper directly. The loss of figure 8 is too rare to wait for.
+ * Checks that a leader commits by counting replicas only in its own term (Raft paper, section
+ * 5.4.2). The data loss of figure 8 is too rare to detect by waiting for it.
  */
 function checkOwnTerm({ name, core, term }: ControllerObservation): void {
   const counted = core.log.termOf(core.commit);

@@ -9,7 +9,10 @@ interface Contact {
   readonly atMs: Millis;
 }
 
-/** The shortest allowed silence, in minimum election timeouts. Clocks run up to 1.5 times fast. */
+/**
+ * The shortest silence after which a follower may campaign, in minimum election timeouts. It is
+ * below 1 because a faulty clock runs at up to 1.5 times true speed.
+ */
 const silenceMin = 0.6;
 
 /**

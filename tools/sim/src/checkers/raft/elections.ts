@@ -42,7 +42,7 @@ export class Elections implements RaftRule {
         return; // A pre-vote carries a term that may never be reached.
       case "append":
       case "snapshotChunk":
-        // The term may have advanced while this waited for the disk.
+        // The sender's term may have advanced while this message waited for the disk.
         this.#checkSingleLeader(name, message.term);
         break;
       case "vote":

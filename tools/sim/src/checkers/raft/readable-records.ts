@@ -3,7 +3,7 @@ import { decodeRecords } from "@sordini/metadata";
 import { InvariantViolation } from "../cluster-view.ts";
 import type { ControllerObservation, RaftRule } from "./controller-observation.ts";
 
-/** Every node must be able to decode every entry that a leader proposes (B23). */
+/** Checks that every entry that a leader proposes can be decoded (B23). */
 export class ReadableRecords implements RaftRule {
   check({ name, core, change }: ControllerObservation): void {
     if (core.role.kind !== "leader") return;

@@ -18,7 +18,7 @@ export class IsrProposals implements ReplicaRule {
     if (proposal === null || proposal === before?.proposal) return;
     model.proposals.push(proposal);
     const isDeposed = (model.state?.leaderEpoch ?? 0) > proposal.leaderEpoch;
-    // The leader cannot know that, and the controller will reject the proposal.
+    // A deposed leader may not know the true high watermark. The controller rejects its proposal.
     if (isDeposed) return;
     for (const { nodeId: member, brokerEpoch } of proposal.isr) {
       if (now.isr.includes(member)) continue;
@@ -56,7 +56,8 @@ export function checkCounted({ name, state, replicas }: PartitionModel): void {
 /**
  * Checks that the controllers change an ISR only as proposed for that partition epoch, or to remove
  * brokers that are not live (I19). Also checks that a joining broker still has the broker epoch in
- * which it caught up (I18, KIP-903). It skips several changes between two observations.
+ * which it caught up (I18, KIP-903). Nothing is checked if the partition changed more than once
+ * between two observations.
  */
 export function checkIsrChange(
   { name, proposals }: PartitionModel,

@@ -91,8 +91,8 @@ function checkRecovered(
     const corrupt = directory
       .corruptLogs()
       .find((each) => partitionKey(each.id) === partitionKey(id));
-    // The corrupt bytes may have been the only record of an empty log. A directory that does not
-    // know which logs it had leaves that to the metadata.
+    // The corrupt bytes may have been the only trace of an empty log. If a directory has lost its
+    // list of logs, the broker detects the missing ones from the metadata instead.
     const isReported = corrupt !== undefined || directory.inventoryLoss !== null;
     if (isCorrupted && (isReported || end === 0)) return;
     const problem = corrupt === undefined ? "it is missing" : `it is corrupt: ${corrupt.reason}`;

@@ -4,8 +4,9 @@ import type { PartitionModel } from "./partition-model.ts";
 import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
 /**
- * I44: a leader releases tombstones only below an offset that every assigned replica has cleaned
- * past. Otherwise an absent replica could keep a value whose tombstone the others remove.
+ * Checks that a leader releases tombstones for removal only below an offset that every assigned
+ * replica has cleaned past (I44). Otherwise an absent replica could keep a value whose tombstone
+ * the others remove.
  */
 export class TombstoneRemoval implements ReplicaRule {
   /** The furthest that each replica has ever cleaned, in any of its processes. */

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "cleaned-segment-not-synced",
-  what: "The journal refers to a cleaned segment before that is synced.",
+  what: "The journal refers to a cleaned segment before the segment is synced.",
   breaks: ["I13", "I44"],
   edits: [
     {

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "min-isr-ignored",
-  what: "Records are committed with fewer replicas in sync than min.insync.replicas asks for.",
+  what: "Records are committed with fewer replicas in sync than min.insync.replicas requires.",
   breaks: ["I17", "B36"],
   edits: [
     {

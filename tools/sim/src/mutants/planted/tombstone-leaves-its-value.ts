@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "tombstone-leaves-its-value",
-  what: "The cleaner's offset map omits tombstones, so values reappear when those are removed.",
+  what: "The cleaner's offset map omits tombstones, so a value outlives its tombstone.",
   breaks: ["I44", "I20"],
   edits: [
     {

@@ -3,7 +3,10 @@ import { consumerSubscription } from "@sordini/coordinators";
 import { sessionMs } from "../../cluster/shape.ts";
 import type { GroupClient } from "./group-client.ts";
 
-/** A member that only keeps its group active. It never rejoins, so its id names one membership. */
+/**
+ * A member that exists only to keep its group active. It never rejoins, so its id identifies a
+ * single membership.
+ */
 export interface BriefMember {
   readonly memberId: string;
   /** Its generation or member epoch. */

@@ -50,7 +50,8 @@ export class ConsumerMember extends GroupMember {
     if (memberEpoch === 0) this.joinEpoch = reply.memberEpoch;
     if (reply.assignment === null) return;
     const assigned = reply.assignment.flatMap(({ partitions }) => partitions);
-    // The rebalance timeout starts at the first revoking response, even a lost one (KIP-848).
+    // The rebalance timeout starts with the first response that revokes a partition, even if that
+    // response is lost (KIP-848).
     if (this.owned.some((each) => !assigned.includes(each))) this.awaitedSince(this.#firstSentMs);
     this.setAssignment(assigned);
   }

@@ -112,7 +112,10 @@ export class GroupClient {
     return outcome === "done";
   }
 
-  /** Deletes the group and records that for each of its offsets. True if it was acknowledged. */
+  /**
+   * Deletes the group and records that for each of its offsets. Returns true if it was
+   * acknowledged.
+   */
   async deleteGroup(offsets: readonly Commits[]): Promise<boolean> {
     const deletions = offsets.map((commits) => ({
       commits,

@@ -141,7 +141,7 @@ export class GroupLoads {
   /** Why an available group is not stable yet, or undefined if all are. */
   get unstableReason(): string | undefined {
     return (
-      this.#available.map(({ unstableReason: left }) => left).find((text) => text !== null) ??
+      this.#available.map((group) => group.unstableReason).find((text) => text !== null) ??
       undefined
     );
   }

@@ -45,7 +45,7 @@ export abstract class GroupMember extends LoadLoop {
   /** The generation or member epoch. It is below 1 while the consumer is not a member. */
   protected generation = 0;
   protected owned: readonly number[] = [];
-  /** The epoch of its last KIP-848 join. Nothing that it owns was assigned before that. */
+  /** The epoch of the member's last KIP-848 join. None of its partitions was assigned earlier. */
   protected joinEpoch = 0;
   #lastContactMs: Millis = 0;
 
@@ -96,7 +96,10 @@ export abstract class GroupMember extends LoadLoop {
     return reply;
   }
 
-  /** Records that a timeout of the coordinator may have started then, despite later heartbeats. */
+  /**
+   * Records that the coordinator's rebalance timeout may have started at `sinceMs`. Later
+   * heartbeats do not extend that timeout.
+   */
   protected awaitedSince(sinceMs: Millis): void {
     this.#lastContactMs = Math.min(this.#lastContactMs, sinceMs);
   }

@@ -17,8 +17,8 @@ const socketTimeoutMs = 4_000;
  * A client that speaks Kafka's protocol to the production listener and pipelines its requests. It
  * runs `shape.kafkaRounds` rounds, which bounds its cost.
  *
- * It owns one topic at a time. When the outcome of a request for that topic is unknown, it may
- * still take effect later, so the client leaves it to the final readers and takes a new name.
+ * It owns one topic at a time. A request with an unknown outcome may still take effect later, so
+ * the client then abandons the topic to the final readers and continues with a new name.
  */
 export class KafkaLoad extends LoadLoop {
   readonly #cluster: SimCluster;
@@ -26,7 +26,7 @@ export class KafkaLoad extends LoadLoop {
   readonly #client: ClusterClient;
   #rounds = 0;
   #socketCount = 0;
-  /** The connections of the present round. */
+  /** The connections of the current round. */
   readonly #sockets: KafkaSocket[] = [];
   #names = 0;
   #topic = this.#newName();
@@ -143,7 +143,7 @@ export class KafkaLoad extends LoadLoop {
   }
 
   /**
-   * Queues DeleteTopics for the present topic, CreateTopics for `topic`, and sometimes Metadata.
+   * Queues DeleteTopics for the current topic, CreateTopics for `topic`, and sometimes Metadata.
    * Resolves to the id of the new topic, or to null if either outcome is not certain.
    */
   async #replace(

@@ -46,7 +46,7 @@ export interface Target {
 type Produced = ProduceOutcome & { readonly names: readonly RecordName[] };
 type Read = ReadOutcome & { readonly records: Uint8Array | null };
 
-/** Half of the broker's shortest bound, which leaves a margin for a clock that runs fast. */
+/** Half of the broker's shortest timeout, which leaves a margin for a clock that runs fast. */
 const promptMs = metadataCatchUpMsMax / 2;
 const decompression = { compression: nodeCompression, bytesMax: recordBatchBytesMax };
 
