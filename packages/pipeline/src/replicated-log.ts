@@ -14,8 +14,10 @@ export interface ReplicatedLog<State> {
    */
   append(entry: Uint8Array, done: (end: AppendOutcome) => void): void;
   /**
-   * Resolves to null once it is certain that this node was still the leader at the time of the
-   * call, and that `committed()` includes everything that had been committed by then.
+   * Confirms a reply that appends nothing. The controller's log resolves to null once it is certain
+   * that this node was still the leader at the time of the call, and that `committed()` includes
+   * everything that had been committed by then. A log whose replies may safely be stale can check
+   * less (see `CoordinatorLog.confirm`).
    */
   confirm(): Promise<Refused | null>;
 }

@@ -14,9 +14,10 @@ export class PropertiesError extends Error {
 }
 
 /**
- * Parses the format of `java.util.Properties`: `key=value`, `key: value` or `key value`, comments
- * with `#` or `!`, a backslash at the end continues a line, `\uXXXX` and `\n`-like escapes. Values
- * are trimmed, as Kafka trims them. Throws PropertiesError with file and line for a broken escape.
+ * Parses the format of `java.util.Properties`. A line is `key=value`, `key: value` or `key value`.
+ * Comments start with `#` or `!`, a trailing backslash continues a line, and escapes such as
+ * `\uXXXX` are decoded. Values are trimmed, as in Kafka. Throws a PropertiesError with the file and
+ * line of an invalid escape.
  */
 export function parseProperties(text: string, file: string): Property[] {
   const properties: Property[] = [];
