@@ -13,6 +13,6 @@ export function violationOf(error: unknown): FoundViolation {
     return { invariant, text: message.slice(`${invariant}: `.length) };
   }
   const text = error instanceof Error ? (error.stack ?? error.message) : String(error);
-  const named = /\b(I\d+|L\d)\b/.exec(error instanceof Error ? error.message : text);
+  const named = /\b(I\d+|L\d+)\b/.exec(error instanceof Error ? error.message : text);
   return { invariant: named?.[1] ?? "crash", text };
 }
