@@ -36,7 +36,8 @@ const noAssignments = failure(
 /** The assignments apply to the last partitions of the new total. */
 function toNewPartitions({ name, count, assignments }: Topic): NewPartitions {
   const added = assignments ?? [];
-  const first = count - added.length;
+  // A partition number outside the 32-bit range would fail the whole command, not just this topic.
+  const first = Math.max(0, count - added.length);
   return {
     name,
     count,
