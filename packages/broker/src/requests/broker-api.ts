@@ -1,4 +1,4 @@
-import { type Failure, isFailure } from "@sordini/base";
+import type { Failure } from "@sordini/base";
 import { type AclOperation, type Resource, topicResource } from "@sordini/metadata";
 import type {
   CursorResult,
@@ -56,11 +56,11 @@ interface FetchMethod {
 export interface ListenerSupport {
   readonly metadata: ListenerMetadata;
   /**
-   * Resolves a topic name for a later operation, which checks the permissions. A missing topic is
-   * reported as such only to a caller that may describe it, so the error does not reveal which
-   * topics exist.
+   * Resolves a topic name for an operation that needs the permission `needed` on the topic. The
+   * permission is checked first, so a caller without it gets the same error whether or not the
+   * topic exists, and never learns its id.
    */
-  resolveTopic(name: string, caller: Caller): TopicState | Failure;
+  resolveTopic(name: string, caller: Caller, needed: AclOperation): TopicState | Failure;
   /** Returns whether the caller has a permission, for responses that list the permissions. */
   isAllowed(caller: Caller, operation: AclOperation, resource: Resource): boolean;
   /**
@@ -122,12 +122,10 @@ function createListenerSupport(core: BrokerCore, { authorizer }: PipelineOptions
   const { view, waits, produceBudget, timers, fetch } = core;
   return {
     metadata: view,
-    resolveTopic(name, caller) {
-      const found = view.topicState(name);
-      if (authorizer === undefined || !isFailure<TopicState>(found)) return found;
-      return (
-        new Permissions(authorizer, caller, view).check("describe", topicResource(name)) ?? found
-      );
+    resolveTopic(name, caller, needed) {
+      if (authorizer === undefined) return view.topicState(name);
+      const permissions = new Permissions(authorizer, caller, view);
+      return permissions.check(needed, topicResource(name)) ?? view.topicState(name);
     },
     isAllowed: (caller, operation, resource) =>
       authorizer?.authorize(caller, { operation, resource, isRequired: false }) ?? true,

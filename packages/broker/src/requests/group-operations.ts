@@ -1,6 +1,7 @@
 import { type Endpoint, type Failure, failure, isFailure, type NodeId } from "@sordini/base";
 import type {
   ConsumerGroupDescription,
+  ConsumerHeartbeatReply,
   FetchedOffset,
   GroupDescription,
   ListedGroup,
@@ -71,11 +72,11 @@ export const leaveGroup = groupCommand<"leaveGroup">(onGroup("read"));
 export const deleteGroup = groupCommand<"deleteGroup">(onGroup("delete"));
 
 export const consumerHeartbeat = groupCommand<"consumerHeartbeat">(
-  ({ groupId, subscribedTopicNames }, permissions) =>
-    permissions.check("read", groupResource(groupId)) ??
-    checkAll(subscribedTopicNames ?? [], (name) =>
+  (request, permissions) =>
+    permissions.check("read", groupResource(request.groupId)) ??
+    checkAll(request.subscribedTopicNames ?? [], (name) =>
       permissions.check("describe", topicResource(name)),
-    ),
+    ) ?? { request, amend: (reply) => withVisibleAssignment(reply, permissions) },
 );
 
 export const commitOffsets = groupCommand<"commitOffsets">(
@@ -122,6 +123,7 @@ export const fetchOffsets = operation<
               );
             }
             return offsets.map((each) => {
+              if (each.topic === "") return each; // The request named an unknown topic id.
               const denial = permissions.check("describe", topicResource(each.topic));
               return denial === null ? each : { ...each, topicId: null, committed: null, denial };
             });
@@ -224,6 +226,18 @@ function readableOffsets<Command extends CommandOf<"commitOffsets" | "deleteOffs
   });
   if (allowed.length === 0) return { response: replyWith([]) };
   return { request: { ...command, offsets: allowed }, amend: ({ offsets }) => replyWith(offsets) };
+}
+
+/** A subscription pattern can match topics that the caller may not describe. They are omitted. */
+function withVisibleAssignment(
+  reply: ConsumerHeartbeatReply,
+  permissions: Permissions,
+): ConsumerHeartbeatReply {
+  const assignment = reply.assignment?.filter(({ topicId }) => {
+    const name = permissions.metadata.topicName(topicId);
+    return name !== undefined && permissions.allows("describe", topicResource(name));
+  });
+  return { ...reply, assignment: assignment ?? null };
 }
 
 function visibleGroups(groups: readonly ListedGroup[], permissions: Permissions) {

@@ -28,7 +28,7 @@ export interface AssignedPartition extends FetchPartition {
 export interface FetchResult {
   readonly wanted: WantedPartition;
   readonly result: FetchedPartition | PartitionFailure;
-  /** The partition is not in the cluster's metadata, so no replica was consulted. */
+  /** The partition does not exist or the caller may not read it, so no replica was consulted. */
   readonly isUnknown: boolean;
 }
 
@@ -44,7 +44,7 @@ export interface Change {
   readonly forgotten: readonly NamedPartition[];
 }
 
-/** Returns the topic id of a partition, or an error if the metadata has no such partition. */
+/** Returns the topic id of a partition, or an error if it does not exist or may not be read. */
 export type ResolvePartition = (partition: NamedPartition) => string | Failure;
 
 /** Runs one round of a cursor. */

@@ -26,7 +26,7 @@ export interface OpenSession {
   readonly session: FetchSession;
 }
 
-type Broker = Pick<ListenerSupport, "openCursor" | "resolveTopic" | "isAllowed" | "metadata">;
+type Broker = Pick<ListenerSupport, "openCursor" | "resolveTopic" | "metadata">;
 
 /** The session epochs that request a full fetch. Only `initialEpoch` creates a session. */
 const initialEpoch = 0;
@@ -136,10 +136,8 @@ function resolvePartition(broker: Broker, caller: Caller, named: NamedPartition)
   const { name, topicId, partition } = named;
   const topicName = name === "" ? broker.metadata.topicName(topicId) : name;
   if (topicName === undefined) return failure("UNKNOWN_TOPIC_ID", `No topic has the id ${topicId}`);
-  const topic = broker.resolveTopic(topicName, caller);
+  const topic = broker.resolveTopic(topicName, caller, "read");
   if ("error" in topic) return topic;
   if (partition >= 0 && partition < topic.partitions.size) return topic.topicId;
-  // The fetch itself denies the topic. Any other error would reveal that the topic exists.
-  if (!broker.isAllowed(caller, "read", { type: "topic", name: topicName })) return topic.topicId;
   return failure("UNKNOWN_TOPIC_OR_PARTITION", `Topic ${topic.name} has no partition ${partition}`);
 }

@@ -41,7 +41,7 @@ export const produce = handler({
 
 /** Converts each partition to the broker's form, or to an error if it is invalid. */
 function toPartitions(topic: Topic, context: Context): (ProducePartition | Failure)[] {
-  const topicId = topicIdOf(context, topic);
+  const topicId = topicIdOf(context, topic, "write");
   return topic.partitionData.map(({ index: partition, records }) => {
     if (typeof topicId !== "string") return topicId;
     const batches = records ?? noRecords;
@@ -89,7 +89,6 @@ function append(
     }
   }
   if (entries.length === 0) resolve(results);
-  if (partitions.length === 0) return promise;
   const { acks, timeoutMs } = completionOf(request);
   const onResult = (index: number, result: Result) => finish(positions[index] as number, result);
   void broker.produce({ acks, partitions, onResult }, { caller, timeoutMs });

@@ -85,7 +85,7 @@ function toPartitions(
   context: Context,
 ): (ListOffsetsPartition | ListedOffset | Failure)[] {
   const { version } = context;
-  const topicId = topicIdOf(context, { name });
+  const topicId = topicIdOf(context, { name }, "describe");
   return partitions.map(({ partitionIndex: partition, currentLeaderEpoch, timestamp }) => {
     if (repeated.has(`${partition} ${name}`)) {
       return failure("INVALID_REQUEST", `The request names partition ${partition} more than once`);
@@ -94,8 +94,7 @@ function toPartitions(
       return failure("UNSUPPORTED_VERSION", `Version ${version} has no timestamp ${timestamp}`);
     }
     if (typeof topicId !== "string") return topicId;
-    const isTiered = timestamp === latestTiered || timestamp === earliestPendingUpload;
-    if (isTiered && context.broker.isAllowed(context.caller, "describe", { type: "topic", name })) {
+    if (timestamp === latestTiered || timestamp === earliestPendingUpload) {
       return { offset: -1, timestampMs: -1, leaderEpoch: -1 };
     }
     const timestampMs = timestamp === earliestLocal ? -2 : timestamp;

@@ -39,7 +39,7 @@ export const deleteRecords = handler({
 });
 
 function toPartitions({ name, partitions }: Topic, context: Context) {
-  const topicId = topicIdOf(context, { name });
+  const topicId = topicIdOf(context, { name }, "delete");
   return partitions.map(
     ({ partitionIndex: partition, offset }): DeleteRecordsPartition | Failure =>
       typeof topicId === "string"

@@ -37,7 +37,7 @@ export const offsetForLeaderEpoch = handler({
 });
 
 function toPartitions({ topic, partitions }: Topic, context: Context) {
-  const topicId = topicIdOf(context, { name: topic });
+  const topicId = topicIdOf(context, { name: topic }, "describe");
   return partitions.map(
     ({ partition, currentLeaderEpoch, leaderEpoch }): EpochPartition | Failure =>
       typeof topicId === "string"

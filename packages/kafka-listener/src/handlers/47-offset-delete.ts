@@ -22,7 +22,7 @@ export const offsetDelete = handler({
     const reply = await broker.deleteOffsets({ kind: "deleteOffsets", groupId, offsets }, context);
     if (isFailure(reply)) return { ...outcomeOf(reply), topics: [] };
     const results = reply.offsets.map(({ topic: name, partition: partitionIndex, failure }) => {
-      const topic = broker.resolveTopic(name, caller);
+      const topic = broker.resolveTopic(name, caller, "read");
       const count = isFailure<TopicState>(topic) ? 0 : topic.partitions.size;
       const exists = partitionIndex >= 0 && partitionIndex < count;
       const isDenied = failure?.error === "TOPIC_AUTHORIZATION_FAILED";

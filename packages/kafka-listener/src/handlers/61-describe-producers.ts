@@ -37,7 +37,7 @@ export const describeProducers = handler({
 });
 
 function toPartitions({ name, partitionIndexes }: Topic, context: Context) {
-  const topicId = checkTopicName(name) ?? topicIdOf(context, { name });
+  const topicId = checkTopicName(name) ?? topicIdOf(context, { name }, "read");
   return partitionIndexes.map((partition): PartitionRef | Failure =>
     typeof topicId === "string" ? { topicId, partition } : topicId,
   );

@@ -1,17 +1,19 @@
 import { type Failure, isFailure } from "@sordini/base";
 import type { Caller, ListenerSupport, TopicState } from "@sordini/broker";
-import type { PartitionRef } from "@sordini/metadata";
+import type { AclOperation, PartitionRef } from "@sordini/metadata";
 
 /**
  * Returns the id of a requested topic. Depending on its version, a request has either names or ids.
- * The missing field is empty; a missing id may also be `zeroUuid`.
+ * The missing field is empty; a missing id may also be `zeroUuid`. A name resolves only if the
+ * caller has the permission `needed` on the topic.
  */
 export function topicIdOf(
   { broker, caller }: { readonly broker: ListenerSupport; readonly caller: Caller },
   { name, topicId = "" }: { readonly name: string; readonly topicId?: string },
+  needed: AclOperation,
 ): string | Failure {
   if (name === "" && topicId !== "") return topicId;
-  const topic = broker.resolveTopic(name, caller);
+  const topic = broker.resolveTopic(name, caller, needed);
   return isFailure<TopicState>(topic) ? topic : topic.topicId;
 }
 

@@ -174,6 +174,31 @@ describe("a caller without permissions", () => {
     const request = { acks: -1, topicData: [produceTo("missing")] };
     expect(errorsIn(await cluster.kafka(apis.produce, 9, request))).toEqual(topicDenied);
   });
+
+  const invalidRecords = [{ records: new Uint8Array(3) }];
+  test.each<[string, keyof typeof apis, number, (topic: string) => object]>([
+    ["Produce", "produce", 9, (topic) => ({ acks: -1, topicData: [produceTo(topic)] })],
+    [
+      "Produce with invalid records",
+      "produce",
+      7,
+      (topic) => ({ acks: -1, topicData: [{ name: topic, partitionData: invalidRecords }] }),
+    ],
+    ["Fetch", "fetch", 12, (topic) => ({ topics: [{ topic, partitions }] })],
+    [
+      "DescribeProducers",
+      "describeProducers",
+      0,
+      (topic) => ({ topics: [{ name: topic, partitionIndexes: [0] }] }),
+    ],
+  ])("gets the same response to %s whether or not the topic exists", async (...testCase) => {
+    const [, api, version, requestFor] = testCase;
+    const responseFor = async (topic: string) => {
+      const response = await cluster.kafka(apis[api], version, requestFor(topic));
+      return JSON.stringify(response).replaceAll(topic, "<topic>");
+    };
+    expect(await responseFor(name)).toBe(await responseFor("missing"));
+  });
 });
 
 describe("a caller with some permissions", () => {
@@ -207,8 +232,9 @@ describe("a caller with some permissions", () => {
     }));
     const fetched = await cluster.kafka(apis.fetch, 12, { topics: both });
     const results = fetched?.responses.flatMap((each) => each.partitions);
-    expect(codesOf(results)).toEqual([denied, 0]);
-    expect(results?.map(({ records }) => records?.length !== 0)).toEqual([false, true]);
+    // As in Kafka, the denied partitions come last.
+    expect(codesOf(results)).toEqual([0, denied]);
+    expect(results?.map(({ records }) => records?.length !== 0)).toEqual([true, false]);
   });
 
   test("cannot read a topic by assigning it to a consume stream that is waiting", async () => {
@@ -271,6 +297,34 @@ describe("a caller with some permissions", () => {
     expect((await cluster.kafka(apis.listGroups, 4, {}))?.groups).toMatchObject([{ groupId }]);
     allowOnly();
     expect((await cluster.kafka(apis.listGroups, 4, {}))?.groups).toEqual([]);
+  });
+
+  test("gets UNKNOWN_TOPIC_ID when it reads the offsets of an unknown topic id", async () => {
+    allowOnly("describe group group");
+    const unknown = [{ topicId: "AAAAAAAAAAAAAAAAAAAAAg", partitionIndexes: [0] }];
+    const request = { groups: [{ groupId, memberEpoch: -1, topics: unknown }] };
+    const response = await cluster.kafka(apis.offsetFetch, 10, request);
+    expect(errorsIn(response)).toEqual(["UNKNOWN_TOPIC_ID"]);
+  });
+
+  test("sees only the topics that it may describe when it subscribes by a pattern", async () => {
+    await cluster.kafka(apis.createTopics, 5, { topics: [newTopic("hidden")] });
+    await cluster.kafka(apis.findCoordinator, 3, { key: "pattern" });
+    allowOnly("read group pattern", `describe topic ${name}`);
+    const join = {
+      groupId: "pattern",
+      memberId: "member",
+      rebalanceTimeoutMs: 10_000,
+      subscribedTopicNames: [],
+      subscribedTopicRegex: `${name}|hidden`,
+      topicPartitions: [],
+    };
+    const assignedTopicIds = async () => {
+      const response = await cluster.kafka(apis.consumerGroupHeartbeat, 1, join);
+      return response?.assignment?.topicPartitions.map(({ topicId }) => topicId) ?? [];
+    };
+    await expect.poll(assignedTopicIds, { timeout: 10_000 }).not.toEqual([]);
+    expect(await assignedTopicIds()).toEqual([cluster.topicId]);
   });
 
   test("gets a producer id with Write on any topic", async () => {
