@@ -241,6 +241,15 @@ test.each([
   expect(decodeCommand(Buffer.from(json))).toEqual(refusal);
 });
 
+test("the controller does not count the commas inside strings as values", () => {
+  const commas = deletion([`"${",".repeat(forwardedValuesMax)}`]);
+  expect(decodeCommand(Buffer.from(commas))).toEqual(JSON.parse(commas));
+  const values = deletion(["\\", ...Array(forwardedValuesMax).fill(0)]);
+  expect(decodeCommand(Buffer.from(values))).toMatchObject({
+    message: expect.stringContaining("too many entries"),
+  });
+});
+
 test("the broker tolerates an unknown error code, and refuses the reply to another command", () => {
   const reply = Buffer.from('{"kind":"finalizeMetadataVersion","results":[{"error":9999}]}');
   expect(decodeReply(reply, finalize)).toMatchObject({

@@ -47,14 +47,18 @@ export function decodeReply(bytes: Uint8Array, { kind }: ForwardedCommand): Forw
 /** Parsing millions of tiny values would stall the controller, so they are counted first. */
 function hasTooManyValues(bytes: Uint8Array): boolean {
   let count = 0;
+  let isInString = false;
   for (let index = 0; index < bytes.length && count <= forwardedValuesMax; index++) {
     const byte = bytes[index];
-    if (byte === comma || byte === openBracket || byte === openBrace) count += 1;
+    if (byte === backslash) index += 1;
+    else if (byte === quote) isInString = !isInString;
+    else if (isInString) continue;
+    else if (byte === comma || byte === openBracket || byte === openBrace) count += 1;
   }
   return count > forwardedValuesMax;
 }
 
-const [comma, openBracket, openBrace] = Buffer.from(",[{");
+const [comma, openBracket, openBrace, quote, backslash] = Buffer.from(',[{"\\');
 
 /** Returns undefined if the bytes are not JSON. */
 function parseJson(bytes: Uint8Array, reviver?: (key: string, value: unknown) => unknown): unknown {
