@@ -90,3 +90,10 @@ test("the queue time of a large command counts against its timeout", async () =>
   expect(leftMs).toBeLessThan(10_000 - 10);
   expect(started).toBe(0);
 });
+
+test("an invalid partition count is left for the controller to reject", async () => {
+  const limits = newLimits();
+  const topics = [1.5, Number.NaN, -1, Infinity].map((partitions) => ({ partitions }));
+  expect(await admitCommand(limits, pending({ topics }, "a"), async () => done)).toBe(done);
+  expect(limits.budget.usedBy("a")).toBe(0);
+});

@@ -74,8 +74,9 @@ function countEntries(command: object): number {
     count += list.length;
     for (const entry of list as readonly (string | NewPartitions)[]) {
       if (typeof entry === "string") continue;
-      const partitions = Math.max(entry.partitions ?? 0, entry.count ?? 0, 0);
-      // A larger topic costs no more, because the controller rejects it quickly.
+      const partitions = entry.partitions ?? entry.count ?? 0;
+      // The controller quickly rejects a count that is invalid or too large, so it costs no more.
+      if (!Number.isInteger(partitions) || partitions < 0) continue;
       count += Math.min(partitions, partitionsPerPlanMax);
     }
   }
