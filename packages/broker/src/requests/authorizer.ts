@@ -55,8 +55,9 @@ export class Permissions implements PermissionChecks {
     return this.#authorizer.authorizeAny(this.#caller, operation, type);
   }
 
-  check(operation: AclOperation, resource: Resource): Failure | null {
-    return this.#check(operation, resource, resource.name);
+  /** Discards the cached decisions, because the ACLs may change while a request waits. */
+  clearCache(): void {
+    this.#checked.clear();
   }
 
   /**
@@ -69,10 +70,11 @@ export class Permissions implements PermissionChecks {
       return failure("UNKNOWN_TOPIC_ID", `Topic with id ${bounded(topicId)} not found`);
     }
     // The error shows the id, because the caller may not be allowed to know the name.
-    return this.#check(operation, topicResource(name), topicId);
+    return this.check(operation, topicResource(name), topicId);
   }
 
-  #check(operation: AclOperation, resource: Resource, shownName: string): Failure | null {
+  /** The error message refers to the resource as `shownName`. */
+  check(operation: AclOperation, resource: Resource, shownName = resource.name): Failure | null {
     const key = `${operation} ${resource.type} ${resource.name} ${shownName}`;
     const known = this.#checked.get(key);
     if (known !== undefined) return known;

@@ -207,6 +207,8 @@ function groupCommand<Kind extends GroupRequest["kind"]>(
   };
 }
 
+type RequestedOffset = Omit<OffsetResult, "failure"> & { readonly topicId?: string | undefined };
+
 /** Restricts a command to the offsets of the topics that the caller may read. */
 function readableOffsets<Command extends CommandOf<"commitOffsets" | "deleteOffsets">>(
   command: Command,
@@ -215,9 +217,10 @@ function readableOffsets<Command extends CommandOf<"commitOffsets" | "deleteOffs
   Command,
   { readonly kind: Command["kind"]; readonly offsets: readonly OffsetResult[] }
 > {
-  const { allowed, merge } = splitItems<Omit<OffsetResult, "failure">>(command.offsets, (offset) =>
-    // The empty name stands for an unknown topic id, which the coordinator refuses.
-    offset.topic === "" ? null : permissions.check("read", topicResource(offset.topic)),
+  const { allowed, merge } = splitItems<RequestedOffset>(command.offsets, ({ topic, topicId }) =>
+    // The empty name stands for an unknown topic id, which the coordinator refuses. If the client
+    // sent an id, the error shows that id, because the client may not be allowed to know the name.
+    topic === "" ? null : permissions.check("read", topicResource(topic), topicId),
   );
   if (allowed.length === command.offsets.length) return null;
   const replyWith = (results: readonly OffsetResult[]) => ({

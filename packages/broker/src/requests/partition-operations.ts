@@ -82,7 +82,8 @@ export const fetch = operation<
       return result === null ? [] : [{ requested, result }];
     });
     for (const { requested } of denied) cursor.forget(requested);
-    // A consume stream can assign partitions while the round runs, so the results are checked too.
+    // The results are checked too, because the ACLs can change while the round runs, and a consume
+    // stream can assign more partitions.
     const checkResult = ({ requested, result }: CursorResult<FetchPartition>) => {
       const denial = permissions.checkTopicId("read", requested.topicId);
       if (denial === null) return { requested, result };
@@ -92,7 +93,10 @@ export const fetch = operation<
     };
     return {
       request: { cursor, round: denied.length === 0 ? round : { ...round, maxWaitMs: 0 } },
-      amend: (results) => [...results.map(checkResult), ...denied],
+      amend(results) {
+        permissions.clearCache();
+        return [...results.map(checkResult), ...denied];
+      },
     };
   },
   handle({ cursor, round }) {

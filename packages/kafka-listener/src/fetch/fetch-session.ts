@@ -71,7 +71,7 @@ interface CachedPartition {
  * changes when the client says so. The session therefore assigns such partitions again.
  */
 export class FetchSession {
-  readonly #resolve: ResolvePartition;
+  #resolve: ResolvePartition;
   readonly #partitions = new Map<string, CachedPartition>();
   /** The partitions that must be assigned to the cursor before the next read. */
   readonly #stale = new Set<CachedPartition>();
@@ -100,9 +100,13 @@ export class FetchSession {
     return this.#complete !== null;
   }
 
-  /** From now on the session reads through `cursor`, and closes it in `detach`. */
-  attach(cursor: ClientCursor<AssignedPartition>): void {
+  /**
+   * From now on the session reads through `cursor`, and closes it in `detach`. `resolve` is
+   * replaced as well, because the new connection may have different permissions.
+   */
+  attach(cursor: ClientCursor<AssignedPartition>, resolve: ResolvePartition): void {
     this.#cursor = cursor;
+    this.#resolve = resolve;
   }
 
   /** Closes the cursor. A read in progress completes without results. */

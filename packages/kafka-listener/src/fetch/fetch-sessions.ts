@@ -42,6 +42,8 @@ export class FetchSessions implements SessionOwner {
   readonly #attached = new Set<FetchSession>();
   /** The attached sessions that are also in the cache, least recently used first. */
   readonly #cached = new Map<FetchSession, CachedSession>();
+  readonly #resolve = (partition: NamedPartition) =>
+    resolvePartition(this.#broker, this.#caller, partition);
 
   constructor(broker: Broker, caller: Caller, cache: FetchSessionCache) {
     this.#broker = broker;
@@ -74,9 +76,7 @@ export class FetchSessions implements SessionOwner {
   #openFull(request: SessionRequest, { wanted }: Change): OpenSession {
     const previous = this.#cache.get(request.sessionId);
     if (previous !== undefined) this.#cache.remove(previous);
-    const session = new FetchSession((partition) =>
-      resolvePartition(this.#broker, this.#caller, partition),
-    );
+    const session = new FetchSession(this.#resolve);
     this.#attach(session, request);
     this.#update(session, { wanted, forgotten: [] });
     if (request.sessionEpoch === finalEpoch || !mayBeKept(session)) return { id: 0, session };
@@ -116,7 +116,7 @@ export class FetchSessions implements SessionOwner {
   #attach(session: FetchSession, { rackId }: SessionRequest): void {
     const cursor = this.#broker.openCursor<AssignedPartition>(this.#caller, rackId);
     if (isFailure<ClientCursor<AssignedPartition>>(cursor)) throw new ClosingError(cursor.message);
-    session.attach(cursor);
+    session.attach(cursor, this.#resolve);
     this.#attached.add(session);
   }
 

@@ -67,6 +67,12 @@ export class GuardedCluster {
 
   /** Sends one request through the Kafka listener, and returns its response. */
   kafka<A extends Api>(api: A, version: number, body: object) {
+    return this.kafkaFrom(clientAddress, { api, version, body });
+  }
+
+  /** Like `kafka`, but the client has the given address. */
+  kafkaFrom<A extends Api>(address: string, request: { api: A; version: number; body: object }) {
+    const { api, version, body } = request;
     const { cluster } = this.#small;
     const process = cluster.newClient();
     return this.#run(process, async () => {
@@ -75,7 +81,7 @@ export class GuardedCluster {
         process,
         chance: new Chance(1),
         brokerId: 1,
-        address: clientAddress,
+        address,
         endpoint: () => cluster.node(1).kafkaEndpoint(),
         timeoutMs: 30_000,
       });
@@ -99,9 +105,12 @@ export class GuardedCluster {
     return this.#run(process, () => {
       const { promise, resolve } = Promise.withResolvers<object>();
       const onMessage = (bytes: Buffer) => {
-        const response = method.responseDeserialize(bytes) as { results?: unknown[] };
+        const response = method.responseDeserialize(bytes) as {
+          results?: unknown[];
+          welcome?: object | null;
+        };
         const isOnlyCredit = method === clientService.produce && response.results?.length === 0;
-        if (!isOnlyCredit) resolve(response);
+        if (!isOnlyCredit && !response.welcome) resolve(response);
       };
       const call = server.accept(method.path, {
         peer: clientAddress,

@@ -259,6 +259,48 @@ describe("a caller with some permissions", () => {
     });
   });
 
+  test("gets no records if it loses Read while its fetch waits", async () => {
+    await cluster.kafka(apis.createTopics, 5, { topics: [newTopic("revoked")] });
+    const topicData = [produceTo("revoked", cluster.wallMs)];
+    await cluster.kafka(apis.produce, 9, { acks: -1, timeoutMs: 5_000, topicData });
+    const revokedAtMs = cluster.wallMs + 1_000;
+    cluster.allows = () => cluster.wallMs < revokedAtMs;
+    const response = await cluster.kafka(apis.fetch, 12, {
+      maxWaitMs: 2_000,
+      minBytes: 999,
+      topics: [{ topic: "revoked", partitions: [{ partitionMaxBytes: 999 }] }],
+    });
+    expect(cluster.completed[0]?.durationMs).toBeGreaterThan(1_000);
+    expect(response?.responses[0]?.partitions).toMatchObject([
+      { errorCode: denied, highWatermark: -1, records: { length: 0 } },
+    ]);
+  });
+
+  test("does not gain the permissions of a client whose fetch session it continues", async () => {
+    const body = { sessionEpoch: 0, topics };
+    const opened = await cluster.kafkaFrom("other:1", { api: apis.fetch, version: 12, body });
+    allowOnly();
+    const response = await cluster.kafka(apis.fetch, 12, {
+      sessionId: opened?.sessionId,
+      sessionEpoch: 1,
+      topics: [{ topic: "missing", partitions }],
+    });
+    expect(errorsIn(response)).toEqual(topicDenied);
+  });
+
+  test("does not learn a topic's name by committing an offset for its id", async () => {
+    await cluster.kafka(apis.findCoordinator, 3, { key: "by-id" });
+    allowOnly("read group by-id");
+    const commit = () =>
+      cluster.grpc(
+        grpcMethods.session,
+        { hello: { groupId: "by-id" } },
+        { commit: { offsets: partitionOf(cluster.topicId) } },
+      );
+    await expect.poll(commit, { timeout: 10_000 }).toMatchObject({ errorCode: denied });
+    expect(JSON.stringify(await commit())).not.toContain(name);
+  });
+
   test("sees only the topics that it may describe, and its own permissions on them", async () => {
     allowOnly(`describe topic ${name}`, `read topic ${name}`);
     const request = { topics: null, includeTopicAuthorizedOperations: true };
