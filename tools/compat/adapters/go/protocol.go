@@ -6,7 +6,9 @@ import (
 	"bufio"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -18,6 +20,11 @@ type Record struct {
 	Key     *string           `json:"key"`
 	Value   *string           `json:"value"`
 	Headers map[string]string `json:"headers,omitempty"`
+}
+
+// HeaderNames returns the names in sorted order, because Go iterates over a map in random order.
+func (record Record) HeaderNames() []string {
+	return slices.Sorted(maps.Keys(record.Headers))
 }
 
 // Start is the position to read from: Offset if it is set, and otherwise TimeMs.

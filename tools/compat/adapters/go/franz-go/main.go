@@ -41,7 +41,8 @@ func produce(request compat.Request) (any, error) {
 	var records []*kgo.Record
 	for _, each := range request.Records {
 		record := &kgo.Record{Topic: request.Topic, Key: bytes(each.Key), Value: bytes(each.Value)}
-		for name, value := range each.Headers {
+		for _, name := range each.HeaderNames() {
+			value := each.Headers[name]
 			record.Headers = append(record.Headers, kgo.RecordHeader{Key: name, Value: []byte(value)})
 		}
 		records = append(records, record)

@@ -38,7 +38,8 @@ func produce(request compat.Request) (any, error) {
 	var messages []kafka.Message
 	for _, record := range request.Records {
 		message := kafka.Message{Key: bytesOf(record.Key), Value: bytesOf(record.Value)}
-		for name, value := range record.Headers {
+		for _, name := range record.HeaderNames() {
+			value := record.Headers[name]
 			message.Headers = append(message.Headers, kafka.Header{Key: name, Value: []byte(value)})
 		}
 		messages = append(messages, message)

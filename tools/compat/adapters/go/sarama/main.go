@@ -51,7 +51,8 @@ func produce(request compat.Request) (any, error) {
 		if each.Value != nil {
 			message.Value = sarama.StringEncoder(*each.Value)
 		}
-		for name, value := range each.Headers {
+		for _, name := range each.HeaderNames() {
+			value := each.Headers[name]
 			message.Headers = append(message.Headers, sarama.RecordHeader{Key: []byte(name), Value: []byte(value)})
 		}
 		messages = append(messages, message)

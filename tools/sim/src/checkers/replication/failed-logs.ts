@@ -7,7 +7,9 @@ import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
  */
 export class FailedLogs implements ReplicaRule {
   check({ model, nodeId, now, before }: ReplicaObservation): void {
-    if (now.online || before === null || before.online || now.logEnd <= before.logEnd) return;
+    if (now.online || before === null || before.online) return;
+    // A closing log finishes a running reset, which moves its start and end but appends nothing.
+    if (now.logEnd <= Math.max(before.logEnd, now.logStart)) return;
     const text = `${model.name} on ${nodeId} is offline, and its log end went from`;
     throw new InvariantViolation("I26", `${text} ${before.logEnd} to ${now.logEnd}`);
   }
