@@ -178,7 +178,8 @@ export class CommandPipeline<State, Command, Change, Reply> {
         resolve(result);
       });
     });
-    this.#lastAppend = this.#inFlight.has(item) ? end : null;
+    // The log may have refused the entry already. Earlier appends are then still the latest ones.
+    if (this.#inFlight.has(item)) this.#lastAppend = end;
     return end;
   }
 

@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { type Outcome, CommandPipeline } from "../src/index.ts";
 import { type Add, ledger, refused, ScriptedLog, settled } from "./ledger.ts";
 
@@ -101,6 +101,20 @@ describe("after a refused append", () => {
     log.confirmAll();
     await settled();
     expect(results).toEqual([refused("busy"), done(0)]);
+  });
+
+  test("a later read still waits for the earlier appends in flight", async () => {
+    const fixture = new Fixture();
+    const { log, results } = fixture;
+    fixture.submit({ amount: 5 });
+    vi.spyOn(log, "append").mockImplementationOnce((_, onEnd) => onEnd(refused("busy")));
+    fixture.submit({ amount: 1 }, { amount: 0 });
+    log.confirmAll();
+    await settled();
+    expect(results).toEqual([refused("busy")]);
+    log.commit();
+    await settled();
+    expect(results).toEqual([refused("busy"), done(5), done(5)]);
   });
 
   test("a slow plan that depends on the refused entry is not appended", async () => {

@@ -33,7 +33,7 @@ const activities: Readonly<Record<string, string>> = {
   "Raft elections": "Committed the first entry of this term as the Raft leader",
   "Raft logs truncated": "Truncated the Raft log to match the leader",
   "Raft logs corrupted": "The Raft log is corrupt",
-  "Raft logs repaired": "The Raft log is repaired",
+  "Raft logs repaired": "The Raft log is repaired, and this node can vote again",
   "brokers fenced": "Fencing a broker whose session has ended",
   "partition leaders changed": "partition leader changed",
   "ISRs shrunk": "ISR shrunk",
