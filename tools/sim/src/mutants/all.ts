@@ -129,6 +129,7 @@ import raftVotersNotRolledBack from "./planted/raft-voters-not-rolled-back.ts";
 import readPositionKeptAcrossATruncation from "./planted/read-position-kept-across-a-truncation.ts";
 import recoveryTruncatesSyncedRecords from "./planted/recovery-truncates-synced-records.ts";
 import recoveryWritesToReplacedSegments from "./planted/recovery-writes-to-replaced-segments.ts";
+import refusedAppendHidesEarlierOnes from "./planted/refused-append-hides-earlier-ones.ts";
 import refusedBatchesOvertaken from "./planted/refused-batches-overtaken.ts";
 import recoveredSegmentsNotSynced from "./planted/recovered-segments-not-synced.ts";
 import rewrittenJournalNotSynced from "./planted/rewritten-journal-not-synced.ts";
@@ -273,6 +274,7 @@ export const mutants: readonly Mutant[] = [
   produceOvertakesAnAdminRequest,
   acksOneAnsweredBeforeVisible,
   topicChangeAnsweredBeforeReplay,
+  refusedAppendHidesEarlierOnes,
   refusedBatchesOvertaken,
   splitBatchOvertaken,
   memberCommitsPastUnfinished,
