@@ -99,7 +99,7 @@ describe("a second server on the same directory", () => {
     await createTopicWith("before");
     const before = treeOf(data());
     const errorLine = errorLineOf(run({ overrides: await otherPorts() }));
-    expect(errorLine).toContain(`${data()} is in use launcher process ${node().pid}`);
+    expect(errorLine).toContain(`${data()} is in use by process ${node().pid}`);
     expect(treeOf(data())).toBe(before);
     await send("after");
     await node().stop();
@@ -114,7 +114,7 @@ describe("a second server on the same directory", () => {
     const before = treeOf(data());
     const other = [`log.dirs=${join(nodeDirectory(), "other")}`, `metadata.log.dir=${metadata}`];
     const errorLine = errorLineOf(run({ overrides: [...other, ...(await otherPorts())] }));
-    expect(errorLine).toContain(`${metadata} is in use launcher process ${node().pid}`);
+    expect(errorLine).toContain(`${metadata} is in use by process ${node().pid}`);
     expect(treeOf(data())).toBe(before);
   });
 
@@ -134,7 +134,7 @@ describe("a second server on the same directory", () => {
     await createTopicWith("one");
     const before = treeOf(data());
     const errorLine = errorLineOf(run({ overrides: await otherPorts(), launcher: unshare }));
-    expect(errorLine).toMatch(/is in use launcher process \d+ on .*, another container/);
+    expect(errorLine).toMatch(/is in use by process \d+ on .*, another container/);
     expect(treeOf(data())).toBe(before);
     await node().stop();
     await node().start();

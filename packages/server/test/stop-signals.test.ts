@@ -45,6 +45,8 @@ async function outputAfter(
     }
     return lines;
   } finally {
+    // Nothing reads the pipe any more, so it must not report how the child ends.
+    child.stdout.destroy();
     child.kill("SIGKILL");
   }
 }

@@ -29,8 +29,7 @@ export const apiVersions = handler({
 const validName = /^[a-zA-Z0-9](?:[a-zA-Z0-9\-.]*[a-zA-Z0-9])?$/;
 
 function announcedBy(handlers: Context["handlers"]) {
-  const all = [...handlers.values()].sort((a, b) => a.api.key - b.api.key);
-  return all.map(({ api, versions, announced = versions }) => {
+  return [...handlers.values()].map(({ api, versions, announced = versions }) => {
     const [minVersion, maxVersion] = announced;
     return { apiKey: api.key, minVersion, maxVersion };
   });

@@ -5,7 +5,9 @@ import * as listed from "./index.ts";
 /** The type makes it a compile error to list a schema without listing its handler. */
 const handlersByName: Record<keyof typeof apis, Handler> = listed;
 
-/** The handler of each API key. ApiVersions announces exactly these. */
+/** The handler of each API key, in ascending order. ApiVersions announces exactly these. */
 export const handlers: ReadonlyMap<number, Handler> = new Map(
-  Object.values(handlersByName).map((each) => [each.api.key, each]),
+  Object.values(handlersByName)
+    .toSorted((a, b) => a.api.key - b.api.key)
+    .map((each) => [each.api.key, each]),
 );
