@@ -10,6 +10,7 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)));
 export const protoFiles = [
   "sordini/client/v1/client.proto",
   "sordini/group/v1/group.proto",
+  "sordini/transaction/v1/transaction.proto",
   "sordini/admin/v1/admin.proto",
   "sordini/peer/v1/peer.proto",
   "sordini/node/v1/node.proto",

@@ -93,6 +93,42 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   ],
   TOPIC_AUTHORIZATION_FAILED: ["The caller lacks a permission on the topic.", grantPermission],
   GROUP_AUTHORIZATION_FAILED: ["The caller lacks a permission on the group.", grantPermission],
+  INVALID_TXN_STATE: [
+    "The request does not fit the state of the transaction, such as a send outside a transaction.",
+    "Begin a transaction first, and end each transaction only once.",
+  ],
+  INVALID_PRODUCER_ID_MAPPING: [
+    "The transactional id has expired, or it now belongs to another producer id.",
+    "Create a new producer.",
+  ],
+  INVALID_TRANSACTION_TIMEOUT: [
+    "The transaction timeout is not between 1 ms and `transaction.max.timeout.ms`.",
+    "Lower the producer's timeout, or raise the broker's limit.",
+  ],
+  CONCURRENT_TRANSACTIONS: [
+    "The producer's previous transaction is still being completed.",
+    "Clients retry automatically.",
+  ],
+  TRANSACTION_COORDINATOR_FENCED: [
+    "A marker came from a transaction coordinator that has been replaced.",
+    "Nothing. The current coordinator completes the transaction.",
+  ],
+  OPERATION_NOT_ATTEMPTED: [
+    "Another partition of the same request failed, so this one was left unchanged.",
+    "Fix the other partition's error and retry.",
+  ],
+  PRODUCER_FENCED: [
+    "A newer producer has the same transactional id, or the transaction timed out.",
+    "Close this producer. Give each running instance its own transactional id.",
+  ],
+  TRANSACTIONAL_ID_NOT_FOUND: [
+    "No producer has used this transactional id, or it has expired.",
+    "Check the spelling of the id.",
+  ],
+  TRANSACTION_ABORTABLE: [
+    "The write cannot join the transaction, but the producer is still usable.",
+    "Abort the transaction and start a new one.",
+  ],
   TRANSACTIONAL_ID_AUTHORIZATION_FAILED: [
     "The caller lacks a permission on the transactional id.",
     grantPermission,

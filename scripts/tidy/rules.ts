@@ -97,7 +97,7 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
   storage: [["directory"], ["recovery", "repair"], ["log"], ["cleaning"], ["journal"], ["ports"]],
   broker: [
     ["requests", "maintenance"],
-    ["produce", "fetch", "replicate", "groups"],
+    ["produce", "fetch", "replicate", "groups", "transactions"],
     ["coordinator"],
     ["replicas"],
     ["controller"],

@@ -18,3 +18,4 @@ export * from "./quoted.ts";
 export * from "./rate-limited-logger.ts";
 export * from "./steps.ts";
 export * from "./types.ts";
+export type * from "./transactions.ts";

@@ -7,6 +7,7 @@ import type {
   NodeId,
   Offset,
   TopicId,
+  TransactionVersion,
   Uuid,
 } from "@sordini/base";
 import type {
@@ -132,6 +133,14 @@ export interface ProduceRequest extends Call {
   /** Any value outside `Acks` fails with INVALID_REQUIRED_ACKS. */
   readonly acks: Acks | number;
   readonly partitions: readonly ProducePartition[];
+  /** Required for transactional batches, and invalid with any others (B56). */
+  readonly transaction?: ProduceTransaction | undefined;
+}
+
+/** The transaction to which the batches of a produce request belong. */
+export interface ProduceTransaction {
+  readonly transactionalId: string;
+  readonly version: TransactionVersion;
 }
 
 export interface ProducePartition extends PartitionRef {

@@ -7,6 +7,8 @@ export type { Pause } from "./admission/large-requests.ts";
 export type * from "./ports.ts";
 export * from "./limits.ts";
 export type * from "./groups/api.ts";
+export type * from "./transactions/api.ts";
+export type * from "./transaction-ports.ts";
 export { excludeInternalTopics } from "./groups/internal-topic-patterns.ts";
 export { offsetsTopic } from "./groups/offsets-topic.ts";
 export { coordinatorPartitionOf } from "./coordinator/internal-topic.ts";

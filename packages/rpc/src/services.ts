@@ -21,6 +21,7 @@ import { grpc, sordini } from "./messages.ts";
 
 const client = sordini.client.v1;
 const group = sordini.group.v1;
+const transaction = sordini.transaction.v1;
 const admin = sordini.admin.v1;
 const peer = sordini.peer.v1;
 const node = sordini.node.v1;
@@ -114,6 +115,59 @@ export const groupService = {
     ...path("sordini.group.v1.GroupService/FetchOffsets"),
     ...request(codec(group.FetchOffsetsRequest), { 2: partitions }),
     ...response(codec(group.FetchOffsetsResponse)),
+  },
+} as const;
+
+export const transactionService = {
+  findCoordinator: {
+    ...unary,
+    ...path("sordini.transaction.v1.TransactionService/FindCoordinator"),
+    ...request(codec(transaction.FindCoordinatorRequest)),
+    ...response(codec(transaction.FindCoordinatorResponse)),
+  },
+  initTransactions: {
+    ...unary,
+    ...path("sordini.transaction.v1.TransactionService/InitTransactions"),
+    ...request(codec(transaction.InitTransactionsRequest)),
+    ...response(codec(transaction.InitTransactionsResponse)),
+  },
+  session: {
+    ...bidi,
+    ...path("sordini.transaction.v1.TransactionService/Session"),
+    ...request(codec(transaction.SessionRequest)),
+    ...response(codec(transaction.SessionResponse)),
+  },
+  commitOffsets: {
+    ...unary,
+    ...path("sordini.transaction.v1.TransactionService/CommitOffsets"),
+    ...request(codec(transaction.CommitOffsetsRequest), { 6: partitions }),
+    ...response(codec(transaction.CommitOffsetsResponse)),
+  },
+  endTransaction: {
+    ...unary,
+    ...path("sordini.transaction.v1.TransactionService/EndTransaction"),
+    ...request(codec(transaction.EndTransactionRequest)),
+    ...response(codec(transaction.EndTransactionResponse)),
+  },
+  listTransactions: {
+    ...unary,
+    ...path("sordini.transaction.v1.TransactionService/ListTransactions"),
+    ...request(codec(transaction.ListTransactionsRequest), {
+      1: { ...partitions, areIntegers: true },
+    }),
+    ...response(codec(transaction.ListTransactionsResponse)),
+  },
+  describeTransaction: {
+    ...unary,
+    ...path("sordini.transaction.v1.TransactionService/DescribeTransaction"),
+    ...request(codec(transaction.DescribeTransactionRequest)),
+    ...response(codec(transaction.DescribeTransactionResponse)),
+  },
+  abortTransaction: {
+    ...unary,
+    ...path("sordini.transaction.v1.TransactionService/AbortTransaction"),
+    ...request(codec(transaction.AbortTransactionRequest)),
+    ...response(codec(transaction.AbortTransactionResponse)),
   },
 } as const;
 

@@ -125,6 +125,9 @@ export namespace sordini {
                 /** ProduceRequest partitions. */
                 partitions: sordini.client.v1.ProducePartition.$Properties[];
 
+                /** ProduceRequest transactionalId. */
+                transactionalId: string;
+
                 /**
                  * Creates a new ProduceRequest instance using the specified properties.
                  * @param [properties] Properties to set
@@ -168,6 +171,9 @@ export namespace sordini {
 
                     /** ProduceRequest partitions */
                     partitions?: (sordini.client.v1.ProducePartition.$Properties[]|null);
+
+                    /** ProduceRequest transactionalId */
+                    transactionalId?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -765,6 +771,9 @@ export namespace sordini {
                 /** ConsumeRequest maxBytes. */
                 maxBytes: number;
 
+                /** ConsumeRequest readCommitted. */
+                readCommitted: boolean;
+
                 /**
                  * Creates a new ConsumeRequest instance using the specified properties.
                  * @param [properties] Properties to set
@@ -814,6 +823,9 @@ export namespace sordini {
 
                     /** ConsumeRequest maxBytes */
                     maxBytes?: (number|null);
+
+                    /** ConsumeRequest readCommitted */
+                    readCommitted?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -1091,6 +1103,12 @@ export namespace sordini {
                 /** ConsumedPartition currentLeader. */
                 currentLeader?: (sordini.client.v1.CurrentLeader.$Properties|null);
 
+                /** ConsumedPartition lastStableOffset. */
+                lastStableOffset: number;
+
+                /** ConsumedPartition aborted. */
+                aborted: sordini.client.v1.AbortedTransaction.$Properties[];
+
                 /** ConsumedPartition batches. */
                 batches: Uint8Array;
 
@@ -1150,6 +1168,12 @@ export namespace sordini {
                     /** ConsumedPartition currentLeader */
                     currentLeader?: (sordini.client.v1.CurrentLeader.$Properties|null);
 
+                    /** ConsumedPartition lastStableOffset */
+                    lastStableOffset?: (number|null);
+
+                    /** ConsumedPartition aborted */
+                    aborted?: (sordini.client.v1.AbortedTransaction.$Properties[]|null);
+
                     /** ConsumedPartition batches */
                     batches?: (Uint8Array|null);
 
@@ -1159,6 +1183,77 @@ export namespace sordini {
 
                 /** Shape of a ConsumedPartition. */
                 type $Shape = sordini.client.v1.ConsumedPartition.$Properties;
+            }
+
+            /**
+             * Properties of an AbortedTransaction.
+             * @deprecated Use sordini.client.v1.AbortedTransaction.$Properties instead.
+             */
+            interface IAbortedTransaction extends sordini.client.v1.AbortedTransaction.$Properties {
+            }
+
+            /** Represents an AbortedTransaction. */
+            class AbortedTransaction {
+
+                /**
+                 * Constructs a new AbortedTransaction.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.client.v1.AbortedTransaction.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AbortedTransaction producerId. */
+                producerId: number;
+
+                /** AbortedTransaction firstOffset. */
+                firstOffset: number;
+
+                /**
+                 * Creates a new AbortedTransaction instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AbortedTransaction instance
+                 */
+                static create(properties: sordini.client.v1.AbortedTransaction.$Shape): sordini.client.v1.AbortedTransaction & sordini.client.v1.AbortedTransaction.$Shape;
+                static create(properties?: sordini.client.v1.AbortedTransaction.$Properties): sordini.client.v1.AbortedTransaction;
+
+                /**
+                 * Encodes the specified AbortedTransaction message. Does not implicitly {@link sordini.client.v1.AbortedTransaction.verify|verify} messages.
+                 * @param message AbortedTransaction message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.client.v1.AbortedTransaction.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AbortedTransaction message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.client.v1.AbortedTransaction & sordini.client.v1.AbortedTransaction.$Shape} AbortedTransaction
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.client.v1.AbortedTransaction & sordini.client.v1.AbortedTransaction.$Shape;
+            }
+
+            namespace AbortedTransaction {
+
+                /** Properties of an AbortedTransaction. */
+                interface $Properties {
+
+                    /** AbortedTransaction producerId */
+                    producerId?: (number|null);
+
+                    /** AbortedTransaction firstOffset */
+                    firstOffset?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AbortedTransaction. */
+                type $Shape = sordini.client.v1.AbortedTransaction.$Properties;
             }
 
             /**
@@ -1610,6 +1705,9 @@ export namespace sordini {
                 /** ListOffsetsRequest partitions. */
                 partitions: sordini.client.v1.ListOffsetsPartition.$Properties[];
 
+                /** ListOffsetsRequest readCommitted. */
+                readCommitted: boolean;
+
                 /**
                  * Creates a new ListOffsetsRequest instance using the specified properties.
                  * @param [properties] Properties to set
@@ -1644,6 +1742,9 @@ export namespace sordini {
 
                     /** ListOffsetsRequest partitions */
                     partitions?: (sordini.client.v1.ListOffsetsPartition.$Properties[]|null);
+
+                    /** ListOffsetsRequest readCommitted */
+                    readCommitted?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -3150,6 +3251,9 @@ export namespace sordini {
                 /** FetchOffsetsRequest partitions. */
                 partitions: sordini.group.v1.Partition.$Properties[];
 
+                /** FetchOffsetsRequest requireStable. */
+                requireStable: boolean;
+
                 /**
                  * Creates a new FetchOffsetsRequest instance using the specified properties.
                  * @param [properties] Properties to set
@@ -3187,6 +3291,9 @@ export namespace sordini {
 
                     /** FetchOffsetsRequest partitions */
                     partitions?: (sordini.group.v1.Partition.$Properties[]|null);
+
+                    /** FetchOffsetsRequest requireStable */
+                    requireStable?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -3342,6 +3449,1530 @@ export namespace sordini {
 
                 /** Shape of a FetchOffsetsResponse. */
                 type $Shape = sordini.group.v1.FetchOffsetsResponse.$Properties;
+            }
+        }
+    }
+
+    /** Namespace transaction. */
+    namespace transaction {
+
+        /** Namespace v1. */
+        namespace v1 {
+
+            /**
+             * Properties of a Producer.
+             * @deprecated Use sordini.transaction.v1.Producer.$Properties instead.
+             */
+            interface IProducer extends sordini.transaction.v1.Producer.$Properties {
+            }
+
+            /** Represents a Producer. */
+            class Producer {
+
+                /**
+                 * Constructs a new Producer.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.Producer.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Producer producerId. */
+                producerId: number;
+
+                /** Producer producerEpoch. */
+                producerEpoch: number;
+
+                /**
+                 * Creates a new Producer instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Producer instance
+                 */
+                static create(properties: sordini.transaction.v1.Producer.$Shape): sordini.transaction.v1.Producer & sordini.transaction.v1.Producer.$Shape;
+                static create(properties?: sordini.transaction.v1.Producer.$Properties): sordini.transaction.v1.Producer;
+
+                /**
+                 * Encodes the specified Producer message. Does not implicitly {@link sordini.transaction.v1.Producer.verify|verify} messages.
+                 * @param message Producer message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.Producer.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Producer message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.Producer & sordini.transaction.v1.Producer.$Shape} Producer
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.Producer & sordini.transaction.v1.Producer.$Shape;
+            }
+
+            namespace Producer {
+
+                /** Properties of a Producer. */
+                interface $Properties {
+
+                    /** Producer producerId */
+                    producerId?: (number|null);
+
+                    /** Producer producerEpoch */
+                    producerEpoch?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Producer. */
+                type $Shape = sordini.transaction.v1.Producer.$Properties;
+            }
+
+            /**
+             * Properties of a FindCoordinatorRequest.
+             * @deprecated Use sordini.transaction.v1.FindCoordinatorRequest.$Properties instead.
+             */
+            interface IFindCoordinatorRequest extends sordini.transaction.v1.FindCoordinatorRequest.$Properties {
+            }
+
+            /** Represents a FindCoordinatorRequest. */
+            class FindCoordinatorRequest {
+
+                /**
+                 * Constructs a new FindCoordinatorRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.FindCoordinatorRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** FindCoordinatorRequest transactionalId. */
+                transactionalId: string;
+
+                /**
+                 * Creates a new FindCoordinatorRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns FindCoordinatorRequest instance
+                 */
+                static create(properties: sordini.transaction.v1.FindCoordinatorRequest.$Shape): sordini.transaction.v1.FindCoordinatorRequest & sordini.transaction.v1.FindCoordinatorRequest.$Shape;
+                static create(properties?: sordini.transaction.v1.FindCoordinatorRequest.$Properties): sordini.transaction.v1.FindCoordinatorRequest;
+
+                /**
+                 * Encodes the specified FindCoordinatorRequest message. Does not implicitly {@link sordini.transaction.v1.FindCoordinatorRequest.verify|verify} messages.
+                 * @param message FindCoordinatorRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.FindCoordinatorRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a FindCoordinatorRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.FindCoordinatorRequest & sordini.transaction.v1.FindCoordinatorRequest.$Shape} FindCoordinatorRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.FindCoordinatorRequest & sordini.transaction.v1.FindCoordinatorRequest.$Shape;
+            }
+
+            namespace FindCoordinatorRequest {
+
+                /** Properties of a FindCoordinatorRequest. */
+                interface $Properties {
+
+                    /** FindCoordinatorRequest transactionalId */
+                    transactionalId?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a FindCoordinatorRequest. */
+                type $Shape = sordini.transaction.v1.FindCoordinatorRequest.$Properties;
+            }
+
+            /**
+             * Properties of a FindCoordinatorResponse.
+             * @deprecated Use sordini.transaction.v1.FindCoordinatorResponse.$Properties instead.
+             */
+            interface IFindCoordinatorResponse extends sordini.transaction.v1.FindCoordinatorResponse.$Properties {
+            }
+
+            /** Represents a FindCoordinatorResponse. */
+            class FindCoordinatorResponse {
+
+                /**
+                 * Constructs a new FindCoordinatorResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.FindCoordinatorResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** FindCoordinatorResponse errorCode. */
+                errorCode: number;
+
+                /** FindCoordinatorResponse errorMessage. */
+                errorMessage: string;
+
+                /** FindCoordinatorResponse nodeId. */
+                nodeId: number;
+
+                /** FindCoordinatorResponse host. */
+                host: string;
+
+                /** FindCoordinatorResponse port. */
+                port: number;
+
+                /**
+                 * Creates a new FindCoordinatorResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns FindCoordinatorResponse instance
+                 */
+                static create(properties: sordini.transaction.v1.FindCoordinatorResponse.$Shape): sordini.transaction.v1.FindCoordinatorResponse & sordini.transaction.v1.FindCoordinatorResponse.$Shape;
+                static create(properties?: sordini.transaction.v1.FindCoordinatorResponse.$Properties): sordini.transaction.v1.FindCoordinatorResponse;
+
+                /**
+                 * Encodes the specified FindCoordinatorResponse message. Does not implicitly {@link sordini.transaction.v1.FindCoordinatorResponse.verify|verify} messages.
+                 * @param message FindCoordinatorResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.FindCoordinatorResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a FindCoordinatorResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.FindCoordinatorResponse & sordini.transaction.v1.FindCoordinatorResponse.$Shape} FindCoordinatorResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.FindCoordinatorResponse & sordini.transaction.v1.FindCoordinatorResponse.$Shape;
+            }
+
+            namespace FindCoordinatorResponse {
+
+                /** Properties of a FindCoordinatorResponse. */
+                interface $Properties {
+
+                    /** FindCoordinatorResponse errorCode */
+                    errorCode?: (number|null);
+
+                    /** FindCoordinatorResponse errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** FindCoordinatorResponse nodeId */
+                    nodeId?: (number|null);
+
+                    /** FindCoordinatorResponse host */
+                    host?: (string|null);
+
+                    /** FindCoordinatorResponse port */
+                    port?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a FindCoordinatorResponse. */
+                type $Shape = sordini.transaction.v1.FindCoordinatorResponse.$Properties;
+            }
+
+            /**
+             * Properties of an InitTransactionsRequest.
+             * @deprecated Use sordini.transaction.v1.InitTransactionsRequest.$Properties instead.
+             */
+            interface IInitTransactionsRequest extends sordini.transaction.v1.InitTransactionsRequest.$Properties {
+            }
+
+            /** Represents an InitTransactionsRequest. */
+            class InitTransactionsRequest {
+
+                /**
+                 * Constructs a new InitTransactionsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.InitTransactionsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** InitTransactionsRequest transactionalId. */
+                transactionalId: string;
+
+                /** InitTransactionsRequest transactionTimeoutMs. */
+                transactionTimeoutMs: number;
+
+                /** InitTransactionsRequest known. */
+                known?: (sordini.transaction.v1.Producer.$Properties|null);
+
+                /**
+                 * Creates a new InitTransactionsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns InitTransactionsRequest instance
+                 */
+                static create(properties: sordini.transaction.v1.InitTransactionsRequest.$Shape): sordini.transaction.v1.InitTransactionsRequest & sordini.transaction.v1.InitTransactionsRequest.$Shape;
+                static create(properties?: sordini.transaction.v1.InitTransactionsRequest.$Properties): sordini.transaction.v1.InitTransactionsRequest;
+
+                /**
+                 * Encodes the specified InitTransactionsRequest message. Does not implicitly {@link sordini.transaction.v1.InitTransactionsRequest.verify|verify} messages.
+                 * @param message InitTransactionsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.InitTransactionsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an InitTransactionsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.InitTransactionsRequest & sordini.transaction.v1.InitTransactionsRequest.$Shape} InitTransactionsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.InitTransactionsRequest & sordini.transaction.v1.InitTransactionsRequest.$Shape;
+            }
+
+            namespace InitTransactionsRequest {
+
+                /** Properties of an InitTransactionsRequest. */
+                interface $Properties {
+
+                    /** InitTransactionsRequest transactionalId */
+                    transactionalId?: (string|null);
+
+                    /** InitTransactionsRequest transactionTimeoutMs */
+                    transactionTimeoutMs?: (number|null);
+
+                    /** InitTransactionsRequest known */
+                    known?: (sordini.transaction.v1.Producer.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an InitTransactionsRequest. */
+                type $Shape = sordini.transaction.v1.InitTransactionsRequest.$Properties;
+            }
+
+            /**
+             * Properties of an InitTransactionsResponse.
+             * @deprecated Use sordini.transaction.v1.InitTransactionsResponse.$Properties instead.
+             */
+            interface IInitTransactionsResponse extends sordini.transaction.v1.InitTransactionsResponse.$Properties {
+            }
+
+            /** Represents an InitTransactionsResponse. */
+            class InitTransactionsResponse {
+
+                /**
+                 * Constructs a new InitTransactionsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.InitTransactionsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** InitTransactionsResponse errorCode. */
+                errorCode: number;
+
+                /** InitTransactionsResponse errorMessage. */
+                errorMessage: string;
+
+                /** InitTransactionsResponse producer. */
+                producer?: (sordini.transaction.v1.Producer.$Properties|null);
+
+                /**
+                 * Creates a new InitTransactionsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns InitTransactionsResponse instance
+                 */
+                static create(properties: sordini.transaction.v1.InitTransactionsResponse.$Shape): sordini.transaction.v1.InitTransactionsResponse & sordini.transaction.v1.InitTransactionsResponse.$Shape;
+                static create(properties?: sordini.transaction.v1.InitTransactionsResponse.$Properties): sordini.transaction.v1.InitTransactionsResponse;
+
+                /**
+                 * Encodes the specified InitTransactionsResponse message. Does not implicitly {@link sordini.transaction.v1.InitTransactionsResponse.verify|verify} messages.
+                 * @param message InitTransactionsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.InitTransactionsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an InitTransactionsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.InitTransactionsResponse & sordini.transaction.v1.InitTransactionsResponse.$Shape} InitTransactionsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.InitTransactionsResponse & sordini.transaction.v1.InitTransactionsResponse.$Shape;
+            }
+
+            namespace InitTransactionsResponse {
+
+                /** Properties of an InitTransactionsResponse. */
+                interface $Properties {
+
+                    /** InitTransactionsResponse errorCode */
+                    errorCode?: (number|null);
+
+                    /** InitTransactionsResponse errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** InitTransactionsResponse producer */
+                    producer?: (sordini.transaction.v1.Producer.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an InitTransactionsResponse. */
+                type $Shape = sordini.transaction.v1.InitTransactionsResponse.$Properties;
+            }
+
+            /**
+             * Properties of a SessionRequest.
+             * @deprecated Use sordini.transaction.v1.SessionRequest.$Properties instead.
+             */
+            interface ISessionRequest extends sordini.transaction.v1.SessionRequest.$Properties {
+            }
+
+            /** Represents a SessionRequest. */
+            class SessionRequest {
+
+                /**
+                 * Constructs a new SessionRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.SessionRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** SessionRequest transactionalId. */
+                transactionalId: string;
+
+                /** SessionRequest producer. */
+                producer?: (sordini.transaction.v1.Producer.$Properties|null);
+
+                /**
+                 * Creates a new SessionRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns SessionRequest instance
+                 */
+                static create(properties: sordini.transaction.v1.SessionRequest.$Shape): sordini.transaction.v1.SessionRequest & sordini.transaction.v1.SessionRequest.$Shape;
+                static create(properties?: sordini.transaction.v1.SessionRequest.$Properties): sordini.transaction.v1.SessionRequest;
+
+                /**
+                 * Encodes the specified SessionRequest message. Does not implicitly {@link sordini.transaction.v1.SessionRequest.verify|verify} messages.
+                 * @param message SessionRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.SessionRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a SessionRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.SessionRequest & sordini.transaction.v1.SessionRequest.$Shape} SessionRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.SessionRequest & sordini.transaction.v1.SessionRequest.$Shape;
+            }
+
+            namespace SessionRequest {
+
+                /** Properties of a SessionRequest. */
+                interface $Properties {
+
+                    /** SessionRequest transactionalId */
+                    transactionalId?: (string|null);
+
+                    /** SessionRequest producer */
+                    producer?: (sordini.transaction.v1.Producer.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a SessionRequest. */
+                type $Shape = sordini.transaction.v1.SessionRequest.$Properties;
+            }
+
+            /**
+             * Properties of a SessionResponse.
+             * @deprecated Use sordini.transaction.v1.SessionResponse.$Properties instead.
+             */
+            interface ISessionResponse extends sordini.transaction.v1.SessionResponse.$Properties {
+            }
+
+            /** Represents a SessionResponse. */
+            class SessionResponse {
+
+                /**
+                 * Constructs a new SessionResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.SessionResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** SessionResponse graceMs. */
+                graceMs: number;
+
+                /**
+                 * Creates a new SessionResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns SessionResponse instance
+                 */
+                static create(properties: sordini.transaction.v1.SessionResponse.$Shape): sordini.transaction.v1.SessionResponse & sordini.transaction.v1.SessionResponse.$Shape;
+                static create(properties?: sordini.transaction.v1.SessionResponse.$Properties): sordini.transaction.v1.SessionResponse;
+
+                /**
+                 * Encodes the specified SessionResponse message. Does not implicitly {@link sordini.transaction.v1.SessionResponse.verify|verify} messages.
+                 * @param message SessionResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.SessionResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a SessionResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.SessionResponse & sordini.transaction.v1.SessionResponse.$Shape} SessionResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.SessionResponse & sordini.transaction.v1.SessionResponse.$Shape;
+            }
+
+            namespace SessionResponse {
+
+                /** Properties of a SessionResponse. */
+                interface $Properties {
+
+                    /** SessionResponse graceMs */
+                    graceMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a SessionResponse. */
+                type $Shape = sordini.transaction.v1.SessionResponse.$Properties;
+            }
+
+            /**
+             * Properties of a CommitOffsetsRequest.
+             * @deprecated Use sordini.transaction.v1.CommitOffsetsRequest.$Properties instead.
+             */
+            interface ICommitOffsetsRequest extends sordini.transaction.v1.CommitOffsetsRequest.$Properties {
+            }
+
+            /** Represents a CommitOffsetsRequest. */
+            class CommitOffsetsRequest {
+
+                /**
+                 * Constructs a new CommitOffsetsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.CommitOffsetsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** CommitOffsetsRequest transactionalId. */
+                transactionalId: string;
+
+                /** CommitOffsetsRequest producer. */
+                producer?: (sordini.transaction.v1.Producer.$Properties|null);
+
+                /** CommitOffsetsRequest groupId. */
+                groupId: string;
+
+                /** CommitOffsetsRequest memberId. */
+                memberId: string;
+
+                /** CommitOffsetsRequest memberEpoch. */
+                memberEpoch: number;
+
+                /** CommitOffsetsRequest offsets. */
+                offsets: sordini.transaction.v1.PartitionOffset.$Properties[];
+
+                /**
+                 * Creates a new CommitOffsetsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns CommitOffsetsRequest instance
+                 */
+                static create(properties: sordini.transaction.v1.CommitOffsetsRequest.$Shape): sordini.transaction.v1.CommitOffsetsRequest & sordini.transaction.v1.CommitOffsetsRequest.$Shape;
+                static create(properties?: sordini.transaction.v1.CommitOffsetsRequest.$Properties): sordini.transaction.v1.CommitOffsetsRequest;
+
+                /**
+                 * Encodes the specified CommitOffsetsRequest message. Does not implicitly {@link sordini.transaction.v1.CommitOffsetsRequest.verify|verify} messages.
+                 * @param message CommitOffsetsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.CommitOffsetsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a CommitOffsetsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.CommitOffsetsRequest & sordini.transaction.v1.CommitOffsetsRequest.$Shape} CommitOffsetsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.CommitOffsetsRequest & sordini.transaction.v1.CommitOffsetsRequest.$Shape;
+            }
+
+            namespace CommitOffsetsRequest {
+
+                /** Properties of a CommitOffsetsRequest. */
+                interface $Properties {
+
+                    /** CommitOffsetsRequest transactionalId */
+                    transactionalId?: (string|null);
+
+                    /** CommitOffsetsRequest producer */
+                    producer?: (sordini.transaction.v1.Producer.$Properties|null);
+
+                    /** CommitOffsetsRequest groupId */
+                    groupId?: (string|null);
+
+                    /** CommitOffsetsRequest memberId */
+                    memberId?: (string|null);
+
+                    /** CommitOffsetsRequest memberEpoch */
+                    memberEpoch?: (number|null);
+
+                    /** CommitOffsetsRequest offsets */
+                    offsets?: (sordini.transaction.v1.PartitionOffset.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a CommitOffsetsRequest. */
+                type $Shape = sordini.transaction.v1.CommitOffsetsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a PartitionOffset.
+             * @deprecated Use sordini.transaction.v1.PartitionOffset.$Properties instead.
+             */
+            interface IPartitionOffset extends sordini.transaction.v1.PartitionOffset.$Properties {
+            }
+
+            /** Represents a PartitionOffset. */
+            class PartitionOffset {
+
+                /**
+                 * Constructs a new PartitionOffset.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.PartitionOffset.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** PartitionOffset topicId. */
+                topicId: string;
+
+                /** PartitionOffset partition. */
+                partition: number;
+
+                /** PartitionOffset offset. */
+                offset: number;
+
+                /** PartitionOffset metadata. */
+                metadata: string;
+
+                /** PartitionOffset leaderEpoch. */
+                leaderEpoch: number;
+
+                /**
+                 * Creates a new PartitionOffset instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns PartitionOffset instance
+                 */
+                static create(properties: sordini.transaction.v1.PartitionOffset.$Shape): sordini.transaction.v1.PartitionOffset & sordini.transaction.v1.PartitionOffset.$Shape;
+                static create(properties?: sordini.transaction.v1.PartitionOffset.$Properties): sordini.transaction.v1.PartitionOffset;
+
+                /**
+                 * Encodes the specified PartitionOffset message. Does not implicitly {@link sordini.transaction.v1.PartitionOffset.verify|verify} messages.
+                 * @param message PartitionOffset message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.PartitionOffset.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a PartitionOffset message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.PartitionOffset & sordini.transaction.v1.PartitionOffset.$Shape} PartitionOffset
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.PartitionOffset & sordini.transaction.v1.PartitionOffset.$Shape;
+            }
+
+            namespace PartitionOffset {
+
+                /** Properties of a PartitionOffset. */
+                interface $Properties {
+
+                    /** PartitionOffset topicId */
+                    topicId?: (string|null);
+
+                    /** PartitionOffset partition */
+                    partition?: (number|null);
+
+                    /** PartitionOffset offset */
+                    offset?: (number|null);
+
+                    /** PartitionOffset metadata */
+                    metadata?: (string|null);
+
+                    /** PartitionOffset leaderEpoch */
+                    leaderEpoch?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a PartitionOffset. */
+                type $Shape = sordini.transaction.v1.PartitionOffset.$Properties;
+            }
+
+            /**
+             * Properties of a CommitOffsetsResponse.
+             * @deprecated Use sordini.transaction.v1.CommitOffsetsResponse.$Properties instead.
+             */
+            interface ICommitOffsetsResponse extends sordini.transaction.v1.CommitOffsetsResponse.$Properties {
+            }
+
+            /** Represents a CommitOffsetsResponse. */
+            class CommitOffsetsResponse {
+
+                /**
+                 * Constructs a new CommitOffsetsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.CommitOffsetsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** CommitOffsetsResponse errorCode. */
+                errorCode: number;
+
+                /** CommitOffsetsResponse errorMessage. */
+                errorMessage: string;
+
+                /**
+                 * Creates a new CommitOffsetsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns CommitOffsetsResponse instance
+                 */
+                static create(properties: sordini.transaction.v1.CommitOffsetsResponse.$Shape): sordini.transaction.v1.CommitOffsetsResponse & sordini.transaction.v1.CommitOffsetsResponse.$Shape;
+                static create(properties?: sordini.transaction.v1.CommitOffsetsResponse.$Properties): sordini.transaction.v1.CommitOffsetsResponse;
+
+                /**
+                 * Encodes the specified CommitOffsetsResponse message. Does not implicitly {@link sordini.transaction.v1.CommitOffsetsResponse.verify|verify} messages.
+                 * @param message CommitOffsetsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.CommitOffsetsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a CommitOffsetsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.CommitOffsetsResponse & sordini.transaction.v1.CommitOffsetsResponse.$Shape} CommitOffsetsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.CommitOffsetsResponse & sordini.transaction.v1.CommitOffsetsResponse.$Shape;
+            }
+
+            namespace CommitOffsetsResponse {
+
+                /** Properties of a CommitOffsetsResponse. */
+                interface $Properties {
+
+                    /** CommitOffsetsResponse errorCode */
+                    errorCode?: (number|null);
+
+                    /** CommitOffsetsResponse errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a CommitOffsetsResponse. */
+                type $Shape = sordini.transaction.v1.CommitOffsetsResponse.$Properties;
+            }
+
+            /**
+             * Properties of an EndTransactionRequest.
+             * @deprecated Use sordini.transaction.v1.EndTransactionRequest.$Properties instead.
+             */
+            interface IEndTransactionRequest extends sordini.transaction.v1.EndTransactionRequest.$Properties {
+            }
+
+            /** Represents an EndTransactionRequest. */
+            class EndTransactionRequest {
+
+                /**
+                 * Constructs a new EndTransactionRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.EndTransactionRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** EndTransactionRequest transactionalId. */
+                transactionalId: string;
+
+                /** EndTransactionRequest producer. */
+                producer?: (sordini.transaction.v1.Producer.$Properties|null);
+
+                /** EndTransactionRequest commit. */
+                commit: boolean;
+
+                /**
+                 * Creates a new EndTransactionRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns EndTransactionRequest instance
+                 */
+                static create(properties: sordini.transaction.v1.EndTransactionRequest.$Shape): sordini.transaction.v1.EndTransactionRequest & sordini.transaction.v1.EndTransactionRequest.$Shape;
+                static create(properties?: sordini.transaction.v1.EndTransactionRequest.$Properties): sordini.transaction.v1.EndTransactionRequest;
+
+                /**
+                 * Encodes the specified EndTransactionRequest message. Does not implicitly {@link sordini.transaction.v1.EndTransactionRequest.verify|verify} messages.
+                 * @param message EndTransactionRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.EndTransactionRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an EndTransactionRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.EndTransactionRequest & sordini.transaction.v1.EndTransactionRequest.$Shape} EndTransactionRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.EndTransactionRequest & sordini.transaction.v1.EndTransactionRequest.$Shape;
+            }
+
+            namespace EndTransactionRequest {
+
+                /** Properties of an EndTransactionRequest. */
+                interface $Properties {
+
+                    /** EndTransactionRequest transactionalId */
+                    transactionalId?: (string|null);
+
+                    /** EndTransactionRequest producer */
+                    producer?: (sordini.transaction.v1.Producer.$Properties|null);
+
+                    /** EndTransactionRequest commit */
+                    commit?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an EndTransactionRequest. */
+                type $Shape = sordini.transaction.v1.EndTransactionRequest.$Properties;
+            }
+
+            /**
+             * Properties of an EndTransactionResponse.
+             * @deprecated Use sordini.transaction.v1.EndTransactionResponse.$Properties instead.
+             */
+            interface IEndTransactionResponse extends sordini.transaction.v1.EndTransactionResponse.$Properties {
+            }
+
+            /** Represents an EndTransactionResponse. */
+            class EndTransactionResponse {
+
+                /**
+                 * Constructs a new EndTransactionResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.EndTransactionResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** EndTransactionResponse errorCode. */
+                errorCode: number;
+
+                /** EndTransactionResponse errorMessage. */
+                errorMessage: string;
+
+                /** EndTransactionResponse producer. */
+                producer?: (sordini.transaction.v1.Producer.$Properties|null);
+
+                /**
+                 * Creates a new EndTransactionResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns EndTransactionResponse instance
+                 */
+                static create(properties: sordini.transaction.v1.EndTransactionResponse.$Shape): sordini.transaction.v1.EndTransactionResponse & sordini.transaction.v1.EndTransactionResponse.$Shape;
+                static create(properties?: sordini.transaction.v1.EndTransactionResponse.$Properties): sordini.transaction.v1.EndTransactionResponse;
+
+                /**
+                 * Encodes the specified EndTransactionResponse message. Does not implicitly {@link sordini.transaction.v1.EndTransactionResponse.verify|verify} messages.
+                 * @param message EndTransactionResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.EndTransactionResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an EndTransactionResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.EndTransactionResponse & sordini.transaction.v1.EndTransactionResponse.$Shape} EndTransactionResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.EndTransactionResponse & sordini.transaction.v1.EndTransactionResponse.$Shape;
+            }
+
+            namespace EndTransactionResponse {
+
+                /** Properties of an EndTransactionResponse. */
+                interface $Properties {
+
+                    /** EndTransactionResponse errorCode */
+                    errorCode?: (number|null);
+
+                    /** EndTransactionResponse errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** EndTransactionResponse producer */
+                    producer?: (sordini.transaction.v1.Producer.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an EndTransactionResponse. */
+                type $Shape = sordini.transaction.v1.EndTransactionResponse.$Properties;
+            }
+
+            /**
+             * Properties of a Transaction.
+             * @deprecated Use sordini.transaction.v1.Transaction.$Properties instead.
+             */
+            interface ITransaction extends sordini.transaction.v1.Transaction.$Properties {
+            }
+
+            /** Represents a Transaction. */
+            class Transaction {
+
+                /**
+                 * Constructs a new Transaction.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.Transaction.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Transaction transactionalId. */
+                transactionalId: string;
+
+                /** Transaction state. */
+                state: string;
+
+                /** Transaction producer. */
+                producer?: (sordini.transaction.v1.Producer.$Properties|null);
+
+                /** Transaction transactionTimeoutMs. */
+                transactionTimeoutMs: number;
+
+                /** Transaction startedAtMs. */
+                startedAtMs: number;
+
+                /** Transaction partitions. */
+                partitions: sordini.transaction.v1.TopicPartition.$Properties[];
+
+                /**
+                 * Creates a new Transaction instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Transaction instance
+                 */
+                static create(properties: sordini.transaction.v1.Transaction.$Shape): sordini.transaction.v1.Transaction & sordini.transaction.v1.Transaction.$Shape;
+                static create(properties?: sordini.transaction.v1.Transaction.$Properties): sordini.transaction.v1.Transaction;
+
+                /**
+                 * Encodes the specified Transaction message. Does not implicitly {@link sordini.transaction.v1.Transaction.verify|verify} messages.
+                 * @param message Transaction message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.Transaction.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Transaction message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.Transaction & sordini.transaction.v1.Transaction.$Shape} Transaction
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.Transaction & sordini.transaction.v1.Transaction.$Shape;
+            }
+
+            namespace Transaction {
+
+                /** Properties of a Transaction. */
+                interface $Properties {
+
+                    /** Transaction transactionalId */
+                    transactionalId?: (string|null);
+
+                    /** Transaction state */
+                    state?: (string|null);
+
+                    /** Transaction producer */
+                    producer?: (sordini.transaction.v1.Producer.$Properties|null);
+
+                    /** Transaction transactionTimeoutMs */
+                    transactionTimeoutMs?: (number|null);
+
+                    /** Transaction startedAtMs */
+                    startedAtMs?: (number|null);
+
+                    /** Transaction partitions */
+                    partitions?: (sordini.transaction.v1.TopicPartition.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Transaction. */
+                type $Shape = sordini.transaction.v1.Transaction.$Properties;
+            }
+
+            /**
+             * Properties of a TopicPartition.
+             * @deprecated Use sordini.transaction.v1.TopicPartition.$Properties instead.
+             */
+            interface ITopicPartition extends sordini.transaction.v1.TopicPartition.$Properties {
+            }
+
+            /** Represents a TopicPartition. */
+            class TopicPartition {
+
+                /**
+                 * Constructs a new TopicPartition.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.TopicPartition.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** TopicPartition topic. */
+                topic: string;
+
+                /** TopicPartition partition. */
+                partition: number;
+
+                /**
+                 * Creates a new TopicPartition instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns TopicPartition instance
+                 */
+                static create(properties: sordini.transaction.v1.TopicPartition.$Shape): sordini.transaction.v1.TopicPartition & sordini.transaction.v1.TopicPartition.$Shape;
+                static create(properties?: sordini.transaction.v1.TopicPartition.$Properties): sordini.transaction.v1.TopicPartition;
+
+                /**
+                 * Encodes the specified TopicPartition message. Does not implicitly {@link sordini.transaction.v1.TopicPartition.verify|verify} messages.
+                 * @param message TopicPartition message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.TopicPartition.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a TopicPartition message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.TopicPartition & sordini.transaction.v1.TopicPartition.$Shape} TopicPartition
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.TopicPartition & sordini.transaction.v1.TopicPartition.$Shape;
+            }
+
+            namespace TopicPartition {
+
+                /** Properties of a TopicPartition. */
+                interface $Properties {
+
+                    /** TopicPartition topic */
+                    topic?: (string|null);
+
+                    /** TopicPartition partition */
+                    partition?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a TopicPartition. */
+                type $Shape = sordini.transaction.v1.TopicPartition.$Properties;
+            }
+
+            /**
+             * Properties of a ListTransactionsRequest.
+             * @deprecated Use sordini.transaction.v1.ListTransactionsRequest.$Properties instead.
+             */
+            interface IListTransactionsRequest extends sordini.transaction.v1.ListTransactionsRequest.$Properties {
+            }
+
+            /** Represents a ListTransactionsRequest. */
+            class ListTransactionsRequest {
+
+                /**
+                 * Constructs a new ListTransactionsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.ListTransactionsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ListTransactionsRequest partitions. */
+                partitions: number[];
+
+                /**
+                 * Creates a new ListTransactionsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ListTransactionsRequest instance
+                 */
+                static create(properties: sordini.transaction.v1.ListTransactionsRequest.$Shape): sordini.transaction.v1.ListTransactionsRequest & sordini.transaction.v1.ListTransactionsRequest.$Shape;
+                static create(properties?: sordini.transaction.v1.ListTransactionsRequest.$Properties): sordini.transaction.v1.ListTransactionsRequest;
+
+                /**
+                 * Encodes the specified ListTransactionsRequest message. Does not implicitly {@link sordini.transaction.v1.ListTransactionsRequest.verify|verify} messages.
+                 * @param message ListTransactionsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.ListTransactionsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ListTransactionsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.ListTransactionsRequest & sordini.transaction.v1.ListTransactionsRequest.$Shape} ListTransactionsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.ListTransactionsRequest & sordini.transaction.v1.ListTransactionsRequest.$Shape;
+            }
+
+            namespace ListTransactionsRequest {
+
+                /** Properties of a ListTransactionsRequest. */
+                interface $Properties {
+
+                    /** ListTransactionsRequest partitions */
+                    partitions?: (number[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ListTransactionsRequest. */
+                type $Shape = sordini.transaction.v1.ListTransactionsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a ListTransactionsResponse.
+             * @deprecated Use sordini.transaction.v1.ListTransactionsResponse.$Properties instead.
+             */
+            interface IListTransactionsResponse extends sordini.transaction.v1.ListTransactionsResponse.$Properties {
+            }
+
+            /** Represents a ListTransactionsResponse. */
+            class ListTransactionsResponse {
+
+                /**
+                 * Constructs a new ListTransactionsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.ListTransactionsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ListTransactionsResponse errorCode. */
+                errorCode: number;
+
+                /** ListTransactionsResponse errorMessage. */
+                errorMessage: string;
+
+                /** ListTransactionsResponse transactions. */
+                transactions: sordini.transaction.v1.Transaction.$Properties[];
+
+                /**
+                 * Creates a new ListTransactionsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ListTransactionsResponse instance
+                 */
+                static create(properties: sordini.transaction.v1.ListTransactionsResponse.$Shape): sordini.transaction.v1.ListTransactionsResponse & sordini.transaction.v1.ListTransactionsResponse.$Shape;
+                static create(properties?: sordini.transaction.v1.ListTransactionsResponse.$Properties): sordini.transaction.v1.ListTransactionsResponse;
+
+                /**
+                 * Encodes the specified ListTransactionsResponse message. Does not implicitly {@link sordini.transaction.v1.ListTransactionsResponse.verify|verify} messages.
+                 * @param message ListTransactionsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.ListTransactionsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ListTransactionsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.ListTransactionsResponse & sordini.transaction.v1.ListTransactionsResponse.$Shape} ListTransactionsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.ListTransactionsResponse & sordini.transaction.v1.ListTransactionsResponse.$Shape;
+            }
+
+            namespace ListTransactionsResponse {
+
+                /** Properties of a ListTransactionsResponse. */
+                interface $Properties {
+
+                    /** ListTransactionsResponse errorCode */
+                    errorCode?: (number|null);
+
+                    /** ListTransactionsResponse errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** ListTransactionsResponse transactions */
+                    transactions?: (sordini.transaction.v1.Transaction.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ListTransactionsResponse. */
+                type $Shape = sordini.transaction.v1.ListTransactionsResponse.$Properties;
+            }
+
+            /**
+             * Properties of a DescribeTransactionRequest.
+             * @deprecated Use sordini.transaction.v1.DescribeTransactionRequest.$Properties instead.
+             */
+            interface IDescribeTransactionRequest extends sordini.transaction.v1.DescribeTransactionRequest.$Properties {
+            }
+
+            /** Represents a DescribeTransactionRequest. */
+            class DescribeTransactionRequest {
+
+                /**
+                 * Constructs a new DescribeTransactionRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.DescribeTransactionRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribeTransactionRequest transactionalId. */
+                transactionalId: string;
+
+                /**
+                 * Creates a new DescribeTransactionRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeTransactionRequest instance
+                 */
+                static create(properties: sordini.transaction.v1.DescribeTransactionRequest.$Shape): sordini.transaction.v1.DescribeTransactionRequest & sordini.transaction.v1.DescribeTransactionRequest.$Shape;
+                static create(properties?: sordini.transaction.v1.DescribeTransactionRequest.$Properties): sordini.transaction.v1.DescribeTransactionRequest;
+
+                /**
+                 * Encodes the specified DescribeTransactionRequest message. Does not implicitly {@link sordini.transaction.v1.DescribeTransactionRequest.verify|verify} messages.
+                 * @param message DescribeTransactionRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.DescribeTransactionRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeTransactionRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.DescribeTransactionRequest & sordini.transaction.v1.DescribeTransactionRequest.$Shape} DescribeTransactionRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.DescribeTransactionRequest & sordini.transaction.v1.DescribeTransactionRequest.$Shape;
+            }
+
+            namespace DescribeTransactionRequest {
+
+                /** Properties of a DescribeTransactionRequest. */
+                interface $Properties {
+
+                    /** DescribeTransactionRequest transactionalId */
+                    transactionalId?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeTransactionRequest. */
+                type $Shape = sordini.transaction.v1.DescribeTransactionRequest.$Properties;
+            }
+
+            /**
+             * Properties of a DescribeTransactionResponse.
+             * @deprecated Use sordini.transaction.v1.DescribeTransactionResponse.$Properties instead.
+             */
+            interface IDescribeTransactionResponse extends sordini.transaction.v1.DescribeTransactionResponse.$Properties {
+            }
+
+            /** Represents a DescribeTransactionResponse. */
+            class DescribeTransactionResponse {
+
+                /**
+                 * Constructs a new DescribeTransactionResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.DescribeTransactionResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribeTransactionResponse errorCode. */
+                errorCode: number;
+
+                /** DescribeTransactionResponse errorMessage. */
+                errorMessage: string;
+
+                /** DescribeTransactionResponse transaction. */
+                transaction?: (sordini.transaction.v1.Transaction.$Properties|null);
+
+                /**
+                 * Creates a new DescribeTransactionResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeTransactionResponse instance
+                 */
+                static create(properties: sordini.transaction.v1.DescribeTransactionResponse.$Shape): sordini.transaction.v1.DescribeTransactionResponse & sordini.transaction.v1.DescribeTransactionResponse.$Shape;
+                static create(properties?: sordini.transaction.v1.DescribeTransactionResponse.$Properties): sordini.transaction.v1.DescribeTransactionResponse;
+
+                /**
+                 * Encodes the specified DescribeTransactionResponse message. Does not implicitly {@link sordini.transaction.v1.DescribeTransactionResponse.verify|verify} messages.
+                 * @param message DescribeTransactionResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.DescribeTransactionResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeTransactionResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.DescribeTransactionResponse & sordini.transaction.v1.DescribeTransactionResponse.$Shape} DescribeTransactionResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.DescribeTransactionResponse & sordini.transaction.v1.DescribeTransactionResponse.$Shape;
+            }
+
+            namespace DescribeTransactionResponse {
+
+                /** Properties of a DescribeTransactionResponse. */
+                interface $Properties {
+
+                    /** DescribeTransactionResponse errorCode */
+                    errorCode?: (number|null);
+
+                    /** DescribeTransactionResponse errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** DescribeTransactionResponse transaction */
+                    transaction?: (sordini.transaction.v1.Transaction.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeTransactionResponse. */
+                type $Shape = sordini.transaction.v1.DescribeTransactionResponse.$Properties;
+            }
+
+            /**
+             * Properties of an AbortTransactionRequest.
+             * @deprecated Use sordini.transaction.v1.AbortTransactionRequest.$Properties instead.
+             */
+            interface IAbortTransactionRequest extends sordini.transaction.v1.AbortTransactionRequest.$Properties {
+            }
+
+            /** Represents an AbortTransactionRequest. */
+            class AbortTransactionRequest {
+
+                /**
+                 * Constructs a new AbortTransactionRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.AbortTransactionRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AbortTransactionRequest transactionalId. */
+                transactionalId: string;
+
+                /**
+                 * Creates a new AbortTransactionRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AbortTransactionRequest instance
+                 */
+                static create(properties: sordini.transaction.v1.AbortTransactionRequest.$Shape): sordini.transaction.v1.AbortTransactionRequest & sordini.transaction.v1.AbortTransactionRequest.$Shape;
+                static create(properties?: sordini.transaction.v1.AbortTransactionRequest.$Properties): sordini.transaction.v1.AbortTransactionRequest;
+
+                /**
+                 * Encodes the specified AbortTransactionRequest message. Does not implicitly {@link sordini.transaction.v1.AbortTransactionRequest.verify|verify} messages.
+                 * @param message AbortTransactionRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.AbortTransactionRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AbortTransactionRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.AbortTransactionRequest & sordini.transaction.v1.AbortTransactionRequest.$Shape} AbortTransactionRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.AbortTransactionRequest & sordini.transaction.v1.AbortTransactionRequest.$Shape;
+            }
+
+            namespace AbortTransactionRequest {
+
+                /** Properties of an AbortTransactionRequest. */
+                interface $Properties {
+
+                    /** AbortTransactionRequest transactionalId */
+                    transactionalId?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AbortTransactionRequest. */
+                type $Shape = sordini.transaction.v1.AbortTransactionRequest.$Properties;
+            }
+
+            /**
+             * Properties of an AbortTransactionResponse.
+             * @deprecated Use sordini.transaction.v1.AbortTransactionResponse.$Properties instead.
+             */
+            interface IAbortTransactionResponse extends sordini.transaction.v1.AbortTransactionResponse.$Properties {
+            }
+
+            /** Represents an AbortTransactionResponse. */
+            class AbortTransactionResponse {
+
+                /**
+                 * Constructs a new AbortTransactionResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.transaction.v1.AbortTransactionResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AbortTransactionResponse errorCode. */
+                errorCode: number;
+
+                /** AbortTransactionResponse errorMessage. */
+                errorMessage: string;
+
+                /** AbortTransactionResponse wasOpen. */
+                wasOpen: boolean;
+
+                /**
+                 * Creates a new AbortTransactionResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AbortTransactionResponse instance
+                 */
+                static create(properties: sordini.transaction.v1.AbortTransactionResponse.$Shape): sordini.transaction.v1.AbortTransactionResponse & sordini.transaction.v1.AbortTransactionResponse.$Shape;
+                static create(properties?: sordini.transaction.v1.AbortTransactionResponse.$Properties): sordini.transaction.v1.AbortTransactionResponse;
+
+                /**
+                 * Encodes the specified AbortTransactionResponse message. Does not implicitly {@link sordini.transaction.v1.AbortTransactionResponse.verify|verify} messages.
+                 * @param message AbortTransactionResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.transaction.v1.AbortTransactionResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AbortTransactionResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.transaction.v1.AbortTransactionResponse & sordini.transaction.v1.AbortTransactionResponse.$Shape} AbortTransactionResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.transaction.v1.AbortTransactionResponse & sordini.transaction.v1.AbortTransactionResponse.$Shape;
+            }
+
+            namespace AbortTransactionResponse {
+
+                /** Properties of an AbortTransactionResponse. */
+                interface $Properties {
+
+                    /** AbortTransactionResponse errorCode */
+                    errorCode?: (number|null);
+
+                    /** AbortTransactionResponse errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** AbortTransactionResponse wasOpen */
+                    wasOpen?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AbortTransactionResponse. */
+                type $Shape = sordini.transaction.v1.AbortTransactionResponse.$Properties;
             }
         }
     }

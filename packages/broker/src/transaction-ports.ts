@@ -1,0 +1,48 @@
+import type { Failure, Millis, TransactionMarker, TransactionVersion } from "@sordini/base";
+import type { PartitionRef } from "@sordini/metadata";
+import type { ProducerIdentity } from "./api.ts";
+
+// The two directions in which the transaction coordinator and the partitions call each other.
+
+/** A transactional producer in one epoch. */
+export interface TransactionalProducer extends ProducerIdentity {
+  readonly transactionalId: string;
+}
+
+/** A partition leader's check of a producer's first transactional write. */
+export interface VerifyRequest extends TransactionalProducer {
+  /** Version 1 only checks that the partition was added. Version 2 adds it. */
+  readonly version: TransactionVersion;
+  readonly partition: PartitionRef;
+}
+
+/** The transaction coordinator, local or remote, as a partition leader calls it. */
+export interface TransactionVerifier {
+  /**
+   * Resolves to null once the coordinator has durably recorded the partition in the producer's open
+   * transaction, so that a marker is certain to follow (KIP-890). Never rejects.
+   *
+   * It retries while the coordinator moves, loads or completes the previous transaction, and fails
+   * with COORDINATOR_NOT_AVAILABLE after `timeoutMs`. The other errors are final:
+   * INVALID_PRODUCER_EPOCH (the producer is fenced, or its transaction has ended),
+   * INVALID_PRODUCER_ID_MAPPING, TRANSACTION_ABORTABLE (the partition was not added, or there are
+   * too many open transactions) and UNSUPPORTED_VERSION (the cluster has not enabled transactions).
+   */
+  verify(request: VerifyRequest, timeoutMs: Millis): Promise<Failure | null>;
+}
+
+/** A marker to append to one partition. */
+export interface MarkerRequest extends TransactionMarker {
+  readonly version: TransactionVersion;
+  readonly partition: PartitionRef;
+}
+
+/** The partitions that this broker leads, as a transaction coordinator calls them. */
+export interface MarkerWriter {
+  /**
+   * Appends the marker and resolves to null once it has committed. Repeating a marker is harmless.
+   * Never rejects. TRANSACTION_COORDINATOR_FENCED and INVALID_PRODUCER_EPOCH are final, and mean
+   * that a newer coordinator or epoch has written to the partition. Other errors may be retried.
+   */
+  writeMarker(request: MarkerRequest, timeoutMs: Millis): Promise<Failure | null>;
+}
