@@ -24,6 +24,7 @@ import {
   producerEpochAtByte,
   producerIdAtByte,
   recordCountAtByte,
+  transactionalBit,
 } from "./header.ts";
 
 /**
@@ -48,6 +49,8 @@ export interface ProducerStamp {
   readonly id: number;
   readonly epoch: number;
   readonly baseSequence: number;
+  /** True if the batch belongs to the producer's open transaction. */
+  readonly isTransactional?: boolean;
 }
 
 /** The stamp of a producer that is not idempotent. */
@@ -147,12 +150,14 @@ export class BatchBuilder {
   }
 }
 
-/** Writes the producer id, epoch and base sequence into a batch, and then computes its CRC. */
+/** Writes the stamp into a batch, in place of any earlier one, and then computes its CRC. */
 export function sealBatch(
   bytes: Uint8Array,
   { stamp, crc32c }: { readonly stamp: ProducerStamp; readonly crc32c: Crc32c },
 ): void {
   const view = viewOf(bytes);
+  const attributes = view.getInt16(attributesAtByte) & ~transactionalBit;
+  view.setInt16(attributesAtByte, attributes | (stamp.isTransactional ? transactionalBit : 0));
   writeInt64(view, producerIdAtByte, stamp.id);
   view.setInt16(producerEpochAtByte, stamp.epoch);
   view.setInt32(baseSequenceAtByte, stamp.baseSequence);

@@ -1,25 +1,18 @@
 import {
   assert,
-  ByteReader,
-  ByteWriter,
   type Clock,
   type Crc32c,
-  MalformedError,
   type Offset,
-  viewOf,
+  type TransactionMarker,
 } from "@sordini/base";
 import {
-  attributesAtByte,
   BatchBuilder,
-  controlBit,
-  controlTypeOf,
+  buildMarkerBatch,
   iterateBatches,
   iterateRecords,
   noProducer,
+  readMarker,
   recordBytesOf,
-  type RecordView,
-  sealBatch,
-  transactionalBit,
 } from "@sordini/records";
 
 /** Converts a state machine's records to and from bytes. A null value is a tombstone. */
@@ -41,10 +34,8 @@ export interface BatchProducer {
 }
 
 /** A control batch that ends a producer's transaction. */
-export interface Marker extends BatchProducer {
+export interface Marker extends TransactionMarker {
   readonly kind: "marker";
-  readonly result: "commit" | "abort";
-  readonly coordinatorEpoch: number;
 }
 
 /** The batch that a plan appends: either records, which commit atomically, or a marker. */
@@ -92,61 +83,35 @@ export class BatchCodec<R> {
   encode(batch: LogBatch<R>): Uint8Array {
     const crc32c = this.#crc32c;
     const now = this.#clock.wallMs();
-    const records =
-      batch.kind === "marker"
-        ? [encodeMarker(batch)]
-        : batch.records.map(({ record }) => this.#records.encodeRecord(record));
+    if (batch.kind === "marker") return buildMarkerBatch(batch, { timestamp: now, crc32c });
     this.#builder.reset();
-    for (const record of records) {
-      const fits = this.#builder.append(record, now);
+    for (const { record } of batch.records) {
+      const fits = this.#builder.append(this.#records.encodeRecord(record), now);
       assert(fits, "the batch of one plan must be smaller than 2 GB");
     }
-    const bytes = this.#builder.build({ crc32c });
-    if (batch.kind === "data" && !batch.isTransactional) return bytes;
-    const attributes = transactionalBit | (batch.kind === "marker" ? controlBit : 0);
-    viewOf(bytes).setInt16(attributesAtByte, attributes);
-    const stamp = { id: batch.producerId, epoch: batch.producerEpoch, baseSequence: -1 };
-    sealBatch(bytes, { stamp, crc32c });
-    return bytes;
+    const { producerId: id, producerEpoch: epoch, isTransactional } = batch;
+    const producer = isTransactional
+      ? { id, epoch, baseSequence: -1, isTransactional }
+      : noProducer;
+    return this.#builder.build({ crc32c, producer });
   }
 
   /** Decodes consecutive batches. It skips keyless records and unknown types of control batch. */
   *decode(bytes: Uint8Array): Generator<LogBatch<R>> {
     for (const batch of iterateBatches(bytes)) {
       const { producerId, producerEpoch, isTransactional, isControl } = batch.header;
+      if (isControl) {
+        const marker = readMarker(bytes, batch);
+        if (marker !== null) yield { kind: "marker", offset: batch.header.baseOffset, ...marker };
+        continue;
+      }
       const records: DataBatch<R>["records"][number][] = [];
       for (const view of iterateRecords(recordBytesOf(bytes, batch), batch.header)) {
         const { key, value, offset } = view;
-        if (isControl) yield* decodeMarker(view, batch.header);
-        else if (key !== null) {
-          records.push({ offset, record: this.#records.decodeRecord({ key, value }) });
-        }
+        if (key === null) continue;
+        records.push({ offset, record: this.#records.decodeRecord({ key, value }) });
       }
-      if (!isControl) yield { kind: "data", producerId, producerEpoch, isTransactional, records };
+      yield { kind: "data", producerId, producerEpoch, isTransactional, records };
     }
   }
-}
-
-// A marker's key holds a version and a type, and its value a version and the coordinator epoch.
-
-function encodeMarker({ result, coordinatorEpoch }: Marker): EncodedRecord {
-  const type = result === "commit" ? 1 : 0;
-  return {
-    key: new ByteWriter().int16(0).int16(type).written,
-    value: new ByteWriter().int16(0).int32(coordinatorEpoch).written,
-  };
-}
-
-function* decodeMarker(
-  record: RecordView,
-  { producerId, producerEpoch }: BatchProducer,
-): Generator<LogBatch<never>> {
-  const { offset, value } = record;
-  const result = controlTypeOf(record);
-  if (result === "other") return;
-  if (value === null) throw new MalformedError(`The marker at offset ${offset} has no value`);
-  const reader = new ByteReader(value);
-  reader.int16();
-  const coordinatorEpoch = reader.int32();
-  yield { kind: "marker", offset, producerId, producerEpoch, result, coordinatorEpoch };
 }
