@@ -1,5 +1,6 @@
 import type { Call, Caller } from "./admission/caller.ts";
 import type {
+  AbortedTransaction,
   Epoch,
   EpochEnd,
   Failure,
@@ -232,9 +233,7 @@ export interface FetchPartition extends PartitionRef {
 
 export interface FetchedPartition {
   readonly highWatermark: Offset;
-  /**
-   * The last stable offset. It equals the high watermark, because there are no transactions yet.
-   */
+  /** The offset below which every transaction has ended. It is at most the high watermark. */
   readonly lastStable: Offset;
   readonly logStart: Offset;
   /**
@@ -242,6 +241,11 @@ export interface FetchedPartition {
    */
   readonly recordSets: readonly Uint8Array[];
   readonly sizeBytes: number;
+  /**
+   * The aborted transactions that have batches in `recordSets`, ordered by first offset. Only a
+   * `readCommitted` fetch reports them, and the field is absent if there are none.
+   */
+  readonly aborted?: readonly AbortedTransaction[];
   /** The offset at which the next fetch continues. */
   readonly nextOffset: Offset;
   /** A follower in the consumer's rack to fetch from instead. If set, there are no batches. */

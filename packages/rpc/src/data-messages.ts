@@ -13,6 +13,8 @@ export interface ProduceRequestMessage {
   readonly requestId: number;
   readonly acks: number;
   readonly timeoutMs: number;
+  /** Empty unless the batches are transactional. */
+  readonly transactionalId: string;
   readonly partitions: readonly ProducePartitionMessage[];
 }
 
@@ -34,9 +36,18 @@ export interface ConsumedPartitionMessage {
   readonly errorCode: number;
   readonly errorMessage: string;
   readonly highWatermark: number;
+  readonly lastStableOffset: number;
   readonly logStartOffset: number;
   readonly currentLeader: CurrentLeaderMessage | null;
+  /** The aborted transactions that have batches in `recordSets`, ordered by first offset. */
+  readonly aborted: readonly AbortedTransactionMessage[];
   readonly recordSets: readonly Uint8Array[];
+}
+
+/** The producer's transactional batches from `firstOffset` to its next abort marker are aborted. */
+export interface AbortedTransactionMessage {
+  readonly producerId: number;
+  readonly firstOffset: number;
 }
 
 export interface CurrentLeaderMessage {
@@ -74,9 +85,9 @@ export interface LogSnapshotMessage {
 }
 
 export function encodeProduceRequest(message: ProduceRequestMessage): GatheredMessage {
-  const { requestId, acks, timeoutMs } = message;
+  const { requestId, acks, timeoutMs, transactionalId } = message;
   return new GatheredMessage({
-    prefix: client.ProduceRequest.encode({ requestId, acks, timeoutMs }).finish(),
+    prefix: client.ProduceRequest.encode({ requestId, acks, timeoutMs, transactionalId }).finish(),
     fieldNumber: 4,
     bytesFieldNumber: 4,
     fields: message.partitions.map(({ topicId, partition, leaderEpoch, recordSets }) => ({
@@ -87,12 +98,13 @@ export function encodeProduceRequest(message: ProduceRequestMessage): GatheredMe
 }
 
 export function decodeProduceRequest(bytes: Uint8Array): ProduceRequestMessage {
-  const { requestId, acks, timeoutMs, partitions } = decodeAs(client.ProduceRequest, bytes);
+  const request = decodeAs(client.ProduceRequest, bytes);
   return {
-    requestId,
-    acks,
-    timeoutMs,
-    partitions: partitions.map((partition) => ({
+    requestId: request.requestId,
+    acks: request.acks,
+    timeoutMs: request.timeoutMs,
+    transactionalId: request.transactionalId,
+    partitions: request.partitions.map((partition) => ({
       topicId: partition.topicId,
       partition: partition.partition,
       leaderEpoch: partition.leaderEpoch,
@@ -106,8 +118,8 @@ export function encodeConsumeResponse(message: ConsumeResponseMessage): Gathered
     prefix: nothing,
     fieldNumber: 1,
     bytesFieldNumber: 15,
-    fields: message.partitions.map(({ recordSets, ...rest }) => ({
-      head: client.ConsumedPartition.encode(rest).finish(),
+    fields: message.partitions.map(({ recordSets, aborted, ...rest }) => ({
+      head: client.ConsumedPartition.encode({ ...rest, aborted: [...aborted] }).finish(),
       recordSets,
     })),
   });
@@ -123,8 +135,10 @@ export function decodeConsumeResponse(bytes: Uint8Array): ConsumeResponseMessage
       errorCode: partition.errorCode,
       errorMessage: partition.errorMessage,
       highWatermark: partition.highWatermark,
+      lastStableOffset: partition.lastStableOffset,
       logStartOffset: partition.logStartOffset,
       currentLeader: partition.currentLeader,
+      aborted: partition.aborted,
       recordSets: recordSetsOf(partition.batches),
     })),
   };

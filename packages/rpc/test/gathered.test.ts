@@ -17,6 +17,7 @@ const request: ProduceRequestMessage = {
   requestId: 7,
   acks: -1,
   timeoutMs: 1000,
+  transactionalId: "orders",
   partitions: [
     { topicId: "A".repeat(22), partition: 0, leaderEpoch: 3, recordSets },
     { topicId: "A".repeat(22), partition: 1, leaderEpoch: -1, recordSets: [] },
@@ -33,6 +34,7 @@ test("a gathered produce request is plain protobuf", () => {
   const decoded = sordini.client.v1.ProduceRequest.decode(bytesOf(encodeProduceRequest(request)));
   expect(decoded.requestId).toBe(7);
   expect(decoded.acks).toBe(-1);
+  expect(decoded.transactionalId).toBe("orders");
   expect(decoded.partitions[0]).toMatchObject({ topicId: "A".repeat(22), leaderEpoch: 3 });
   expect(Uint8Array.from(decoded.partitions[0]?.batches ?? [])).toEqual(joined);
   expect(decoded.partitions[1]?.batches ?? new Uint8Array(0)).toHaveLength(0);
@@ -81,7 +83,8 @@ beforeAll(async () => {
       stream.on("data", () => {
         const rest = { errorCode: 0, errorMessage: "", highWatermark: 1, logStartOffset: 0 };
         const partition = { topicId: "C".repeat(22), partition: 0, assignmentId: 1 };
-        stream.write({ partitions: [{ ...partition, ...rest, currentLeader: null, recordSets }] });
+        const read = { lastStableOffset: 1, aborted: [], currentLeader: null, recordSets };
+        stream.write({ partitions: [{ ...partition, ...rest, ...read }] });
       });
       stream.on("end", () => stream.end());
     },

@@ -86,6 +86,7 @@ export class ProduceStream {
     }
     this.#isDrained = this.#stream.write({
       requestId,
+      transactionalId: "",
       acks: this.#acks,
       timeoutMs: Math.ceil(timeoutMs),
       partitions: recordSets.map(({ recordSet, topic, leader }) => ({

@@ -84,6 +84,8 @@ export class FakeConsumeStream {
         errorCode: 0,
         errorMessage: "",
         highWatermark: log?.logEnd ?? -1,
+        lastStableOffset: log?.logEnd ?? -1,
+        aborted: [],
         logStartOffset: log?.logStart ?? -1,
         currentLeader: null,
         recordSets: [batch.bytes],
@@ -101,6 +103,8 @@ export class FakeConsumeStream {
       errorCode: errorCode(error),
       errorMessage: `fake ${error}`,
       highWatermark: -1,
+      lastStableOffset: -1,
+      aborted: [],
       logStartOffset: -1,
       currentLeader:
         error === "NOT_LEADER_OR_FOLLOWER" ? this.#broker.currentLeader(topicId, partition) : null,

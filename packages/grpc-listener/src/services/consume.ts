@@ -164,20 +164,30 @@ function checkCapacity(cursor: ClientCursor<Assigned>): string | null {
 
 function toFailed(assigned: Assigned, failure: FailedFields): ConsumedPartitionMessage {
   const { topicId, partition, assignmentId } = assigned;
-  const noRecords = { highWatermark: -1, logStartOffset: -1, recordSets: [] };
-  return { topicId, partition, assignmentId, ...failure, ...noRecords };
+  const noOffsets = { highWatermark: -1, lastStableOffset: -1, logStartOffset: -1 };
+  return {
+    topicId,
+    partition,
+    assignmentId,
+    ...failure,
+    ...noOffsets,
+    aborted: [],
+    recordSets: [],
+  };
 }
 
 function toConsumed(assigned: Assigned, fetched: FetchedPartition): ConsumedPartitionMessage {
   const { topicId, partition, assignmentId } = assigned;
-  const { highWatermark, logStart, recordSets } = fetched;
+  const { highWatermark, lastStable, logStart, aborted = [], recordSets } = fetched;
   return {
     topicId,
     partition,
     assignmentId,
     ...success,
     highWatermark,
+    lastStableOffset: lastStable,
     logStartOffset: logStart,
+    aborted,
     recordSets,
   };
 }

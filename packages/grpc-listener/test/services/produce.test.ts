@@ -68,7 +68,7 @@ class Client {
     const recordSets = [new Uint8Array(bytes)];
     const partition = { topicId: "t", partition: 0, leaderEpoch: -1, recordSets };
     const partitions = Array.from({ length: partitionCount }, () => partition);
-    this.#receive({ requestId: 1, acks: 1, timeoutMs: 0, partitions });
+    this.#receive({ requestId: 1, acks: 1, timeoutMs: 0, transactionalId: "", partitions });
   }
 
   complete(count: number): void {

@@ -49,8 +49,8 @@ function consume({ connection }: World) {
 
 function consumed(partition: number) {
   const identity = { topicId: "T", partition, assignmentId: 1, errorCode: 0, errorMessage: "" };
-  const offsets = { highWatermark: 0, logStartOffset: 0, currentLeader: null };
-  return { partitions: [{ ...identity, ...offsets, recordSets: [] }] };
+  const offsets = { highWatermark: 0, lastStableOffset: 0, logStartOffset: 0, currentLeader: null };
+  return { partitions: [{ ...identity, ...offsets, aborted: [], recordSets: [] }] };
 }
 
 describe("a unary call", () => {
