@@ -10,4 +10,7 @@ export * from "./checkers/metadata/register-model.ts";
 export * from "./checkers/metadata/topic-model.ts";
 export { RaftChecker } from "./checkers/raft/raft-checker.ts";
 export { ReplicationChecker } from "./checkers/replication/replication-checker.ts";
+export * from "./checkers/transactions/atomic-visibility.ts";
+export * from "./checkers/transactions/exactly-once.ts";
+export type * from "./checkers/transactions/history.ts";
 export { createSdk } from "./workload/sdk-client.ts";
