@@ -167,6 +167,10 @@ export interface ActiveProducer extends ProducerIdentity {
   readonly lastSequence: number;
   /** The largest record timestamp of its last batch; -1 if that is not known. */
   readonly lastTimestamp: Millis;
+  /** The coordinator epoch of its last marker, or -1 if it has none. */
+  readonly coordinatorEpoch: number;
+  /** The first offset of its open transaction, or null if none is open. */
+  readonly transactionStart: Offset | null;
 }
 
 export interface DirectoryDescription {

@@ -10,7 +10,7 @@ import {
 import { MemoryFiles } from "@sordini/storage-testing";
 import * as fc from "fast-check";
 import { expect, inject, test } from "vitest";
-import { loggedBatchOf } from "../src/replicas/producer-replay.ts";
+import { producerBatchOf } from "../src/replicas/producer-replay.ts";
 import { ProducerStateManager } from "../src/replicas/producer-state-manager.ts";
 import { TestInspector } from "./test-inspector.ts";
 import { MemoryLog, VirtualTime } from "./virtual-time.ts";
@@ -66,6 +66,8 @@ class LogUnderTest {
   get replica() {
     return { role: "leader", highWatermark: this.#highWatermark } as const;
   }
+
+  onProducersLoaded(): void {}
 
   async open(): Promise<void> {
     const files = this.#files;
@@ -134,7 +136,7 @@ class LogUnderTest {
   }
 
   #differs(written: Written, expected: string): string[] {
-    const result = this.#producers.table?.check(loggedBatchOf(headerOf(written)));
+    const result = this.#producers.table?.check(producerBatchOf(headerOf(written)));
     if (result === undefined) return ["the producer state is not loaded"];
     const found = isFailure<ProducerCheckResult>(result)
       ? result.error
@@ -175,7 +177,7 @@ class LogUnderTest {
     const bytes = bytesOf(written);
     stampBatch(bytes, 0, { baseOffset: log.logEnd, leaderEpoch: this.#leaderEpoch });
     this.#written.push(written);
-    this.#producers.appended(headerOf(written), log.logEnd);
+    this.#producers.appended(bytes, { position: 0, header: headerOf(written) }, log.logEnd);
     log.append({ bytes, baseOffset: log.logEnd, nextOffset: log.logEnd + 1 });
   }
 

@@ -206,7 +206,16 @@ test("the producers of a partition are described with their last timestamps", as
   await send(cluster, a, { id: 1, timestamps: [1007, 1002] });
   await restart(cluster, 1);
   expect(await cluster.broker(1).api.describeProducers([a], callFrom("test"))).toEqual([
-    [{ producerId: 1, producerEpoch: 0, lastSequence: 1, lastTimestamp: 1007 }],
+    [
+      {
+        producerId: 1,
+        producerEpoch: 0,
+        lastSequence: 1,
+        lastTimestamp: 1007,
+        coordinatorEpoch: -1,
+        transactionStart: null,
+      },
+    ],
   ]);
 });
 

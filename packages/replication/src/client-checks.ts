@@ -1,6 +1,6 @@
 import { failure, type Epoch, type Failure, type Offset } from "@sordini/base";
 import { effectiveMinIsr, isUnderMinIsr } from "./high-watermark.ts";
-import type { Acks, Follower, FollowerProgress, Leader, Replica } from "./types.ts";
+import type { Acks, FollowerProgress, Leader, Replica } from "./types.ts";
 
 // The checks that a replica applies to client requests, and the offsets that clients may see.
 
@@ -72,11 +72,6 @@ export function waitTimedOut(leader: Leader): Failure {
  */
 export function clientHighWatermark(leader: Leader): Offset | undefined {
   return leader.highWatermark >= leader.epochStart ? leader.highWatermark : undefined;
-}
-
-/** Returns the last stable offset, which equals the high watermark until transactions exist. */
-export function lastStableOffset({ highWatermark }: Leader | Follower): Offset {
-  return highWatermark;
 }
 
 /**

@@ -1,3 +1,4 @@
+export type { OffsetSpan } from "./aborted-index.ts";
 export * from "./push.ts";
 export * from "./follower.ts";
 export * from "./isr.ts";
@@ -9,4 +10,6 @@ export * from "./producer-state.ts";
 export * from "./replica.ts";
 export * from "./client-checks.ts";
 export * from "./tombstone-bounds.ts";
+export * from "./transaction-checks.ts";
+export * from "./transaction-index.ts";
 export * from "./types.ts";

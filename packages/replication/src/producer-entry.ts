@@ -20,6 +20,8 @@ export interface ProducerEntry {
   readonly lastAppendMs: Millis;
   /** The largest timestamp in the last batch, or -1. It is used only for DescribeProducers. */
   readonly lastTimestamp: Millis;
+  /** The coordinator epoch of the producer's last marker, or -1. */
+  readonly coordinatorEpoch: number;
   /** At most five batches, oldest first. Empty after a control batch has raised the epoch. */
   readonly batches: readonly RecentBatch[];
 }
@@ -32,7 +34,7 @@ export interface ProducerEntry {
  */
 export type PackedEntry = string & { readonly brand: "PackedEntry" };
 
-const headerBytes = 26;
+const headerBytes = 30;
 const batchBytes = 22;
 const words = new Uint16Array((headerBytes + producerBatchesMax * batchBytes) / 2);
 const view = new DataView(words.buffer);
@@ -47,6 +49,7 @@ export function packEntry(entry: ProducerEntry): PackedEntry {
   view.setFloat64(8, entry.lastAppendMs);
   view.setFloat64(16, entry.lastTimestamp);
   view.setInt16(24, entry.epoch);
+  view.setInt32(26, entry.coordinatorEpoch);
   let position = headerBytes;
   for (const batch of entry.batches) {
     view.setFloat64(position, batch.baseOffset);
@@ -83,6 +86,7 @@ export function unpackEntry(producerId: number, packed: PackedEntry): ProducerEn
     end: view.getFloat64(0),
     lastAppendMs: view.getFloat64(8),
     lastTimestamp: view.getFloat64(16),
+    coordinatorEpoch: view.getInt32(26),
     batches,
   };
 }

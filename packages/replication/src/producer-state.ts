@@ -6,6 +6,7 @@ import {
   type Offset,
   producerBatchesMax,
   sequenceAfter,
+  type TransactionMarker,
 } from "@sordini/base";
 import {
   type PackedEntry,
@@ -14,6 +15,8 @@ import {
   type RecentBatch,
   unpackEntry,
 } from "./producer-entry.ts";
+import type { ProducerTransactionState } from "./transaction-checks.ts";
+import { TransactionIndex, type TransactionSnapshot } from "./transaction-index.ts";
 
 /** The fields of a record batch's header that identify it within its producer's sequence. */
 export interface ProducerBatch {
@@ -33,7 +36,17 @@ export interface ProducerBatch {
 export interface LoggedBatch extends ProducerBatch {
   readonly baseOffset: Offset;
   readonly maxTimestamp: Millis;
+  /** Undefined if the batch has no effect on its producer's transaction. */
+  readonly transaction?: TransactionEffect | undefined;
 }
+
+/** A batch adds records to a transaction, or ends it. Compaction can leave a marker empty. */
+export type TransactionEffect =
+  | { readonly kind: "records" }
+  | {
+      readonly kind: "marker";
+      readonly marker: Pick<TransactionMarker, "result" | "coordinatorEpoch"> | null;
+    };
 
 /** The result of `ProducerTable.check` for a batch that is accepted. */
 export type ProducerCheckResult = { readonly kind: "append" } | DuplicateBatch;
@@ -56,6 +69,9 @@ export interface ProducerSnapshot {
   readonly size: number;
   /** Iterates over the entries in the order of their last batches. */
   entries(): Iterable<ProducerEntry>;
+  /** False if the state has no open or aborted transaction and no coordinator epoch. */
+  readonly hasTransactions: boolean;
+  transactions(): TransactionSnapshot;
 }
 
 /** Which producers `ProducerTable.expire` removes. */
@@ -74,18 +90,21 @@ const append: ProducerCheckResult = { kind: "append" };
  * Holds the epoch and the last five batches of each idempotent producer of one partition, so that
  * the leader can acknowledge a retry with the original offset instead of storing it twice (I27).
  *
- * The table is derived from the log's batch headers alone (I28), so every replica computes the same
- * one. Only `expire` removes an entry. Expiry ignores record timestamps, because a producer may set
- * them to any date (B47).
+ * The table is derived from the log's batch headers and markers alone (I28), so every replica
+ * computes the same one. Only `expire` removes an entry. Expiry ignores record timestamps, because
+ * a producer may set them to any date (B47).
  */
 export class ProducerTable {
   /** Ordered by last batch, because an update deletes the key before it sets it. */
   readonly #entries = new Map<number, PackedEntry>();
+  readonly transactions: TransactionIndex;
   #end: Offset;
+  #hasCoordinatorEpochs = false;
 
-  /** Creates an empty table for a log that will be replayed from `end` on. */
-  constructor(end: Offset = 0) {
+  /** Creates a table without entries for a log that will be replayed from `end` on. */
+  constructor(end: Offset = 0, transactions?: TransactionSnapshot) {
     this.#end = end;
+    this.transactions = new TransactionIndex(transactions);
   }
 
   /** The offset after the last batch that was replayed. */
@@ -108,9 +127,18 @@ export class ProducerTable {
     return packed === undefined ? undefined : unpackEntry(producerId, packed);
   }
 
+  /** Returns the producer's epochs and open transaction, or undefined if it is unknown. */
+  transactionStateOf(producerId: number): ProducerTransactionState | undefined {
+    const entry = this.get(producerId);
+    if (entry === undefined) return undefined;
+    const transactionStart = this.transactions.firstOffsetOf(producerId) ?? null;
+    return { epoch: entry.epoch, coordinatorEpoch: entry.coordinatorEpoch, transactionStart };
+  }
+
   /** Adds an entry of a snapshot. Call it in the snapshot's order, before the first `replay`. */
   restore(entry: ProducerEntry): void {
     this.#entries.set(entry.producerId, packEntry(entry));
+    if (entry.coordinatorEpoch !== -1) this.#hasCoordinatorEpochs = true;
   }
 
   /**
@@ -143,8 +171,13 @@ export class ProducerTable {
     // The batch may begin below the end of the table, because a log can start inside a batch.
     assert(end > this.#end, `I28: batch ${batch.baseOffset} is below ${this.#end}`);
     this.#end = end;
-    const { producerId, producerEpoch: epoch } = batch;
+    const { producerId, producerEpoch: epoch, baseOffset, transaction } = batch;
     if (producerId === -1) return;
+    const marker = transaction?.kind === "marker" ? transaction.marker : null;
+    if (transaction?.kind === "records") this.transactions.write(producerId, baseOffset);
+    if (transaction?.kind === "marker") {
+      this.transactions.end(producerId, baseOffset, marker?.result ?? null);
+    }
     const before = this.get(producerId);
     const batches = before?.epoch === epoch ? before.batches : [];
     this.#entries.delete(producerId);
@@ -154,16 +187,21 @@ export class ProducerTable {
       end: this.#end,
       lastAppendMs: nowMs,
       lastTimestamp: batch.maxTimestamp,
+      coordinatorEpoch: marker?.coordinatorEpoch ?? before?.coordinatorEpoch ?? -1,
       batches: batch.baseSequence === -1 ? batches : withBatch(batches, batch),
     });
   }
 
-  /** Removes idle producers, longest idle first, and returns how many it removed. */
+  /**
+   * Removes idle producers, longest idle first, and returns how many it removed. A producer with an
+   * open transaction is skipped.
+   */
   expire({ idleSinceMs, highWatermark, countMax }: ExpiryRule): number {
     let count = 0;
     for (const [producerId, packed] of this.#entries) {
       const { lastAppendMs, end } = unpackEntry(producerId, packed);
       if (count >= countMax || lastAppendMs > idleSinceMs || end > highWatermark) break;
+      if (this.transactions.firstOffsetOf(producerId) !== undefined) continue;
       this.#entries.delete(producerId);
       count += 1;
     }
@@ -174,9 +212,12 @@ export class ProducerTable {
   snapshot(): ProducerSnapshot {
     const ids = [...this.#entries.keys()];
     const packed = [...this.#entries.values()];
+    const transactions = this.transactions.snapshot();
     return {
       end: this.#end,
       size: ids.length,
+      hasTransactions: this.#hasCoordinatorEpochs || !this.transactions.isEmpty,
+      transactions: () => transactions,
       *entries() {
         for (const [i, id] of ids.entries()) yield unpackEntry(id, packed[i] as PackedEntry);
       },

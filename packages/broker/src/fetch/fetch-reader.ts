@@ -141,7 +141,7 @@ interface ReadLimit {
 type Bounds = Pick<FetchedPartition, "highWatermark" | "lastStable" | "logStart">;
 
 function boundsOf({ highWatermark, lastStable, logStart }: ReadableReplica): Bounds {
-  return { highWatermark, lastStable, logStart };
+  return { highWatermark, lastStable: lastStable ?? logStart, logStart };
 }
 
 /** Returns the offset below which a consumer with this isolation level may read. */

@@ -1,4 +1,5 @@
 import {
+  type AbortedTransaction,
   assert,
   type BrokerEpoch,
   type Crc32c,
@@ -19,7 +20,7 @@ import {
   type Follower,
   type FollowerAction,
   followerDurable,
-  lastStableOffset,
+  type OffsetSpan,
   noCleaningProgress,
   type Position,
   positionOf,
@@ -142,6 +143,10 @@ export class FollowerReplica implements Role, ReadableReplica {
       this.#creditBytes += head.bytes;
     }
     this.#host.report(this);
+  }
+
+  onProducersLoaded(): void {
+    this.#notifyObservers();
   }
 
   // Positions and credit for the leader.
@@ -303,8 +308,8 @@ export class FollowerReplica implements Role, ReadableReplica {
     for (const [i, bytes] of recordSets.entries()) {
       const base = ends[i - 1] ?? baseOffset;
       this.#log.append({ bytes, baseOffset: base, nextOffset: ends[i] as Offset });
-      for (const { header } of iterateBatches(bytes)) {
-        this.#producers.appended(header, header.baseOffset);
+      for (const batch of iterateBatches(bytes)) {
+        this.#producers.appended(bytes, batch, batch.header.baseOffset);
       }
     }
   }
@@ -385,8 +390,12 @@ export class FollowerReplica implements Role, ReadableReplica {
     return this.#state.highWatermark;
   }
 
-  get lastStable(): Offset {
-    return lastStableOffset(this.#state);
+  get lastStable(): Offset | undefined {
+    return this.#producers.lastStable;
+  }
+
+  abortedTransactions(span: OffsetSpan): readonly AbortedTransaction[] | undefined {
+    return this.#producers.abortedTransactions(span);
   }
 
   /**
@@ -420,7 +429,7 @@ export class FollowerReplica implements Role, ReadableReplica {
     this.#observers.delete(observer);
   }
 
-  /** Wakes waiting fetches, because the high watermark or the replication phase has changed. */
+  /** Wakes waiting fetches, because the readable offsets or the replication phase have changed. */
   #notifyObservers(): void {
     for (const observer of this.#observers) observer.onCommitted();
   }

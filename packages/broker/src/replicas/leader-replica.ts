@@ -1,4 +1,5 @@
 import {
+  type AbortedTransaction,
   assert,
   type Budget,
   type Clock,
@@ -19,7 +20,7 @@ import {
   checkIsr,
   clientHighWatermark,
   type IsrProposal,
-  lastStableOffset,
+  type OffsetSpan,
   type Leader,
   leaderDurable,
   type LeaderOutput,
@@ -235,6 +236,8 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
       producerEpoch: entry.epoch,
       lastSequence: entry.batches.at(-1)?.lastSequence ?? -1,
       lastTimestamp: entry.lastTimestamp,
+      coordinatorEpoch: entry.coordinatorEpoch,
+      transactionStart: table.transactionStateOf(entry.producerId)?.transactionStart ?? null,
     }));
   }
 
@@ -246,9 +249,10 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     const { leaderEpoch, followers } = this.#state;
     const baseOffset = this.#log.logEnd;
     let end = baseOffset;
-    for (const { position, header } of batches) {
+    for (const batch of batches) {
+      const { position, header } = batch;
       stampBatch(bytes, position, { baseOffset: end, leaderEpoch });
-      this.#producers.appended(header, end);
+      this.#producers.appended(bytes, batch, end);
       end += header.lastOffsetDelta + 1;
     }
     this.#log.append({ bytes, baseOffset, nextOffset: end });
@@ -302,8 +306,12 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     return clientHighWatermark(this.#state);
   }
 
-  get lastStable(): Offset {
-    return lastStableOffset(this.#state);
+  get lastStable(): Offset | undefined {
+    return this.#producers.lastStable;
+  }
+
+  abortedTransactions(span: OffsetSpan): readonly AbortedTransaction[] | undefined {
+    return this.#producers.abortedTransactions(span);
   }
 
   /**

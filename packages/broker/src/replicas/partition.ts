@@ -31,6 +31,8 @@ export interface Role {
   readonly state: Replica;
   /** Called when the log's written end, durable end or start offset has moved. */
   onProgress(): void;
+  /** Called when the producer state has been loaded. A leader has it from the start. */
+  onProducersLoaded?(): void;
   /** Ends the role. Requests that are waiting on it fail with `error`. */
   end(error: PartitionFailure): void;
 }
@@ -43,7 +45,10 @@ export interface ReplicaView {
   readonly log: PartitionLog | null;
   readonly replica: Replica;
   readonly isBusy: boolean;
-  readonly producers: Pick<ProducerStateManager, "table"> | null;
+  readonly producers: Pick<
+    ProducerStateManager,
+    "table" | "lastStable" | "abortedTransactions"
+  > | null;
 }
 
 /**
@@ -179,6 +184,10 @@ export class Partition implements ReplicaView {
     this.role.onProgress();
     this.loadProducersAsFollower();
     this.producers?.onProgress()?.catch((error: unknown) => this.failed(error));
+  }
+
+  onProducersLoaded(): void {
+    this.role.onProducersLoaded?.();
   }
 
   /** Stores the producer state if that shortens the next start. Errors are logged. */

@@ -11,9 +11,17 @@ import {
   codecNumber,
   isCompacted,
   iterateBatches,
+  type LocatedBatch,
+  readMarker,
   recordsCrcOf,
 } from "@sordini/records";
-import { decodeProducers, type LoggedBatch, ProducerTable } from "@sordini/replication";
+import {
+  decodeProducers,
+  type LoggedBatch,
+  type ProducerBatch,
+  ProducerTable,
+  type TransactionEffect,
+} from "@sordini/replication";
 import { type LogSnapshot, type PartitionLog, yieldToEventLoop } from "@sordini/storage";
 import { producerReplayOverheadBytes } from "../limits.ts";
 
@@ -63,8 +71,26 @@ export async function replayProducers(log: PartitionLog, job: ReplayJob): Promis
   }
 }
 
-/** Extracts the fields of a batch header that the producer state uses. */
-export function loggedBatchOf(header: BatchHeader, baseOffset = header.baseOffset): LoggedBatch {
+/** Extracts the fields of a batch header that identify the batch in its producer's sequence. */
+export function producerBatchOf(header: BatchHeader): ProducerBatch {
+  const { producerId, producerEpoch, baseSequence, lastOffsetDelta } = header;
+  return {
+    producerId,
+    producerEpoch,
+    baseSequence,
+    lastOffsetDelta,
+    codec: codecOf(header),
+    recordsCrc: recordsCrcOf(header),
+  };
+}
+
+/** Extracts what the producer state needs from a batch that the log has at `baseOffset`. */
+export function loggedBatchOf(
+  bytes: Uint8Array,
+  batch: LocatedBatch,
+  baseOffset: Offset,
+): LoggedBatch {
+  const { header } = batch;
   const { producerId, producerEpoch, baseSequence, lastOffsetDelta, maxTimestamp } = header;
   return {
     producerId,
@@ -73,9 +99,27 @@ export function loggedBatchOf(header: BatchHeader, baseOffset = header.baseOffse
     lastOffsetDelta,
     baseOffset,
     maxTimestamp,
-    codec: isCompacted(header) ? compactedCodec : codecNumber(header.compression),
+    codec: codecOf(header),
     recordsCrc: producerId === -1 ? 0 : recordsCrcOf(header),
+    transaction: transactionEffectOf(bytes, batch),
   };
+}
+
+function transactionEffectOf(
+  bytes: Uint8Array,
+  batch: LocatedBatch,
+): TransactionEffect | undefined {
+  const { isControl, isTransactional, recordCount } = batch.header;
+  if (isControl) return { kind: "marker", marker: readMarker(bytes, batch) };
+  // Compaction keeps an empty batch for its sequence numbers, possibly for longer than its marker.
+  // A transaction that such a batch opened would never end.
+  return isTransactional && recordCount > 0 ? transactionalRecords : undefined;
+}
+
+const transactionalRecords: TransactionEffect = { kind: "records" };
+
+function codecOf(header: BatchHeader): number {
+  return isCompacted(header) ? compactedCodec : codecNumber(header.compression);
 }
 
 /** No produced batch has this codec, so the CRC of a compacted batch is never compared. */
@@ -84,7 +128,7 @@ const compactedCodec = -1;
 async function restore(stored: LogSnapshot | null, job: ReplayJob): Promise<ProducerTable | null> {
   const snapshot = stored && decodeProducers(stored, job.clock.monotonicMs());
   if (snapshot === null) return null;
-  const table = new ProducerTable(snapshot.end);
+  const table = new ProducerTable(snapshot.end, snapshot.transactions());
   let count = 0;
   for (const entry of snapshot.entries()) {
     table.restore(entry);
@@ -106,9 +150,10 @@ async function replayNextBatches(log: PartitionLog, replay: Replay, job: ReplayJ
   );
   const nowMs = job.clock.monotonicMs();
   for (const bytes of read.recordSets) {
-    for (const { header } of iterateBatches(bytes)) {
+    for (const batch of iterateBatches(bytes)) {
+      const { header } = batch;
       if (table.end >= job.end()) return;
-      table.replay(loggedBatchOf(header), nowMs);
+      table.replay(loggedBatchOf(bytes, batch, header.baseOffset), nowMs);
       replay.replayedBytes += header.sizeBytes + producerReplayOverheadBytes;
     }
   }

@@ -1,4 +1,5 @@
 import {
+  type AbortedTransaction,
   type Budget,
   chunkBytesMax,
   type Clock,
@@ -6,12 +7,13 @@ import {
   type Offset,
   type Timers,
 } from "@sordini/base";
-import type { BatchHeader } from "@sordini/records";
+import type { LocatedBatch } from "@sordini/records";
 import {
+  abortedTransactionBytes,
   decodeProducers,
   encodeProducers,
+  type OffsetSpan,
   producerBytesMax,
-  type ProducerEntry,
   type ProducerSnapshot,
   ProducerTable,
   type Replica,
@@ -38,13 +40,21 @@ export interface ProducerStateContext {
 /** The replica that owns the log. Its role and high watermark are read when they are needed. */
 export interface ProducerStateOwner {
   readonly replica: Pick<Replica, "role" | "highWatermark">;
+  /** Called when a load has finished, so that the last stable offset is known. */
+  onProducersLoaded(): void;
 }
+
+/** The read-only part of a `ProducerTable`. */
+export type ProducerView = Pick<
+  ProducerTable,
+  "check" | "has" | "size" | "snapshot" | "transactionStateOf"
+>;
 
 /**
  * The producer state of one log (I27, I28; docs/adr/0027). It is loaded from the newest snapshot
  * and the batches after it, and is then updated by every append, on leaders and followers alike. A
  * replica does not become the leader until the state is loaded. Producers are removed only when
- * they expire.
+ * they expire. The state includes the log's open and aborted transactions (docs/adr/0039).
  */
 export class ProducerStateManager {
   readonly #log: PartitionLog;
@@ -74,8 +84,30 @@ export class ProducerStateManager {
   }
 
   /** The state at the log's end, or null while it is not loaded. */
-  get table(): Pick<ProducerTable, "check" | "has" | "size" | "snapshot"> | null {
+  get table(): ProducerView | null {
     return this.#table;
+  }
+
+  /** See `ReadableReplica.lastStable`. */
+  get lastStable(): Offset | undefined {
+    const { highWatermark } = this.#owner.replica;
+    const stable = this.#table?.transactions.advanceTo(highWatermark);
+    if (stable === undefined) return undefined;
+    // Retention can delete the first records of an open transaction.
+    return Math.min(Math.max(stable, this.#log.logStart), highWatermark);
+  }
+
+  /** See `ReadableReplica.abortedTransactions`. */
+  abortedTransactions(span: OffsetSpan): readonly AbortedTransaction[] | undefined {
+    return this.#table?.transactions.aborted.overlapping(span);
+  }
+
+  /**
+   * Forgets the aborted transactions whose markers are below `offset`. The log must have none of
+   * their records. A load may bring them back from an older snapshot.
+   */
+  forgetAbortedBelow(offset: Offset): void {
+    if (this.#table?.transactions.aborted.removeBelow(offset) === true) this.#updateBudget();
   }
 
   /** True if the state is not loaded and a follower could load it now. */
@@ -95,7 +127,9 @@ export class ProducerStateManager {
       this.#table = table;
       this.#snapshot = { end: snapshotEnd, takenAtMs: null };
       this.#replayBytes = replayedBytes;
-      this.#context.budget.update(this, table.size);
+      this.forgetAbortedBelow(this.#log.logStart);
+      this.#updateBudget();
+      this.#owner.onProducersLoaded();
     };
     this.#loading ??= this.#replay({ asLeader, end: () => this.#log.logEnd, onReplayed }).finally(
       () => {
@@ -111,7 +145,7 @@ export class ProducerStateManager {
     this.#table = null;
     this.#loadableEnd = 0;
     this.#uncommitted = null;
-    this.#context.budget.update(this, 0);
+    this.#updateBudget();
   }
 
   /** Runs a truncation of the log. The state has to be loaded again afterwards. */
@@ -129,13 +163,13 @@ export class ProducerStateManager {
    * Must be called for every appended batch, in order. It does nothing during a load, which reads
    * the batch from the log.
    */
-  appended(header: BatchHeader, baseOffset: Offset): void {
+  appended(bytes: Uint8Array, batch: LocatedBatch, baseOffset: Offset): void {
     const table = this.#table;
     if (table === null) return;
-    this.#replayBytes += header.sizeBytes + producerReplayOverheadBytes;
+    this.#replayBytes += batch.header.sizeBytes + producerReplayOverheadBytes;
     const sizeBefore = table.size;
-    table.replay(loggedBatchOf(header, baseOffset), this.#context.clock.monotonicMs());
-    if (table.size > sizeBefore) this.#context.budget.update(this, table.size);
+    table.replay(loggedBatchOf(bytes, batch, baseOffset), this.#context.clock.monotonicMs());
+    if (table.size > sizeBefore || batch.header.isControl) this.#updateBudget();
   }
 
   /**
@@ -149,19 +183,21 @@ export class ProducerStateManager {
     const count = table.expire({ idleSinceMs, highWatermark, countMax });
     if (count === 0) return 0;
     this.#hasExpiredSinceSnapshot = true;
-    this.#context.budget.update(this, table.size);
+    this.#updateBudget();
     return count;
   }
 
   /**
-   * Takes a snapshot after a segment roll, or when the replay after a crash would be long. Returns
-   * the write that this starts, or null.
+   * Releases what the log's new offsets have made obsolete. Takes a snapshot after a segment roll,
+   * or when the replay after a crash would be long. Returns the write that this starts, or null.
    */
   onProgress(): Promise<void> | null {
+    this.#table?.transactions.advanceTo(this.#owner.replica.highWatermark);
+    this.forgetAbortedBelow(this.#log.logStart);
     const hasRolled = this.#log.activeSegmentBase > this.#snapshot.end;
     const isDue = hasRolled || this.#replayBytes >= producerReplayBytesMax;
     // Without this, a large table would be rewritten for every tiny segment.
-    const snapshotBytes = (this.#table?.size ?? 0) * producerBytesMax;
+    const snapshotBytes = entryCountOf(this.#table) * producerBytesMax;
     const isCheap = snapshotBytes <= this.#replayBytes * producerSnapshotShareMax;
     return this.#snapshotIf(isDue && isCheap);
   }
@@ -199,8 +235,13 @@ export class ProducerStateManager {
     await this.load({ asLeader });
     const snapshot = await this.#committedState();
     if (snapshot === null || snapshot.end < offset || this.#generation !== generation) return null;
-    if (snapshot.size > 0 || stored !== null) await this.#store(snapshot);
+    const isEmpty = snapshot.size === 0 && !snapshot.hasTransactions;
+    if (!isEmpty || stored !== null) await this.#store(snapshot);
     return this.#generation === generation ? snapshot : null;
+  }
+
+  #updateBudget(): void {
+    this.#context.budget.update(this, entryCountOf(this.#table));
   }
 
   /** The state at the high watermark, which no truncation can invalidate. */
@@ -262,12 +303,20 @@ export class ProducerStateManager {
 
 const noSnapshot = { end: 0, takenAtMs: null };
 
+/** Returns the table's size for the budget. Aborted transactions count by their bytes. */
+function entryCountOf(table: ProducerTable | null): number {
+  const abortedBytes = (table?.transactions.aborted.size ?? 0) * abortedTransactionBytes;
+  return (table?.size ?? 0) + Math.floor(abortedBytes / producerBytesMax);
+}
+
 /** Only the live table knows when batches were appended and which producers have expired. */
 function withIdleTimesOf(live: ProducerTable, replayed: ProducerSnapshot): ProducerSnapshot {
-  const merged = new ProducerTable(replayed.end);
+  const transactions = replayed.transactions();
+  const merged = new ProducerTable(replayed.end, transactions);
   for (const entry of replayed.entries()) {
-    const current: ProducerEntry | undefined = live.get(entry.producerId);
+    const current = live.get(entry.producerId);
     if (current !== undefined) merged.restore({ ...entry, lastAppendMs: current.lastAppendMs });
+    else if (transactions.open.has(entry.producerId)) merged.restore(entry);
   }
   return merged.snapshot();
 }

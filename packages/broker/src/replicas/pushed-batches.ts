@@ -6,7 +6,7 @@ import {
   MalformedError,
   type Offset,
 } from "@sordini/base";
-import { isBatchIntact, iterateBatches, readBatchHeader } from "@sordini/records";
+import { isBatchIntact, iterateBatches, readBatchHeader, readMarker } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
 import type { ReplicaPush } from "../replication-stream.ts";
 
@@ -52,7 +52,8 @@ function validateRecordSet(
   let next = baseOffset;
   let position = 0;
   try {
-    for (const { position: start, header } of iterateBatches(recordSet)) {
+    for (const batch of iterateBatches(recordSet)) {
+      const { position: start, header } = batch;
       if (header.baseOffset < next || header.nextOffset <= header.baseOffset) {
         return corrupt(`Expected a batch at or after offset ${next}, but got ${header.baseOffset}`);
       }
@@ -65,6 +66,7 @@ function validateRecordSet(
       if (!isBatchIntact(recordSet, start, crc32c)) {
         return corrupt(`The batch at offset ${next} has an invalid CRC`);
       }
+      readMarker(recordSet, batch); // This throws now for a marker that could not be applied later.
       next = header.nextOffset;
       position = start + header.sizeBytes;
     }

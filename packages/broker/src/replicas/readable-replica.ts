@@ -1,4 +1,5 @@
-import type { Epoch, EpochEnd, Failure, Offset } from "@sordini/base";
+import type { AbortedTransaction, Epoch, EpochEnd, Failure, Offset } from "@sordini/base";
+import type { OffsetSpan } from "@sordini/replication";
 import type { ReadRequest, ReadResult } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
 
@@ -12,7 +13,18 @@ export interface ReadableReplica {
   readonly logEnd: Offset;
   /** Records below this offset are committed and may be read. */
   readonly highWatermark: Offset;
-  readonly lastStable: Offset;
+  /**
+   * Every transaction with a record below this offset has a committed marker (I33). It lies between
+   * the log start and the high watermark, and matches a `highWatermark` that is read in the same
+   * tick. It is undefined while the producer state is not loaded, as on a follower that has just
+   * started or truncated. `onCommitted` is called when it becomes known.
+   */
+  readonly lastStable: Offset | undefined;
+  /**
+   * Returns the aborted transactions that overlap `span`, in the order of their markers (I38). The
+   * list is final if `span` ends at or below `lastStable`, and undefined if that is.
+   */
+  abortedTransactions(span: OffsetSpan): readonly AbortedTransaction[] | undefined;
   /**
    * Returns false if the replica cannot tell yet what is committed at this offset. An empty
    * response or OFFSET_OUT_OF_RANGE could then be wrong, so the fetch has to wait.
@@ -32,7 +44,7 @@ export interface ReadableReplica {
 export interface ReplicaObserver {
   /** The role continues in a new leader epoch, or a follower attaches again after a truncation. */
   onEpochStarted(): void;
-  /** The high watermark may have advanced. */
+  /** The high watermark or the last stable offset may have advanced. */
   onCommitted(): void;
   /** Records were deleted from the start of the log. */
   onLogStartRaised?(): void;

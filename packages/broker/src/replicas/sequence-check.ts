@@ -1,7 +1,7 @@
 import { type Failure, failure, isFailure, type Offset, sequenceAfter } from "@sordini/base";
 import type { BatchHeader } from "@sordini/records";
 import type { ProducerTable, ProducerCheckResult } from "@sordini/replication";
-import { loggedBatchOf } from "./producer-replay.ts";
+import { producerBatchOf } from "./producer-replay.ts";
 
 /** How the batches that a producer sent for one partition relate to the log. */
 export type SequenceCheckResult =
@@ -40,7 +40,7 @@ export function checkSequences(
     return failure("INVALID_RECORD", message);
   }
   const first = batches[0] as BatchHeader;
-  const result = table.check(loggedBatchOf(first));
+  const result = table.check(producerBatchOf(first));
   if (isFailure<ProducerCheckResult>(result)) return result;
   if (result.kind === "append") {
     return { kind: "append", isNewProducer: !table.has(first.producerId) };
@@ -48,7 +48,7 @@ export function checkSequences(
   const toCompare: StoredCopy[] = [];
   let nextOffset = result.baseOffset;
   for (const [index, batch] of batches.entries()) {
-    const stored = table.check(loggedBatchOf(batch));
+    const stored = table.check(producerBatchOf(batch));
     const isDuplicate = !isFailure<ProducerCheckResult>(stored) && stored.kind === "duplicate";
     if (!isDuplicate || stored.baseOffset !== nextOffset) return notConsecutive(batch);
     if (stored.crcDiffers) toCompare.push({ index, baseOffset: stored.baseOffset });

@@ -8,10 +8,7 @@ import { type Context, handler } from "./handler.ts";
 
 type Topic = RequestOf<typeof apis.describeProducers>["topics"][number];
 
-/**
- * DescribeProducers v0 lists the idempotent producers of each partition. Transactions are not
- * supported yet, so their fields are -1.
- */
+/** DescribeProducers v0 lists each partition's producers and their open transactions (KIP-664). */
 export const describeProducers = handler({
   api: apis.describeProducers,
   versions: [0, 0],
@@ -47,6 +44,9 @@ function resultFields(result: readonly ActiveProducer[] | Failure) {
   const producers = isFailure<readonly ActiveProducer[]>(result) ? [] : result;
   return {
     ...outcomeOf(result),
-    activeProducers: producers.map((producer) => ({ ...producer, coordinatorEpoch: -1 })),
+    activeProducers: producers.map(({ transactionStart, ...producer }) => ({
+      ...producer,
+      currentTxnStartOffset: transactionStart ?? -1,
+    })),
   };
 }

@@ -8,6 +8,6 @@ export default {
   breaks: ["I24"],
   edits: [
     { file, fragment: "return this.#state.highWatermark;", replacement: "return this.logEnd;" },
-    { file, fragment: "return lastStableOffset(this.#state);", replacement: "return this.logEnd;" },
+    { file, fragment: "return this.#producers.lastStable;", replacement: "return this.logEnd;" },
   ],
 } satisfies Mutant;

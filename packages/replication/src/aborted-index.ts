@@ -1,0 +1,95 @@
+import type { AbortedTransaction, Offset } from "@sordini/base";
+
+/** The offsets from `from` up to, but not including, `to`. */
+export interface OffsetSpan {
+  readonly from: Offset;
+  readonly to: Offset;
+}
+
+/** A row has these columns: producer id, first offset, marker offset and `oldestOpen`. */
+export const abortedColumns = 4;
+
+const noRows = new Float64Array(0);
+
+/**
+ * The aborted transactions of one log, in the order of their markers (I38). A log can have
+ * millions, so they are rows of one typed array. A row never changes once it is written, which lets
+ * a snapshot share the array.
+ */
+export class AbortedIndex {
+  #cells: Float64Array;
+  /** The rows in use are the cells from `#start` up to `#end`. */
+  #start = 0;
+  #end: number;
+
+  /** `rows` must come from the `rows` of another index. They are not modified. */
+  constructor(rows: Float64Array = noRows) {
+    this.#cells = rows;
+    this.#end = rows.length;
+  }
+
+  get size(): number {
+    return (this.#end - this.#start) / abortedColumns;
+  }
+
+  /** A view of the current rows, which later changes of the index do not affect. */
+  get rows(): Float64Array {
+    return this.#cells.subarray(this.#start, this.#end);
+  }
+
+  /**
+   * Adds the transaction with the newest marker. `oldestOpen` is the first offset of the oldest
+   * transaction that was open just before that marker. No later row can begin below it.
+   */
+  add({ producerId, firstOffset, markerOffset }: AbortedTransaction, oldestOpen: Offset): void {
+    if (this.#end === this.#cells.length) this.#reallocate();
+    this.#cells.set([producerId, firstOffset, markerOffset, oldestOpen], this.#end);
+    this.#end += abortedColumns;
+  }
+
+  /** Returns the transactions that begin below `to` and have their marker at or above `from`. */
+  overlapping({ from, to }: OffsetSpan): AbortedTransaction[] {
+    const cells = this.#cells;
+    const found: AbortedTransaction[] = [];
+    for (let row = this.#firstRowFrom(from); row < this.#end; row += abortedColumns) {
+      const oldestOpen = cells[row + 3] as number;
+      if (oldestOpen >= to) break;
+      const firstOffset = cells[row + 1] as number;
+      if (firstOffset >= to) continue;
+      const producerId = cells[row] as number;
+      found.push({ producerId, firstOffset, markerOffset: cells[row + 2] as number });
+    }
+    return found;
+  }
+
+  /** Removes the transactions whose markers are below `offset`. Returns false if there are none. */
+  removeBelow(offset: Offset): boolean {
+    const start = this.#firstRowFrom(offset);
+    if (start === this.#start) return false;
+    this.#start = start;
+    if (this.#start > this.#cells.length / 2) this.#reallocate();
+    return true;
+  }
+
+  /** Returns the first cell of the first row whose marker is at or above `offset`. */
+  #firstRowFrom(offset: Offset): number {
+    let low = 0;
+    let high = this.size;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      const markerOffset = this.#cells[this.#start + middle * abortedColumns + 2] as number;
+      if (markerOffset < offset) low = middle + 1;
+      else high = middle;
+    }
+    return this.#start + low * abortedColumns;
+  }
+
+  /** Moves the rows to a new array with capacity for half as many again. */
+  #reallocate(): void {
+    const { rows, size } = this;
+    this.#cells = new Float64Array((Math.floor(size * 1.5) + 1) * abortedColumns);
+    this.#cells.set(rows);
+    this.#start = 0;
+    this.#end = rows.length;
+  }
+}

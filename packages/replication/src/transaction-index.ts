@@ -1,0 +1,84 @@
+import { Fifo, type Offset, type TransactionResult } from "@sordini/base";
+import { AbortedIndex } from "./aborted-index.ts";
+
+/** An immutable copy of the transactions in a committed prefix of a log. */
+export interface TransactionSnapshot {
+  /** The first offset of each producer's open transaction, oldest first. */
+  readonly open: ReadonlyMap<number, Offset>;
+  /** See `AbortedIndex.rows`. */
+  readonly abortedRows: Float64Array;
+}
+
+/** A marker that ended what was then the oldest open transaction. */
+interface Release {
+  readonly firstOffset: Offset;
+  readonly markerOffset: Offset;
+}
+
+/**
+ * The open and the aborted transactions of one log. It is part of the producer state, and like the
+ * rest of that state it is derived from the log's batches alone (I38; docs/adr/0039).
+ */
+export class TransactionIndex {
+  readonly aborted: AbortedIndex;
+  /** The first offset of each producer's open transaction. Insertion order is offset order. */
+  readonly #open: Map<number, Offset>;
+  /**
+   * The markers that will raise the last stable offset once they are committed. A snapshot does not
+   * need them, because it covers only committed batches.
+   */
+  readonly #releases = new Fifo<Release>();
+
+  constructor(snapshot?: TransactionSnapshot) {
+    this.#open = new Map(snapshot?.open);
+    this.aborted = new AbortedIndex(snapshot?.abortedRows);
+  }
+
+  get isEmpty(): boolean {
+    return this.#open.size === 0 && this.aborted.size === 0;
+  }
+
+  /** Returns the first offset of the producer's open transaction, or undefined if it has none. */
+  firstOffsetOf(producerId: number): Offset | undefined {
+    return this.#open.get(producerId);
+  }
+
+  /** Applies a batch of transactional records. The first one opens the transaction. */
+  write(producerId: number, baseOffset: Offset): void {
+    if (!this.#open.has(producerId)) this.#open.set(producerId, baseOffset);
+  }
+
+  /**
+   * Applies a marker. `result` is null if compaction has emptied it, which it does only after it
+   * has removed the aborted records.
+   */
+  end(producerId: number, markerOffset: Offset, result: TransactionResult | null): void {
+    const firstOffset = this.#open.get(producerId);
+    if (firstOffset === undefined) return;
+    const oldestOpen = this.#oldestOpen;
+    this.#open.delete(producerId);
+    if (firstOffset === oldestOpen) this.#releases.push({ firstOffset, markerOffset });
+    if (result === "abort") this.aborted.add({ producerId, firstOffset, markerOffset }, oldestOpen);
+  }
+
+  /**
+   * Returns the last stable offset for a high watermark, which must not decrease between calls. A
+   * transaction holds that offset back until its marker is committed, because an uncommitted marker
+   * can still be truncated (I33).
+   */
+  advanceTo(highWatermark: Offset): Offset {
+    const releases = this.#releases;
+    while (releases.first !== undefined && releases.first.markerOffset < highWatermark) {
+      releases.shift();
+    }
+    return Math.min(highWatermark, releases.first?.firstOffset ?? this.#oldestOpen);
+  }
+
+  snapshot(): TransactionSnapshot {
+    return { open: new Map(this.#open), abortedRows: this.aborted.rows };
+  }
+
+  get #oldestOpen(): Offset {
+    return this.#open.size === 0 ? Infinity : (this.#open.values().next().value as Offset);
+  }
+}
