@@ -4,6 +4,7 @@
 export * from "./data.ts";
 export {
   array,
+  bool,
   bytes,
   type Fields,
   int8,

@@ -1,0 +1,35 @@
+import type { Millis } from "@sordini/base";
+import type { TransactionUsage } from "./image.ts";
+
+/** The inputs of a plan other than the state and the command. */
+export interface TransactionContext {
+  /** The monotonic time, which is used for deadlines. */
+  readonly now: Millis;
+  /** The wall-clock time, which is used in records. */
+  readonly wallMs: Millis;
+  readonly settings: TransactionSettings;
+  /**
+   * Returns a producer id that has never been used, or null if the broker has none at hand. A plan
+   * calls it only for a new transactional id and when the epochs are exhausted. After null, the
+   * broker should request more ids: the command changes nothing and fails with
+   * COORDINATOR_LOAD_IN_PROGRESS, and a timeout is tried again after a backoff.
+   */
+  takeProducerId(): number | null;
+  /**
+   * Returns the sum of `image.usage` over all shards of this broker. A plan calls it only before it
+   * creates an id or adds partitions.
+   */
+  brokerUsage(): TransactionUsage;
+}
+
+/** The broker's transaction settings. */
+export interface TransactionSettings {
+  /** `transaction.max.timeout.ms` */
+  readonly transactionTimeoutMsMax: Millis;
+  /** `transactional.id.expiration.ms` */
+  readonly idExpirationMs: Millis;
+  /** `sordini.transactions.max.open` */
+  readonly openTransactionsMax: number;
+  /** `sordini.transactional.ids.max.bytes` */
+  readonly idBytesMax: number;
+}

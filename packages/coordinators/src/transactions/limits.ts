@@ -1,0 +1,12 @@
+/**
+ * The most partitions in one transaction. One record lists them all. Even if each belongs to its
+ * own topic with the longest possible name, that record takes 2.6 MB and so fits in a batch.
+ */
+export const partitionsPerTransactionMax = 10_000;
+/**
+ * The connections that one transaction trusts at a time (docs/adr/0037). A producer needs only its
+ * latest one, and a connection that has been dropped from the list is merely challenged again.
+ */
+export const trustedConnectionsMax = 8;
+/** The share of the memory that new ids may fill. The rest is for open transactions. */
+export const newIdsShareMax = 0.75;
