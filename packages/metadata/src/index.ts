@@ -20,6 +20,7 @@ export * from "./forwarded-commands.ts";
 export * from "./image.ts";
 export * from "./limits.ts";
 export * from "./metadata-version.ts";
+export * from "./transaction-version.ts";
 export * from "./persistent-list.ts";
 export * from "./persistent-map.ts";
 export * from "./placement.ts";

@@ -32,10 +32,14 @@ export const voterEndpointsLevel = 2;
 /** The level required for group configs and an empty cleanup.policy. See `checkConfigLevel`. */
 const newerConfigsLevel = 2;
 
+/** From this level on, every broker understands transactions. See `checkTransactionsEnabled`. */
+export const transactionsLevel = 3;
+
 /** The highest level that this version of Sordini reads. */
 export const newestMetadataVersion = Math.max(
   voterEndpointsLevel,
   newerConfigsLevel,
+  transactionsLevel,
   ...Object.values(levelOfKind),
 );
 
