@@ -1,6 +1,7 @@
 import { boolean, clamped, double, integer, oneOf } from "./config-types.ts";
 import { groupSettings } from "./group-settings.ts";
 import type { ServerSetting, UpdateMode } from "./setting-types.ts";
+import { transactionSettings } from "./transaction-settings.ts";
 
 /** The server settings that can change at run time. Code must read them again on each use. */
 export const dynamicSettings = {
@@ -91,6 +92,7 @@ export const dynamicSettings = {
     doc: "The minimum level of the log messages that the server writes to stderr.",
   }),
   ...groupSettings,
+  ...transactionSettings,
 } as const;
 
 function define<T, F extends string | null>(

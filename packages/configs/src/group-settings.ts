@@ -1,93 +1,87 @@
-import { clamped, type ConfigType, integer } from "./config-types.ts";
+import { clamped, integer } from "./config-types.ts";
+import { clusterWide } from "./setting-types.ts";
 
 // The broker settings of the group coordinator. All are dynamic, so the coordinator reads them on
 // each use, through `GroupSettings` in packages/coordinators.
 
 export const groupSettings = {
-  "group.min.session.timeout.ms": define("6000", {
+  "group.min.session.timeout.ms": clusterWide("6000", {
     type: clamped(integer("int"), { min: 1 }),
     doc: "The minimum session timeout that a member of a classic group may request.",
   }),
-  "group.max.session.timeout.ms": define("1800000", {
+  "group.max.session.timeout.ms": clusterWide("1800000", {
     type: integer("int", { min: 1 }),
     doc: "The maximum session timeout that a member of a classic group may request.",
   }),
-  "group.initial.rebalance.delay.ms": define("3000", {
+  "group.initial.rebalance.delay.ms": clusterWide("3000", {
     type: integer("int", { min: 0 }),
     doc: "How long the coordinator waits for more members before a new group's first rebalance.",
   }),
-  "group.max.size": define("2147483647", {
+  "group.max.size": clusterWide("2147483647", {
     type: integer("int", { min: 1 }),
     doc: "The maximum number of members in a classic group.",
   }),
-  "group.consumer.session.timeout.ms": define("45000", {
+  "group.consumer.session.timeout.ms": clusterWide("45000", {
     type: integer("int", { min: 1 }),
     doc:
       "The session timeout for consumer groups (KIP-848). The coordinator removes a member that " +
       "sends no heartbeat for this long.",
   }),
-  "group.consumer.heartbeat.interval.ms": define("5000", {
+  "group.consumer.heartbeat.interval.ms": clusterWide("5000", {
     type: integer("int", { min: 1 }),
     doc: "How often members of consumer groups (KIP-848) send heartbeats.",
   }),
-  "group.consumer.min.session.timeout.ms": define("45000", {
+  "group.consumer.min.session.timeout.ms": clusterWide("45000", {
     type: integer("int", { min: 1 }),
     doc: "The minimum `consumer.session.timeout.ms` that can be set on a group.",
   }),
-  "group.consumer.max.session.timeout.ms": define("60000", {
+  "group.consumer.max.session.timeout.ms": clusterWide("60000", {
     type: integer("int", { min: 1 }),
     doc: "The maximum `consumer.session.timeout.ms` that can be set on a group.",
   }),
-  "group.consumer.min.heartbeat.interval.ms": define("5000", {
+  "group.consumer.min.heartbeat.interval.ms": clusterWide("5000", {
     type: integer("int", { min: 1 }),
     doc: "The minimum `consumer.heartbeat.interval.ms` that can be set on a group.",
   }),
-  "group.consumer.max.heartbeat.interval.ms": define("15000", {
+  "group.consumer.max.heartbeat.interval.ms": clusterWide("15000", {
     type: integer("int", { min: 1 }),
     doc: "The maximum `consumer.heartbeat.interval.ms` that can be set on a group.",
   }),
-  "group.consumer.max.size": define("2147483647", {
+  "group.consumer.max.size": clusterWide("2147483647", {
     type: integer("int", { min: 1 }),
     doc: "The maximum number of members in a consumer group (KIP-848).",
   }),
-  "sordini.group.members.max.bytes": define("268435456", {
+  "sordini.group.members.max.bytes": clusterWide("268435456", {
     type: integer("long", { min: 1024 * 1024 }),
     doc:
       "The maximum memory that a broker uses for the members and subscriptions of all groups " +
       "that it coordinates. Once three quarters of it are in use, new members have to wait.",
   }),
-  "offset.metadata.max.bytes": define("4096", {
+  "offset.metadata.max.bytes": clusterWide("4096", {
     type: integer("int", { min: 0 }),
     doc: "The maximum length, in characters, of the metadata committed with an offset.",
   }),
-  "offsets.retention.minutes": define("10080", {
+  "offsets.retention.minutes": clusterWide("10080", {
     type: integer("int", { min: 1 }),
     doc: "How long the offsets of a group are kept after its last member has left.",
   }),
-  "offsets.retention.check.interval.ms": define("600000", {
+  "offsets.retention.check.interval.ms": clusterWide("600000", {
     type: integer("long", { min: 1 }),
     doc: "How often the coordinator checks for expired offsets.",
   }),
-  "offsets.topic.num.partitions": define("50", {
+  "offsets.topic.num.partitions": clusterWide("50", {
     type: integer("int", { min: 1, max: 10_000 }),
     doc: "The number of partitions of __consumer_offsets. It cannot be changed after creation.",
   }),
-  "offsets.topic.replication.factor": define("3", {
+  "offsets.topic.replication.factor": clusterWide("3", {
     type: integer("int", { min: 1, max: 32_767 }),
     doc:
       "The replication factor of __consumer_offsets. Consumer groups are unavailable until the " +
       "cluster has this many brokers. The default is 1 on a broker that is also the only " +
       "controller, so set it to 3 there if you plan to add brokers.",
   }),
-  "offsets.topic.segment.bytes": define("104857600", {
+  "offsets.topic.segment.bytes": clusterWide("104857600", {
     type: clamped(integer("int", { min: 1 }), { min: 1_048_576 }),
     doc: "The `segment.bytes` with which __consumer_offsets is created.",
   }),
 } as const;
-
-function define<F extends string>(
-  defaultValue: F,
-  rest: { readonly type: ConfigType<number>; readonly doc: string },
-): typeof rest & { readonly update: "cluster-wide"; readonly defaultValue: F } {
-  return { update: "cluster-wide", defaultValue, ...rest };
-}

@@ -109,15 +109,9 @@ export const ignoredStaticSettings: IgnoredSettings = {
     integer("int", { min: 1 }),
     "10000",
   ],
-  "transaction.max.timeout.ms": [integer("int", { min: 1 }), "900000"],
   "transaction.remove.expired.transaction.cleanup.interval.ms": [
     integer("int", { min: 1 }),
     "3600000",
   ],
   "transaction.state.log.load.buffer.size": [integer("int", { min: 1 }), "5242880"],
-  "transaction.state.log.min.isr": [integer("int", { min: 1 }), "2"],
-  "transaction.state.log.num.partitions": [integer("int", { min: 1 }), "50"],
-  "transaction.state.log.replication.factor": [integer("int", { min: 1 }), "3"],
-  "transaction.state.log.segment.bytes": [integer("int", { min: 1 }), "104857600"],
-  "transactional.id.expiration.ms": [integer("int", { min: 1 }), "604800000"],
 };

@@ -33,3 +33,11 @@ export interface ConfigAlias {
   /** The alias is only another name for the key, so the two may not be given different values. */
   readonly mustAgree?: boolean;
 }
+
+/** Defines a numeric setting that can be changed at run time, for all brokers at once. */
+export function clusterWide<F extends string>(
+  defaultValue: F,
+  rest: { readonly type: ConfigType<number>; readonly doc: string },
+): typeof rest & { readonly update: "cluster-wide"; readonly defaultValue: F } {
+  return { update: "cluster-wide", defaultValue, ...rest };
+}

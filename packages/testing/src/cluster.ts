@@ -107,6 +107,7 @@ async function configure(directory: string, options: ClusterOptions, cleanup: Ex
       ...(clusterId === null ? {} : { "sordini.cluster.id": clusterId }),
       "default.replication.factor": String(Math.min(3, count)),
       "offsets.topic.replication.factor": String(Math.min(3, count)),
+      "transaction.state.log.replication.factor": String(Math.min(3, count)),
       // Tests should not wait for more members before the first rebalance.
       "group.initial.rebalance.delay.ms": "0",
       ...options.settings,

@@ -1,10 +1,4 @@
-import {
-  type Failure,
-  failure,
-  groupTextLengthMax,
-  producerEpochMax,
-  quoted,
-} from "@sordini/base";
+import { type Failure, failure, groupTextLengthMax, producerEpochMax, quoted } from "@sordini/base";
 import type { TransactionContext } from "./context.ts";
 import { isPrepared, type TransactionImage, type TransactionMetadata } from "./image.ts";
 

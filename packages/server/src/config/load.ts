@@ -117,9 +117,10 @@ function toServerConfig(given: GivenSettings, machine: Machine): ServerConfig {
   const named = readControllers(given, identity);
   const listeners = readListeners(given, identity, named);
   const controllers = withStandaloneVoter(named, { ...identity, ...listeners });
-  // A single-node cluster could never create the offsets topic with three replicas.
+  // A single-node cluster could never create the internal topics with three replicas.
   if (isBroker && isController && controllers.voters.length === 1) {
     given.setDefault("offsets.topic.replication.factor", "1");
+    given.setDefault("transaction.state.log.replication.factor", "1");
   }
   const intervals = heartbeatIntervals(given);
   return {
