@@ -1,4 +1,4 @@
-import { type BrokerEpoch, Budget, FairScheduler } from "@sordini/base";
+import { type BrokerEpoch, Budget, failure, FairScheduler } from "@sordini/base";
 import { DeadlineWheel } from "./admission/deadlines.ts";
 import type { BrokerOptions } from "./broker-options.ts";
 import { ActiveController } from "./controller/active-controller.ts";
@@ -83,6 +83,9 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
     ...shared,
     nodeId,
     hasControllerSession: state.hasSession,
+    verifier: {
+      verify: async () => failure("UNSUPPORTED_VERSION", "Transactions are not enabled"),
+    },
   });
   return {
     produce: {

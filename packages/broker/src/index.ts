@@ -25,7 +25,6 @@ export {
   operations,
 } from "./requests/broker-api.ts";
 export { fetchOnce } from "./requests/fetch-once.ts";
-export type { VisibleOffset } from "./requests/group-operations.ts";
 export type {
   ClusterDescription,
   ConfigReader,

@@ -164,6 +164,11 @@ export const coordinatorBytesInFlightMax = 16 * 1024 * 1024;
 export const leadershipProbeWaitMs = 20;
 /** How long a request waits for a loading coordinator before it fails. */
 export const coordinatorLoadWaitMsMax = 500;
+/**
+ * How long a fetch of stable offsets waits for a transaction to end. Offsets are usually pending
+ * for a few milliseconds, which is much less than a client waits before it retries.
+ */
+export const stableOffsetsWaitMsMax = 100;
 /** How long a member whose stream broke has to open a new one before it is removed. */
 export const memberGraceMs = 200;
 /** The same grace period after a failover, when the member must first find the new coordinator. */

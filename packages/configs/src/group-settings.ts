@@ -54,8 +54,9 @@ export const groupSettings = {
   "sordini.group.members.max.bytes": clusterWide("268435456", {
     type: integer("long", { min: 1024 * 1024 }),
     doc:
-      "The maximum memory that a broker uses for the members and subscriptions of all groups " +
-      "that it coordinates. Once three quarters of it are in use, new members have to wait.",
+      "The maximum memory that a broker uses for the members, subscriptions and pending " +
+      "transactional offsets of all groups that it coordinates. Once three quarters of it are in " +
+      "use, new members and transactional offset commits have to wait.",
   }),
   "offset.metadata.max.bytes": clusterWide("4096", {
     type: integer("int", { min: 0 }),

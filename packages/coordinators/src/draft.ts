@@ -1,10 +1,10 @@
-import type { Failure, Millis, Rng } from "@sordini/base";
+import { assert, type Failure, type Millis, type Rng } from "@sordini/base";
 import type { Image as ClusterImage } from "@sordini/metadata";
-import type { CallId, GroupReply } from "./commands.ts";
+import type { CallId, GroupReply, OffsetsTransaction } from "./commands.ts";
 import type { ConsumerGroup } from "./consumer/group.ts";
 import { type ClassicGroup, classicGroupOf, consumerGroupOf, type Image } from "./image.ts";
 import type { CoordinatorRecord } from "./log/records.ts";
-import { replay } from "./replay.ts";
+import { replay, replayPending } from "./replay.ts";
 import {
   asClassic,
   asConsumer,
@@ -21,6 +21,8 @@ import type { CoordinatorState } from "./state.ts";
 export interface Plan {
   /** The records to append as one batch. */
   readonly records: readonly CoordinatorRecord[];
+  /** The transaction to which the batch belongs, if any. */
+  readonly transaction: OffsetsTransaction | undefined;
   /** The reply, or null if it is deferred until a later plan lists it in `deferredReplies`. */
   readonly reply: GroupReply | null;
   /** The replies to earlier requests that this command completes. */
@@ -50,7 +52,7 @@ export interface PlanContext {
   /** The cluster metadata. */
   readonly cluster: ClusterImage;
   readonly patterns: TopicPatterns;
-  /** The sum of `memberBytesOf` over all groups that this broker coordinates. */
+  /** The sum of `memberBytesOf` and of the pending offsets' bytes, over the whole broker. */
   readonly memberBytes: number;
 }
 
@@ -78,6 +80,7 @@ export class Draft {
   readonly #initialGeneration: number;
   #image: Image;
   #live: LiveGroup;
+  #transaction: OffsetsTransaction | undefined;
 
   constructor(state: CoordinatorState, groupId: string, context: PlanContext) {
     this.groupId = groupId;
@@ -140,9 +143,18 @@ export class Draft {
     return { get: () => this.#live };
   }
 
+  /** Makes the plan's batch part of a transaction. */
+  joinTransaction(transaction: OffsetsTransaction): void {
+    assert(this.#records.length === 0, "a batch must be transactional as a whole");
+    this.#transaction = transaction;
+  }
+
   /** Adds a record to the plan and applies it to the draft's image. */
   add(record: CoordinatorRecord): void {
-    this.#image = replay(this.#image, record);
+    this.#image =
+      this.#transaction === undefined
+        ? replay(this.#image, record)
+        : replayPending(this.#image, record, this.#transaction.producerId);
     this.#records.push(record);
   }
 
@@ -173,6 +185,7 @@ export class Draft {
     const isIdle = wakeAt === Number.POSITIVE_INFINITY;
     return {
       records: this.#records,
+      transaction: this.#transaction,
       reply,
       deferredReplies: this.#deferredReplies,
       state: {

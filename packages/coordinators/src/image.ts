@@ -1,6 +1,8 @@
-import type { Epoch, Millis, Offset, TopicId } from "@sordini/base";
+import type { Millis } from "@sordini/base";
 import { PersistentMap } from "@sordini/metadata";
+import type { CommittedOffset } from "./committed-offset.ts";
 import type { ConsumerGroup } from "./consumer/group.ts";
+import { noPendingOffsets, type PendingOffsets } from "./pending-offsets.ts";
 
 /**
  * The state that one partition of `__consumer_offsets` describes. It is immutable, and successive
@@ -10,6 +12,8 @@ export interface Image {
   readonly groups: PersistentMap<string, Group>;
   /** The committed offsets by group id. A group that only stores offsets is not in `groups`. */
   readonly offsets: PersistentMap<string, GroupOffsets>;
+  /** The offsets of open transactions. */
+  readonly pending: PendingOffsets;
 }
 
 export type Group = ClassicGroup | ConsumerGroup;
@@ -17,21 +21,6 @@ export type Group = ClassicGroup | ConsumerGroup;
 /** A group's committed offsets, by topic name and partition. */
 export type GroupOffsets = PersistentMap<string, TopicOffsets>;
 export type TopicOffsets = PersistentMap<number, CommittedOffset>;
-
-export interface CommittedOffset {
-  /** The offset of the next record to consume. */
-  readonly offset: Offset;
-  /** The leader epoch of the last consumed record, or -1 if unknown. */
-  readonly leaderEpoch: Epoch;
-  /** Arbitrary text that the client stored with the offset. */
-  readonly metadata: string;
-  /** The wall-clock time of the commit. */
-  readonly committedAt: Millis;
-  /** The wall-clock time of expiry, or null for the default. Only old clients set it. */
-  readonly expiresAt: Millis | null;
-  /** The topic id, or null if unknown. It distinguishes a recreated topic from the original. */
-  readonly topicId: TopicId | null;
-}
 
 /** A group that uses the classic protocol, in which one member computes the assignment. */
 export interface ClassicGroup {
@@ -67,7 +56,16 @@ export interface ClassicMember {
   readonly assignment: Uint8Array;
 }
 
-export const emptyImage: Image = { groups: PersistentMap.empty(), offsets: PersistentMap.empty() };
+export const emptyImage: Image = {
+  groups: PersistentMap.empty(),
+  offsets: PersistentMap.empty(),
+  pending: noPendingOffsets,
+};
+
+/** Returns whether the group has committed or pending offsets. */
+export function hasOffsets({ offsets, pending }: Image, groupId: string): boolean {
+  return offsets.has(groupId) || pending.byGroup.has(groupId);
+}
 
 /** Returns the group if it exists and is a classic group. */
 export function classicGroupOf({ groups }: Image, groupId: string): ClassicGroup | undefined {

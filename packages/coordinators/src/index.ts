@@ -2,6 +2,7 @@ export * from "./admin/describe.ts";
 export * from "./admin/describe-consumer-group.ts";
 export * from "./assignment.ts";
 export * from "./commands.ts";
+export type * from "./committed-offset.ts";
 export {
   consumerAssignment,
   consumerSubscription,

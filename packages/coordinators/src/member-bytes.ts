@@ -1,5 +1,11 @@
 import { type Failure, failure } from "@sordini/base";
-import type { GroupCommand } from "./commands.ts";
+import type {
+  CommitOffsets,
+  ConsumerHeartbeat,
+  GroupCommand,
+  JoinGroup,
+  SyncGroup,
+} from "./commands.ts";
 import type { PlanContext } from "./draft.ts";
 import { entryBytes } from "./footprint.ts";
 import { newMembersShareMax } from "./limits.ts";
@@ -7,7 +13,7 @@ import { type CoordinatorState, isMember, membershipOf } from "./state.ts";
 
 // Members can send arbitrary metadata, which the coordinator keeps for as long as their sessions
 // last. Kafka limits only the size of each group. Sordini also limits the bytes of all groups on a
-// broker.
+// broker. The pending offsets of open transactions count towards the same limit.
 
 /** Returns the estimated memory of a group's members in bytes. It takes constant time. */
 export function memberBytesOf(state: CoordinatorState, groupId: string): number {
@@ -27,12 +33,13 @@ export function checkMemberMemory(
   { before, after }: { readonly before: CoordinatorState; readonly after: CoordinatorState },
   { memberBytes, settings }: PlanContext,
 ): Failure | null {
-  const { kind, groupId } = command;
-  if (kind !== "joinGroup" && kind !== "syncGroup" && kind !== "consumerHeartbeat") return null;
-  if (kind === "consumerHeartbeat" && command.memberEpoch < 0) return null;
-  const addedBytes = memberBytesOf(after, groupId) - memberBytesOf(before, groupId);
+  if (!isLimited(command)) return null;
+  const bytesOf = (state: CoordinatorState) =>
+    memberBytesOf(state, command.groupId) + state.image.pending.bytes;
+  const addedBytes = bytesOf(after) - bytesOf(before);
   if (addedBytes <= 0) return null;
-  const share = isMember(before, command) ? 1 : newMembersShareMax;
+  const share =
+    command.kind !== "commitOffsets" && isMember(before, command) ? 1 : newMembersShareMax;
   const bytesMax = Math.floor(settings.memberBytesMax * share);
   if (memberBytes + addedBytes <= bytesMax) return null;
   return failure(
@@ -40,4 +47,12 @@ export function checkMemberMemory(
     `Group members use ${memberBytes} of ${bytesMax} bytes on this broker, and this request ` +
       `needs ${addedBytes} more. Retry later, or raise sordini.group.members.max.bytes.`,
   );
+}
+
+function isLimited(
+  command: GroupCommand,
+): command is JoinGroup | SyncGroup | ConsumerHeartbeat | CommitOffsets {
+  if (command.kind === "commitOffsets") return command.transaction !== undefined;
+  if (command.kind === "consumerHeartbeat") return command.memberEpoch >= 0;
+  return command.kind === "joinGroup" || command.kind === "syncGroup";
 }

@@ -1,10 +1,11 @@
+import { assert, type TransactionMarker } from "@sordini/base";
 import { PersistentMap } from "@sordini/metadata";
 import { zeroUuid } from "@sordini/wire/data";
+import type { CommittedOffset } from "./committed-offset.ts";
 import { replayConsumerGroup } from "./consumer/replay.ts";
 import { footprintOf } from "./footprint.ts";
 import {
   type ClassicGroup,
-  type CommittedOffset,
   consumerGroupOf,
   type Group,
   type GroupOffsets,
@@ -12,6 +13,7 @@ import {
   type TopicOffsets,
 } from "./image.ts";
 import type { CoordinatorRecord, RecordOf } from "./log/records.ts";
+import { addPending, endPending, supersedePending } from "./pending-offsets.ts";
 
 /** Returns the image after `record`. Replay cannot fail. */
 export function replay(image: Image, record: CoordinatorRecord): Image {
@@ -29,6 +31,31 @@ export function replay(image: Image, record: CoordinatorRecord): Image {
       return withGroup(image, { groupId, type: "consumer" }, group);
     }
   }
+}
+
+/** Returns the image after a record of the producer's open transaction. */
+export function replayPending(image: Image, record: CoordinatorRecord, producerId: number): Image {
+  assert(
+    record.kind === "offsetCommit" && record.value !== null,
+    "a transaction must only commit offsets",
+  );
+  const offset = { ...record.key, producerId, committed: committedOffsetOf(record.value) };
+  return { ...image, pending: addPending(image.pending, offset) };
+}
+
+/** Returns the image after a marker. A marker without pending offsets changes nothing. */
+export function replayMarker(
+  before: Image,
+  marker: Pick<TransactionMarker, "producerId" | "result">,
+): Image {
+  const { pending, effective } = endPending(before.pending, marker);
+  let image = { ...before, pending };
+  for (const offset of effective) {
+    image = changeOffsets(image, offset, (ofTopic) =>
+      ofTopic.set(offset.partition, offset.committed),
+    );
+  }
+  return image;
 }
 
 /**
@@ -51,24 +78,28 @@ function withGroup(
  */
 export function replayAll(before: Image, records: Iterable<CoordinatorRecord>): Image {
   let image = before;
-  let pending: { readonly key: GroupTopic; readonly offsets: [number, CommittedOffset][] } | null =
+  let buffered: { readonly key: GroupTopic; readonly offsets: [number, CommittedOffset][] } | null =
     null;
   const flush = (): void => {
-    if (pending === null) return;
-    const { key, offsets } = pending;
+    if (buffered === null) return;
+    const { key, offsets } = buffered;
     image = changeOffsets(image, key, (ofTopic) => ofTopic.setAll(offsets));
-    pending = null;
+    buffered = null;
   };
   for (const record of records) {
-    if (record.kind !== "offsetCommit" || record.value === null) {
+    if (
+      record.kind !== "offsetCommit" ||
+      record.value === null ||
+      image.pending.byGroup.has(record.key.group)
+    ) {
       flush();
       image = replay(image, record);
       continue;
     }
     const { key, value } = record;
-    if (pending?.key.group !== key.group || pending.key.topic !== key.topic) flush();
-    pending ??= { key, offsets: [] };
-    pending.offsets.push([key.partition, committedOffsetOf(value)]);
+    if (buffered?.key.group !== key.group || buffered.key.topic !== key.topic) flush();
+    buffered ??= { key, offsets: [] };
+    buffered.offsets.push([key.partition, committedOffsetOf(value)]);
   }
   flush();
   return image;
@@ -78,7 +109,8 @@ type GroupTopic = Pick<RecordOf<"offsetCommit">["key"], "group" | "topic">;
 
 function replayOffsetCommit(image: Image, { key, value }: RecordOf<"offsetCommit">): Image {
   const { partition } = key;
-  return changeOffsets(image, key, (ofTopic) =>
+  const pending = supersedePending(image.pending, key);
+  return changeOffsets({ ...image, pending }, key, (ofTopic) =>
     value === null ? ofTopic.delete(partition) : ofTopic.set(partition, committedOffsetOf(value)),
   );
 }

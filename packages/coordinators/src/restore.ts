@@ -2,7 +2,7 @@ import type { Millis } from "@sordini/base";
 import { PersistentMap } from "@sordini/metadata";
 import { syncRound } from "./classic/rebalance.ts";
 import type { PlanContext } from "./draft.ts";
-import type { ClassicGroup, Image } from "./image.ts";
+import { type ClassicGroup, hasOffsets, type Image } from "./image.ts";
 import {
   asConsumer,
   emptyMembership,
@@ -28,7 +28,7 @@ export function restore(
   let kept = liveGroups;
   const restored: [string, LiveGroup][] = [];
   for (const groupId of groupIds) {
-    const exists = image.groups.has(groupId) || image.offsets.has(groupId);
+    const exists = image.groups.has(groupId) || hasOffsets(image, groupId);
     if (exists) restored.push([groupId, restoreGroup(image, groupId, context)]);
     else kept = kept.delete(groupId);
   }

@@ -1,6 +1,6 @@
 import { PersistentMap } from "@sordini/metadata";
 import type { ConsumerGroup } from "./consumer/group.ts";
-import { emptyImage, type Image } from "./image.ts";
+import { emptyImage, hasOffsets, type Image } from "./image.ts";
 import {
   asClassic,
   emptyMembership,
@@ -22,8 +22,8 @@ export const emptyState: CoordinatorState = {
 };
 
 /** Returns the ids of all groups that have metadata or offsets in the image. */
-export function groupIdsOf({ groups, offsets }: Image): readonly string[] {
-  return [...new Set([...groups.keys(), ...offsets.keys()])];
+export function groupIdsOf({ groups, offsets, pending }: Image): readonly string[] {
+  return [...new Set([...groups.keys(), ...offsets.keys(), ...pending.byGroup.keys()])];
 }
 
 /** Returns the current members of a classic group. It is empty for any other group. */
@@ -64,7 +64,7 @@ export function stateOf(state: StateView, groupId: string): GroupState {
   const { round, pendingIds, expiryCheckAt } = membershipOf(state, groupId);
   if (round?.kind === "join") return "PreparingRebalance";
   if (group === undefined) {
-    const exists = state.image.offsets.has(groupId) || pendingIds.size > 0 || expiryCheckAt > 0;
+    const exists = hasOffsets(state.image, groupId) || pendingIds.size > 0 || expiryCheckAt > 0;
     return exists ? "Empty" : "Dead";
   }
   if (group.members.size === 0) return "Empty";

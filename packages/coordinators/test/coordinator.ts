@@ -1,4 +1,4 @@
-import { assert, failure, Prng } from "@sordini/base";
+import { assert, failure, Prng, type TransactionResult } from "@sordini/base";
 import { type TopicImage, topicByName } from "@sordini/metadata";
 import {
   type CallId,
@@ -10,12 +10,15 @@ import {
   type GroupReply,
   type GroupSettings,
   groupIdsOf,
+  type Image,
   type KeyAndValue,
   memberBytesOf,
   type Plan,
   type PlanContext,
   plan,
   replay,
+  replayMarker,
+  replayPending,
   restore,
 } from "../src/index.ts";
 import { smallCluster, withPartition } from "./cluster.ts";
@@ -31,6 +34,30 @@ export interface Outcome {
   readonly call: CallId;
 }
 
+/** An encoded record, with its producer if it belongs to a transaction. */
+export interface LoggedRecord extends KeyAndValue {
+  readonly producerId?: number | undefined;
+}
+
+export interface LoggedMarker {
+  readonly producerId: number;
+  readonly result: TransactionResult;
+}
+
+export type LogEntry = LoggedRecord | LoggedMarker;
+
+/** Builds the image of a log, as a new coordinator does. */
+export function load(log: readonly LogEntry[]): Image {
+  return log.reduce((image: Image, entry) => {
+    if ("result" in entry) return replayMarker(image, entry);
+    const record = decodeRecord(entry);
+    const { producerId } = entry;
+    return producerId === undefined
+      ? replay(image, record)
+      : replayPending(image, record, producerId);
+  }, emptyImage);
+}
+
 /**
  * A synchronous stand-in for the coordinator runtime, in which records commit or fail immediately.
  */
@@ -41,7 +68,9 @@ export class Coordinator {
   settings: GroupSettings = defaultSettings;
   cluster = smallCluster;
   /** All committed records, encoded. */
-  readonly log: KeyAndValue[] = [];
+  readonly log: LoggedRecord[] = [];
+  /** The markers, each with the number of records that precede it. */
+  readonly #markers: (LoggedMarker & { readonly position: number })[] = [];
   /** When to wake each group. */
   readonly timers = new Map<string, number>();
   /** The group id of each deferred request. */
@@ -58,7 +87,10 @@ export class Coordinator {
     const patterns = patternsOf(cluster);
     const wallMs = now + 86_400_000;
     const groupIds = this.state.liveGroups.keys();
-    const memberBytes = groupIds.reduce((sum, id) => sum + memberBytesOf(this.state, id), 0);
+    const memberBytes = groupIds.reduce(
+      (sum, id) => sum + memberBytesOf(this.state, id),
+      this.state.image.pending.bytes,
+    );
     return { now, wallMs, rng: this.#rng, settings, cluster, patterns, memberBytes };
   }
 
@@ -78,7 +110,9 @@ export class Coordinator {
     }
     const { groupId } = request;
     this.state = isLost ? { ...planned.state, image: before.image } : planned.state;
-    if (!isLost) this.log.push(...planned.records.map(encodeRecord));
+    const producerId = planned.transaction?.producerId;
+    if (!isLost)
+      this.log.push(...planned.records.map((each) => ({ ...encodeRecord(each), producerId })));
     else if (!planned.survivesFailedAppend) this.#restore(groupId);
     // As in the runtime, a command cannot postpone a timer that is already due.
     const isDue =
@@ -88,6 +122,18 @@ export class Coordinator {
       isDue ? this.now : (this.state.liveGroups.get(groupId)?.wakeAt ?? Infinity),
     );
     return { plan: planned, call };
+  }
+
+  writeMarker(marker: LoggedMarker): void {
+    this.#markers.push({ ...marker, position: this.log.length });
+    this.state = { ...this.state, image: replayMarker(this.state.image, marker) };
+  }
+
+  /** The records and the markers, in log order. */
+  get entries(): readonly LogEntry[] {
+    const entries: LogEntry[] = [...this.log];
+    for (const marker of this.#markers.toReversed()) entries.splice(marker.position, 0, marker);
+    return entries;
   }
 
   #restore(groupId: string): void {
@@ -124,7 +170,7 @@ export class Coordinator {
 
   /** Replaces the coordinator by one that loads the log. Returns the requests that were waiting. */
   failOver(): readonly CallId[] {
-    const image = this.log.map(decodeRecord).reduce(replay, emptyImage);
+    const image = load(this.entries);
     const lost = [...this.waiting.keys()];
     for (const call of lost) this.replies.set(call, null);
     this.waiting.clear();

@@ -8,10 +8,12 @@ import {
   type CallId,
   describeGroup,
   fetchOffsets,
+  fetchStableOffsets,
   type GroupReply,
   groupsSubscribedTo,
   listGroups,
   offsetsOfDeletedTopics,
+  type OffsetsTransaction,
   type Plan,
   type Protocol,
 } from "../src/index.ts";
@@ -59,9 +61,11 @@ export class World {
     return [...lines, ...this.group(request.groupId)].join("\n");
   }
 
-  show({ records, deferredReplies }: Plan, { commits } = { commits: true }): string[] {
+  show({ records, transaction, deferredReplies }: Plan, { commits } = { commits: true }): string[] {
     const sign = commits ? "+" : "lost:";
-    const lines = records.map((record) => `${sign} ${renderRecord(record, this)}`);
+    const suffix =
+      transaction === undefined ? "" : ` (pending, producer ${transaction.producerId})`;
+    const lines = records.map((record) => `${sign} ${renderRecord(record, this)}${suffix}`);
     const isLost = !commits && records.length > 0;
     for (const { call, reply } of deferredReplies) {
       const name = this.#senders.get(call) ?? "?";
@@ -180,6 +184,7 @@ const verbs: Readonly<Record<string, Verb>> = {
     return lines.join("\n") || "nothing happens";
   },
   // commit GROUP NAME TOPIC-PARTITION=OFFSET... [as=admin] [generation=N] [metadata=TEXT]
+  //   [instance=ID] [producer=N: in that producer's transaction]
   commit(world, command) {
     const [groupId = "", name = ""] = command.words;
     const client = world.client(name);
@@ -193,17 +198,34 @@ const verbs: Readonly<Record<string, Verb>> = {
       }));
     const generation = Number(command.options.get("generation") ?? client.generation);
     const retentionMs = Number(command.options.get("retention") ?? -1);
-    const identity = { memberId: client.memberId, instanceId: null, generation };
-    const request = { kind: "commitOffsets", groupId, ...identity, retentionMs, offsets } as const;
+    const instanceId = command.options.get("instance") ?? null;
+    const identity = { memberId: client.memberId, instanceId, generation };
+    const transaction = transactionOf(command.options.get("producer"));
+    const request = {
+      kind: "commitOffsets",
+      groupId,
+      ...identity,
+      retentionMs,
+      offsets,
+      transaction,
+    } as const;
     return world.send(name, request, command);
   },
-  // offsets GROUP [TOPIC-PARTITION]...
-  offsets(world, { words }) {
+  // marker PRODUCER commit|abort
+  marker({ coordinator }, { words: [producerId, result] }) {
+    assert(result === "commit" || result === "abort", "a marker must commit or abort");
+    coordinator.writeMarker({ producerId: Number(producerId), result });
+    return "ok";
+  },
+  // offsets GROUP [TOPIC-PARTITION]... [stable=yes]
+  offsets(world, { words, options }) {
     const [groupId = "", ...names] = words;
     const { state, cluster } = world.coordinator;
     const partitions = names.length > 0 ? names.map(partitionOf) : null;
-    const fetched = fetchOffsets({ image: state.image, cluster }, groupId, partitions);
-    const lines = fetched.map(({ topic, partition, committed }) => {
+    const fetch = options.has("stable") ? fetchStableOffsets : fetchOffsets;
+    const fetched = fetch({ image: state.image, cluster }, groupId, partitions);
+    const lines = fetched.map(({ topic, partition, committed, failure }) => {
+      if (failure !== undefined) return `${topic}-${partition} ${failure.error}`;
       return `${topic}-${partition} at ${committed?.offset ?? "no offset"}`;
     });
     return lines.join("\n") || "none";
@@ -259,6 +281,16 @@ const verbs: Readonly<Record<string, Verb>> = {
     return [`${lost.length} requests get no response`, ...lines].join("\n");
   },
 };
+
+function transactionOf(producerId: string | undefined): OffsetsTransaction | undefined {
+  if (producerId === undefined) return undefined;
+  return {
+    transactionalId: `worker-${producerId}`,
+    producerId: Number(producerId),
+    producerEpoch: 0,
+    version: 2,
+  };
+}
 
 /** Parses "flights-0". */
 function partitionOf(text: string): { topic: string; partition: number } {

@@ -12,3 +12,4 @@ export { Health } from "./services/health.ts";
 export { nodeHandlers } from "./services/node.ts";
 export { raftHandlers } from "./services/raft.ts";
 export { replicationHandlers } from "./services/replication.ts";
+export { commitOffsets } from "./services/transaction-offsets.ts";

@@ -32,6 +32,7 @@ test.each([
   ["ListOffsets", apis.listOffsets, 7, { topics: [{ name, partitions }] }],
   ["OffsetCommit", apis.offsetCommit, 8, { topics: [{ name, partitions }] }],
   ["OffsetFetch", apis.offsetFetch, 7, { topics: [{ name, partitionIndexes: indexes }] }],
+  ["TxnOffsetCommit", apis.txnOffsetCommit, 3, { topics: [{ name, partitions }] }],
   ["OffsetDelete", apis.offsetDelete, 0, { groupId: "g", topics: [{ name, partitions }] }],
 ])("many partitions of a huge topic name are refused: %s", async (...row) => {
   const [, api, apiVersion, request] = row;

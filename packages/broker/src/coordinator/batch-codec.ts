@@ -40,7 +40,11 @@ export interface Marker extends TransactionMarker {
 
 /** The batch that a plan appends: either records, which commit atomically, or a marker. */
 export type BatchToWrite<R> =
-  | { readonly kind: "data"; readonly records: readonly R[]; readonly transaction?: BatchProducer }
+  | {
+      readonly kind: "data";
+      readonly records: readonly R[];
+      readonly transaction?: BatchProducer | undefined;
+    }
   | Marker;
 
 /** A batch as replay sees it. */

@@ -122,8 +122,14 @@ export class CoordinatorRuntime<T extends CoordinatorTypes, H extends ShardHandl
 
   /** Returns the committed state of one partition of the internal topic. */
   async readPartition(partition: number, options: ReadOptions): Promise<T["state"] | Failure> {
+    const shard = this.shardAt(partition);
+    return isFailure<CoordinatorShard<T, H>>(shard) ? shard : this.#read(shard, options);
+  }
+
+  /** Returns the shard of one partition, which may still be loading, or NOT_COORDINATOR. */
+  shardAt(partition: number): CoordinatorShard<T, H> | Failure {
     const shard = this.#shards.get(partition);
-    if (shard !== undefined) return this.#read(shard, options);
+    if (shard !== undefined) return shard;
     const message = `This broker does not lead ${this.#spec.topic.name}-${partition}`;
     return failure("NOT_COORDINATOR", message);
   }

@@ -5,13 +5,14 @@ import {
   type LogSink,
   retryBackoffMs,
   type Timers,
+  type TransactionMarker,
   unreachable,
 } from "@sordini/base";
 import { CommandPipeline, type Decision, type Outcome } from "@sordini/pipeline";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { coordinatorBytesInFlightMax, coordinatorCommandsInFlightMax } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
-import { type BatchCodec, type LogBatch, toLogBatch } from "./batch-codec.ts";
+import { type BatchCodec, type LogBatch, type Marker, toLogBatch } from "./batch-codec.ts";
 import { CoordinatorLog, type CoordinatorLogOptions } from "./coordinator-log.ts";
 import { type DeferredCall, DeferredCalls } from "./deferred-calls.ts";
 import { FailedAppends } from "./failed-appends.ts";
@@ -49,6 +50,20 @@ export interface Shard<T extends CoordinatorTypes> {
   readonly leader: LeaderReplica;
   /** The state after the latest plan. It includes changes that have not committed yet. */
   readonly state: T["state"];
+  /** The image of the batches that have committed. */
+  readonly committedImage: ImageOf<T>;
+  /** Returns why the shard cannot serve requests, or null if it can. */
+  checkActive(): Failure | null;
+  /**
+   * Runs a client's command, and replies to `call` after the commit or from a later plan. The
+   * command is planned and appended synchronously.
+   */
+  submit(command: T["command"], call: PendingCall<T["reply"]>): Promise<void>;
+  /**
+   * Appends a transaction marker synchronously, and resolves to null once `committedImage` includes
+   * it. A marker concerns no single key, so it changes only the image.
+   */
+  appendMarker(marker: TransactionMarker): Promise<Failure | null>;
   /**
    * Runs a command that the coordinator issues itself. Resolves after the commit to the reply, or
    * to null if the reply is deferred.
@@ -83,7 +98,7 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
   readonly handler: H;
   readonly #options: ShardOptions<T, H>;
   readonly #log: CoordinatorLog<ImageOf<T>>;
-  readonly #pipeline: CommandPipeline<ImageOf<T>, Operation<T>, Batch<T>, null>;
+  readonly #pipeline: CommandPipeline<ImageOf<T>, Operation<T> | Marker, Batch<T>, null>;
   readonly #timers: KeyTimers;
   readonly #deferred = new DeferredCalls<T>();
   readonly #failedAppends = new FailedAppends();
@@ -114,9 +129,10 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
         options.onEnded();
       },
     });
-    this.#pipeline = new CommandPipeline<ImageOf<T>, Operation<T>, Batch<T>, null>({
+    this.#pipeline = new CommandPipeline<ImageOf<T>, Operation<T> | Marker, Batch<T>, null>({
       core: {
-        plan: (image, operation) => this.#plan(image, operation),
+        plan: (image, write) =>
+          "command" in write ? this.#plan(image, write) : this.#planMarker(image, write),
         replay: (image, batch) => machine.replay(image, [batch]),
         encode: ([batch]) => codec.encode(batch as Batch<T>),
       },
@@ -127,8 +143,9 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
         bytesInFlightMax: coordinatorBytesInFlightMax,
       },
       timers,
-      onDiscarded: ({ command, plan }, outcome) => {
-        const key = plan?.survivesFailedAppend === true ? null : machine.keyOf(command);
+      onDiscarded: (write, outcome) => {
+        const isKeyAffected = "command" in write && write.plan?.survivesFailedAppend !== true;
+        const key = isKeyAffected ? machine.keyOf(write.command) : null;
         this.#failedAppends.add(key, { isInDoubt: outcome === "inDoubt" });
       },
     });
@@ -154,19 +171,28 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     return this.#state;
   }
 
-  /** Returns why the shard cannot serve requests, or null if it can. */
+  get committedImage(): ImageOf<T> {
+    return this.#log.committed();
+  }
+
   checkActive(): Failure | null {
     if (this.#stopReason !== null || this.#isLoaded) return this.#stopReason;
     const message = `The coordinator is still loading ${this.leader.name}; retry`;
     return failure("COORDINATOR_LOAD_IN_PROGRESS", message);
   }
 
-  /** Runs a client's command, and replies to `call` after the commit or from a later plan. */
   async submit(command: T["command"], call: PendingCall<T["reply"]>): Promise<void> {
-    const refused = this.checkActive() ?? (this.#pipeline.isFull ? overloaded(this.leader) : null);
-    const reply = refused ?? (await this.#run(command, call));
+    const reply = this.#checkCapacity() ?? (await this.#run(command, call));
     if (reply === null) call.cancelTimeout();
     else call.respond(reply);
+  }
+
+  async appendMarker(marker: TransactionMarker): Promise<Failure | null> {
+    const refused = this.#checkCapacity();
+    if (refused !== null) return refused;
+    const outcome = await this.#pipeline.submit({ ...marker, kind: "marker" });
+    this.#rollBack();
+    return this.#errorOf(outcome, "MESSAGE_TOO_LARGE");
   }
 
   execute(command: T["command"]): Promise<ReplyOf<T> | null> {
@@ -188,6 +214,10 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     const refused = await (isLinearizable ? this.#log.confirmLeadership() : this.#log.confirm());
     if (refused !== null) return this.#stopReason ?? unconfirmed(this.leader);
     return this.#stopReason ?? { ...this.state, image: this.#log.committed() };
+  }
+
+  #checkCapacity(): Failure | null {
+    return this.checkActive() ?? (this.#pipeline.isFull ? overloaded(this.leader) : null);
   }
 
   #takeOver(): void {
@@ -233,7 +263,10 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     for (;;) {
       const operation: Operation<T> = { command, call, plan: null, released: [] };
       this.#rollBack();
-      const error = this.#errorOf(await this.#pipeline.submit(operation), command);
+      const error = this.#errorOf(
+        await this.#pipeline.submit(operation),
+        this.#options.tooLargeError(command),
+      );
       this.#rollBack();
       for (const released of operation.released) {
         released.call.respond(error ?? this.#revalidate(released.command, released.reply));
@@ -264,6 +297,13 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     return { changes, reply: null, state: plan.state.image };
   }
 
+  #planMarker(before: ImageOf<T>, marker: Marker): Decision<ImageOf<T>, Batch<T>, null> {
+    const changes = [toLogBatch<T["record"]>(marker, this.leader.logEnd)];
+    const image = this.#options.machine.replay(before, changes);
+    this.#state = { ...this.#state, image };
+    return { changes, reply: null, state: image };
+  }
+
   #context(): T["context"] {
     return this.handler.context(this.leader.logEnd);
   }
@@ -272,7 +312,7 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     return this.#options.machine.revalidateReply?.(this.#state, command, reply) ?? reply;
   }
 
-  #errorOf(result: Outcome<null>, command: T["command"]): Failure | null {
+  #errorOf(result: Outcome<null>, tooLargeError: Failure["error"]): Failure | null {
     switch (result.outcome) {
       case "done":
         return null;
@@ -280,7 +320,7 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
         return result.failure;
       case "tooLarge":
         return failure(
-          this.#options.tooLargeError(command),
+          tooLargeError,
           `The request needs a batch of ${result.sizeBytes} bytes, but ${this.leader.name} ` +
             `allows only ${this.leader.config.maxMessageBytes} (max.message.bytes)`,
         );

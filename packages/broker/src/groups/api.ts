@@ -40,7 +40,8 @@ export interface GroupsApi {
   coordinatorOf(groupId: string, call: Call): Promise<NodeId | Failure>;
   /**
    * Runs a command of a member or an administrator, and replies once it has committed or the call
-   * has timed out. JoinGroup and SyncGroup may wait for other members beyond that timeout.
+   * has timed out. JoinGroup and SyncGroup may wait for other members beyond that timeout. Offsets
+   * in a transaction may also fail with the errors of `TransactionVerifier`.
    */
   submit<C extends GroupRequest>(command: C, call: Call): GroupCall<C>;
   /**
@@ -137,6 +138,9 @@ export interface GroupOffsetsRequest {
    * validated (UNKNOWN_MEMBER_ID, STALE_MEMBER_EPOCH).
    */
   readonly member: { readonly memberId: string; readonly generation: number } | null;
-  /** Whether to reject offsets that a transaction may still change. It has no effect yet. */
+  /**
+   * If true, an offset that an open transaction may still change fails with UNSTABLE_OFFSET_COMMIT.
+   * The coordinator first waits briefly for the transaction to end.
+   */
   readonly requireStable: boolean;
 }

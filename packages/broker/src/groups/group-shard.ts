@@ -11,10 +11,13 @@ import type { ShardHandler, StateChange } from "../coordinator/state-machine.ts"
 import type { GroupTypes } from "./group-state-machine.ts";
 import type { MemberMemory } from "./member-memory.ts";
 import { MemberSessions } from "./member-sessions.ts";
+import { OffsetTransactions, type OffsetTransactionsOptions } from "./offset-transactions.ts";
 import { ResolvedPatterns, type ResolvedPatternsOptions } from "./resolved-patterns.ts";
 import type { GroupSettingsCache } from "./settings.ts";
 
-export interface GroupShardOptions extends Omit<ResolvedPatternsOptions, "onResolved"> {
+export interface GroupShardOptions
+  extends Omit<ResolvedPatternsOptions, "onResolved">,
+    Omit<OffsetTransactionsOptions, "onWritten"> {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly rng: Rng;
@@ -24,15 +27,18 @@ export interface GroupShardOptions extends Omit<ResolvedPatternsOptions, "onReso
 
 /**
  * The impure side of the group coordinator for one partition of `__consumer_offsets`: member
- * streams, pattern matching, memory accounting and the reaction to topic changes.
+ * streams, transactions, pattern matching, memory accounting and the reaction to topic changes.
  */
 export class GroupShard implements ShardHandler<GroupTypes> {
   readonly sessions: MemberSessions;
+  readonly transactions: OffsetTransactions;
   readonly #shard: Shard<GroupTypes>;
   readonly #options: GroupShardOptions;
   readonly #patterns: ResolvedPatterns;
   /** The bytes that each group has added to the broker's `MemberMemory`. */
   readonly #memberBytes = new Map<string, number>();
+  /** The bytes that the pending offsets have added to it. */
+  #pendingBytes = 0;
 
   constructor(shard: Shard<GroupTypes>, options: GroupShardOptions) {
     this.#shard = shard;
@@ -41,6 +47,10 @@ export class GroupShard implements ShardHandler<GroupTypes> {
       timers: options.timers,
       image: () => shard.state.image,
       execute: (command) => shard.execute(command),
+    });
+    this.transactions = new OffsetTransactions(shard, {
+      ...options,
+      onWritten: () => this.#updatePendingBytes(),
     });
     this.#patterns = new ResolvedPatterns({
       ...options,
@@ -66,6 +76,7 @@ export class GroupShard implements ShardHandler<GroupTypes> {
     for (const groupId of state.liveGroups.keys()) {
       this.#setMemberBytes(groupId, memberBytesOf(state, groupId));
     }
+    this.#updatePendingBytes();
     this.sessions.takeOver();
     // Topics may have been deleted while the partition had no coordinator.
     void this.deleteOffsetsOfDeletedTopics();
@@ -81,11 +92,13 @@ export class GroupShard implements ShardHandler<GroupTypes> {
     }
     if (group !== previous) this.sessions.onChanged(groupId);
     this.#setMemberBytes(groupId, memberBytesOf(state, groupId));
+    this.#updatePendingBytes();
   }
 
   onStopped(reason: Failure): void {
     this.#patterns.clear();
     for (const groupId of this.#memberBytes.keys()) this.#setMemberBytes(groupId, 0);
+    this.#updatePendingBytes();
     this.sessions.stop(reason);
   }
 
@@ -96,7 +109,7 @@ export class GroupShard implements ShardHandler<GroupTypes> {
     for (const groupId of groupIds) this.#shard.wake(groupId);
   }
 
-  /** Deletes the committed offsets of topics that no longer exist. */
+  /** Deletes the committed and pending offsets of topics that no longer exist. */
   async deleteOffsetsOfDeletedTopics(): Promise<void> {
     const images = { image: this.#shard.state.image, cluster: this.#options.view.image };
     for (const topic of offsetsOfDeletedTopics(images)) {
@@ -104,6 +117,12 @@ export class GroupShard implements ShardHandler<GroupTypes> {
       // The next topic deletion or the next coordinator will find the remaining offsets.
       if (reply === null || isFailure(reply)) return;
     }
+  }
+
+  #updatePendingBytes(): void {
+    const bytes = this.#shard.checkActive() === null ? this.#shard.state.image.pending.bytes : 0;
+    this.#options.memory.add(bytes - this.#pendingBytes);
+    this.#pendingBytes = bytes;
   }
 
   #setMemberBytes(groupId: string, bytes: number): void {

@@ -9,10 +9,13 @@ import {
   type GroupCommand,
   groupIdsOf,
   type GroupReply,
+  type Image,
   plan,
   type Plan,
   type PlanContext,
   replayAll,
+  replayMarker,
+  replayPending,
   restore,
   revalidateReply,
 } from "@sordini/coordinators";
@@ -32,7 +35,7 @@ export const groupStateMachine: StateMachine<GroupTypes> = {
   emptyState,
   encodeRecord,
   decodeRecord,
-  replay: (image, batches) => replayAll(image, recordsOf(batches)),
+  replay,
   keysOf: groupIdsOf,
   keyOf: ({ groupId }) => groupId,
   restore,
@@ -42,19 +45,30 @@ export const groupStateMachine: StateMachine<GroupTypes> = {
   revalidateReply,
 };
 
-/** Groups do not support transactional offset commits, so replay ignores markers. */
-function* recordsOf(batches: Iterable<LogBatch<CoordinatorRecord>>): Generator<CoordinatorRecord> {
+function replay(before: Image, batches: Iterable<LogBatch<CoordinatorRecord>>): Image {
+  let image = before;
+  // Consecutive plain batches are replayed together, which makes loading faster.
+  const plain: CoordinatorRecord[] = [];
   for (const batch of batches) {
-    if (batch.kind === "data") for (const { record } of batch.records) yield record;
+    if (batch.kind === "data" && !batch.isTransactional) {
+      for (const { record } of batch.records) plain.push(record);
+      continue;
+    }
+    image = replayAll(image, plain.splice(0));
+    if (batch.kind === "marker") image = replayMarker(image, batch);
+    else
+      for (const { record } of batch.records)
+        image = replayPending(image, record, batch.producerId);
   }
+  return replayAll(image, plain);
 }
 
 function toCoordinatorPlan(planned: Plan): CoordinatorPlan<GroupTypes> {
-  const { state, records, reply, deferredReplies, survivesFailedAppend } = planned;
+  const { state, records, transaction, reply, deferredReplies, survivesFailedAppend } = planned;
   const isStepwise = reply !== null && !isFailure(reply) && reply.kind === "remaining";
   return {
     state,
-    batch: records.length === 0 ? null : { kind: "data", records },
+    batch: records.length === 0 ? null : { kind: "data", records, transaction },
     reply: isStepwise ? done : reply,
     deferredReplies,
     isPartial: isStepwise && reply.remaining > 0,

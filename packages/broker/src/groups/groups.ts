@@ -3,6 +3,7 @@ import {
   failure,
   FairScheduler,
   isFailure,
+  type Millis,
   type NodeId,
   quoted,
   randomUuid,
@@ -18,6 +19,7 @@ import {
   describeGroup,
   type FetchedOffset,
   fetchOffsets,
+  fetchStableOffsets,
   type GroupCommand,
   type GroupDescription,
   type GroupReply,
@@ -32,8 +34,9 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { PendingCall } from "../coordinator/pending-call.ts";
 import { type CoordinatorPorts, CoordinatorRuntime } from "../coordinator/runtime.ts";
-import { groupRepeatsMax, costPerTickMax } from "../limits.ts";
+import { groupRepeatsMax, costPerTickMax, stableOffsetsWaitMsMax } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
+import type { MarkerRequest, MarkerWriter, TransactionVerifier } from "../transaction-ports.ts";
 import type {
   GroupRequest,
   GroupCall,
@@ -57,10 +60,11 @@ export interface GroupsOptions extends CoordinatorPorts {
   readonly view: ClusterView;
   readonly rng: Rng;
   readonly matchTopics: MatchTopics;
+  readonly verifier: TransactionVerifier;
 }
 
 /** The group coordinator of a broker: the group state machine on the coordinator runtime. */
-export class Groups implements GroupsApi {
+export class Groups implements GroupsApi, MarkerWriter {
   readonly #options: GroupsOptions;
   readonly #scheduler: FairScheduler<object>;
   readonly #runtime: CoordinatorRuntime<GroupTypes, GroupShard>;
@@ -115,13 +119,22 @@ export class Groups implements GroupsApi {
     const call = this.#runtime.newCall(timeoutMs);
     const clientHost = `/${caller.address.replace(/:\d+$/, "")}`;
     const client = { call: call.id, clientId: caller.clientId, clientHost };
-    void this.#submit({ ...client, ...request }, call);
+    void this.#submit({ ...client, ...request }, call, timeoutMs);
     // Each kind of command has its own kind of reply, which the state machine's types do not show.
     const reply = call.reply as Promise<ReplyOf<C> | Failure>;
     return { reply, cancel: () => call.cancel() };
   }
 
-  async #submit(command: GroupCommand, call: PendingCall<GroupReply>): Promise<void> {
+  async #submit(
+    command: GroupCommand,
+    call: PendingCall<GroupReply>,
+    timeoutMs: Millis,
+  ): Promise<void> {
+    if (command.kind === "commitOffsets" && command.transaction !== undefined) {
+      const shard = await this.#runtime.shardOf(command.groupId);
+      if (isFailure<typeof shard>(shard)) return call.respond(shard);
+      return shard.handler.transactions.commit(command, command.transaction, { call, timeoutMs });
+    }
     const compiling = this.#compilePattern(command, call);
     if (compiling !== null) await compiling;
     await this.#runtime.submit(command, call);
@@ -144,6 +157,15 @@ export class Groups implements GroupsApi {
     return new Promise((resolve) => this.#scheduler.enqueue(call, () => resolve(compile())));
   }
 
+  /** Ends a transaction in a partition of `__consumer_offsets`. */
+  async writeMarker(request: MarkerRequest, timeoutMs: Millis): Promise<Failure | null> {
+    const shard = this.#runtime.shardAt(request.partition.partition);
+    if (isFailure<typeof shard>(shard)) return shard;
+    const call = this.#runtime.newCall<null>(timeoutMs);
+    void shard.handler.transactions.writeMarker(request).then((result) => call.respond(result));
+    return call.reply;
+  }
+
   async openSession(member: MemberName, events: MemberEvents): Promise<MemberSession | Failure> {
     const { groupId } = member;
     const memberId = member.memberId || sessionMemberPrefix + randomUuid(this.#options.rng);
@@ -160,20 +182,42 @@ export class Groups implements GroupsApi {
   ): Promise<readonly (readonly FetchedOffset[] | Failure)[]> {
     const groupIds = requests.map(({ groupId }) => groupId);
     const refused = checkRepeats("group", groupIds);
-    const results = requests.map(async ({ groupId, partitions, member }) => {
-      if (refused !== null) return refused;
-      const state = await this.#runtime.read(groupId, { timeoutMs, isLinearizable: true });
-      if (isFailure<CoordinatorState>(state)) return state;
-      const { image } = state;
-      const invalidMember = member === null ? null : checkOffsetFetch(image, groupId, member);
-      if (invalidMember !== null) return invalidMember;
-      // The metadata is read after the offsets, so that it is never older than they are.
-      const cluster = this.#options.view.image;
-      const fetched = fetchOffsets({ image, cluster }, groupId, partitions);
-      const found = fetched.flatMap(({ committed }) => committed ?? []);
-      return checkRepeats("partition", found) ?? fetched;
-    });
-    return Promise.all(results);
+    return Promise.all(
+      requests.map(async (each) => refused ?? this.#fetchGroupOffsets(each, timeoutMs)),
+    );
+  }
+
+  async #fetchGroupOffsets(
+    request: GroupOffsetsRequest,
+    timeoutMs: Millis,
+  ): Promise<readonly FetchedOffset[] | Failure> {
+    const { groupId } = request;
+    const fetched = await this.#readOffsets(request, timeoutMs);
+    if (isFailure<typeof fetched>(fetched)) return fetched;
+    const unstable = fetched.filter((each) => each.failure !== undefined);
+    if (unstable.length === 0) return fetched;
+    const shard = await this.#runtime.shardOf(groupId);
+    if (isFailure<typeof shard>(shard)) return shard;
+    const waitMs = Math.min(timeoutMs, stableOffsetsWaitMsMax);
+    await shard.handler.transactions.untilStable(groupId, unstable, waitMs);
+    return this.#readOffsets(request, timeoutMs);
+  }
+
+  async #readOffsets(
+    { groupId, partitions, member, requireStable }: GroupOffsetsRequest,
+    timeoutMs: Millis,
+  ): Promise<readonly FetchedOffset[] | Failure> {
+    const state = await this.#runtime.read(groupId, { timeoutMs, isLinearizable: true });
+    if (isFailure<CoordinatorState>(state)) return state;
+    const { image } = state;
+    const invalidMember = member === null ? null : checkOffsetFetch(image, groupId, member);
+    if (invalidMember !== null) return invalidMember;
+    // The metadata is read after the offsets, so that it is never older than they are.
+    const cluster = this.#options.view.image;
+    const fetch = requireStable ? fetchStableOffsets : fetchOffsets;
+    const fetched = fetch({ image, cluster }, groupId, partitions);
+    const found = fetched.flatMap(({ committed }) => committed ?? []);
+    return checkRepeats("partition", found) ?? fetched;
   }
 
   async list(

@@ -27,6 +27,7 @@ import {
   logStartRaised,
   lowWatermark,
   proposalEnded,
+  type ProducerTransactionState,
   type ProposalOutcome,
   reconfigureLeader,
   type ReplicationConfig,
@@ -225,6 +226,11 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     const { table } = this.#producers;
     assert(table !== null, "I28: a leader accepts records only with its producer state loaded");
     return checkSequences(table, batches);
+  }
+
+  /** Returns undefined if the producer is unknown, or if the log is offline. */
+  transactionStateOf(producerId: number): ProducerTransactionState | undefined {
+    return this.#producers.table?.transactionStateOf(producerId);
   }
 
   /** Returns the idempotent producers that have not expired, longest idle first. */

@@ -79,8 +79,10 @@ export const consumerHeartbeat = groupCommand<"consumerHeartbeat">(
     ) ?? { request, amend: (reply) => withVisibleAssignment(reply, permissions) },
 );
 
+/** Commits offsets, either immediately or as part of a transaction. */
 export const commitOffsets = groupCommand<"commitOffsets">(
   (command, permissions) =>
+    checkTransactionalId(command, permissions) ??
     permissions.check("read", groupResource(command.groupId)) ??
     readableOffsets(command, permissions),
 );
@@ -100,13 +102,10 @@ export const openMemberSession = operation<
   handle: ({ events, ...member }, { core }) => core.groups.openSession(member, events),
 });
 
-/** A committed offset. With a `denial`, the caller may not describe the topic. */
-export type VisibleOffset = FetchedOffset & { readonly denial?: Failure };
-
-/** Reads the committed offsets of each group. */
+/** Reads the committed offsets of each group. A topic that the caller may not describe fails. */
 export const fetchOffsets = operation<
   readonly GroupOffsetsRequest[],
-  readonly (readonly VisibleOffset[] | Failure)[]
+  readonly (readonly FetchedOffset[] | Failure)[]
 >({
   authorize(requests, permissions) {
     const groups = splitItems(requests, (each) => onGroup("describe")(each, permissions));
@@ -116,7 +115,7 @@ export const fetchOffsets = operation<
         groups
           .merge(results, (_, denial) => denial)
           .map((offsets, index) => {
-            if (isFailure<readonly VisibleOffset[]>(offsets)) return offsets;
+            if (isFailure<readonly FetchedOffset[]>(offsets)) return offsets;
             if (requests[index]?.partitions === null) {
               return offsets.filter((each) =>
                 permissions.allows("describe", topicResource(each.topic)),
@@ -125,7 +124,9 @@ export const fetchOffsets = operation<
             return offsets.map((each) => {
               if (each.topic === "") return each; // The request named an unknown topic id.
               const denial = permissions.check("describe", topicResource(each.topic));
-              return denial === null ? each : { ...each, topicId: null, committed: null, denial };
+              return denial === null
+                ? each
+                : { ...each, topicId: null, committed: null, failure: denial };
             });
           }),
     };
@@ -205,6 +206,14 @@ function groupCommand<Kind extends GroupRequest["kind"]>(
       return reply;
     },
   };
+}
+
+function checkTransactionalId(
+  { transaction }: CommandOf<"commitOffsets">,
+  permissions: Permissions,
+): Failure | null {
+  if (transaction === undefined) return null;
+  return permissions.check("write", transactionalIdResource(transaction.transactionalId));
 }
 
 type RequestedOffset = Omit<OffsetResult, "failure"> & { readonly topicId?: string | undefined };

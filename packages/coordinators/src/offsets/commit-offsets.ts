@@ -1,4 +1,4 @@
-import { type Failure, failure, groupTextLengthMax, quoted } from "@sordini/base";
+import { type Failure, failure, groupTextLengthMax, type Millis, quoted } from "@sordini/base";
 import { topicByName } from "@sordini/metadata";
 import { checkGeneration, checkMember, renewSession } from "../classic/membership.ts";
 import type { CommitOffsets, CommitOffsetsReply, NewOffset } from "../commands.ts";
@@ -15,21 +15,29 @@ export function planCommitOffsets(
   draft: Draft,
   command: CommitOffsets,
 ): CommitOffsetsReply | Failure {
+  const { transaction } = command;
+  const checkSender = transaction === undefined ? checkCommitter : checkTransactionalCommitter;
   const refused =
-    checkGroupId(command.groupId) ?? checkSize(command) ?? checkCommitter(draft, command);
+    checkGroupId(command.groupId) ?? checkSize(command) ?? checkSender(draft, command);
   if (refused !== null) return refused;
+  if (transaction !== undefined) draft.joinTransaction(transaction);
   renewSession(draft, command.memberId);
   const offsets = command.offsets.map((offset) => {
     const { topic, partition } = offset;
     return { topic, partition, failure: commitOffset(draft, offset, command.retentionMs) };
   });
+  const isWritten = offsets.some((each) => each.failure === null);
+  if (isWritten) draft.wakeWithin(expiryCheckDelayMs(draft, command));
+  return { kind: "commitOffsets", offsets };
+}
+
+function expiryCheckDelayMs(draft: Draft, command: CommitOffsets): Millis {
   const { offsetsRetentionMs, offsetsRetentionCheckIntervalMs } = draft.context.settings;
+  // A marker wakes no group, and an abort may leave nothing that is worth keeping.
+  if (command.transaction !== undefined) return offsetsRetentionCheckIntervalMs;
   const retentionMs = command.retentionMs < 0 ? offsetsRetentionMs : command.retentionMs;
   // A wake visits every member, so a group with members must not be woken after every commit.
-  const delayMsMin = draft.hasMembers ? offsetsRetentionCheckIntervalMs : 0;
-  const isWritten = offsets.some((each) => each.failure === null);
-  if (isWritten) draft.wakeWithin(Math.max(retentionMs, delayMsMin));
-  return { kind: "commitOffsets", offsets };
+  return Math.max(retentionMs, draft.hasMembers ? offsetsRetentionCheckIntervalMs : 0);
 }
 
 function checkGroupId(groupId: string): Failure | null {
@@ -51,11 +59,11 @@ function checkSize({ groupId, offsets }: CommitOffsets): Failure | null {
 
 function checkCommitter(draft: Draft, command: CommitOffsets): Failure | null {
   const { groupId, group, consumerGroup, membership } = draft;
-  const { memberId, instanceId, generation } = command;
+  const { generation } = command;
   if (generation < 0 && !draft.hasMembers) return null;
   if (consumerGroup !== undefined) return checkConsumerCommit(draft, command);
   if (group === undefined && !draft.hasMembers) return noSuchGroup(groupId);
-  if (generation < 0 && memberId === "" && instanceId === null) {
+  if (isNonMember(command)) {
     return failure(
       "UNKNOWN_MEMBER_ID",
       `Cannot commit offsets: group ${quoted(groupId)} has active members. ` +
@@ -67,6 +75,23 @@ function checkCommitter(draft: Draft, command: CommitOffsets): Failure | null {
   // In CompletingRebalance no member owns any partition yet.
   const ownsPartitions = membership.round?.kind === "join" || group?.settledAt !== -1;
   return ownsPartitions ? null : rebalancing(groupId);
+}
+
+/**
+ * Fences a producer whose consumer has lost its partitions (KIP-447, I36). A producer that names no
+ * member is accepted even if the group has members, because older clients cannot name one.
+ * Producers treat the errors that only consumers know as fatal, so those are never returned.
+ */
+function checkTransactionalCommitter(draft: Draft, command: CommitOffsets): Failure | null {
+  const refused = isNonMember(command) ? null : checkCommitter(draft, command);
+  // The generation is current, and no other member can have received its partitions yet.
+  if (refused === null || refused.error === "REBALANCE_IN_PROGRESS") return null;
+  const isStale = refused.error === "STALE_MEMBER_EPOCH" || refused.error === "GROUP_ID_NOT_FOUND";
+  return isStale ? failure("ILLEGAL_GENERATION", refused.message) : refused;
+}
+
+function isNonMember({ memberId, instanceId, generation }: CommitOffsets): boolean {
+  return generation < 0 && memberId === "" && instanceId === null;
 }
 
 /** The ListOffsets sentinel for the earliest offset. The sentinel for the latest offset is -1. */

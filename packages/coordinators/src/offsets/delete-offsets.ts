@@ -10,12 +10,21 @@ import type {
 import type { Draft } from "../draft.ts";
 import { groupIdLengthPerPlanMax } from "../limits.ts";
 import { noSuchGroup, notEmpty } from "../errors.ts";
+import { hasOffsets } from "../image.ts";
 import { stateOf } from "../state.ts";
 import { scheduleExpiryCheck } from "../expiry-check.ts";
-import { type KnownOffset, offsetsOf, offsetsPerRequestMax } from "./offsets.ts";
+import {
+  type KnownOffset,
+  latestOffsetAt,
+  latestOffsetsOf,
+  offsetsPerRequestMax,
+} from "./offsets.ts";
 import { subscribedTopicsOf } from "./subscribed-topics.ts";
 
-/** Writes tombstones for as many offsets as fit in one plan. Returns how many are left. */
+/**
+ * Writes tombstones for as many offsets as fit in one plan, and returns how many are left. A
+ * tombstone also deletes the pending offsets of its partition.
+ */
 export function deleteOffsets(draft: Draft, offsets: readonly KnownOffset[]): number {
   const fitting = Math.ceil(groupIdLengthPerPlanMax / draft.groupId.length);
   const countMax = Math.min(changesPerPlanMax, fitting);
@@ -38,7 +47,7 @@ export function planDeleteOffsets(
   }
   const countMax = offsetsPerRequestMax(groupId);
   const committedAt = ({ topic, partition }: TopicPartition) =>
-    draft.image.offsets.get(groupId)?.get(topic)?.get(partition);
+    latestOffsetAt(draft.image, { group: groupId, topic, partition });
   const present = new Set(command.offsets.flatMap((each) => committedAt(each) ?? []));
   if (present.size > countMax) return tooMany(groupId, countMax);
   const subscribed = subscribedTopicsOf(draft);
@@ -74,7 +83,7 @@ export function planDeleteTopicOffsets(
   draft: Draft,
   { topic, topicId }: DeleteTopicOffsets,
 ): Remaining {
-  const stale = offsetsOf(draft.image, draft.groupId).filter(
+  const stale = latestOffsetsOf(draft.image, draft.groupId).filter(
     ({ topic: name, committed }) => name === topic && (committed.topicId ?? topicId) === topicId,
   );
   const remaining = deleteOffsets(draft, stale);
@@ -84,5 +93,5 @@ export function planDeleteTopicOffsets(
 
 /** A group that has just lost its last offset exists until its next expiry check. */
 function keepEmptyGroup(draft: Draft): void {
-  if (!draft.image.offsets.has(draft.groupId)) scheduleExpiryCheck(draft);
+  if (!hasOffsets(draft.image, draft.groupId)) scheduleExpiryCheck(draft);
 }

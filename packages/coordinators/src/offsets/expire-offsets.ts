@@ -1,18 +1,19 @@
 import type { Millis } from "@sordini/base";
 import type { Draft } from "../draft.ts";
 import { deleteGroupRecords } from "../tombstones.ts";
-import type { CommittedOffset } from "../image.ts";
+import type { CommittedOffset } from "../committed-offset.ts";
+import { hasOffsets } from "../image.ts";
 import { deleteOffsets } from "./delete-offsets.ts";
-import { offsetsOf } from "./offsets.ts";
+import { isPending, offsetsOf } from "./offsets.ts";
 import { subscribedTopicsOf } from "./subscribed-topics.ts";
 
 const never = Number.POSITIVE_INFINITY;
 
 /**
  * Deletes the group's expired offsets, and then the group itself if it has neither members nor
- * offsets (KIP-211, KIP-496). Offsets of a topic that a member subscribes to never expire, and
- * nothing expires during a classic rebalance (I41, B58). A group is checked at most once per
- * `offsets.retention.check.interval.ms`.
+ * offsets (KIP-211, KIP-496). An offset never expires while a member subscribes to its topic or a
+ * transaction may change it, and nothing expires during a classic rebalance (I41, B58). A group is
+ * checked at most once per `offsets.retention.check.interval.ms`.
  *
  * Returns when to check again, by the monotonic clock.
  */
@@ -26,16 +27,18 @@ export function expireOffsets(draft: Draft): Millis {
   const unsubscribed = offsetsOf(image, groupId, (topic) => !subscribed.has(topic));
   const expiryOf = (offset: CommittedOffset) =>
     offset.expiresAt ?? retentionStartOf(draft, offset) + settings.offsetsRetentionMs;
-  const expired = unsubscribed.filter(({ committed }) => expiryOf(committed) <= wallMs);
+  const expired = unsubscribed.filter(
+    (each) => expiryOf(each.committed) <= wallMs && !isPending(image, groupId, each),
+  );
   if (deleteOffsets(draft, expired) > 0) return now;
-  if (!draft.hasMembers && !draft.image.offsets.has(groupId)) {
+  if (!draft.hasMembers && !hasOffsets(draft.image, groupId)) {
     deleteGroupRecords(draft);
     draft.setLive({ ...live, expiryCheckAt: 0 });
     return never;
   }
   const expiryCheckAt = now + settings.offsetsRetentionCheckIntervalMs;
   draft.setLive({ ...live, expiryCheckAt });
-  if (draft.hasMembers) return expiryCheckAt;
+  if (draft.hasMembers || image.pending.byGroup.has(groupId)) return expiryCheckAt;
   // An idle group sleeps until its next offset expires.
   const expiries = unsubscribed.map(({ committed }) => expiryOf(committed));
   const next = expiries.filter((expiry) => expiry > wallMs).reduce((a, b) => Math.min(a, b), never);

@@ -1,8 +1,10 @@
-import type { TopicId } from "@sordini/base";
+import { type Failure, failure, quoted, type TopicId } from "@sordini/base";
 import { compareText, type Image as ClusterImage, type TopicPartition } from "@sordini/metadata";
 import { zeroUuid } from "@sordini/wire/data";
-import type { CommittedOffset, Image } from "../image.ts";
+import type { CommittedOffset } from "../committed-offset.ts";
+import type { Image } from "../image.ts";
 import { groupIdLengthPerRequestMax } from "../limits.ts";
+import { lastPendingOf, type OffsetKey, pendingAt } from "../pending-offsets.ts";
 
 export type KnownOffset = TopicPartition & { readonly committed: CommittedOffset };
 
@@ -10,6 +12,8 @@ export interface FetchedOffset extends TopicPartition {
   /** The id of the topic that had this name at the time of the lookup, or null if none had. */
   readonly topicId: TopicId | null;
   readonly committed: CommittedOffset | null;
+  /** Why the offset is withheld, if it is. `committed` is then null. */
+  readonly failure?: Failure;
 }
 
 /** The coordinator's image together with the cluster metadata. */
@@ -38,6 +42,36 @@ export function fetchOffsets(
   });
 }
 
+/**
+ * Like `fetchOffsets`, but withholds each offset that an open transaction may still change, so that
+ * a new owner does not process records again whose output is about to commit (KIP-447, I36).
+ */
+export function fetchStableOffsets(
+  images: Images,
+  groupId: string,
+  partitions: readonly TopicPartition[] | null,
+): readonly FetchedOffset[] {
+  const { image } = images;
+  if (!image.pending.byGroup.has(groupId)) return fetchOffsets(images, groupId, partitions);
+  const unstable = failure(
+    "UNSTABLE_OFFSET_COMMIT",
+    `An open transaction may still change the offsets of group ${quoted(groupId)}; retry`,
+  );
+  const fetched = fetchOffsets(images, groupId, partitions ?? latestOffsetsOf(image, groupId));
+  return fetched.map((each) =>
+    isPending(image, groupId, each) ? { ...each, committed: null, failure: unstable } : each,
+  );
+}
+
+/** Returns whether an open transaction may still change the group's offset for the partition. */
+export function isPending(
+  { pending }: Image,
+  group: string,
+  { topic, partition }: TopicPartition,
+): boolean {
+  return pendingAt(pending, { group, topic, partition }).length > 0;
+}
+
 /** Returns how many offsets one request may commit or delete. Each record repeats the group id. */
 export function offsetsPerRequestMax(groupId: string): number {
   return Math.floor(groupIdLengthPerRequestMax / groupId.length);
@@ -57,6 +91,21 @@ export function offsetsOf(
   });
 }
 
+/** Returns the offset that was written last for the key, whether it is committed or pending. */
+export function latestOffsetAt(image: Image, key: OffsetKey): CommittedOffset | undefined {
+  const lastPending = pendingAt(image.pending, key).at(-1);
+  return lastPending?.committed ?? image.offsets.get(key.group)?.get(key.topic)?.get(key.partition);
+}
+
+/** Returns `latestOffsetAt` for all partitions of the group, by topic and partition. */
+export function latestOffsetsOf(image: Image, groupId: string): readonly KnownOffset[] {
+  if (!image.pending.byGroup.has(groupId)) return offsetsOf(image, groupId);
+  const stable = offsetsOf(image, groupId).filter((each) => !isPending(image, groupId, each));
+  return [...stable, ...lastPendingOf(image.pending, groupId)].sort(
+    (a, b) => compareText(a.topic, b.topic) || a.partition - b.partition,
+  );
+}
+
 /** A deleted topic for which a group still has offsets. */
 export interface DeletedTopic {
   readonly groupId: string;
@@ -71,14 +120,26 @@ export interface DeletedTopic {
 export function offsetsOfDeletedTopics({ image, cluster }: Images): readonly DeletedTopic[] {
   const isDeleted = (topic: string, topicId: TopicId) =>
     topicId === zeroUuid ? !cluster.topicIds.has(topic) : !cluster.topics.has(topicId);
-  const deleted = [...image.offsets].flatMap(([groupId, topics]) =>
-    [...topics].flatMap(([topic, partitions]) => {
-      const ids = new Set(partitions.values().map(({ topicId }) => topicId ?? zeroUuid));
-      return [...ids]
+  const groupIds = new Set([...image.offsets.keys(), ...image.pending.byGroup.keys()]);
+  const deleted = [...groupIds].flatMap((groupId) =>
+    [...topicIdsOf(image, groupId)].flatMap(([topic, ids]) =>
+      [...ids]
         .filter((topicId) => isDeleted(topic, topicId))
         .sort(compareText)
-        .map((topicId) => ({ groupId, topic, topicId }));
-    }),
+        .map((topicId) => ({ groupId, topic, topicId })),
+    ),
   );
   return deleted.sort((a, b) => compareText(a.groupId, b.groupId) || compareText(a.topic, b.topic));
+}
+
+/** Returns the topic ids in the group's committed and pending offsets, by topic name. */
+function topicIdsOf(image: Image, groupId: string): ReadonlyMap<string, ReadonlySet<TopicId>> {
+  const ids = new Map<string, Set<TopicId>>();
+  for (const [topic, partitions] of image.offsets.get(groupId) ?? []) {
+    ids.set(topic, new Set(partitions.values().map(({ topicId }) => topicId ?? zeroUuid)));
+  }
+  for (const { topic, committed } of lastPendingOf(image.pending, groupId)) {
+    ids.set(topic, (ids.get(topic) ?? new Set<TopicId>()).add(committed.topicId ?? zeroUuid));
+  }
+  return ids;
 }

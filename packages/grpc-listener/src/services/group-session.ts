@@ -8,6 +8,7 @@ import {
 } from "@sordini/broker";
 import type { groupService, ReceivedRequestOf, ResponseOf, ServerStream } from "@sordini/rpc";
 import { responsesInFlightMax } from "../limits.ts";
+import { commitOutcome, toNewOffsets } from "../translate/offset-commits.ts";
 import { refuseWith } from "../translate/refuse.ts";
 import { outcome } from "../translate/results.ts";
 
@@ -123,15 +124,8 @@ export class GroupSession {
   }
 
   async #commit({ identity }: Member, payload: Payload<"commit">): Promise<Response | Failure> {
-    if (!payload.offsets.every(({ offset }) => Number.isSafeInteger(offset))) return invalidOffset;
-    const offsets = payload.offsets.flatMap(
-      ({ topicId, partition, offset, metadata, leaderEpoch }) => {
-        const topic = this.#broker.metadata.topicName(topicId);
-        return topic === undefined
-          ? []
-          : [{ topic, topicId, partition, offset, metadata, leaderEpoch }];
-      },
-    );
+    const offsets = toNewOffsets(this.#broker, payload.offsets);
+    if (isFailure<typeof offsets>(offsets)) return offsets;
     const command = {
       kind: "commitOffsets",
       ...identity,
@@ -139,11 +133,7 @@ export class GroupSession {
       retentionMs: -1,
       offsets,
     } as const;
-    const reply = await this.#broker.commitOffsets(command, this.#context);
-    if (isFailure(reply)) return outcome(reply);
-    // An offset of a deleted topic need not be stored, so its error is ignored.
-    const failures = reply.offsets.flatMap((each) => each.failure ?? []);
-    return outcome(failures.find(({ error }) => error !== "UNKNOWN_TOPIC_ID") ?? reply);
+    return commitOutcome(await this.#broker.commitOffsets(command, this.#context));
   }
 
   #write(response: Response): void {
@@ -174,4 +164,3 @@ const outOfOrder = failure(
   "INVALID_REQUEST",
   "A session must start with one hello, followed by heartbeats and commits",
 );
-const invalidOffset = failure("INVALID_REQUEST", "An offset must be an integer below 2^53");

@@ -23,17 +23,18 @@ export function groupHandlers(broker: BrokerApi, listener: string): Handlers<typ
 
 async function fetchOffsets(
   broker: BrokerApi,
-  { groupId, partitions: named }: ReceivedRequestOf<typeof groupService.fetchOffsets>,
+  request: ReceivedRequestOf<typeof groupService.fetchOffsets>,
   context: RequestContext,
 ): Promise<ResponseOf<typeof groupService.fetchOffsets>> {
+  const { groupId, partitions: named, requireStable } = request;
   const partitions = named.length === 0 ? null : named;
-  const query = { groupId, partitions, member: null, requireStable: true };
+  const query = { groupId, partitions, member: null, requireStable };
   const results = await broker.fetchOffsets([query], context);
   const [fetched = []] = isFailure(results) ? [results] : results;
   if (isFailure(fetched)) return outcome(fetched);
   // The response has no error field for a single partition.
-  const denial = fetched.find((each) => each.denial !== undefined)?.denial;
-  if (denial !== undefined) return outcome(denial);
+  const failed = fetched.find((each) => each.failure !== undefined)?.failure;
+  if (failed !== undefined) return outcome(failed);
   const offsets = fetched.map(({ topic, topicId, partition, committed }) => ({
     topicId: topicId ?? "",
     topic,

@@ -1,5 +1,6 @@
 import { errorCode, type Failure, isFailure } from "@sordini/base";
-import type { GroupOffsetsRequest, VisibleOffset } from "@sordini/broker";
+import type { GroupOffsetsRequest } from "@sordini/broker";
+import type { FetchedOffset } from "@sordini/coordinators";
 import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
 import { byTopic, nameOf, type OffsetTopic, topicIdsSince } from "../translate/offset-topics.ts";
 import { resultAt } from "../translate/outcome.ts";
@@ -14,7 +15,8 @@ type Partition = OffsetTopic & { readonly partition: number };
 /**
  * OffsetFetch v1-10 returns committed offsets: since v2 optionally for all partitions, since v8 for
  * several groups, and since v10 by topic id. A missing offset or group is not an error; the client
- * then applies `auto.offset.reset`.
+ * then applies `auto.offset.reset`. Since v7 a client may refuse offsets that an open transaction
+ * can still change (KIP-447).
  *
  * Unlike in Kafka, a member may omit its epoch. The classic members of @platformatic/kafka do so
  * even in a group that has been upgraded to KIP-848, and they stop if they are refused.
@@ -64,10 +66,10 @@ function partitionsOf({ topics }: Group): readonly Partition[] | null {
   );
 }
 
-function toResponse(group: Group, offsets: readonly VisibleOffset[] | Failure, context: Context) {
+function toResponse(group: Group, offsets: readonly FetchedOffset[] | Failure, context: Context) {
   const { groupId } = group;
   const requested = partitionsOf(group);
-  if (isFailure<readonly VisibleOffset[]>(offsets)) {
+  if (isFailure<readonly FetchedOffset[]>(offsets)) {
     const code = errorCode(substitutes[offsets.error] ?? offsets.error);
     // A v1 response has no error field for the group, so each partition carries the error.
     const failed = context.version > 1 ? [] : (requested ?? []);
@@ -75,9 +77,9 @@ function toResponse(group: Group, offsets: readonly VisibleOffset[] | Failure, c
     return { groupId, errorCode: code, topics: byTopic(partitions) };
   }
   const usesTopicIds = requested !== null && context.version >= topicIdsSince;
-  const partitions = offsets.map(({ topic, topicId, partition, committed, denial }, i) => {
+  const partitions = offsets.map(({ topic, topicId, partition, committed, failure }, i) => {
     const each = requested?.[i] ?? { name: topic, topicId: topicId ?? zeroUuid, partition };
-    if (denial !== undefined) return toPartition(each, null, errorCode(denial.error));
+    if (failure !== undefined) return toPartition(each, null, errorCode(failure.error));
     // The ids also differ if the topic was recreated while the coordinator handled the request.
     if (usesTopicIds && each.topicId !== topicId) {
       return toPartition(each, null, errorCode("UNKNOWN_TOPIC_ID"));
@@ -87,7 +89,7 @@ function toResponse(group: Group, offsets: readonly VisibleOffset[] | Failure, c
   return { groupId, errorCode: 0, topics: byTopic(partitions) };
 }
 
-function toPartition(each: Partition, committed: VisibleOffset["committed"], errorCode: number) {
+function toPartition(each: Partition, committed: FetchedOffset["committed"], errorCode: number) {
   return {
     name: each.name,
     topicId: each.topicId,

@@ -19,6 +19,7 @@ export { deleteTopics } from "./20-delete-topics.ts";
 export { deleteRecords } from "./21-delete-records.ts";
 export { initProducerId } from "./22-init-producer-id.ts";
 export { offsetForLeaderEpoch } from "./23-offset-for-leader-epoch.ts";
+export { txnOffsetCommit } from "./28-txn-offset-commit.ts";
 export { describeConfigs } from "./32-describe-configs.ts";
 export { alterConfigs } from "./33-alter-configs.ts";
 export { describeLogDirs } from "./35-describe-log-dirs.ts";

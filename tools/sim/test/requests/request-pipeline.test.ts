@@ -64,6 +64,11 @@ const kafkaCases: Record<keyof typeof apis, [number, object, readonly string[]]>
   deleteRecords: [2, { topics }, topicDenied],
   initProducerId: [2, { transactionalId: null }, clusterDenied],
   offsetForLeaderEpoch: [4, { topics }, topicDenied],
+  txnOffsetCommit: [
+    3,
+    { transactionalId: "worker", groupId, topics },
+    ["TRANSACTIONAL_ID_AUTHORIZATION_FAILED"],
+  ],
   describeConfigs: [4, { resources }, topicDenied],
   alterConfigs: [2, { resources }, topicDenied],
   describeLogDirs: [4, { topics: null }, clusterDenied],

@@ -7,7 +7,7 @@ export default {
   edits: [
     {
       file: "packages/coordinators/src/admin/delete-group.ts",
-      fragment: "deleteOffsets(draft, offsetsOf(image, groupId))",
+      fragment: "deleteOffsets(draft, latestOffsetsOf(image, groupId))",
       replacement: "deleteOffsets(draft, [])",
     },
   ],
