@@ -1,6 +1,7 @@
 import type { Call, Caller } from "./admission/caller.ts";
 import type {
   AbortedTransaction,
+  Endpoint,
   Epoch,
   EpochEnd,
   Failure,
@@ -21,7 +22,6 @@ import type {
 } from "@sordini/metadata";
 import type { DiskSpace } from "@sordini/storage";
 import type { RecordError } from "@sordini/records";
-import type { Endpoint } from "./ports.ts";
 
 // The values that the listeners and the broker core exchange. None of them depends on gRPC, on
 // Kafka's wire protocol or on a protocol version. The operations are in `requests/`.

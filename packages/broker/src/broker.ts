@@ -25,6 +25,8 @@ import type { ReplicaHosts } from "./replicas/change-role.ts";
 import type { Partition, ReplicaView } from "./replicas/partition.ts";
 import type { ReplicationHello, SenderEvents, SenderStream } from "./replication-stream.ts";
 import { type BrokerApi, createBrokerApi } from "./requests/broker-api.ts";
+import type { CalleeEvents, CalleeStream, TransactionHello } from "./transaction-stream.ts";
+import type { TransactionsApi } from "./transactions/api.ts";
 
 /** A broker's lifecycle: it starts and stops the components. Requests go through `api`. */
 export class Broker {
@@ -101,7 +103,7 @@ export class Broker {
   #createSession(logs: ReplicaLogs, manager: PartitionManager): ControllerSession {
     const { config, peers, clock, timers, rng, log } = this.#options;
     const { onReplaced, onFencing, onSettings } = this.#options;
-    const { active, view, sync, groups, receivers, producerIds } = this.#components;
+    const { active, view, sync, groups, exchange, receivers, producerIds } = this.#components;
     let isNew = logs.brokerEpoch === 0 && [...logs.all()].length === 0;
     const { clusterId, nodeId, incarnationId, endpoints, rack } = config;
     return new ControllerSession({
@@ -121,6 +123,7 @@ export class Broker {
         (change) => {
           manager.apply(change);
           groups.onMetadata(change);
+          exchange.onMetadata();
           const { configs } = change.delta;
           if (configs.every(({ resource }) => resource.type === "topic")) return;
           this.#cleaner.onSettings();
@@ -190,6 +193,7 @@ export class Broker {
     this.#manager?.stop();
     this.#components.receivers.stop();
     this.#components.isr.stop();
+    this.#components.exchange.stop();
     const reason = failure("NOT_LEADER_OR_FOLLOWER", "This broker is shutting down");
     this.#components.senders.closeAll(reason);
     for (const partition of this.#components.partitions) partition.goOffline(reason);
@@ -198,6 +202,16 @@ export class Broker {
   /** Accepts the stream that a follower has opened. Only the inter-broker listener calls this. */
   acceptReplication(hello: ReplicationHello, stream: SenderStream): SenderEvents | Failure {
     return this.#components.senders.accept(hello, stream);
+  }
+
+  /** Accepts another broker's stream of verifications and markers, like `acceptReplication`. */
+  acceptTransactionStream(hello: TransactionHello, stream: CalleeStream): CalleeEvents | Failure {
+    return this.#components.exchange.server.accept(hello, stream);
+  }
+
+  /** The transaction coordinator, bypassing the request pipeline. For tests and the simulator. */
+  get transactions(): TransactionsApi {
+    return this.#components.transactions;
   }
 
   /** The group coordinator, bypassing the request pipeline. For tests and the simulator. */
@@ -256,7 +270,7 @@ export class Broker {
   #createHosts(): ReplicaHosts {
     const { clock, timers, crc32c, log } = this.#options;
     const replays = new Budget<null>({ total: diskReadsMax });
-    const { isr, receivers, senders, groups, wheel, produceBudget, producerBudget } =
+    const { isr, receivers, senders, groups, transactions, wheel, produceBudget, producerBudget } =
       this.#components;
     return {
       partition: {
@@ -276,6 +290,7 @@ export class Broker {
           isr.watch(leader);
           senders.onLeadershipStarted(leader);
           groups.onLeader(leader);
+          transactions.onLeader(leader);
         },
         watchIsr: (leader) => isr.watch(leader),
         propose: (leader, proposal) => isr.propose(leader, proposal),

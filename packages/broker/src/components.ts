@@ -1,4 +1,4 @@
-import { type BrokerEpoch, Budget, failure, FairScheduler } from "@sordini/base";
+import { type BrokerEpoch, Budget, FairScheduler, failure } from "@sordini/base";
 import { DeadlineWheel } from "./admission/deadlines.ts";
 import type { BrokerOptions } from "./broker-options.ts";
 import { ActiveController } from "./controller/active-controller.ts";
@@ -8,6 +8,7 @@ import { MetadataSync } from "./controller/metadata-sync.ts";
 import { FetchPath } from "./fetch/fetch.ts";
 import { OffsetLister } from "./fetch/list-offsets.ts";
 import { Groups } from "./groups/groups.ts";
+import { offsetsTopic } from "./groups/offsets-topic.ts";
 import {
   controllerShortTimeoutMs,
   costPerTickMax,
@@ -26,6 +27,8 @@ import { IsrManager } from "./replicate/isr-manager.ts";
 import { ReplicationReceivers } from "./replicate/receivers.ts";
 import { ReplicationSenders } from "./replicate/senders.ts";
 import { TopicCreator } from "./requests/topic-creator.ts";
+import { TransactionExchange } from "./transactions/exchange.ts";
+import { MarkerRouter } from "./transactions/marker-router.ts";
 
 /** The state that exists only after `Broker.start`. Components read it whenever they need it. */
 export interface StartedState {
@@ -76,34 +79,58 @@ function createShared(options: BrokerOptions, { hasSession }: StartedState) {
 }
 
 function createRequestPaths(options: BrokerOptions, shared: Shared, state: StartedState) {
-  const { nodeId, incarnationId, rack, selectsByRack } = options.config;
+  const { clusterId, nodeId, incarnationId, rack, selectsByRack, replicationListener } =
+    options.config;
   const { view, client, sync, timers } = shared;
-  const groups = new Groups({
+  const producerIds = new ProducerIds({
+    allocate: () => {
+      const sender = { brokerId: nodeId, brokerEpoch: state.brokerEpoch(), incarnationId };
+      return client.submit({ kind: "allocateProducerIds", ...sender }, controllerShortTimeoutMs);
+    },
+    nextProducerId: () => view.image.nextProducerId,
+  });
+  const coordinatorPorts = {
     ...options,
     ...shared,
     nodeId,
     hasControllerSession: state.hasSession,
-    verifier: {
-      verify: async () => failure("UNSUPPORTED_VERSION", "Transactions are not enabled"),
-    },
+  };
+  // The coordinator and the partitions call each other, so these callbacks refer to later lines.
+  const exchange: TransactionExchange = new TransactionExchange({
+    ...coordinatorPorts,
+    listener: replicationListener,
+    identity: () => ({
+      clusterId,
+      brokerId: nodeId,
+      brokerEpoch: state.brokerEpoch(),
+      directoryIds: state.logs()?.directoryIds ?? [],
+    }),
+    takeProducerId: () => producerIds.tryTake(),
+    partitionOfGroup: (groupId, call) => groups.partitionOf(groupId, call),
+    writeMarker: (request, timeoutMs) => markers.writeMarker(request, timeoutMs),
+  });
+  const { coordinator: transactions, verifier } = exchange;
+  const groups = new Groups({ ...coordinatorPorts, verifier });
+  const markers = new MarkerRouter({
+    ...shared,
+    data: noMarkers,
+    offsets: { topic: offsetsTopic, writer: groups },
   });
   return {
     produce: {
       path: new ProducePath({ ...options, ...shared, budget: shared.produceBudget }),
       scheduler: new FairScheduler({ timers, costPerTick: costPerTickMax }),
     },
-    producerIds: new ProducerIds({
-      allocate: () => {
-        const sender = { brokerId: nodeId, brokerEpoch: state.brokerEpoch(), incarnationId };
-        return client.submit({ kind: "allocateProducerIds", ...sender }, controllerShortTimeoutMs);
-      },
-      nextProducerId: () => view.image.nextProducerId,
-    }),
+    producerIds,
     fetch: new FetchPath({ ...shared, rack, selectsByRack }),
     offsets: new OffsetLister(shared),
     deleter: new RecordDeleter(shared),
     groups,
-    topicCreator: new TopicCreator({ view, sync, groups }),
+    exchange,
+    transactions,
+    verifier,
+    markers,
+    topicCreator: new TopicCreator({ view, sync, groups, transactions }),
     describeDirectories: async () => state.logs()?.describe() ?? [],
   };
 }
@@ -131,3 +158,7 @@ function createReplication(options: BrokerOptions, shared: Shared, state: Starte
     }),
   };
 }
+
+const noMarkers = {
+  writeMarker: async () => failure("UNSUPPORTED_VERSION", "This partition cannot store markers"),
+};

@@ -9,6 +9,8 @@ export * from "./limits.ts";
 export type * from "./groups/api.ts";
 export type * from "./transactions/api.ts";
 export type * from "./transaction-ports.ts";
+export type * from "./transaction-stream.ts";
+export { transactionStateTopic } from "./transactions/state-topic.ts";
 export { excludeInternalTopics } from "./groups/internal-topic-patterns.ts";
 export { offsetsTopic } from "./groups/offsets-topic.ts";
 export { coordinatorPartitionOf } from "./coordinator/internal-topic.ts";

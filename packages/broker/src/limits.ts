@@ -173,3 +173,12 @@ export const stableOffsetsWaitMsMax = 100;
 export const memberGraceMs = 200;
 /** The same grace period after a failover, when the member must first find the new coordinator. */
 export const memberTakeOverGraceMs = 2_000;
+
+// Transactions
+
+/** The calls or results in one message between brokers. A call may have 30 kB. */
+export const peerCallsPerMessageMax = 128;
+/** How long a producer whose stream broke has to open a new one before its transaction aborts. */
+export const producerGraceMs = 500;
+/** The same grace period after a failover, when the producer must first find its coordinator. */
+export const producerTakeOverGraceMs = 3_000;

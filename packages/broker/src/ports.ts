@@ -14,6 +14,7 @@ import type {
 } from "@sordini/metadata";
 import type { Caller } from "./admission/caller.ts";
 import type { ReceiverEvents, ReceiverStream, ReplicationHello } from "./replication-stream.ts";
+import type { CallerEvents, CallerStream, TransactionHello } from "./transaction-stream.ts";
 
 /** The broker's connections to other nodes: gRPC in production, a fake network in the simulator. */
 export interface Peers {
@@ -23,6 +24,15 @@ export interface Peers {
     hello: ReplicationHello,
     events: ReceiverEvents,
   ): ReceiverStream;
+  /**
+   * Opens a stream for verifications and transaction markers to another broker. No event is
+   * delivered before this returns.
+   */
+  openTransactionStream(
+    target: Endpoint,
+    hello: TransactionHello,
+    events: CallerEvents,
+  ): CallerStream;
   /** Opens the broker's session with a controller, which may not be the active one. */
   openSession(
     controller: ControllerAddress,

@@ -10,6 +10,13 @@ import { failure, isFailure, type NodeId } from "@sordini/base";
 import type { CommandReply, QuorumDescription, Redirect, Registration } from "@sordini/metadata";
 import type { Broker } from "../src/broker.ts";
 import type { ControllerSessionStream, Peers, SessionEvents } from "../src/ports.ts";
+import type {
+  CalleeEvents,
+  CallerEvents,
+  CallerStream,
+  PeerCall,
+  TransactionHello,
+} from "../src/transaction-stream.ts";
 import type { ScriptedController } from "./scripted-controller.ts";
 import type { VirtualTime } from "./virtual-time.ts";
 
@@ -37,6 +44,8 @@ export class MemoryNetwork {
   pushes = 0;
   /** If true, replication streams report a full buffer after every message, until `drain`. */
   hasBackpressure = false;
+  /** Runs when calls arrive on a transaction stream. It may delay or drop them. */
+  onPeerCalls = (_to: NodeId, _calls: readonly PeerCall[], deliver: () => void): void => deliver();
   readonly #time: VirtualTime;
   readonly #connections = new Set<Connection>();
   readonly #cut = new Set<string>();
@@ -78,6 +87,8 @@ export class MemoryNetwork {
     return {
       openReplication: (target, hello, events) =>
         this.#openReplication({ from: node, to: target.port }, hello, events),
+      openTransactionStream: (target, hello, events) =>
+        this.#openTransactionStream({ from: node, to: target.port }, hello, events),
       openSession: (controller, registration, events) =>
         this.#openSession({ from: node, to: controller.nodeId }, registration, events),
       forward: (controller, { command }, timeoutMs) => {
@@ -118,6 +129,34 @@ export class MemoryNetwork {
     return {
       send: (update) => this.#deliver(connection, () => sender?.onUpdate(update)),
       close: () => this.#close(connection, () => sender?.onClosed()),
+    };
+  }
+
+  #openTransactionStream(ends: Ends, hello: TransactionHello, events: CallerEvents): CallerStream {
+    let callee: CalleeEvents | undefined;
+    let caller: CallerEvents | undefined = events;
+    const connection = this.#connect(ends, (reason) => {
+      callee?.onClosed();
+      caller?.onClosed(reason);
+    });
+    this.#deliver(connection, () => {
+      const accepted = this.brokers.get(ends.to)?.acceptTransactionStream(hello, {
+        send: (results) => this.#deliver(connection, () => caller?.onResults(results)),
+        close: (reason) => this.#break(connection, reason.message),
+      });
+      if (accepted === undefined) this.#break(connection, "connection refused");
+      else if (isFailure<CalleeEvents>(accepted)) this.#break(connection, accepted.message);
+      else callee = accepted;
+    });
+    return {
+      send: (calls) =>
+        this.#deliver(connection, () => {
+          this.onPeerCalls(ends.to, calls, () => callee?.onCalls(calls));
+        }),
+      close: () => {
+        caller = undefined;
+        this.#close(connection, () => callee?.onClosed());
+      },
     };
   }
 

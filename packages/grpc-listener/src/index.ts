@@ -13,3 +13,4 @@ export { nodeHandlers } from "./services/node.ts";
 export { raftHandlers } from "./services/raft.ts";
 export { replicationHandlers } from "./services/replication.ts";
 export { commitOffsets } from "./services/transaction-offsets.ts";
+export { transactionPeerHandlers } from "./services/transaction-peer.ts";

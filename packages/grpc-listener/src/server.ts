@@ -27,6 +27,7 @@ import {
   messageBytesMax,
   raftService,
   readDescriptorSet,
+  transactionPeerService,
 } from "@sordini/rpc";
 import { type Budgets, createBudgets } from "./connections/budgets.ts";
 import { type Accepted, Connection } from "./connections/connection.ts";
@@ -51,6 +52,7 @@ const messageLimits: ReadonlyMap<string, number> = new Map([
   [clientService.produce.path, messageBytesMax],
   [clientService.consume.path, consumeMessageBytesMax],
   [controllerService.forward.path, consumeMessageBytesMax],
+  [transactionPeerService.exchange.path, consumeMessageBytesMax],
   [raftService.deliver.path, messageBytesMax],
 ]);
 

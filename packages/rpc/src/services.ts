@@ -271,6 +271,18 @@ export const replicationService = {
   },
 } as const;
 
+export const transactionPeerService = {
+  exchange: {
+    ...bidi,
+    ...path("sordini.peer.v1.TransactionPeerService/Exchange"),
+    ...request(codec(peer.ExchangeRequest), {
+      1: { what: "hellos", max: 1, within: { 5: directories } },
+      2: { what: "calls", max: entriesPerRequestMax },
+    }),
+    ...response(codec(peer.ExchangeResponse)),
+  },
+} as const;
+
 export const controllerService = {
   session: {
     ...bidi,

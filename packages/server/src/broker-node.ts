@@ -12,6 +12,7 @@ import {
   Health,
   nodeHandlers,
   replicationHandlers,
+  transactionPeerHandlers,
 } from "@sordini/grpc-listener";
 import {
   adminService,
@@ -20,6 +21,7 @@ import {
   healthService,
   nodeService,
   replicationService,
+  transactionPeerService,
 } from "@sordini/rpc";
 import {
   type FileLock,
@@ -171,9 +173,10 @@ function addServices(
     server.add(adminService, brokerAdminHandlers(broker.api, name));
     kafka?.open(broker.api);
   }
-  // Client-only listeners must not expose the replication service.
+  // Client-only listeners must not expose the services for other brokers.
   if (name === config.replicationListener) {
     server.addForPeers(replicationService, replicationHandlers(broker, systemTimers));
+    server.addForPeers(transactionPeerService, transactionPeerHandlers(broker, systemTimers));
   }
 }
 

@@ -15,6 +15,8 @@ export interface CoordinatorLogOptions<Image> extends LeadershipCheckOptions {
   readonly replay: (image: Image, batches: Uint8Array) => Image;
   /** False if this broker has lost its controller session, so it may not know of a new leader. */
   readonly hasControllerSession: () => boolean;
+  /** If true, even a reply that writes nothing is sent only after a leadership check. */
+  readonly isLinearizable?: boolean;
   /** Called at most once, when everything that earlier leaders may have committed is replayed. */
   readonly onLoaded: () => void;
   /** Called when a read fails. After that, only `onEnded` can be called. */
@@ -84,12 +86,13 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
   }
 
   /**
-   * A command that changes nothing needs no round trip while the controller session is up, since a
-   * heartbeat that a deposed coordinator accepts does no harm.
+   * Unless `isLinearizable` is set, a command that changes nothing needs no round trip while the
+   * controller session is up, since a heartbeat that a deposed coordinator accepts does no harm.
    */
   async confirm(): Promise<Refused | null> {
     if (this.#isStopped) return notLeading;
-    return this.#options.hasControllerSession() ? null : this.confirmLeadership();
+    const { isLinearizable = false, hasControllerSession } = this.#options;
+    return isLinearizable || !hasControllerSession() ? this.confirmLeadership() : null;
   }
 
   /** Resolves to null once the image holds every commit that was acknowledged before this call. */

@@ -15,6 +15,8 @@ export interface InternalTopicSpec {
   settings(): {
     readonly partitions: number;
     readonly replicationFactor: number;
+    /** Without it, the cluster's `min.insync.replicas` applies. */
+    readonly minIsr?: number;
     readonly segmentBytes: number;
   };
 }
@@ -82,7 +84,7 @@ export class InternalTopic {
 
 /** Sets all relevant configs explicitly, so that no cluster default can cause data loss. */
 function createCommandOf(spec: InternalTopicSpec): CreateTopics {
-  const { partitions, replicationFactor, segmentBytes } = spec.settings();
+  const { partitions, replicationFactor, minIsr, segmentBytes } = spec.settings();
   const configs = {
     "cleanup.policy": "compact",
     "compression.type": "producer",
@@ -92,6 +94,9 @@ function createCommandOf(spec: InternalTopicSpec): CreateTopics {
     // The latest value of a key must stay, however old it is.
     "retention.ms": "-1",
     "retention.bytes": "-1",
+    ...(minIsr !== undefined && {
+      "min.insync.replicas": String(Math.min(minIsr, replicationFactor)),
+    }),
   };
   const topic = {
     name: spec.name,

@@ -7,6 +7,7 @@ import {
   type NodeId,
   quoted,
 } from "@sordini/base";
+import type { TopicPartition } from "@sordini/metadata";
 import { coordinatorLoadWaitMsMax, slowRetryMs } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import { BatchCodec } from "./batch-codec.ts";
@@ -30,7 +31,7 @@ export interface CoordinatorPorts
 /** The parts that differ between kinds of coordinator. */
 export interface CoordinatorSpec<T extends CoordinatorTypes, H extends ShardHandler<T>>
   extends Pick<InternalTopicOptions, "topic">,
-    Pick<ShardOptions<T, H>, "machine" | "createHandler" | "tooLargeError"> {
+    Pick<ShardOptions<T, H>, "machine" | "createHandler" | "tooLargeError" | "isLinearizable"> {
   /** The word for a key in error messages, for example "group". */
   readonly keyName: string;
 }
@@ -84,6 +85,16 @@ export class CoordinatorRuntime<T extends CoordinatorTypes, H extends ShardHandl
   /** Returns the broker that coordinates the key, creating the internal topic if necessary. */
   coordinatorOf(key: string, timeoutMs: Millis): Promise<NodeId | Failure> {
     return this.#topic.leaderOf(key, timeoutMs);
+  }
+
+  /** Returns the partition that stores the key, creating the internal topic if necessary. */
+  async partitionOf(key: string, timeoutMs: Millis): Promise<TopicPartition | Failure> {
+    for (;;) {
+      const state = this.#topic.partitionOf(key);
+      if (state !== undefined) return { topic: this.#spec.topic.name, partition: state.partition };
+      const leader = await this.#topic.leaderOf(key, timeoutMs);
+      if (typeof leader !== "number") return leader;
+    }
   }
 
   /** Starts the timeout of a client request, which can then be passed to `submit`. */

@@ -10,7 +10,11 @@ import {
 } from "@sordini/base";
 import { CommandPipeline, type Decision, type Outcome } from "@sordini/pipeline";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
-import { coordinatorBytesInFlightMax, coordinatorCommandsInFlightMax } from "../limits.ts";
+import {
+  coordinatorBytesInFlightMax,
+  coordinatorCommandsInFlightMax,
+  costPerTickMax,
+} from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import { type BatchCodec, type LogBatch, type Marker, toLogBatch } from "./batch-codec.ts";
 import { CoordinatorLog, type CoordinatorLogOptions } from "./coordinator-log.ts";
@@ -28,7 +32,10 @@ import type {
 } from "./state-machine.ts";
 
 export interface ShardOptions<T extends CoordinatorTypes, H extends ShardHandler<T>>
-  extends Pick<CoordinatorLogOptions<unknown>, "view" | "sync" | "hasControllerSession"> {
+  extends Pick<
+    CoordinatorLogOptions<unknown>,
+    "view" | "sync" | "hasControllerSession" | "isLinearizable"
+  > {
   readonly machine: StateMachine<T>;
   readonly createHandler: (shard: Shard<T>) => H;
   readonly codec: BatchCodec<T["record"]>;
@@ -226,9 +233,19 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     const keys = machine.keysOf(image);
     this.#state = machine.restore({ ...machine.emptyState, image }, keys, this.#context());
     this.#isLoaded = true;
-    for (const key of keys) this.#timers.set(key, machine.wakeAt(this.#state, key));
+    this.#startTimers(keys, 0);
     this.handler.onLoaded();
     this.#options.onLoaded();
+  }
+
+  /** Sets the timers of `keys` from index `start` on, a limited number in each event-loop tick. */
+  #startTimers(keys: readonly string[], start: number): void {
+    if (this.#stopReason !== null) return;
+    const { machine, timers } = this.#options;
+    const end = start + costPerTickMax;
+    for (const key of keys.slice(start, end))
+      this.#timers.set(key, machine.wakeAt(this.state, key));
+    if (end < keys.length) timers.soon(() => this.#startTimers(keys, end));
   }
 
   /**

@@ -1,11 +1,13 @@
 import { type Clock, type Failure, isFailure, type Rng, type Timers } from "@sordini/base";
 import {
   consumerGroupOf,
+  type GroupSettings,
   groupsSubscribedTo,
   memberBytesOf,
   offsetsOfDeletedTopics,
   type PlanContext,
 } from "@sordini/coordinators";
+import type { SettingsCache } from "../coordinator/settings-cache.ts";
 import type { Shard } from "../coordinator/shard.ts";
 import type { ShardHandler, StateChange } from "../coordinator/state-machine.ts";
 import type { GroupTypes } from "./group-state-machine.ts";
@@ -13,7 +15,6 @@ import type { MemberMemory } from "./member-memory.ts";
 import { MemberSessions } from "./member-sessions.ts";
 import { OffsetTransactions, type OffsetTransactionsOptions } from "./offset-transactions.ts";
 import { ResolvedPatterns, type ResolvedPatternsOptions } from "./resolved-patterns.ts";
-import type { GroupSettingsCache } from "./settings.ts";
 
 export interface GroupShardOptions
   extends Omit<ResolvedPatternsOptions, "onResolved">,
@@ -21,7 +22,7 @@ export interface GroupShardOptions
   readonly clock: Clock;
   readonly timers: Timers;
   readonly rng: Rng;
-  readonly settings: GroupSettingsCache;
+  readonly settings: SettingsCache<GroupSettings>;
   readonly memory: MemberMemory;
 }
 

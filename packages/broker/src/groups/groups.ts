@@ -28,12 +28,13 @@ import {
   noSuchGroup,
   stateOf,
 } from "@sordini/coordinators";
-import { compareText, type TopicDelta } from "@sordini/metadata";
+import { compareText, type TopicDelta, type TopicPartition } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { PendingCall } from "../coordinator/pending-call.ts";
 import { type CoordinatorPorts, CoordinatorRuntime } from "../coordinator/runtime.ts";
+import { SettingsCache } from "../coordinator/settings-cache.ts";
 import { groupRepeatsMax, costPerTickMax, stableOffsetsWaitMsMax } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { MarkerRequest, MarkerWriter, TransactionVerifier } from "../transaction-ports.ts";
@@ -54,7 +55,7 @@ import { MemberMemory } from "./member-memory.ts";
 import { sessionMemberPrefix } from "./member-sessions.ts";
 import { offsetsTopicSpec } from "./offsets-topic.ts";
 import type { MatchTopics } from "./resolved-patterns.ts";
-import { GroupSettingsCache } from "./settings.ts";
+import { groupSettingsOf } from "./settings.ts";
 
 export interface GroupsOptions extends CoordinatorPorts {
   readonly view: ClusterView;
@@ -70,7 +71,7 @@ export class Groups implements GroupsApi, MarkerWriter {
   readonly #runtime: CoordinatorRuntime<GroupTypes, GroupShard>;
 
   constructor(options: GroupsOptions) {
-    const settings = new GroupSettingsCache(options.view);
+    const settings = new SettingsCache(options.view, groupSettingsOf);
     const memory = new MemberMemory(options.log, () => settings.current.memberBytesMax);
     const scheduler = new FairScheduler<object>({
       timers: options.timers,
@@ -113,6 +114,11 @@ export class Groups implements GroupsApi, MarkerWriter {
 
   coordinatorOf(groupId: string, { timeoutMs }: Call): Promise<NodeId | Failure> {
     return this.#runtime.coordinatorOf(groupId, timeoutMs);
+  }
+
+  /** Returns the partition that stores a group, creating `__consumer_offsets` if necessary. */
+  partitionOf(groupId: string, { timeoutMs }: Call): Promise<TopicPartition | Failure> {
+    return this.#runtime.partitionOf(groupId, timeoutMs);
   }
 
   submit<C extends GroupRequest>(request: C, { caller, timeoutMs }: Call): GroupCall<C> {

@@ -1,27 +1,8 @@
 import type { GroupSettings } from "@sordini/coordinators";
 import type { ClusterView } from "../controller/cluster-view.ts";
 
-/** The effective group settings, cached until a dynamic config changes. */
-export class GroupSettingsCache {
-  readonly #view: ClusterView;
-  #configs: ClusterView["image"]["configs"] | null = null;
-  #settings: GroupSettings | null = null;
-
-  constructor(view: ClusterView) {
-    this.#view = view;
-  }
-
-  get current(): GroupSettings {
-    const { configs } = this.#view.image;
-    if (this.#settings === null || this.#configs !== configs) {
-      this.#configs = configs;
-      this.#settings = groupSettingsOf(this.#view);
-    }
-    return this.#settings;
-  }
-}
-
-function groupSettingsOf(view: ClusterView): GroupSettings {
+/** Reads the effective settings of the group coordinator. */
+export function groupSettingsOf(view: ClusterView): GroupSettings {
   return {
     sessionTimeoutMsMin: view.setting("group.min.session.timeout.ms"),
     sessionTimeoutMsMax: view.setting("group.max.session.timeout.ms"),

@@ -45,6 +45,13 @@ export class ProducerIds {
     return { producerId, producerEpoch: 0 };
   }
 
+  /** Returns an unused id without waiting, or null if the next block has not arrived yet. */
+  tryTake(): number | null {
+    const producerId = this.#blocks.length === 0 ? null : this.#take();
+    this.prepare();
+    return producerId;
+  }
+
   /** Requests another block in the background if few ids are left. */
   prepare(): void {
     const left = this.#blocks.reduce((sum, { next, end }) => sum + end - next, 0);

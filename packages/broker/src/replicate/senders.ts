@@ -1,9 +1,7 @@
 import type { SenderEvents, SenderStream, ReplicationHello } from "../replication-stream.ts";
 import {
-  bounded,
   Budget,
   type Clock,
-  type DirectoryId,
   type Failure,
   failure,
   type Millis,
@@ -13,6 +11,7 @@ import {
 import type { BrokerDelta } from "@sordini/metadata";
 import { ReplicationSender } from "./sender.ts";
 import { partitionsPerReaderMax, pendingFollowersMax } from "../limits.ts";
+import { checkBrokerHello } from "../controller/broker-identity.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
@@ -113,33 +112,7 @@ export class ReplicationSenders {
   }
 
   #checkHello(hello: ReplicationHello): "known" | "ahead" | Failure {
-    const { view, nodeId } = this.#options;
-    if (hello.clusterId !== view.clusterId) {
-      const message = `Expected cluster id ${view.clusterId}, but got ${bounded(hello.clusterId)}`;
-      return failure("INCONSISTENT_CLUSTER_ID", message);
-    }
-    if (hello.leaderId !== nodeId) {
-      const message = `This is broker ${nodeId}, not the requested broker ${hello.leaderId}`;
-      return failure("NOT_LEADER_OR_FOLLOWER", message);
-    }
-    const known = view.image.brokers.get(hello.followerId);
-    if (known === undefined || hello.brokerEpoch > known.brokerEpoch) return "ahead";
-    if (hello.brokerEpoch < known.brokerEpoch) return staleEpoch(hello, known.brokerEpoch);
-    if (isSameSet(hello.directoryIds, known.directoryIds)) return "known";
-    return failure(
-      "INELIGIBLE_REPLICA",
-      `Broker ${hello.followerId} registered different log directories ` +
-        `in broker epoch ${known.brokerEpoch}`,
-    );
+    const claim = { ...hello, brokerId: hello.followerId, toBrokerId: hello.leaderId };
+    return checkBrokerHello(claim, this.#options);
   }
-}
-
-/** The controller rejects registrations with duplicate directory ids, so `known` has none. */
-function isSameSet(sent: readonly DirectoryId[], known: readonly DirectoryId[]): boolean {
-  return sent.length === known.length && known.every((each) => sent.includes(each));
-}
-
-function staleEpoch({ followerId, brokerEpoch }: ReplicationHello, known: number): Failure {
-  const message = `Broker ${followerId} sent stale broker epoch ${brokerEpoch}, not ${known}`;
-  return failure("STALE_BROKER_EPOCH", message);
 }

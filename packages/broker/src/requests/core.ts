@@ -11,6 +11,8 @@ import type { ProducerIds } from "../produce/producer-ids.ts";
 import type { RecordDeleter } from "../replicas/delete-records.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
+import type { MarkerWriter, TransactionVerifier } from "../transaction-ports.ts";
+import type { TransactionsApi } from "../transactions/api.ts";
 import type { TopicCreator } from "./topic-creator.ts";
 
 /** The components of a broker that the handlers of the operation table use. */
@@ -27,6 +29,9 @@ export interface BrokerCore {
   readonly offsets: OffsetLister;
   readonly deleter: RecordDeleter;
   readonly groups: GroupsApi;
+  readonly transactions: TransactionsApi;
+  readonly verifier: TransactionVerifier;
+  readonly markers: MarkerWriter;
   readonly client: ControllerClient;
   readonly sync: MetadataSync;
   readonly topicCreator: TopicCreator;

@@ -6,11 +6,14 @@ import type { MetadataSync } from "../controller/metadata-sync.ts";
 import type { GroupsApi } from "../groups/api.ts";
 import { offsetsTopic } from "../groups/offsets-topic.ts";
 import { controllerShortTimeoutMs, topicCreationsMax } from "../limits.ts";
+import type { TransactionsApi } from "../transactions/api.ts";
+import { transactionStateTopic } from "../transactions/state-topic.ts";
 
 export interface TopicCreatorOptions {
   readonly view: Pick<MetadataView, "setting" | "topicState">;
   readonly sync: Pick<MetadataSync, "submit">;
   readonly groups: Pick<GroupsApi, "coordinatorOf">;
+  readonly transactions: Pick<TransactionsApi, "coordinatorOf">;
 }
 
 /**
@@ -50,9 +53,10 @@ export class TopicCreator {
 
   async #create(name: string, caller: Caller): Promise<void> {
     const call = { caller, timeoutMs: controllerShortTimeoutMs };
-    if (name === offsetsTopic) {
-      // Looking up any group's coordinator creates the topic with its `offsets.topic.*` settings.
-      await this.#options.groups.coordinatorOf("", call);
+    if (name === offsetsTopic || name === transactionStateTopic) {
+      // Looking up the coordinator of any key creates the internal topic with its own settings.
+      const { groups, transactions } = this.#options;
+      await (name === offsetsTopic ? groups : transactions).coordinatorOf(name, call);
       return;
     }
     const topic = { name, partitions: -1, replicationFactor: -1, assignments: [], configs: [] };

@@ -26,6 +26,7 @@ import { toQuorumDescription } from "../translate/quorum.ts";
 import { Channels } from "./channels.ts";
 import { openReplication } from "./replication-stream.ts";
 import { openSessionStream } from "./session-stream.ts";
+import { openTransactionStream } from "./transaction-stream.ts";
 
 export type GrpcPeers = Peers & { close(): void };
 
@@ -38,6 +39,8 @@ export function createGrpcPeers(clusterId: Uuid, log: LogSink = silentLog): Grpc
   return {
     openReplication: (target, hello, events) =>
       openReplication({ channels: bulk, inputGuard }, target, { hello, events }),
+    openTransactionStream: (target, hello, events) =>
+      openTransactionStream({ channels: control, inputGuard }, target, { hello, events }),
     openSession: (controller, registration, events) =>
       openSessionStream({ channels: control, inputGuard }, controller, { registration, events }),
     forward: (controller, request, timeoutMs) =>

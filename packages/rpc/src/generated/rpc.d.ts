@@ -12518,6 +12518,569 @@ export namespace sordini {
                 /** Shape of a DeliverResponse. */
                 type $Shape = sordini.peer.v1.DeliverResponse.$Properties;
             }
+
+            /**
+             * Properties of an ExchangeRequest.
+             * @deprecated Use sordini.peer.v1.ExchangeRequest.$Properties instead.
+             */
+            interface IExchangeRequest extends sordini.peer.v1.ExchangeRequest.$Properties {
+            }
+
+            /** Represents an ExchangeRequest. */
+            class ExchangeRequest {
+
+                /**
+                 * Constructs a new ExchangeRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ExchangeRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ExchangeRequest hello. */
+                hello?: (sordini.peer.v1.ExchangeHello.$Properties|null);
+
+                /** ExchangeRequest calls. */
+                calls: sordini.peer.v1.TransactionCall.$Properties[];
+
+                /**
+                 * Creates a new ExchangeRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ExchangeRequest instance
+                 */
+                static create(properties: sordini.peer.v1.ExchangeRequest.$Shape): sordini.peer.v1.ExchangeRequest & sordini.peer.v1.ExchangeRequest.$Shape;
+                static create(properties?: sordini.peer.v1.ExchangeRequest.$Properties): sordini.peer.v1.ExchangeRequest;
+
+                /**
+                 * Encodes the specified ExchangeRequest message. Does not implicitly {@link sordini.peer.v1.ExchangeRequest.verify|verify} messages.
+                 * @param message ExchangeRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ExchangeRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an ExchangeRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ExchangeRequest & sordini.peer.v1.ExchangeRequest.$Shape} ExchangeRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ExchangeRequest & sordini.peer.v1.ExchangeRequest.$Shape;
+            }
+
+            namespace ExchangeRequest {
+
+                /** Properties of an ExchangeRequest. */
+                interface $Properties {
+
+                    /** ExchangeRequest hello */
+                    hello?: (sordini.peer.v1.ExchangeHello.$Properties|null);
+
+                    /** ExchangeRequest calls */
+                    calls?: (sordini.peer.v1.TransactionCall.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an ExchangeRequest. */
+                type $Shape = sordini.peer.v1.ExchangeRequest.$Properties;
+            }
+
+            /**
+             * Properties of an ExchangeHello.
+             * @deprecated Use sordini.peer.v1.ExchangeHello.$Properties instead.
+             */
+            interface IExchangeHello extends sordini.peer.v1.ExchangeHello.$Properties {
+            }
+
+            /** Represents an ExchangeHello. */
+            class ExchangeHello {
+
+                /**
+                 * Constructs a new ExchangeHello.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ExchangeHello.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ExchangeHello clusterId. */
+                clusterId: string;
+
+                /** ExchangeHello brokerId. */
+                brokerId: number;
+
+                /** ExchangeHello brokerEpoch. */
+                brokerEpoch: number;
+
+                /** ExchangeHello toBrokerId. */
+                toBrokerId: number;
+
+                /** ExchangeHello directoryIds. */
+                directoryIds: string[];
+
+                /** ExchangeHello streamId. */
+                streamId: number;
+
+                /**
+                 * Creates a new ExchangeHello instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ExchangeHello instance
+                 */
+                static create(properties: sordini.peer.v1.ExchangeHello.$Shape): sordini.peer.v1.ExchangeHello & sordini.peer.v1.ExchangeHello.$Shape;
+                static create(properties?: sordini.peer.v1.ExchangeHello.$Properties): sordini.peer.v1.ExchangeHello;
+
+                /**
+                 * Encodes the specified ExchangeHello message. Does not implicitly {@link sordini.peer.v1.ExchangeHello.verify|verify} messages.
+                 * @param message ExchangeHello message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ExchangeHello.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an ExchangeHello message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ExchangeHello & sordini.peer.v1.ExchangeHello.$Shape} ExchangeHello
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ExchangeHello & sordini.peer.v1.ExchangeHello.$Shape;
+            }
+
+            namespace ExchangeHello {
+
+                /** Properties of an ExchangeHello. */
+                interface $Properties {
+
+                    /** ExchangeHello clusterId */
+                    clusterId?: (string|null);
+
+                    /** ExchangeHello brokerId */
+                    brokerId?: (number|null);
+
+                    /** ExchangeHello brokerEpoch */
+                    brokerEpoch?: (number|null);
+
+                    /** ExchangeHello toBrokerId */
+                    toBrokerId?: (number|null);
+
+                    /** ExchangeHello directoryIds */
+                    directoryIds?: (string[]|null);
+
+                    /** ExchangeHello streamId */
+                    streamId?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an ExchangeHello. */
+                type $Shape = sordini.peer.v1.ExchangeHello.$Properties;
+            }
+
+            /**
+             * Properties of a TransactionCall.
+             * @deprecated Use sordini.peer.v1.TransactionCall.$Properties instead.
+             */
+            interface ITransactionCall extends sordini.peer.v1.TransactionCall.$Properties {
+            }
+
+            /** Represents a TransactionCall. */
+            class TransactionCall {
+
+                /**
+                 * Constructs a new TransactionCall.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.TransactionCall.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** TransactionCall callId. */
+                callId: number;
+
+                /** TransactionCall timeoutMs. */
+                timeoutMs: number;
+
+                /** TransactionCall topicId. */
+                topicId: string;
+
+                /** TransactionCall partition. */
+                partition: number;
+
+                /** TransactionCall producerId. */
+                producerId: number;
+
+                /** TransactionCall producerEpoch. */
+                producerEpoch: number;
+
+                /** TransactionCall transactionVersion. */
+                transactionVersion: number;
+
+                /** TransactionCall verify. */
+                verify?: (sordini.peer.v1.VerifyPartition.$Properties|null);
+
+                /** TransactionCall marker. */
+                marker?: (sordini.peer.v1.WriteMarker.$Properties|null);
+
+                /**
+                 * Creates a new TransactionCall instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns TransactionCall instance
+                 */
+                static create(properties: sordini.peer.v1.TransactionCall.$Shape): sordini.peer.v1.TransactionCall & sordini.peer.v1.TransactionCall.$Shape;
+                static create(properties?: sordini.peer.v1.TransactionCall.$Properties): sordini.peer.v1.TransactionCall;
+
+                /**
+                 * Encodes the specified TransactionCall message. Does not implicitly {@link sordini.peer.v1.TransactionCall.verify|verify} messages.
+                 * @param message TransactionCall message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.TransactionCall.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a TransactionCall message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.TransactionCall & sordini.peer.v1.TransactionCall.$Shape} TransactionCall
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.TransactionCall & sordini.peer.v1.TransactionCall.$Shape;
+            }
+
+            namespace TransactionCall {
+
+                /** Properties of a TransactionCall. */
+                interface $Properties {
+
+                    /** TransactionCall callId */
+                    callId?: (number|null);
+
+                    /** TransactionCall timeoutMs */
+                    timeoutMs?: (number|null);
+
+                    /** TransactionCall topicId */
+                    topicId?: (string|null);
+
+                    /** TransactionCall partition */
+                    partition?: (number|null);
+
+                    /** TransactionCall producerId */
+                    producerId?: (number|null);
+
+                    /** TransactionCall producerEpoch */
+                    producerEpoch?: (number|null);
+
+                    /** TransactionCall transactionVersion */
+                    transactionVersion?: (number|null);
+
+                    /** TransactionCall verify */
+                    verify?: (sordini.peer.v1.VerifyPartition.$Properties|null);
+
+                    /** TransactionCall marker */
+                    marker?: (sordini.peer.v1.WriteMarker.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a TransactionCall. */
+                type $Shape = sordini.peer.v1.TransactionCall.$Properties;
+            }
+
+            /**
+             * Properties of a VerifyPartition.
+             * @deprecated Use sordini.peer.v1.VerifyPartition.$Properties instead.
+             */
+            interface IVerifyPartition extends sordini.peer.v1.VerifyPartition.$Properties {
+            }
+
+            /** Represents a VerifyPartition. */
+            class VerifyPartition {
+
+                /**
+                 * Constructs a new VerifyPartition.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.VerifyPartition.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** VerifyPartition transactionalId. */
+                transactionalId: string;
+
+                /**
+                 * Creates a new VerifyPartition instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns VerifyPartition instance
+                 */
+                static create(properties: sordini.peer.v1.VerifyPartition.$Shape): sordini.peer.v1.VerifyPartition & sordini.peer.v1.VerifyPartition.$Shape;
+                static create(properties?: sordini.peer.v1.VerifyPartition.$Properties): sordini.peer.v1.VerifyPartition;
+
+                /**
+                 * Encodes the specified VerifyPartition message. Does not implicitly {@link sordini.peer.v1.VerifyPartition.verify|verify} messages.
+                 * @param message VerifyPartition message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.VerifyPartition.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a VerifyPartition message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.VerifyPartition & sordini.peer.v1.VerifyPartition.$Shape} VerifyPartition
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.VerifyPartition & sordini.peer.v1.VerifyPartition.$Shape;
+            }
+
+            namespace VerifyPartition {
+
+                /** Properties of a VerifyPartition. */
+                interface $Properties {
+
+                    /** VerifyPartition transactionalId */
+                    transactionalId?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a VerifyPartition. */
+                type $Shape = sordini.peer.v1.VerifyPartition.$Properties;
+            }
+
+            /**
+             * Properties of a WriteMarker.
+             * @deprecated Use sordini.peer.v1.WriteMarker.$Properties instead.
+             */
+            interface IWriteMarker extends sordini.peer.v1.WriteMarker.$Properties {
+            }
+
+            /** Represents a WriteMarker. */
+            class WriteMarker {
+
+                /**
+                 * Constructs a new WriteMarker.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.WriteMarker.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** WriteMarker isCommit. */
+                isCommit: boolean;
+
+                /** WriteMarker coordinatorEpoch. */
+                coordinatorEpoch: number;
+
+                /** WriteMarker leaderEpoch. */
+                leaderEpoch: number;
+
+                /**
+                 * Creates a new WriteMarker instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns WriteMarker instance
+                 */
+                static create(properties: sordini.peer.v1.WriteMarker.$Shape): sordini.peer.v1.WriteMarker & sordini.peer.v1.WriteMarker.$Shape;
+                static create(properties?: sordini.peer.v1.WriteMarker.$Properties): sordini.peer.v1.WriteMarker;
+
+                /**
+                 * Encodes the specified WriteMarker message. Does not implicitly {@link sordini.peer.v1.WriteMarker.verify|verify} messages.
+                 * @param message WriteMarker message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.WriteMarker.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a WriteMarker message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.WriteMarker & sordini.peer.v1.WriteMarker.$Shape} WriteMarker
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.WriteMarker & sordini.peer.v1.WriteMarker.$Shape;
+            }
+
+            namespace WriteMarker {
+
+                /** Properties of a WriteMarker. */
+                interface $Properties {
+
+                    /** WriteMarker isCommit */
+                    isCommit?: (boolean|null);
+
+                    /** WriteMarker coordinatorEpoch */
+                    coordinatorEpoch?: (number|null);
+
+                    /** WriteMarker leaderEpoch */
+                    leaderEpoch?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a WriteMarker. */
+                type $Shape = sordini.peer.v1.WriteMarker.$Properties;
+            }
+
+            /**
+             * Properties of an ExchangeResponse.
+             * @deprecated Use sordini.peer.v1.ExchangeResponse.$Properties instead.
+             */
+            interface IExchangeResponse extends sordini.peer.v1.ExchangeResponse.$Properties {
+            }
+
+            /** Represents an ExchangeResponse. */
+            class ExchangeResponse {
+
+                /**
+                 * Constructs a new ExchangeResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ExchangeResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ExchangeResponse results. */
+                results: sordini.peer.v1.TransactionCallResult.$Properties[];
+
+                /**
+                 * Creates a new ExchangeResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ExchangeResponse instance
+                 */
+                static create(properties: sordini.peer.v1.ExchangeResponse.$Shape): sordini.peer.v1.ExchangeResponse & sordini.peer.v1.ExchangeResponse.$Shape;
+                static create(properties?: sordini.peer.v1.ExchangeResponse.$Properties): sordini.peer.v1.ExchangeResponse;
+
+                /**
+                 * Encodes the specified ExchangeResponse message. Does not implicitly {@link sordini.peer.v1.ExchangeResponse.verify|verify} messages.
+                 * @param message ExchangeResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ExchangeResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an ExchangeResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ExchangeResponse & sordini.peer.v1.ExchangeResponse.$Shape} ExchangeResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ExchangeResponse & sordini.peer.v1.ExchangeResponse.$Shape;
+            }
+
+            namespace ExchangeResponse {
+
+                /** Properties of an ExchangeResponse. */
+                interface $Properties {
+
+                    /** ExchangeResponse results */
+                    results?: (sordini.peer.v1.TransactionCallResult.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an ExchangeResponse. */
+                type $Shape = sordini.peer.v1.ExchangeResponse.$Properties;
+            }
+
+            /**
+             * Properties of a TransactionCallResult.
+             * @deprecated Use sordini.peer.v1.TransactionCallResult.$Properties instead.
+             */
+            interface ITransactionCallResult extends sordini.peer.v1.TransactionCallResult.$Properties {
+            }
+
+            /** Represents a TransactionCallResult. */
+            class TransactionCallResult {
+
+                /**
+                 * Constructs a new TransactionCallResult.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.TransactionCallResult.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** TransactionCallResult callId. */
+                callId: number;
+
+                /** TransactionCallResult errorCode. */
+                errorCode: number;
+
+                /** TransactionCallResult errorMessage. */
+                errorMessage: string;
+
+                /**
+                 * Creates a new TransactionCallResult instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns TransactionCallResult instance
+                 */
+                static create(properties: sordini.peer.v1.TransactionCallResult.$Shape): sordini.peer.v1.TransactionCallResult & sordini.peer.v1.TransactionCallResult.$Shape;
+                static create(properties?: sordini.peer.v1.TransactionCallResult.$Properties): sordini.peer.v1.TransactionCallResult;
+
+                /**
+                 * Encodes the specified TransactionCallResult message. Does not implicitly {@link sordini.peer.v1.TransactionCallResult.verify|verify} messages.
+                 * @param message TransactionCallResult message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.TransactionCallResult.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a TransactionCallResult message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.TransactionCallResult & sordini.peer.v1.TransactionCallResult.$Shape} TransactionCallResult
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.TransactionCallResult & sordini.peer.v1.TransactionCallResult.$Shape;
+            }
+
+            namespace TransactionCallResult {
+
+                /** Properties of a TransactionCallResult. */
+                interface $Properties {
+
+                    /** TransactionCallResult callId */
+                    callId?: (number|null);
+
+                    /** TransactionCallResult errorCode */
+                    errorCode?: (number|null);
+
+                    /** TransactionCallResult errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a TransactionCallResult. */
+                type $Shape = sordini.peer.v1.TransactionCallResult.$Properties;
+            }
         }
     }
 

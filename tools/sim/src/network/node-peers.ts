@@ -8,6 +8,9 @@ import {
   type NodeId,
 } from "@sordini/base";
 import type {
+  CalleeEvents,
+  CallerEvents,
+  CallerStream,
   ControllerRequest,
   ControllerSessionStream,
   SenderEvents,
@@ -18,6 +21,7 @@ import type {
   ReceiverEvents,
   ReceiverStream,
   SessionEvents,
+  TransactionHello,
 } from "@sordini/broker";
 import type { Controller, SessionHandle, SessionSink } from "@sordini/controller";
 import type {
@@ -84,6 +88,38 @@ export class NodePeers implements Peers {
     return {
       send: (update) => connection.deliver("server", () => sender?.onUpdate(update)),
       close: () => connection.close("client"),
+    };
+  }
+
+  openTransactionStream(
+    { port: target }: { readonly port: number },
+    hello: TransactionHello,
+    events: CallerEvents,
+  ): CallerStream {
+    let callee: CalleeEvents | undefined;
+    let caller: CallerEvents | undefined = events;
+    const connection: Connection = this.#connect(target, "broker", {
+      what: "transactions",
+      onBroken: (side, reason) => {
+        if (side === "client") caller?.onClosed(reason);
+        else callee?.onClosed();
+      },
+    });
+    connection.deliver("server", () => {
+      const accepted = this.#options.listeners.brokerAt(target)?.acceptTransactionStream(hello, {
+        send: (results) => connection.deliver("client", () => caller?.onResults(results)),
+        close: (reason) => connection.break(reason.message),
+      });
+      if (accepted === undefined) connection.break("no server is listening");
+      else if (isFailure<CalleeEvents>(accepted)) connection.break(accepted.message);
+      else callee = accepted;
+    });
+    return {
+      send: (calls) => connection.deliver("server", () => callee?.onCalls(calls)),
+      close: () => {
+        caller = undefined;
+        connection.close("client");
+      },
     };
   }
 

@@ -1,0 +1,282 @@
+import {
+  type Failure,
+  failure,
+  isFailure,
+  type Millis,
+  type NodeId,
+  quoted,
+  RateLimitedLogger,
+} from "@sordini/base";
+import {
+  checkOwner,
+  checkTransactionalId,
+  describeTransaction,
+  listTransactions,
+  type ReplyTo,
+  type TransactionCommand,
+  type TransactionContext,
+  type TransactionCoordinatorState,
+  type TransactionSettings,
+  transactionStateMachine,
+  type TransactionTypes,
+  type TransactionUsage,
+} from "@sordini/coordinators/transactions";
+import { checkTransactionsEnabled, compareText, type TopicPartition } from "@sordini/metadata";
+import type { Call } from "../admission/caller.ts";
+import type { ProducerIdentity } from "../api.ts";
+import type { ClusterView } from "../controller/cluster-view.ts";
+import { type CoordinatorPorts, CoordinatorRuntime } from "../coordinator/runtime.ts";
+import { SettingsCache } from "../coordinator/settings-cache.ts";
+import type { CoordinatorShard } from "../coordinator/shard.ts";
+import {
+  internalTimeoutMs,
+  limitLogIntervalMs,
+  metadataCatchUpMsMax,
+  pendingEntriesMax,
+} from "../limits.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
+import type { TransactionalProducer, VerifyRequest } from "../transaction-ports.ts";
+import type {
+  AddOffsetsRequest,
+  AddPartitionsRequest,
+  EndTransactionRequest,
+  InitTransactionsRequest,
+  ProducerSession,
+  ProducerSessionEvents,
+  TransactionDescription,
+  TransactionsApi,
+} from "./api.ts";
+import { notTransactional } from "./marker-router.ts";
+import type { MarkerSender } from "./marker-sender.ts";
+import { transactionSettingsOf } from "./settings.ts";
+import { transactionStateTopic, transactionStateTopicSpec } from "./state-topic.ts";
+import { TransactionShard } from "./transaction-shard.ts";
+
+export interface TransactionCoordinatorOptions extends CoordinatorPorts {
+  readonly view: ClusterView;
+  readonly markers: Pick<MarkerSender, "send">;
+  /** Returns an unused producer id, or null if this broker is waiting for more. */
+  readonly takeProducerId: () => number | null;
+  /** Returns the partition of `__consumer_offsets` that stores a group. */
+  readonly partitionOfGroup: (groupId: string, call: Call) => Promise<TopicPartition | Failure>;
+}
+
+type Shard = CoordinatorShard<TransactionTypes, TransactionShard>;
+
+/** The transaction coordinator of a broker: the pure state machine on the coordinator runtime. */
+export class TransactionCoordinator implements TransactionsApi {
+  readonly #options: TransactionCoordinatorOptions;
+  readonly #runtime: CoordinatorRuntime<TransactionTypes, TransactionShard>;
+  readonly #settings: SettingsCache<TransactionSettings>;
+  /** The number of requests that wait for a transaction to complete. */
+  #heldCount = 0;
+
+  constructor(options: TransactionCoordinatorOptions) {
+    const now = () => options.clock.monotonicMs();
+    const logger = new RateLimitedLogger({ log: options.log, now, pauseMs: limitLogIntervalMs });
+    const shardOptions = { ...options, logger, context: () => this.#context() };
+    this.#options = options;
+    this.#settings = new SettingsCache(options.view, transactionSettingsOf);
+    this.#runtime = new CoordinatorRuntime<TransactionTypes, TransactionShard>(
+      {
+        topic: transactionStateTopicSpec(options.view),
+        keyName: "transactional id",
+        machine: transactionStateMachine,
+        createHandler: (shard) => new TransactionShard(shard, shardOptions),
+        tooLargeError: () => "UNKNOWN_SERVER_ERROR",
+        // A deposed coordinator could otherwise verify a write that no marker will follow.
+        isLinearizable: true,
+      },
+      options,
+    );
+  }
+
+  /** Called whenever this broker is elected or re-elected as the leader of any partition. */
+  onLeader(leader: LeaderReplica): void {
+    this.#runtime.onLeader(leader);
+  }
+
+  /** Called after each change to the cluster metadata. */
+  onMetadata(): void {
+    this.#runtime.onMetadata();
+  }
+
+  async coordinatorOf(
+    transactionalId: string,
+    { timeoutMs }: Pick<Call, "timeoutMs">,
+  ): Promise<NodeId | Failure> {
+    const refused = checkTransactionalId(transactionalId) ?? (await this.#checkEnabled());
+    return refused ?? this.#runtime.coordinatorOf(transactionalId, timeoutMs);
+  }
+
+  async init(request: InitTransactionsRequest, call: Call): Promise<ProducerIdentity | Failure> {
+    const refused = checkTransactionalId(request.transactionalId) ?? (await this.#checkEnabled());
+    if (refused !== null) return refused;
+    return identityOf(await this.#submit({ ...request, kind: "initProducer" }, call.timeoutMs));
+  }
+
+  async addPartitions(request: AddPartitionsRequest, call: Call): Promise<Failure | null> {
+    const isInvalid = request.partitions.some(({ topic }) => topic === transactionStateTopic);
+    if (isInvalid) return notTransactional();
+    const command = { ...request, kind: "addPartitions", connection: call.caller.address } as const;
+    return errorOf(await this.#submit(command, call.timeoutMs));
+  }
+
+  async addOffsets({ groupId, ...producer }: AddOffsetsRequest, call: Call) {
+    const partition = await this.#options.partitionOfGroup(groupId, call);
+    if (isFailure<TopicPartition>(partition)) return partition;
+    return this.addPartitions({ ...producer, partitions: [partition] }, call);
+  }
+
+  /** Makes one attempt at a partition leader's check. See `TransactionVerifier`. */
+  async verify(request: VerifyRequest, timeoutMs: Millis): Promise<Failure | null> {
+    const shard = await this.#runtime.shardOf(request.transactionalId);
+    if (isFailure<Shard>(shard)) return shard;
+    const partition = shard.handler.checkPartition(request.partition);
+    if (isFailure<TopicPartition>(partition)) return partition;
+    if (partition.topic === transactionStateTopic) return notTransactional();
+    const command = { ...request, kind: "verifyPartition", partition } as const;
+    return errorOf(await this.#submitTo(shard, command, timeoutMs));
+  }
+
+  async end(request: EndTransactionRequest, call: Call): Promise<ProducerIdentity | Failure> {
+    const connection = call.caller.address;
+    const command = { ...request, kind: "endTransaction", connection } as const;
+    return identityOf(await this.#submit(command, call.timeoutMs));
+  }
+
+  async abort(transactionalId: string, call: Call): Promise<{ wasOpen: boolean } | Failure> {
+    const command = { kind: "abortTransaction", transactionalId, cause: "operator" } as const;
+    const reply = await this.#submit(command, call.timeoutMs);
+    return isFailure(reply) ? reply : { wasOpen: reply.wasOpen };
+  }
+
+  async openSession(
+    producer: TransactionalProducer,
+    events: ProducerSessionEvents,
+    { timeoutMs }: Call,
+  ): Promise<ProducerSession | Failure> {
+    const { transactionalId } = producer;
+    const shard = await this.#runtime.shardOf(transactionalId);
+    if (isFailure<Shard>(shard)) return shard;
+    const refused = shard.checkActive() ?? checkOwner(shard.state.image, producer);
+    if (refused === null) return shard.handler.sessions.open(transactionalId, events);
+    // Fencing is final, so it must not come from a coordinator that has been replaced.
+    const state = await this.#runtime.read(transactionalId, { timeoutMs, isLinearizable: true });
+    return isFailure<TransactionCoordinatorState>(state) ? state : refused;
+  }
+
+  async describe(transactionalId: string, call: Call): Promise<TransactionDescription | Failure> {
+    const options = { timeoutMs: call.timeoutMs, isLinearizable: true };
+    const state = await this.#runtime.read(transactionalId, options);
+    if (isFailure<TransactionCoordinatorState>(state)) return state;
+    return describeTransaction(state.image, transactionalId);
+  }
+
+  async list(
+    { timeoutMs }: Call,
+    partitions: readonly number[] = [...this.#runtime.shards.keys()],
+  ): Promise<readonly TransactionDescription[] | Failure> {
+    const reads = [...new Set(partitions)].map((partition) =>
+      this.#runtime.readPartition(partition, { timeoutMs, isLinearizable: true }),
+    );
+    const listed: TransactionDescription[] = [];
+    for (const state of await Promise.all(reads)) {
+      if (isFailure<TransactionCoordinatorState>(state)) return state;
+      for (const description of listTransactions(state.image)) listed.push(description);
+    }
+    return listed.sort((a, b) => compareText(a.transactionalId, b.transactionalId));
+  }
+
+  /** The error is final, so it must not come from metadata that is merely out of date. */
+  async #checkEnabled(): Promise<Failure | null> {
+    const { view, sync } = this.#options;
+    if (checkTransactionsEnabled(view.image) === null) return null;
+    const isCurrent = await sync.barrier(metadataCatchUpMsMax);
+    const refused = checkTransactionsEnabled(view.image);
+    return refused === null || isCurrent
+      ? refused
+      : { ...refused, error: "COORDINATOR_NOT_AVAILABLE" };
+  }
+
+  async #submit<C extends TransactionCommand>(command: C, timeoutMs: Millis): Promise<ReplyTo<C>> {
+    const shard = await this.#runtime.shardOf(command.transactionalId);
+    return isFailure<Shard>(shard) ? shard : this.#submitTo(shard, command, timeoutMs);
+  }
+
+  /**
+   * Runs a command. If it must follow the previous transaction's markers, it waits for them here.
+   * That takes about one commit, whereas a client that is refused backs off for 20 to 100 ms.
+   */
+  async #submitTo<C extends TransactionCommand>(
+    shard: Shard,
+    command: C,
+    timeoutMs: Millis,
+  ): Promise<ReplyTo<C>> {
+    const { clock } = this.#options;
+    const { transactionalId } = command;
+    const deadlineMs = clock.monotonicMs() + timeoutMs;
+    let mustWait = beginsTransaction(command);
+    for (;;) {
+      if (mustWait && shard.handler.isCompleting(transactionalId)) {
+        await this.#hold(shard, transactionalId, deadlineMs - clock.monotonicMs());
+        if (shard.handler.isCompleting(transactionalId)) return stillCompleting(transactionalId);
+      }
+      const call = this.#runtime.newCall(deadlineMs - clock.monotonicMs());
+      void shard.submit(command, call);
+      // Each kind of command has its own kind of reply, which the runtime's types do not show.
+      const reply = (await call.reply) as ReplyTo<C>;
+      mustWait = isFailure(reply) && reply.error === "CONCURRENT_TRANSACTIONS";
+      // In version 1, only the client's own retry may confirm an EndTxn (docs/adr/0037).
+      if (!mustWait || (command.kind === "endTransaction" && command.version === 1)) return reply;
+    }
+  }
+
+  async #hold(shard: Shard, transactionalId: string, timeoutMs: Millis): Promise<void> {
+    if (this.#heldCount >= pendingEntriesMax) return;
+    this.#heldCount += 1;
+    await shard.handler.untilComplete(transactionalId, Math.min(timeoutMs, internalTimeoutMs));
+    this.#heldCount -= 1;
+  }
+
+  #context(): TransactionContext {
+    const { clock, takeProducerId } = this.#options;
+    return {
+      now: clock.monotonicMs(),
+      wallMs: clock.wallMs(),
+      settings: this.#settings.current,
+      takeProducerId,
+      brokerUsage: () => this.#usage(),
+    };
+  }
+
+  #usage(): TransactionUsage {
+    const total = { openTransactions: 0, bytes: 0 };
+    for (const shard of this.#runtime.shards.values()) {
+      const { openTransactions, bytes } = shard.state.image.usage;
+      total.openTransactions += openTransactions;
+      total.bytes += bytes;
+    }
+    return total;
+  }
+}
+
+/** Returns whether the command can succeed only after the previous transaction has completed. */
+function beginsTransaction(command: TransactionCommand): boolean {
+  if (command.kind === "verifyPartition") return command.version === 2;
+  return command.kind === "addPartitions" || command.kind === "initProducer";
+}
+
+function stillCompleting(transactionalId: string): Failure {
+  const message = `The previous transaction of ${quoted(transactionalId)} is completing; retry`;
+  return failure("CONCURRENT_TRANSACTIONS", message);
+}
+
+function identityOf(reply: ProducerIdentity | Failure): ProducerIdentity | Failure {
+  if (isFailure<ProducerIdentity>(reply)) return reply;
+  return { producerId: reply.producerId, producerEpoch: reply.producerEpoch };
+}
+
+function errorOf(reply: object): Failure | null {
+  return isFailure(reply) ? reply : null;
+}

@@ -1,0 +1,57 @@
+import type { Failure, Millis, Rng } from "@sordini/base";
+import type { MarkerWriter, TransactionVerifier } from "../transaction-ports.ts";
+import type { PeerRequest } from "../transaction-stream.ts";
+import { TransactionCoordinator, type TransactionCoordinatorOptions } from "./coordinator.ts";
+import { MarkerSender } from "./marker-sender.ts";
+import { PeerClient, type PeerClientOptions } from "./peer-client.ts";
+import { PeerServer } from "./peer-server.ts";
+import { Verifier } from "./verifier.ts";
+
+export interface TransactionExchangeOptions
+  extends Omit<TransactionCoordinatorOptions, "markers">,
+    Pick<PeerClientOptions, "peers" | "listener" | "identity"> {
+  readonly rng: Rng;
+  /** Writes a marker to a partition that this broker leads. */
+  readonly writeMarker: MarkerWriter["writeMarker"];
+}
+
+/**
+ * Connects a broker's transaction coordinator with the partition leaders of the cluster:
+ *
+ * ```
+ * partition leader ─▶ Verifier ──────┐                 ┌─▶ TransactionCoordinator.verify
+ *                                    ├─▶ PeerClient ─▶ PeerServer
+ * TransactionShard ─▶ MarkerSender ──┘                 └─▶ MarkerRouter
+ * ```
+ */
+export class TransactionExchange {
+  readonly coordinator: TransactionCoordinator;
+  readonly verifier: TransactionVerifier;
+  readonly server: PeerServer;
+  readonly #client: PeerClient;
+
+  constructor(options: TransactionExchangeOptions) {
+    const serveLocally = (request: PeerRequest, timeoutMs: Millis): Promise<Failure | null> =>
+      request.kind === "verify"
+        ? this.coordinator.verify(request, timeoutMs)
+        : options.writeMarker(request, timeoutMs);
+    const brokers = new PeerClient({ ...options, serveLocally });
+    const markers = new MarkerSender({ ...options, brokers });
+    this.#client = brokers;
+    this.coordinator = new TransactionCoordinator({ ...options, markers });
+    this.server = new PeerServer({ ...options, serveLocally });
+    this.verifier = new Verifier({ ...options, brokers, coordinator: this.coordinator });
+  }
+
+  /** Called after each change to the cluster metadata. */
+  onMetadata(): void {
+    this.coordinator.onMetadata();
+    this.#client.onMetadata();
+  }
+
+  /** Closes the streams to and from other brokers. The shards stop with their partitions. */
+  stop(): void {
+    this.#client.stop();
+    this.server.stop();
+  }
+}

@@ -1,0 +1,152 @@
+import { type Failure, failure, type Millis, type NodeId, type Timers } from "@sordini/base";
+import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
+import type { BrokerHello } from "../controller/broker-identity.ts";
+import type { ClusterView } from "../controller/cluster-view.ts";
+import { internalTimeoutMs, pendingEntriesMax, slowRetryMs } from "../limits.ts";
+import type { Endpoint, Peers } from "../ports.ts";
+import type {
+  CallerStream,
+  PeerCall,
+  PeerRequest,
+  PeerResult,
+  TransactionHello,
+} from "../transaction-stream.ts";
+import { Outbox } from "./outbox.ts";
+
+/** Runs a request on this broker. It resolves within `timeoutMs` and never rejects. */
+export type ServeRequest = (request: PeerRequest, timeoutMs: Millis) => Promise<Failure | null>;
+
+export interface PeerClientOptions {
+  readonly nodeId: NodeId;
+  readonly view: Pick<ClusterView, "image" | "endpointOf">;
+  readonly peers: Pick<Peers, "openTransactionStream">;
+  /** The name of the inter-broker listener. */
+  readonly listener: string;
+  readonly identity: () => Omit<BrokerHello, "toBrokerId">;
+  readonly serveLocally: ServeRequest;
+  readonly timers: Timers;
+  readonly wheel: DeadlineWheel;
+}
+
+/** Sends verifications and markers to brokers. It opens one stream to each, on first use. */
+export class PeerClient {
+  readonly #options: PeerClientOptions;
+  readonly #connections = new Map<NodeId, Connection>();
+  #lastStreamId = 0;
+  #isStopped = false;
+
+  constructor(options: PeerClientOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Makes one attempt to run the request on a broker, which may be this one. Never rejects. After
+   * NETWORK_EXCEPTION the outcome is unknown.
+   */
+  call(brokerId: NodeId, request: PeerRequest, timeoutMs: Millis): Promise<Failure | null> {
+    const { nodeId, serveLocally } = this.#options;
+    const boundedMs = Math.min(timeoutMs, internalTimeoutMs);
+    if (brokerId === nodeId) return serveLocally(request, boundedMs);
+    const connection = this.#connections.get(brokerId) ?? this.#connect(brokerId);
+    if (connection !== null) return connection.call(request, boundedMs);
+    return Promise.resolve(failure("BROKER_NOT_AVAILABLE", `Broker ${brokerId} is not available`));
+  }
+
+  /** Fails the calls to fenced brokers, so that they can be retried at the new leaders. */
+  onMetadata(): void {
+    for (const [brokerId, connection] of this.#connections) {
+      if (!this.#isAvailable(brokerId)) connection.close("the broker is fenced");
+    }
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    for (const connection of this.#connections.values()) connection.close("this broker stops");
+  }
+
+  #isAvailable(brokerId: NodeId): boolean {
+    return this.#options.view.image.brokers.get(brokerId)?.fenced === false;
+  }
+
+  #connect(brokerId: NodeId): Connection | null {
+    const { view, listener, identity } = this.#options;
+    const target = view.endpointOf(brokerId, listener);
+    if (this.#isStopped || target === undefined || !this.#isAvailable(brokerId)) return null;
+    this.#lastStreamId += 1;
+    const connection = new Connection({
+      ...this.#options,
+      target,
+      hello: { ...identity(), toBrokerId: brokerId, streamId: this.#lastStreamId },
+      onClosed: () => this.#connections.delete(brokerId),
+    });
+    this.#connections.set(brokerId, connection);
+    return connection;
+  }
+}
+
+interface ConnectionOptions extends Pick<PeerClientOptions, "peers" | "timers" | "wheel"> {
+  readonly target: Endpoint;
+  readonly hello: TransactionHello;
+  readonly onClosed: () => void;
+}
+
+/** One stream and its calls in flight. */
+class Connection {
+  readonly #options: ConnectionOptions;
+  readonly #stream: CallerStream;
+  readonly #outbox: Outbox<PeerCall>;
+  readonly #inFlight = new Map<number, CallInFlight>();
+  #lastCallId = 0;
+
+  constructor(options: ConnectionOptions) {
+    this.#options = options;
+    this.#outbox = new Outbox(options.timers, (calls) => this.#stream.send(calls));
+    this.#stream = options.peers.openTransactionStream(options.target, options.hello, {
+      onResults: (results) => results.forEach((result) => this.#settle(result)),
+      onClosed: (reason) => this.close(reason),
+    });
+  }
+
+  call(request: PeerRequest, timeoutMs: Millis): Promise<Failure | null> {
+    const { hello, wheel } = this.#options;
+    if (this.#inFlight.size >= pendingEntriesMax) {
+      const message = `Too many calls to broker ${hello.toBrokerId} are in flight`;
+      return Promise.resolve(failure("BROKER_NOT_AVAILABLE", message));
+    }
+    this.#lastCallId += 1;
+    const call = new CallInFlight(() => this.close("it did not respond in time"));
+    this.#inFlight.set(this.#lastCallId, call);
+    // A healthy broker responds within its timeout, so a longer silence means a broken stream.
+    wheel.add(call, internalTimeoutMs + slowRetryMs);
+    this.#outbox.add({ callId: this.#lastCallId, timeoutMs, request });
+    return call.result.promise;
+  }
+
+  close(reason: string): void {
+    const { hello, onClosed } = this.#options;
+    onClosed();
+    this.#outbox.clear();
+    this.#stream.close();
+    const message = `The stream to broker ${hello.toBrokerId} closed: ${reason}`;
+    const closed = failure("NETWORK_EXCEPTION", message);
+    for (const callId of this.#inFlight.keys()) this.#settle({ callId, failure: closed });
+  }
+
+  #settle(result: PeerResult): void {
+    const call = this.#inFlight.get(result.callId);
+    if (call === undefined) return;
+    this.#inFlight.delete(result.callId);
+    this.#options.wheel.remove(call);
+    call.result.resolve(result.failure);
+  }
+}
+
+class CallInFlight extends Deadline {
+  readonly result = Promise.withResolvers<Failure | null>();
+  override readonly onDue: () => void;
+
+  constructor(onDue: () => void) {
+    super();
+    this.onDue = onDue;
+  }
+}

@@ -1,0 +1,98 @@
+import {
+  type Clock,
+  type Failure,
+  failure,
+  type Millis,
+  type Timer,
+  type Timers,
+} from "@sordini/base";
+import type { TransactionImage } from "@sordini/coordinators/transactions";
+import { producerGraceMs, producerTakeOverGraceMs } from "../limits.ts";
+import type { ProducerSession, ProducerSessionEvents } from "./api.ts";
+
+export interface ProducerSessionsHost {
+  readonly clock: Clock;
+  readonly timers: Timers;
+  /** Returns the latest image, including changes that have not committed yet. */
+  readonly image: () => TransactionImage;
+  /** Aborts the id's open transaction. */
+  readonly onAbandoned: (transactionalId: string) => void;
+}
+
+/**
+ * Tracks the streams of one shard's producers. A transaction is abandoned while it is open, its
+ * producer has promised a stream, and there is none. It is aborted once it has been abandoned for
+ * the grace period, no matter whether the stream closed or the transaction began first.
+ */
+export class ProducerSessions {
+  readonly #host: ProducerSessionsHost;
+  readonly #streams = new Map<string, ProducerSessionEvents>();
+  /** The grace periods of the abandoned transactions, by transactional id. */
+  readonly #abandoned = new Map<string, Timer>();
+  /** No transaction is aborted before this monotonic time. */
+  #takeOverEndMs: Millis = 0;
+
+  constructor(host: ProducerSessionsHost) {
+    this.#host = host;
+  }
+
+  /** Gives all producers a longer grace period, because they must first find this coordinator. */
+  takeOver(): void {
+    this.#takeOverEndMs = this.#host.clock.monotonicMs() + producerTakeOverGraceMs;
+  }
+
+  /** Registers the stream of the producer that owns the id, and ends its previous one. */
+  open(transactionalId: string, events: ProducerSessionEvents): ProducerSession {
+    const previous = this.#streams.get(transactionalId);
+    this.#streams.set(transactionalId, events);
+    this.review(transactionalId);
+    previous?.onEnded(replaced);
+    return {
+      graceMs: producerGraceMs,
+      close: () => {
+        if (this.#streams.get(transactionalId) !== events) return;
+        this.#streams.delete(transactionalId);
+        this.review(transactionalId);
+      },
+    };
+  }
+
+  /** Ends the stream of a producer that has lost the id, so that it cannot vouch for another. */
+  end(transactionalId: string, reason: Failure): void {
+    const events = this.#streams.get(transactionalId);
+    if (events === undefined) return;
+    this.#streams.delete(transactionalId);
+    this.review(transactionalId);
+    events.onEnded(reason);
+  }
+
+  /** Starts or cancels the id's grace period. Call it whenever the id's state may have changed. */
+  review(transactionalId: string): void {
+    const { clock, timers, image, onAbandoned } = this.#host;
+    const metadata = image().ids.get(transactionalId);
+    const needsStream = metadata?.state === "Ongoing" && metadata.hasSession;
+    if (!needsStream || this.#streams.has(transactionalId)) {
+      this.#abandoned.get(transactionalId)?.cancel();
+      this.#abandoned.delete(transactionalId);
+      return;
+    }
+    if (this.#abandoned.has(transactionalId)) return;
+    const graceMs = Math.max(producerGraceMs, this.#takeOverEndMs - clock.monotonicMs());
+    const timer = timers.after(graceMs, () => {
+      this.#abandoned.delete(transactionalId);
+      onAbandoned(transactionalId);
+    });
+    this.#abandoned.set(transactionalId, timer);
+  }
+
+  /** Ends every stream without aborting any transaction. */
+  stop(reason: Failure): void {
+    const streams = [...this.#streams.values()];
+    this.#streams.clear();
+    for (const timer of this.#abandoned.values()) timer.cancel();
+    this.#abandoned.clear();
+    for (const events of streams) events.onEnded(reason);
+  }
+}
+
+const replaced = failure("NETWORK_EXCEPTION", "The producer has opened another stream");

@@ -1,0 +1,12 @@
+import type { TransactionSettings } from "@sordini/coordinators/transactions";
+import type { ClusterView } from "../controller/cluster-view.ts";
+
+/** Reads the effective settings of the transaction coordinator. */
+export function transactionSettingsOf(view: ClusterView): TransactionSettings {
+  return {
+    transactionTimeoutMsMax: view.setting("transaction.max.timeout.ms"),
+    idExpirationMs: view.setting("transactional.id.expiration.ms"),
+    openTransactionsMax: view.setting("sordini.transactions.max.open"),
+    idBytesMax: view.setting("sordini.transactional.ids.max.bytes"),
+  };
+}
