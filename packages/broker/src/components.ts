@@ -1,4 +1,4 @@
-import { type BrokerEpoch, Budget, FairScheduler, failure } from "@sordini/base";
+import { type BrokerEpoch, Budget, FairScheduler } from "@sordini/base";
 import { DeadlineWheel } from "./admission/deadlines.ts";
 import type { BrokerOptions } from "./broker-options.ts";
 import { ActiveController } from "./controller/active-controller.ts";
@@ -17,6 +17,7 @@ import {
   produceCallerShare,
 } from "./limits.ts";
 import type { ReplicaLogs } from "./maintenance/replica-logs.ts";
+import { PartitionMarkerWriter } from "./produce/marker-writer.ts";
 import { ProducePath } from "./produce/produce.ts";
 import { ProducerIds } from "./produce/producer-ids.ts";
 import { RecordDeleter } from "./replicas/delete-records.ts";
@@ -113,12 +114,12 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
   const groups = new Groups({ ...coordinatorPorts, verifier });
   const markers = new MarkerRouter({
     ...shared,
-    data: noMarkers,
+    data: new PartitionMarkerWriter({ ...options, ...shared }),
     offsets: { topic: offsetsTopic, writer: groups },
   });
   return {
     produce: {
-      path: new ProducePath({ ...options, ...shared, budget: shared.produceBudget }),
+      path: new ProducePath({ ...options, ...shared, budget: shared.produceBudget, verifier }),
       scheduler: new FairScheduler({ timers, costPerTick: costPerTickMax }),
     },
     producerIds,
@@ -158,7 +159,3 @@ function createReplication(options: BrokerOptions, shared: Shared, state: Starte
     }),
   };
 }
-
-const noMarkers = {
-  writeMarker: async () => failure("UNSUPPORTED_VERSION", "This partition cannot store markers"),
-};

@@ -127,6 +127,10 @@ export class ProducerTable {
     return packed === undefined ? undefined : unpackEntry(producerId, packed);
   }
 
+  hasOpenTransaction(producerId: number): boolean {
+    return this.transactions.firstOffsetOf(producerId) !== undefined;
+  }
+
   /** Returns the producer's epochs and open transaction, or undefined if it is unknown. */
   transactionStateOf(producerId: number): ProducerTransactionState | undefined {
     const entry = this.get(producerId);
@@ -201,7 +205,7 @@ export class ProducerTable {
     for (const [producerId, packed] of this.#entries) {
       const { lastAppendMs, end } = unpackEntry(producerId, packed);
       if (count >= countMax || lastAppendMs > idleSinceMs || end > highWatermark) break;
-      if (this.transactions.firstOffsetOf(producerId) !== undefined) continue;
+      if (this.hasOpenTransaction(producerId)) continue;
       this.#entries.delete(producerId);
       count += 1;
     }

@@ -1,16 +1,7 @@
-import type { RecordSet, ValidationResult } from "../replicas/validation-queue.ts";
-import type { CallerId } from "../admission/caller.ts";
-import {
-  type Budget,
-  type Clock,
-  type Crc32c,
-  type Failure,
-  failure,
-  isFailure,
-  type Millis,
-} from "@sordini/base";
+import { type Failure, failure, isFailure, type Millis } from "@sordini/base";
 import { type LocatedBatch, validateProduced } from "@sordini/records";
-import type { RecordInspector } from "@sordini/storage";
+import type { CallerId } from "../admission/caller.ts";
+import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import type {
   Acks,
   PartitionFailure,
@@ -18,37 +9,35 @@ import type {
   ProducePartition,
   ProduceRequest,
 } from "../api.ts";
-import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import {
   entryOverheadBytes,
+  internalTimeoutMs,
   produceBatchCountMax,
   produceInFlightOverrunMax,
-  produceRecordsMax,
   produceRequestBatchCountMax,
   requestTimeoutMsMax,
 } from "../limits.ts";
-import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
-import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
-import type { ClusterView } from "../controller/cluster-view.ts";
-import type { PartitionTable } from "../replicas/partition-table.ts";
-import type { PendingAppend } from "../replicas/produce-waiters.ts";
-import type { ProducerBudget } from "../replicas/producer-budget.ts";
-import type { DuplicateBatches, SequenceCheckResult } from "../replicas/sequence-check.ts";
-import { ProducerAdmission } from "./producer-admission.ts";
-import { validationQueryFor, RecordValidator } from "./record-validator.ts";
-import { RetryComparer } from "./retry-comparer.ts";
+import type { LeaderWaits } from "../replicas/leader-waits.ts";
+import { checkSequences, isDuplicate } from "../replicas/sequence-check.ts";
+import type { RecordSet, ValidationResult } from "../replicas/validation-queue.ts";
+import type { Verification } from "../replicas/verifications.ts";
+import type { TransactionVerifier } from "../transaction-ports.ts";
+import { Appender, type AppenderOptions } from "./appender.ts";
+import {
+  findWritableLeader,
+  firstHeaderOf,
+  type ParsedRequest,
+  type PartitionRequest,
+  recheckLeader,
+} from "./partition-request.ts";
+import { RecordValidator, validationQueryFor } from "./record-validator.ts";
+import { checkTransactionalFlags, continuesTransaction } from "./transaction-rules.ts";
 
-export interface ProducePathOptions {
-  readonly partitions: PartitionTable;
-  readonly view: ClusterView;
+export interface ProducePathOptions extends AppenderOptions {
   readonly waits: LeaderWaits;
-  readonly budget: Budget;
-  readonly producerBudget: ProducerBudget;
-  readonly crc32c: Crc32c;
-  readonly inspector: RecordInspector;
-  readonly clock: Clock;
   readonly wheel: DeadlineWheel;
+  readonly verifier: TransactionVerifier;
 }
 
 /** The number of batches that a request may still contain. All of its slices share one object. */
@@ -60,252 +49,157 @@ export function newBatchAllowance(): BatchAllowance {
   return { batches: produceRequestBatchCountMax };
 }
 
-interface Request {
-  readonly caller: CallerId;
-  readonly acks: Acks;
-  readonly timeoutMs: number;
-  readonly done: ProduceDone;
-  readonly allowance: BatchAllowance;
-}
-
 /**
- * Handles produce requests: validates each partition's batches, checks their producer sequence,
- * appends them to the leader's log, and responds according to `acks`. All checks come before the
- * append, so a rejected batch is definitely not stored (I23).
+ * Handles produce requests: validates each partition's batches, and passes them to the `Appender`
+ * in the order in which their connection sent them. All checks come before the append, so a
+ * rejected batch is definitely not stored (I23).
  *
- * The common path is synchronous and creates no promise or timer. Large compressed batches are
- * validated asynchronously, and later batches of the same connection and partition wait for them.
+ * The common path is synchronous and creates no promise or timer. A large compressed batch is
+ * validated asynchronously, and the first batch of a transaction waits for its coordinator. Later
+ * batches of the same connection and partition wait behind them.
  */
 export class ProducePath {
-  readonly #lookup: ReplicaLookup;
-  readonly #waits: LeaderWaits;
-  readonly #budget: Budget;
-  readonly #crc32c: Crc32c;
+  readonly #options: ProducePathOptions;
   readonly #validator: RecordValidator;
-  readonly #admission: ProducerAdmission;
-  readonly #comparer: RetryComparer;
-  readonly #clock: Clock;
-  readonly #wheel: DeadlineWheel;
+  readonly #appender: Appender;
 
   constructor(options: ProducePathOptions) {
-    const { partitions, view, budget, crc32c, inspector, clock, wheel } = options;
-    this.#lookup = { partitions, view };
-    this.#waits = options.waits;
-    this.#budget = budget;
-    this.#crc32c = crc32c;
-    this.#validator = new RecordValidator({ inspector, crc32c });
-    this.#admission = new ProducerAdmission(options.producerBudget, clock);
-    this.#comparer = new RetryComparer(inspector);
-    this.#clock = clock;
-    this.#wheel = wheel;
+    this.#options = options;
+    this.#validator = new RecordValidator(options);
+    this.#appender = new Appender(options, this.#validator);
   }
 
   /** Calls `done` once for each partition of the request, possibly before this method returns. */
   produce(request: ProduceRequest, done: ProduceDone, allowance = newBatchAllowance()): void {
-    const { acks, partitions } = request;
-    const refusal = isAcks(acks) ? this.#checkMemory(request.caller.address) : invalidAcks(acks);
-    const shared = { ...requestOf(request, done), allowance };
+    const { partitions, transaction } = request;
+    const caller = request.caller.address;
+    const refusal = checkAcks(request) ?? this.#checkMemory(caller);
+    const acks = request.acks as Acks;
+    const timeoutMs = Math.min(Math.max(0, request.timeoutMs), requestTimeoutMsMax);
     for (let index = 0; index < partitions.length; index++) {
       const partition = partitions[index] as ProducePartition;
-      if (refusal === null && this.#waits.mustWait(partition, shared.caller)) {
-        this.#appendAfterWait(partition, index, shared);
+      const entry = { caller, acks, timeoutMs, transaction, done, partition, index };
+      if (refusal === null && this.#options.waits.mustWait(partition, caller)) {
+        this.#appendAfterWait(entry, allowance);
         continue;
       }
-      const error = refusal ?? this.#append(partition, index, shared);
+      const error = refusal ?? this.#append(entry, allowance);
       if (error !== null) done(index, error);
     }
   }
 
   /** Appends the batches when the leader is ready. Until then they count towards the budget. */
-  #appendAfterWait(partition: ProducePartition, index: number, request: Request): void {
-    const { caller, acks, done } = request;
+  #appendAfterWait(request: PartitionRequest, allowance: BatchAllowance): void {
+    const { budget, clock, waits } = this.#options;
+    const { partition, index, caller, acks, done } = request;
     const heldBytes = partition.batches.length + entryOverheadBytes;
-    this.#budget.acquire(caller, heldBytes);
+    budget.acquire(caller, heldBytes);
     // An acks=0 producer expects no response, so its timeout does not apply.
     const timeoutMs = acks === 0 ? requestTimeoutMsMax : request.timeoutMs;
-    const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
-    this.#waits.wait(partition, { caller, timeoutMs }, () => {
-      const remainingMs = Math.max(0, deadlineMs - this.#clock.monotonicMs());
-      const error = this.#append(partition, index, { ...request, timeoutMs: remainingMs });
-      this.#budget.release(caller, heldBytes);
+    const deadlineMs = clock.monotonicMs() + timeoutMs;
+    waits.wait(partition, { caller, timeoutMs }, () => {
+      const remainingMs = Math.max(0, deadlineMs - clock.monotonicMs());
+      const error = this.#append({ ...request, timeoutMs: remainingMs }, allowance);
+      budget.release(caller, heldBytes);
       if (error !== null) done(index, error);
     });
   }
 
   /** Returns an error, or null if `done` has been or will be called with the outcome. */
-  #append(partition: ProducePartition, index: number, request: Request): PartitionFailure | null {
-    const leader = this.#findWritableLeader(partition, request);
+  #append(request: PartitionRequest, allowance: BatchAllowance): PartitionFailure | null {
+    const { crc32c, clock } = this.#options;
+    const { partition, caller, transaction } = request;
+    const leader = findWritableLeader(this.#options, request);
     if (isFailure<LeaderReplica>(leader)) return leader;
     const { config, validationQueue } = leader;
-    const batches = validateProduced(partition.batches, this.#crc32c, {
+    const batches = validateProduced(partition.batches, crc32c, {
       batchBytesMax: config.maxMessageBytes,
-      batchCountMax: Math.min(produceBatchCountMax, request.allowance.batches),
+      batchCountMax: Math.min(produceBatchCountMax, allowance.batches),
     });
-    const produced = { partition, index, ...request };
-    if (isFailure<readonly LocatedBatch[]>(batches)) return this.#refuse(produced, batches, leader);
-    const entry = { ...produced, batches };
-    request.allowance.batches -= batches.length;
-    const query = validationQueryFor(config, this.#clock.wallMs());
-    const { caller } = request;
+    if (isFailure<readonly LocatedBatch[]>(batches)) {
+      return this.#appender.refuse(request, batches, leader);
+    }
+    allowance.batches -= batches.length;
+    const mismatch = checkTransactionalFlags(batches, transaction);
+    if (mismatch !== null) return this.#appender.refuse(request, mismatch, leader);
+    const verification = this.#verifyIfOpening(request, batches, leader);
+    const entry = { ...request, batches, verification };
+    const query = validationQueryFor(config, clock.wallMs());
     const sent = { bytes: partition.batches, batches };
     const validated = this.#validator.check(sent, { query, caller });
     const isFirst = !validationQueue.has(caller);
-    if (isFirst && !(validated instanceof Promise)) {
-      return this.#appendValidated(entry, validated, leader);
+    if (verification === null && isFirst && !(validated instanceof Promise)) {
+      return this.#appender.append(entry, validated, leader);
     }
     this.#enqueue(entry, validated, leader);
     return null;
   }
 
   /**
-   * Queues the batches until they are validated and the connection's earlier ones are appended. If
-   * the request times out first, they are dropped.
+   * Verifies batches that would open a transaction. A retry of stored batches opens none, and must
+   * get their offset even if the coordinator has ended their transaction.
+   */
+  #verifyIfOpening(
+    { transaction }: PartitionRequest,
+    batches: readonly LocatedBatch[],
+    leader: LeaderReplica,
+  ): Verification | null {
+    if (transaction === undefined) return null;
+    const first = firstHeaderOf(batches);
+    if (continuesTransaction(first, leader.producers)) return null;
+    if (isDuplicate(checkSequences(leader.producers, batches))) return null;
+    const { producerId, producerEpoch } = first;
+    const request = { ...transaction, producerId, producerEpoch, partition: leader.ref };
+    const verify = () => this.#options.verifier.verify(request, internalTimeoutMs);
+    return leader.verifications.hold(request, verify);
+  }
+
+  /**
+   * Queues the batches until they are validated and verified, and the connection's earlier ones are
+   * appended. If the request times out first, they are dropped.
    */
   #enqueue(
     entry: ParsedRequest,
     validated: ValidationResult | Promise<ValidationResult>,
     leader: LeaderReplica,
   ): void {
-    const { partition, index, caller, acks, timeoutMs, done } = entry;
+    const { budget, clock, wheel } = this.#options;
+    const { partition, index, caller, acks, timeoutMs, done, batches, verification } = entry;
     let heldBytes = partition.batches.length + entryOverheadBytes;
-    this.#budget.acquire(caller, heldBytes);
+    budget.acquire(caller, heldBytes);
     // Recompression can turn a few bytes into a megabyte, which must be accounted for (I47).
     const retain = (result: ValidationResult): ValidationResult => {
       if (isFailure<RecordSet>(result) || result.bytes === partition.batches) return result;
       const error = this.#checkMemory(caller);
       if (error !== null) return error;
       heldBytes += result.bytes.length;
-      this.#budget.acquire(caller, result.bytes.length);
+      budget.acquire(caller, result.bytes.length);
       return result;
     };
-    const timeout = new ValidationTimeout(() => done(index, validationTimedOut(timeoutMs)));
-    if (acks !== 0) this.#wheel.add(timeout, timeoutMs);
+    const timeout = new QueueTimeout(() => done(index, queueTimedOut(timeoutMs, verification)));
+    if (acks !== 0) wheel.add(timeout, timeoutMs);
     const onReady = (result: ValidationResult): void => {
-      this.#budget.release(caller, heldBytes);
-      if (timeout.hasExpired) return;
-      this.#wheel.remove(timeout);
-      const remaining = { timeoutMs: Math.max(0, timeout.dueMs - this.#clock.monotonicMs()) };
-      const error =
-        this.#recheckLeader(entry, leader) ??
-        this.#appendValidated({ ...entry, ...remaining }, result, leader);
+      budget.release(caller, heldBytes);
+      verification?.release();
+      const deposed = recheckLeader(this.#options, entry, leader);
+      if (timeout.hasExpired) {
+        if (deposed === null) this.#appender.expectRetry(entry, leader);
+        return;
+      }
+      wheel.remove(timeout);
+      const remaining = { timeoutMs: Math.max(0, timeout.dueMs - clock.monotonicMs()) };
+      const error = deposed ?? this.#appender.append({ ...entry, ...remaining }, result, leader);
       if (error !== null) done(index, error);
     };
-    leader.validationQueue.add(caller, validated, { batches: entry.batches, retain, onReady });
-  }
-
-  /**
-   * Repeats the leader checks after asynchronous work. If leadership was lost and regained
-   * meanwhile, later batches may have overtaken these, so they are refused as well (I27).
-   */
-  #recheckLeader(entry: PartitionRequest, leader: LeaderReplica): PartitionFailure | null {
-    const current = this.#findWritableLeader(entry.partition, entry);
-    if (isFailure<LeaderReplica>(current)) return current;
-    if (current === leader) return null;
-    return failure(
-      "NOT_LEADER_OR_FOLLOWER",
-      `The leader of ${leader.name} changed during the request`,
-    );
-  }
-
-  /** Returns the partition's leader if it accepts this append now. */
-  #findWritableLeader(
-    partition: ProducePartition,
-    { acks }: Request,
-  ): LeaderReplica | PartitionFailure {
-    const leader = findLeaderReplica(this.#lookup, partition);
-    if (isFailure<LeaderReplica>(leader)) return leader;
-    return leader.checkClientWritable() ?? leader.checkAppendable(acks) ?? leader;
-  }
-
-  /** Checks the producer sequence, then appends the batches or acknowledges them as a retry. */
-  #appendValidated(
-    entry: ParsedRequest,
-    validated: ValidationResult,
-    leader: LeaderReplica,
-  ): Failure | null {
-    if (isFailure<RecordSet>(validated)) return this.#refuse(entry, validated, leader);
-    const { batches } = validated;
-    // Retries are recognized by the batches as they were sent, before any recompression.
-    const sequence = isIdempotent(entry.batches)
-      ? checkSequences(leader, entry.batches)
-      : notIdempotent;
-    if (isFailure<SequenceCheckResult>(sequence)) {
-      return unlessInFlight(leader, entry.batches, sequence);
-    }
-    if (sequence.kind === "duplicate") return this.#acknowledgeRetry(entry, sequence, leader);
-    const count = batches.reduce((sum, { header }) => sum + header.recordCount, 0);
-    const countMax = Math.min(produceRecordsMax, Number.MAX_SAFE_INTEGER - leader.logEnd);
-    if (count > countMax) {
-      const message = `Too many records for ${leader.name}: ${count}, but the limit is ${countMax}`;
-      return failure("INVALID_RECORD", message);
-    }
-    if (sequence.isNewProducer) {
-      const refusal = this.#admission.admit(leader.name, (entry.batches[0] as LocatedBatch).header);
-      if (refusal !== null) return unlessInFlight(leader, entry.batches, refusal);
-    }
-    respondAfterAcks(entry, this.#appendToLog(validated, leader), leader);
-    return null;
-  }
-
-  /** Responds to a retry with the offset of its first copy, unless its records are different. */
-  #acknowledgeRetry(entry: ParsedRequest, sequence: DuplicateBatches, leader: LeaderReplica): null {
-    if (sequence.toCompare.length === 0) respondAfterAcks(entry, locationOf(sequence), leader);
-    else void this.#compareRetry(entry, sequence, leader);
-    return null;
-  }
-
-  /** A retry is never appended, so later requests of its connection need not wait for this. */
-  async #compareRetry(
-    entry: ParsedRequest,
-    sequence: DuplicateBatches,
-    leader: LeaderReplica,
-  ): Promise<void> {
-    const { partition, batches, caller } = entry;
-    const heldBytes = partition.batches.length + entryOverheadBytes;
-    this.#budget.acquire(caller, heldBytes);
-    const retry = { bytes: partition.batches, batches, caller, toCompare: sequence.toCompare };
-    const isWanted = () => this.#recheckLeader(entry, leader) === null;
-    const mismatch = await this.#comparer.compare(retry, { log: leader, isWanted });
-    this.#budget.release(caller, heldBytes);
-    const refusal = this.#recheckLeader(entry, leader) ?? mismatch;
-    if (refusal === null) respondAfterAcks(entry, locationOf(sequence), leader);
-    else entry.done(entry.index, refusal);
-  }
-
-  #appendToLog(validated: RecordSet, leader: LeaderReplica): LogLocation {
-    const usesAppendTime = leader.config.timestampType === "LogAppendTime";
-    const appendTimeMs = usesAppendTime ? this.#clock.wallMs() : -1;
-    const { bytes, batches } = usesAppendTime
-      ? this.#validator.stampAppendTime(validated, appendTimeMs)
-      : validated;
-    const baseOffset = leader.logEnd;
-    const end = leader.append(bytes, batches);
-    return { baseOffset, end, sizeBytes: bytes.length, appendTimeMs };
-  }
-
-  /**
-   * Refuses invalid batches, unless they are a retry. The first copy may have been accepted before
-   * the topic's configuration changed. If its retry were refused, the application would send the
-   * records again as new ones, and they would be stored twice.
-   */
-  #refuse(entry: PartitionRequest, error: Failure, leader: LeaderReplica): Failure | null {
-    const limits = {
-      batchBytesMax: entry.partition.batches.length,
-      batchCountMax: produceBatchCountMax,
-    };
-    const batches = validateProduced(entry.partition.batches, this.#crc32c, limits);
-    if (isFailure<readonly LocatedBatch[]>(batches) || !isIdempotent(batches)) return error;
-    const sequence = checkSequences(leader, batches);
-    if (isFailure<SequenceCheckResult>(sequence) || sequence.kind === "append") {
-      return unlessInFlight(leader, batches, error);
-    }
-    return this.#acknowledgeRetry({ ...entry, batches }, sequence, leader);
+    const after = verification?.settled;
+    leader.validationQueue.add(caller, validated, { batches, after, retain, onReady });
   }
 
   /** Returns an error if far more unwritten bytes are held than the budget allows. */
   #checkMemory(caller: CallerId): Failure | null {
-    const { used, total, perClient } = this.#budget;
-    const own = this.#budget.usedBy(caller);
+    const { budget } = this.#options;
+    const { used, total, perClient } = budget;
+    const own = budget.usedBy(caller);
     if (own >= perClient * produceInFlightOverrunMax) {
       return failure(
         "THROTTLING_QUOTA_EXCEEDED",
@@ -322,23 +216,8 @@ export class ProducePath {
   }
 }
 
-/** One partition of a produce request. */
-interface PartitionRequest extends Request {
-  readonly partition: ProducePartition;
-  readonly index: number;
-}
-
-/** A partition whose batch headers and CRCs are valid. */
-interface ParsedRequest extends PartitionRequest {
-  /** The batches as the producer sent them. */
-  readonly batches: readonly LocatedBatch[];
-}
-
-/** The location of appended batches in the log. */
-type LogLocation = Pick<PendingAppend, "baseOffset" | "end" | "sizeBytes" | "appendTimeMs">;
-
 /** The timeout of a request whose batches are in the validation queue. */
-class ValidationTimeout extends Deadline {
+class QueueTimeout extends Deadline {
   readonly #onTimeout: () => void;
   hasExpired = false;
 
@@ -353,65 +232,25 @@ class ValidationTimeout extends Deadline {
   }
 }
 
-function validationTimedOut(timeoutMs: Millis): Failure {
+function queueTimedOut(timeoutMs: Millis, verification: Verification | null): Failure {
+  if (verification?.outcome === "pending") {
+    return failure(
+      "REQUEST_TIMED_OUT",
+      `The transaction coordinator did not respond within ${timeoutMs} ms. Nothing was stored.`,
+    );
+  }
   return failure(
     "REQUEST_TIMED_OUT",
     `The broker was too busy to validate the records within ${timeoutMs} ms. Nothing was stored.`,
   );
 }
 
-/**
- * Returns `error`, or a timeout if an earlier copy of the batches is in the validation queue. That
- * copy may still be stored, so the producer must not get a definite error (I23).
- */
-function unlessInFlight(
-  leader: LeaderReplica,
-  batches: readonly LocatedBatch[],
-  error: Failure,
-): Failure {
-  if (!batches.some(({ header }) => leader.validationQueue.hasCopyOf(header))) return error;
-  return failure("REQUEST_TIMED_OUT", "An earlier copy of this batch is still in flight; retry");
-}
-
-function requestOf({ caller, acks, timeoutMs }: ProduceRequest, done: ProduceDone) {
-  const bounded = Math.min(Math.max(0, timeoutMs), requestTimeoutMsMax);
-  return { caller: caller.address, acks: acks as Acks, timeoutMs: bounded, done };
-}
-
-function isAcks(acks: number): acks is Acks {
-  return acks === -1 || acks === 0 || acks === 1;
-}
-
-function invalidAcks(acks: number): Failure {
-  return failure("INVALID_REQUIRED_ACKS", `Invalid acks value ${acks}. Use 0, 1 or -1 (all).`);
-}
-
-/** Returns the location of the stored copy of a retry. */
-function locationOf({ baseOffset, nextOffset }: DuplicateBatches): LogLocation {
-  return { baseOffset, end: nextOffset, sizeBytes: 0, appendTimeMs: -1 };
-}
-
-/** Responds immediately for `acks=0`, and otherwise once the batches are written or committed. */
-function respondAfterAcks(
-  entry: PartitionRequest,
-  location: LogLocation,
-  leader: LeaderReplica,
-): void {
-  const { caller, acks, index, done } = entry;
-  const { baseOffset, appendTimeMs } = location;
-  if (acks === 0) done(index, { baseOffset, logStart: leader.logStart, appendTimeMs });
-  leader.waitFor({ caller, acks, index, done, ...location }, entry.timeoutMs);
-}
-
-const notIdempotent: SequenceCheckResult = { kind: "append", isNewProducer: false };
-
-function checkSequences(
-  leader: LeaderReplica,
-  batches: readonly LocatedBatch[],
-): SequenceCheckResult | Failure {
-  return leader.checkSequences(batches.map(({ header }) => header));
-}
-
-function isIdempotent(batches: readonly LocatedBatch[]): boolean {
-  return batches.some(({ header }) => header.producerId !== -1);
+function checkAcks({ acks, transaction }: ProduceRequest): Failure | null {
+  if (acks === -1) return null;
+  if (acks !== 0 && acks !== 1) {
+    return failure("INVALID_REQUIRED_ACKS", `Invalid acks value ${acks}. Use 0, 1 or -1 (all).`);
+  }
+  if (transaction === undefined) return null;
+  // A commit could otherwise succeed although a new leader lacks some of its records.
+  return failure("INVALID_REQUIRED_ACKS", `A transaction requires acks=-1 (all), not acks=${acks}`);
 }

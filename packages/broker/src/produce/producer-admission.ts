@@ -9,7 +9,7 @@ type FirstBatch = Pick<BatchHeader, "producerId" | "producerEpoch" | "baseSequen
  * Decides whether a leader accepts the first batch of a producer that its partition does not know.
  *
  * Such a producer may start at any sequence number. Suppose that its first batch is refused, and
- * capacity becomes free before its second batch arrives. The second would be stored, and the retry
+ * the cause goes away before its second batch arrives. The second would be stored, and the retry
  * of the first would be out of order. So later batches are refused until the first has been stored.
  */
 export class ProducerAdmission {
@@ -26,28 +26,44 @@ export class ProducerAdmission {
 
   /** Returns null if the batch may be appended now, and otherwise a retriable error. */
   admit(partition: string, batch: FirstBatch): Failure | null {
-    const key = `${partition} ${batch.producerId} ${batch.producerEpoch}`;
-    const nowMs = this.#clock.monotonicMs();
-    const earlier = this.#recent.get(key) ?? this.#older.get(key);
-    const isWaiting = earlier !== undefined && nowMs - earlier.atMs < refusedProducerMsMax;
-    if (isWaiting && isAfter(batch.baseSequence, earlier.sequence)) {
+    const key = keyOf(partition, batch);
+    const awaited = this.#awaitedBefore(key, batch);
+    if (awaited !== null) {
       return failure(
         "NOT_ENOUGH_REPLICAS",
         `Cannot append sequence ${batch.baseSequence} of producer ${batch.producerId} to ` +
-          `${partition} before sequence ${earlier.sequence}, which was refused at ` +
-          "sordini.producer.state.max.entries. Nothing was stored. Retry both in order.",
+          `${partition} before sequence ${awaited}, which was refused. Nothing was stored. ` +
+          "Retry both in order.",
       );
     }
     this.#older.delete(key);
-    const refusal = this.#budget.checkCapacity(partition);
-    if (refusal === null) this.#recent.delete(key);
-    else this.#recent.set(key, { sequence: batch.baseSequence, atMs: nowMs });
+    this.#recent.delete(key);
+    return this.#budget.checkCapacity(partition);
+  }
+
+  /** Records that the batch got a retriable error, so that `admit` refuses those after it. */
+  expectRetry(partition: string, batch: FirstBatch): void {
+    const key = keyOf(partition, batch);
+    if (this.#awaitedBefore(key, batch) !== null) return;
+    this.#recent.set(key, { sequence: batch.baseSequence, atMs: this.#clock.monotonicMs() });
     if (this.#recent.size >= pendingEntriesMax / 2) {
       this.#older = this.#recent;
       this.#recent = new Map();
     }
-    return refusal;
   }
+
+  /** Returns the sequence of a refused batch that must be stored before this one, or null. */
+  #awaitedBefore(key: string, { baseSequence }: FirstBatch): number | null {
+    const earlier = this.#recent.get(key) ?? this.#older.get(key);
+    if (earlier === undefined || !isAfter(baseSequence, earlier.sequence)) return null;
+    return this.#clock.monotonicMs() - earlier.atMs < refusedProducerMsMax
+      ? earlier.sequence
+      : null;
+  }
+}
+
+function keyOf(partition: string, { producerId, producerEpoch }: FirstBatch): string {
+  return `${partition} ${producerId} ${producerEpoch}`;
 }
 
 interface Refusal {

@@ -11,7 +11,7 @@ import {
   type Offset,
 } from "@sordini/base";
 import type { PartitionRef, TopicConfig } from "@sordini/metadata";
-import { type BatchHeader, type LocatedBatch, stampBatch } from "@sordini/records";
+import { type LocatedBatch, stampBatch } from "@sordini/records";
 import {
   appended,
   appendFailure,
@@ -43,9 +43,9 @@ import {
 import type { Acks, ActiveProducer, PartitionFailure } from "../api.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { type PendingAppend, ProduceWaiters } from "./produce-waiters.ts";
-import type { ProducerStateManager } from "./producer-state-manager.ts";
-import { checkSequences, type SequenceCheckResult } from "./sequence-check.ts";
+import type { ProducerStateManager, ProducerView } from "./producer-state-manager.ts";
 import { type ValidationResult, ValidationQueue } from "./validation-queue.ts";
+import { Verifications } from "./verifications.ts";
 import { Followers, type Leadership } from "./followers.ts";
 import { logOfflineError, readErrorMessage } from "./log-outage.ts";
 import type { Partition, Role } from "./partition.ts";
@@ -85,6 +85,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   readonly #waiters: ProduceWaiters;
   /** Produced batches that wait for validation before they are appended. */
   readonly validationQueue = new ValidationQueue<ValidationResult>();
+  readonly verifications = new Verifications();
   readonly followers: Followers;
   readonly #observers = new Set<ReplicaObserver>();
   readonly #deletions = new Set<PendingDeletion>();
@@ -221,11 +222,11 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     return logOfflineError(this.#partition);
   }
 
-  /** Checks the batches of one idempotent producer against the log. The log must be writable. */
-  checkSequences(batches: readonly BatchHeader[]): SequenceCheckResult | Failure {
+  /** The producer state at the end of the log, which must be writable. */
+  get producers(): ProducerView {
     const { table } = this.#producers;
     assert(table !== null, "I28: a leader accepts records only with its producer state loaded");
-    return checkSequences(table, batches);
+    return table;
   }
 
   /** Returns undefined if the producer is unknown, or if the log is offline. */

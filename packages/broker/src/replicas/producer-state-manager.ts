@@ -47,7 +47,7 @@ export interface ProducerStateOwner {
 /** The read-only part of a `ProducerTable`. */
 export type ProducerView = Pick<
   ProducerTable,
-  "check" | "has" | "size" | "snapshot" | "transactionStateOf"
+  "check" | "has" | "hasOpenTransaction" | "size" | "snapshot" | "transactionStateOf"
 >;
 
 /**
@@ -197,8 +197,7 @@ export class ProducerStateManager {
     const hasRolled = this.#log.activeSegmentBase > this.#snapshot.end;
     const isDue = hasRolled || this.#replayBytes >= producerReplayBytesMax;
     // Without this, a large table would be rewritten for every tiny segment.
-    const snapshotBytes = entryCountOf(this.#table) * producerBytesMax;
-    const isCheap = snapshotBytes <= this.#replayBytes * producerSnapshotShareMax;
+    const isCheap = snapshotBytesOf(this.#table) <= this.#replayBytes * producerSnapshotShareMax;
     return this.#snapshotIf(isDue && isCheap);
   }
 
@@ -241,7 +240,9 @@ export class ProducerStateManager {
   }
 
   #updateBudget(): void {
-    this.#context.budget.update(this, entryCountOf(this.#table));
+    const table = this.#table;
+    const size = { producers: table?.size ?? 0, aborted: table?.transactions.aborted.size ?? 0 };
+    this.#context.budget.update(this, size);
   }
 
   /** The state at the high watermark, which no truncation can invalidate. */
@@ -303,10 +304,10 @@ export class ProducerStateManager {
 
 const noSnapshot = { end: 0, takenAtMs: null };
 
-/** Returns the table's size for the budget. Aborted transactions count by their bytes. */
-function entryCountOf(table: ProducerTable | null): number {
+/** Estimates the size of a snapshot of the table. */
+function snapshotBytesOf(table: ProducerTable | null): number {
   const abortedBytes = (table?.transactions.aborted.size ?? 0) * abortedTransactionBytes;
-  return (table?.size ?? 0) + Math.floor(abortedBytes / producerBytesMax);
+  return (table?.size ?? 0) * producerBytesMax + abortedBytes;
 }
 
 /** Only the live table knows when batches were appended and which producers have expired. */

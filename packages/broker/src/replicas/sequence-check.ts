@@ -1,12 +1,17 @@
 import { type Failure, failure, isFailure, type Offset, sequenceAfter } from "@sordini/base";
-import type { BatchHeader } from "@sordini/records";
+import type { BatchHeader, LocatedBatch } from "@sordini/records";
 import type { ProducerTable, ProducerCheckResult } from "@sordini/replication";
 import { producerBatchOf } from "./producer-replay.ts";
 
 /** How the batches that a producer sent for one partition relate to the log. */
-export type SequenceCheckResult =
-  /** `isNewProducer` is true if the append would add an entry to the producer state. */
-  { readonly kind: "append"; readonly isNewProducer: boolean } | DuplicateBatches;
+export type SequenceCheckResult = NewBatches | DuplicateBatches;
+
+/** The batches continue their producer's sequence. */
+export interface NewBatches {
+  readonly kind: "append";
+  /** True if the append would add an entry to the producer state. */
+  readonly isNewProducer: boolean;
+}
 
 /** The log already contains batches with these sequence numbers, at consecutive offsets. */
 export interface DuplicateBatches {
@@ -33,8 +38,9 @@ export interface StoredCopy {
  */
 export function checkSequences(
   table: Pick<ProducerTable, "check" | "has">,
-  batches: readonly BatchHeader[],
+  located: readonly LocatedBatch[],
 ): SequenceCheckResult | Failure {
+  const batches = located.map(({ header }) => header);
   if (batches.some((batch, i) => i > 0 && !follows(batches[i - 1] as BatchHeader, batch))) {
     const message = "The batches for one partition must have consecutive producer sequence numbers";
     return failure("INVALID_RECORD", message);
@@ -49,12 +55,17 @@ export function checkSequences(
   let nextOffset = result.baseOffset;
   for (const [index, batch] of batches.entries()) {
     const stored = table.check(producerBatchOf(batch));
-    const isDuplicate = !isFailure<ProducerCheckResult>(stored) && stored.kind === "duplicate";
-    if (!isDuplicate || stored.baseOffset !== nextOffset) return notConsecutive(batch);
+    const isStored = !isFailure<ProducerCheckResult>(stored) && stored.kind === "duplicate";
+    if (!isStored || stored.baseOffset !== nextOffset) return notConsecutive(batch);
     if (stored.crcDiffers) toCompare.push({ index, baseOffset: stored.baseOffset });
     nextOffset = stored.nextOffset;
   }
   return { kind: "duplicate", baseOffset: result.baseOffset, nextOffset, toCompare };
+}
+
+/** Returns true if `checkSequences` has found the batches in the log. */
+export function isDuplicate(result: SequenceCheckResult | Failure): result is DuplicateBatches {
+  return !isFailure<SequenceCheckResult>(result) && result.kind === "duplicate";
 }
 
 function notConsecutive({ producerId, baseSequence }: BatchHeader): Failure {

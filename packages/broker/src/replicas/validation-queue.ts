@@ -13,9 +13,10 @@ export type ValidationResult = RecordSet | RecordsFailure;
 
 /**
  * Keeps one partition's appends in order while their records are validated. A large compressed
- * batch is validated asynchronously. Later batches from the same connection wait behind it, so that
- * a producer's batches are appended in the order in which they were sent (I27). Other connections
- * do not wait, because no order is promised between connections.
+ * batch is validated asynchronously, and so is the transaction of a batch that opens one. Later
+ * batches from the same connection wait behind it, so that a producer's batches are appended in the
+ * order in which they were sent (I27). Other connections do not wait, because no order is promised
+ * between connections.
  */
 export class ValidationQueue<Result> {
   /** Empty queues are removed. */
@@ -41,15 +42,21 @@ export class ValidationQueue<Result> {
   add(
     caller: CallerId,
     result: Result | Promise<Result>,
-    { batches, retain, onReady }: NewEntry<Result>,
+    { batches, after, retain, onReady }: NewEntry<Result>,
   ): void {
     const queue = this.#callers.get(caller) ?? new Fifo<Entry<Result>>();
     this.#callers.set(caller, queue);
     const entry: Entry<Result> = { result: null, batches, onReady };
     queue.push(entry);
     const onValidated = (value: Result): void => {
-      entry.result = { value: queue.first === entry ? value : retain(value) };
-      this.#drain(caller, queue);
+      const isNext = queue.first === entry && after === undefined;
+      const kept = { value: isNext ? value : retain(value) };
+      const release = (): void => {
+        entry.result = kept;
+        this.#drain(caller, queue);
+      };
+      if (after === undefined) release();
+      else void after.then(release);
     };
     if (result instanceof Promise) void result.then(onValidated);
     else onValidated(result);
@@ -65,7 +72,9 @@ export class ValidationQueue<Result> {
 }
 
 interface NewEntry<Result> extends Omit<Entry<Result>, "result"> {
-  /** Called if the result has to wait for earlier entries. Returns the result to keep. */
+  /** The entry also waits for this, which must not reject. */
+  readonly after?: Promise<void> | undefined;
+  /** Called if the result has to wait. Returns the result to keep. */
   readonly retain: (result: Result) => Result;
 }
 

@@ -6,7 +6,7 @@ export default {
   breaks: ["I27", "B44"],
   edits: [
     {
-      file: "packages/broker/src/produce/produce.ts",
+      file: "packages/broker/src/produce/appender.ts",
       fragment: "=== 0) respondAfterAcks(entry, locationOf(sequence)",
       replacement:
         "=== 0) respondAfterAcks(entry, locationOf({ ...sequence, baseOffset: leader.logEnd })",
