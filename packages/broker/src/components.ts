@@ -131,6 +131,7 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
     transactions,
     verifier,
     markers,
+    matchTopics: options.matchTopics,
     topicCreator: new TopicCreator({ view, sync, groups, transactions }),
     describeDirectories: async () => state.logs()?.describe() ?? [],
   };

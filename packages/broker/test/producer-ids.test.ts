@@ -90,7 +90,7 @@ test("producer ids are unique across brokers and restarts", async () => {
     let result: object | undefined;
     void cluster
       .broker(broker)
-      .api.initProducer({ known: null, transactionalId: null }, callFrom("test"))
+      .api.initProducer({ known: null }, callFrom("test"))
       .then((response) => (result = response));
     await cluster.time.until(() => result !== undefined);
     ids.push((result as ProducerIdentity).producerId);

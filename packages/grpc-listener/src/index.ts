@@ -12,5 +12,5 @@ export { Health } from "./services/health.ts";
 export { nodeHandlers } from "./services/node.ts";
 export { raftHandlers } from "./services/raft.ts";
 export { replicationHandlers } from "./services/replication.ts";
-export { commitOffsets } from "./services/transaction-offsets.ts";
+export { transactionHandlers } from "./services/transaction.ts";
 export { transactionPeerHandlers } from "./services/transaction-peer.ts";

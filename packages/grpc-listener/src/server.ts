@@ -28,6 +28,7 @@ import {
   raftService,
   readDescriptorSet,
   transactionPeerService,
+  transactionService,
 } from "@sordini/rpc";
 import { type Budgets, createBudgets } from "./connections/budgets.ts";
 import { type Accepted, Connection } from "./connections/connection.ts";
@@ -72,6 +73,9 @@ const commandPaths: ReadonlySet<string> = new Set(
     clientService.deleteRecords,
     clientService.initProducer,
     adminService.finalizeMetadataVersion,
+    transactionService.initTransactions,
+    transactionService.commitOffsets,
+    transactionService.endTransaction,
   ].map(({ path }) => path),
 );
 

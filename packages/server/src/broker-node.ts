@@ -13,6 +13,7 @@ import {
   nodeHandlers,
   replicationHandlers,
   transactionPeerHandlers,
+  transactionHandlers,
 } from "@sordini/grpc-listener";
 import {
   adminService,
@@ -22,6 +23,7 @@ import {
   nodeService,
   replicationService,
   transactionPeerService,
+  transactionService,
 } from "@sordini/rpc";
 import {
   type FileLock,
@@ -170,6 +172,7 @@ function addServices(
   if (name !== config.internalListener?.name) {
     server.add(clientService, clientHandlers(broker.api, name));
     server.add(groupService, groupHandlers(broker.api, name));
+    server.add(transactionService, transactionHandlers(broker.api, name));
     server.add(adminService, brokerAdminHandlers(broker.api, name));
     kafka?.open(broker.api);
   }

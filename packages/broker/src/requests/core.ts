@@ -6,12 +6,13 @@ import type { MetadataSync } from "../controller/metadata-sync.ts";
 import type { FetchPath } from "../fetch/fetch.ts";
 import type { OffsetLister } from "../fetch/list-offsets.ts";
 import type { GroupsApi } from "../groups/api.ts";
+import type { MatchTopics } from "../groups/resolved-patterns.ts";
 import type { ProduceTarget } from "../produce/produce-slices.ts";
 import type { ProducerIds } from "../produce/producer-ids.ts";
 import type { RecordDeleter } from "../replicas/delete-records.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
-import type { MarkerWriter, TransactionVerifier } from "../transaction-ports.ts";
+import type { MarkerWriter } from "../transaction-ports.ts";
 import type { TransactionsApi } from "../transactions/api.ts";
 import type { TopicCreator } from "./topic-creator.ts";
 
@@ -30,8 +31,8 @@ export interface BrokerCore {
   readonly deleter: RecordDeleter;
   readonly groups: GroupsApi;
   readonly transactions: TransactionsApi;
-  readonly verifier: TransactionVerifier;
   readonly markers: MarkerWriter;
+  readonly matchTopics: MatchTopics;
   readonly client: ControllerClient;
   readonly sync: MetadataSync;
   readonly topicCreator: TopicCreator;

@@ -35,7 +35,7 @@ export interface CoordinatorKey {
   readonly key: string;
 }
 
-/** Finds the coordinator of a group, and its endpoint on the caller's listener. */
+/** Finds the coordinator of a key, and its endpoint on the caller's listener. */
 export const findCoordinator = operation<CoordinatorKey, Endpoint & { readonly nodeId: NodeId }>({
   authorize: ({ type, key }, permissions) =>
     permissions.check(
@@ -43,27 +43,18 @@ export const findCoordinator = operation<CoordinatorKey, Endpoint & { readonly n
       type === "group" ? groupResource(key) : transactionalIdResource(key),
     ),
   async handle({ type, key }, { core, context }) {
-    if (type === "transaction") return noTransactions;
-    const nodeId = await core.groups.coordinatorOf(key, context);
+    const coordinators = type === "group" ? core.groups : core.transactions;
+    const nodeId = await coordinators.coordinatorOf(key, context);
     if (typeof nodeId !== "number") return nodeId;
     const { listener } = context.caller;
     const endpoint = core.view.endpointOf(nodeId, listener);
     if (endpoint !== undefined) return { nodeId, host: endpoint.host, port: endpoint.port };
     return failure(
       "COORDINATOR_NOT_AVAILABLE",
-      `Broker ${nodeId} is the group's coordinator but has no listener named ${listener}`,
+      `Broker ${nodeId} is the coordinator but has no listener named ${listener}`,
     );
   },
 });
-
-/**
- * librdkafka retries every error except an authorization error until it times out. This is the
- * only authorization error whose message the Java client also shows.
- */
-const noTransactions = failure(
-  "CLUSTER_AUTHORIZATION_FAILED",
-  "Transactions are not supported yet: remove transactional.id",
-);
 
 export const joinGroup = groupCommand<"joinGroup">(onGroup("read"));
 export const syncGroup = groupCommand<"syncGroup">(onGroup("read"));

@@ -1,5 +1,5 @@
-import { type EpochEnd, type Failure, failure, isFailure } from "@sordini/base";
-import { clusterResource, type PartitionRef, transactionalIdResource } from "@sordini/metadata";
+import { type EpochEnd, isFailure } from "@sordini/base";
+import { clusterResource, type PartitionRef } from "@sordini/metadata";
 import type {
   ActiveProducer,
   CursorResult,
@@ -22,12 +22,12 @@ import { scheduleProduce } from "../produce/produce-slices.ts";
 import { findLeaderReplica } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import { chunksOf, mapInSlices, operation } from "./operation.ts";
-import { eachItem, onTopicOf } from "./rules.ts";
+import { eachItem, onTopicOf, onTransactionalId } from "./rules.ts";
 
 // The operations on the partitions of this broker. Those that take a list of partitions return one
 // result for each, in the same order.
 
-export interface AppendRequest extends Pick<ProduceRequest, "acks" | "partitions"> {
+export interface AppendRequest extends Pick<ProduceRequest, "acks" | "partitions" | "transaction"> {
   readonly onResult: ProduceDone;
 }
 
@@ -36,22 +36,25 @@ export interface AppendRequest extends Pick<ProduceRequest, "acks" | "partitions
  * partition to `onResult` as soon as `acks` is satisfied, and completes after the last one.
  */
 export const produce = operation<AppendRequest, object>({
-  authorize({ acks, partitions, onResult }, permissions) {
+  authorize(request, permissions) {
+    const { partitions, transaction, onResult } = request;
+    const idDenial = transaction && onTransactionalId("write")(transaction, permissions);
     const allowedIndexes: number[] = [];
     const allowed = partitions.filter(({ topicId }, index) => {
-      const denial = permissions.checkTopicId("write", topicId);
+      const denial = idDenial ?? permissions.checkTopicId("write", topicId);
       if (denial === null) allowedIndexes.push(index);
       else onResult(index, denial);
       return denial === null;
     });
     const onAllowed: ProduceDone = (index, result) => onResult(allowedIndexes[index] ?? -1, result);
-    return { request: { acks, partitions: allowed, onResult: onAllowed } };
+    return { request: { ...request, partitions: allowed, onResult: onAllowed } };
   },
-  handle({ acks, partitions, onResult }, { core, context: { caller, timeoutMs } }) {
+  handle({ acks, partitions, transaction, onResult }, { core, context: { caller, timeoutMs } }) {
     let remaining = partitions.length;
     if (remaining === 0) return completed;
     const { promise, resolve } = Promise.withResolvers<object>();
-    scheduleProduce(core.produce, { caller, timeoutMs, acks, partitions }, (index, result) => {
+    const request = { caller, timeoutMs, acks, partitions, transaction };
+    scheduleProduce(core.produce, request, (index, result) => {
       onResult(index, result);
       remaining -= 1;
       if (remaining === 0) resolve(completed);
@@ -190,20 +193,15 @@ export const describeProducers = operation<
 export interface InitProducerRequest {
   /** The producer's current identity, whose epoch is to be bumped. Null requests a new id. */
   readonly known: ProducerIdentity | null;
-  readonly transactionalId: string | null;
 }
 
 /**
  * Assigns a producer id and epoch. Fails with COORDINATOR_LOAD_IN_PROGRESS if no id is available.
  */
 export const initProducer = operation<InitProducerRequest, ProducerIdentity>({
-  authorize({ transactionalId: id }, permissions) {
-    if (id !== null) return permissions.check("write", transactionalIdResource(id));
+  authorize(_, permissions) {
     if (permissions.allowsAny("write", "topic")) return null;
     return permissions.check("idempotentWrite", clusterResource);
   },
-  handle: (request, { core }) =>
-    request.transactionalId === null ? core.producerIds.init(request.known) : noTransactions,
+  handle: ({ known }, { core }) => core.producerIds.init(known),
 });
-
-const noTransactions: Failure = failure("INVALID_REQUEST", "Transactions are not supported yet");

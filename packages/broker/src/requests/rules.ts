@@ -6,6 +6,7 @@ import {
   groupResource,
   type PartitionRef,
   splitItems,
+  transactionalIdResource,
 } from "@sordini/metadata";
 import type { Permissions } from "./authorizer.ts";
 
@@ -31,6 +32,14 @@ export function onCluster(operation: AclOperation): ItemCheck<unknown> {
 /** Requires a permission on the group that the request names. */
 export function onGroup(operation: AclOperation): ItemCheck<{ readonly groupId: string }> {
   return ({ groupId }, permissions) => permissions.check(operation, groupResource(groupId));
+}
+
+/** Requires a permission on the transactional id that the request names. */
+export function onTransactionalId(
+  operation: AclOperation,
+): ItemCheck<{ readonly transactionalId: string }> {
+  return ({ transactionalId }, permissions) =>
+    permissions.check(operation, transactionalIdResource(transactionalId));
 }
 
 /** Requires a permission on the topic of a partition. */

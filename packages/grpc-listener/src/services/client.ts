@@ -38,7 +38,7 @@ export function clientHandlers(
       ),
     consume: (stream) => void new ConsumeSession({ broker, failed }, stream, contextOf(stream)),
     async initProducer({ known }, origin) {
-      const result = await broker.initProducer({ known, transactionalId: null }, contextOf(origin));
+      const result = await broker.initProducer({ known }, contextOf(origin));
       return { ...outcome(result), producer: isFailure(result) ? null : result };
     },
     getMetadata: (request, origin) => metadata.respond(request, contextOf(origin)),

@@ -76,7 +76,7 @@ export class ProduceSession {
 
   #onRequest(message: ProduceRequestMessage): void {
     if (!this.#open) return;
-    const { requestId, acks, timeoutMs, partitions } = message;
+    const { requestId, acks, timeoutMs, partitions, transactionalId } = message;
     const bytes = partitions.reduce((sum, { recordSets }) => sum + (recordSets[0]?.length ?? 0), 0);
     // A single large batch may exceed the window, so only the earlier requests count.
     if (this.#unacknowledgedBytes >= 2 * produceWindowBytesMax) {
@@ -102,7 +102,11 @@ export class ProduceSession {
       return { topicId, partition, leaderEpoch, batches: recordSets[0] ?? noBytes };
     });
     const context = { caller: this.#caller, timeoutMs };
-    void this.#context.broker.produce({ acks, partitions: appends, onResult }, context);
+    const transaction = transactionalId ? ({ transactionalId, version: 2 } as const) : undefined;
+    void this.#context.broker.produce(
+      { acks, partitions: appends, transaction, onResult },
+      context,
+    );
   }
 
   #onCompleted(bytes: number): void {

@@ -1,10 +1,15 @@
 import { type Failure, isFailure, requestTimeoutMsDefault } from "@sordini/base";
-import type { PartitionFailure, ProducePartition, ProduceSuccess } from "@sordini/broker";
+import type {
+  PartitionFailure,
+  ProducePartition,
+  ProduceSuccess,
+  ProduceTransaction,
+} from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
 import { ClosingError } from "../connections/closing-error.ts";
-import { byName, PartitionErrors } from "../translate/partition-errors.ts";
+import { byName, PartitionErrors, type Substitutes } from "../translate/partition-errors.ts";
 import { topicIdOf } from "../translate/topic-ids.ts";
-import { checkProducedRecords } from "../translate/produced-records.ts";
+import { checkProducedRecords, isTransactional } from "../translate/produced-records.ts";
 import { type Context, handler } from "./handler.ts";
 
 type ProduceRequest = RequestOf<typeof apis.produce>;
@@ -13,7 +18,8 @@ type Result = ProduceSuccess | PartitionFailure;
 
 /**
  * Produce v3-13 passes record batches to the broker unchanged. With acks=0 there is no response, so
- * an error closes the connection instead. Transactions are not supported yet.
+ * an error closes the connection instead. Since v12 a transactional write adds its partition to the
+ * transaction (KIP-890).
  *
  * The API is announced from v0, because librdkafka before 2.11.1 compresses only if it sees that
  * version (KAFKA-18659).
@@ -65,7 +71,7 @@ const noRecords = new Uint8Array(0);
 function append(
   entries: readonly (ProducePartition | Failure)[],
   request: ProduceRequest,
-  { broker, caller }: Context<"produce">,
+  { broker, caller, version }: Context<"produce">,
 ): Promise<readonly Result[]> {
   const { promise, resolve, reject } = Promise.withResolvers<readonly Result[]>();
   const results: Result[] = [];
@@ -91,8 +97,24 @@ function append(
   if (entries.length === 0) resolve(results);
   const { acks, timeoutMs } = completionOf(request);
   const onResult = (index: number, result: Result) => finish(positions[index] as number, result);
-  void broker.produce({ acks, partitions, onResult }, { caller, timeoutMs });
+  const transaction = transactionOf(request, version);
+  void broker.produce({ acks, partitions, transaction, onResult }, { caller, timeoutMs });
   return promise;
+}
+
+const transactionVersion2Since = 12;
+
+/** As in Kafka, the transactional id is ignored if the request has no transactional batch. */
+function transactionOf(
+  { transactionalId, topicData }: ProduceRequest,
+  apiVersion: number,
+): ProduceTransaction | undefined {
+  if (transactionalId === null) return undefined;
+  const hasTransactionalBatch = topicData.some(({ partitionData }) =>
+    partitionData.some(({ records }) => isTransactional(records ?? noRecords)),
+  );
+  if (!hasTransactionalBatch) return undefined;
+  return { transactionalId, version: apiVersion >= transactionVersion2Since ? 2 : 1 };
 }
 
 /**
@@ -107,7 +129,7 @@ function completionOf({ acks, timeoutMs }: ProduceRequest) {
 }
 
 function responseOf(topics: readonly Topic[], results: readonly Result[], context: Context) {
-  const errors = new PartitionErrors(context.version < 13 ? byName : {});
+  const errors = new PartitionErrors(substitutesFor(context.version));
   let next = 0;
   const responses = topics.map(({ name, topicId, partitionData }) => ({
     name,
@@ -121,6 +143,16 @@ function responseOf(topics: readonly Topic[], results: readonly Result[], contex
   }));
   return { responses, nodeEndpoints: errors.nodeEndpoints(context) };
 }
+
+const abortableSince = 11;
+const topicIdsSince = 13;
+
+function substitutesFor(version: number): Substitutes {
+  if (version >= topicIdsSince) return {};
+  return version >= abortableSince ? byName : beforeAbortable;
+}
+
+const beforeAbortable: Substitutes = { ...byName, TRANSACTION_ABORTABLE: "INVALID_TXN_STATE" };
 
 function failedFields(failed: PartitionFailure, errors: PartitionErrors) {
   const recordErrors = (failed.recordErrors ?? []).map(({ index, message }) => ({

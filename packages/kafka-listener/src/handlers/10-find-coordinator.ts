@@ -4,8 +4,8 @@ import { outcomeOf } from "../translate/outcome.ts";
 import { type Context, handler } from "./handler.ts";
 
 /**
- * FindCoordinator v0-6 returns the coordinator of each group. Before v4 it takes only one group.
- * Transactions are not supported yet, and their clients fail here immediately.
+ * FindCoordinator v0-6 returns the coordinator of each group or transactional id. Before v4 it
+ * takes only one key.
  */
 export const findCoordinator = handler({
   api: apis.findCoordinator,
@@ -27,7 +27,7 @@ async function find(key: string, keyType: number, context: Context<"findCoordina
   const type = keyTypes[keyType];
   const found =
     type === undefined
-      ? failure("INVALID_REQUEST", `Unknown key type ${keyType}: use 0 for a group`)
+      ? failure("INVALID_REQUEST", `Unknown key type ${keyType}: use 0 (group) or 1 (transaction)`)
       : await context.broker.findCoordinator({ type, key }, context);
   return { key, ...(isFailure(found) ? noNode : found), ...outcomeOf(found) };
 }

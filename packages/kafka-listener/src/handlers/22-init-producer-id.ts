@@ -1,25 +1,41 @@
-import { errorCode, failure, isFailure } from "@sordini/base";
+import { type Failure, failure, isFailure } from "@sordini/base";
 import type { ProducerIdentity } from "@sordini/broker";
-import { apis } from "@sordini/wire";
-import { handler } from "./handler.ts";
+import { apis, type RequestOf } from "@sordini/wire";
+import { transactionErrorCode } from "../translate/transaction-errors.ts";
+import { type Context, handler } from "./handler.ts";
 
 /**
- * InitProducerId v0-5 gives an idempotent producer a new id. As in Kafka, the id that the producer
- * may send (v3+) is ignored. @platformatic/kafka sends id 0 and epoch 0 when it has none, and the
- * batches of two producers with the same id would be mistaken for duplicates.
+ * InitProducerId v0-5 gives an idempotent producer a new id, or a transactional producer the next
+ * epoch of its transactional id.
  */
 export const initProducerId = handler({
   api: apis.initProducerId,
   versions: [0, 5],
-  operations: ["initProducer"],
-  async handle({ transactionalId, producerId, producerEpoch }, context) {
-    const identity =
-      (producerId === -1) === (producerEpoch === -1)
-        ? await context.broker.initProducer({ known: null, transactionalId }, context)
-        : failure("INVALID_REQUEST", "Send both the producer id and the epoch, or neither");
-    if (isFailure<ProducerIdentity>(identity)) {
-      return { errorCode: errorCode(identity.error), producerId: -1, producerEpoch: -1 };
-    }
-    return { errorCode: 0, ...identity };
+  operations: ["initProducer", "initTransactions"],
+  async handle(request, context) {
+    const result = await init(request, context);
+    const errorCode = transactionErrorCode(result, context.version, errorVersions);
+    return { errorCode, ...(isFailure<ProducerIdentity>(result) ? noIdentity : result) };
   },
 });
+
+const errorVersions = { fencedSince: 4, abortableSince: 5 };
+const noIdentity = { producerId: -1, producerEpoch: -1 };
+
+function init(
+  request: RequestOf<typeof apis.initProducerId>,
+  context: Context<"initProducer" | "initTransactions">,
+): Promise<ProducerIdentity | Failure> | Failure {
+  const { transactionalId, transactionTimeoutMs, producerId, producerEpoch } = request;
+  if ((producerId === -1) !== (producerEpoch === -1)) {
+    return failure("INVALID_REQUEST", "Send both the producer id and the epoch, or neither");
+  }
+  // As in Kafka, the id that an idempotent producer sends is ignored. @platformatic/kafka sends id
+  // 0 when it has none, and the batches of two such producers would be mistaken for duplicates.
+  if (transactionalId === null) return context.broker.initProducer({ known: null }, context);
+  const known = producerId === -1 ? null : { producerId, producerEpoch };
+  return context.broker.initTransactions(
+    { transactionalId, transactionTimeoutMs, known, hasSession: false },
+    context,
+  );
+}

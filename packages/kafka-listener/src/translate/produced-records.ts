@@ -25,13 +25,16 @@ export function checkProducedRecords(records: Uint8Array, version: number): Fail
   if (view.getInt32(baseOffsetAtByte) !== 0 || view.getInt32(baseOffsetAtByte + 4) !== 0) {
     return failure("INVALID_RECORD", "The base offset of a produced batch must be 0");
   }
-  if ((view.getInt16(attributesAtByte) & transactionalBit) !== 0) {
-    return failure("INVALID_REQUEST", "Transactions are not supported yet");
-  }
   if (version < zstdSince && codecFromNumber(codecNumberAt(records, 0)) === "zstd") {
     return failure("UNSUPPORTED_COMPRESSION_TYPE", "zstd needs Produce v7 or newer");
   }
   return null;
+}
+
+/** Returns whether the first batch has the transactional flag. The records may be malformed. */
+export function isTransactional(records: Uint8Array): boolean {
+  if (records.length < batchOverheadBytes) return false;
+  return (viewOf(records).getInt16(attributesAtByte) & transactionalBit) !== 0;
 }
 
 function notOneBatch({ length }: Uint8Array): Failure {

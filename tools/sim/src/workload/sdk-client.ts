@@ -2,8 +2,13 @@ import type { NodeId } from "@sordini/base";
 import type { Broker } from "@sordini/broker";
 import type { ClientOptions } from "@sordini/client";
 import { ClusterClient as Sdk } from "@sordini/client/internal";
-import { brokerAdminHandlers, clientHandlers, groupHandlers } from "@sordini/grpc-listener";
-import { adminService, clientService, groupService } from "@sordini/rpc";
+import {
+  brokerAdminHandlers,
+  clientHandlers,
+  groupHandlers,
+  transactionHandlers,
+} from "@sordini/grpc-listener";
+import { adminService, clientService, groupService, transactionService } from "@sordini/rpc";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { listenerName } from "../cluster/sim-node.ts";
 import { inMemoryTransport, type Link } from "../network/in-memory-rpc.ts";
@@ -47,6 +52,7 @@ function serverOf(cluster: SimCluster, nodeId: NodeId): InMemoryServer | undefin
   const server = new InMemoryServer();
   server.add(clientService, clientHandlers(broker.api, listenerName, process));
   server.add(groupService, groupHandlers(broker.api, listenerName));
+  server.add(transactionService, transactionHandlers(broker.api, listenerName));
   server.add(adminService, brokerAdminHandlers(broker.api, listenerName));
   servers.set(broker, server);
   return server;

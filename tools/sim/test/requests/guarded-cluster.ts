@@ -1,9 +1,21 @@
 import { crc32c, errorName } from "@sordini/base";
 import type { Action, Caller, CompletedRequest } from "@sordini/broker";
-import { brokerAdminHandlers, clientHandlers, groupHandlers } from "@sordini/grpc-listener";
+import {
+  brokerAdminHandlers,
+  clientHandlers,
+  groupHandlers,
+  transactionHandlers,
+} from "@sordini/grpc-listener";
 import { topicByName } from "@sordini/metadata";
 import { BatchBuilder } from "@sordini/records";
-import { adminService, bytesOf, clientService, groupService, type Method } from "@sordini/rpc";
+import {
+  adminService,
+  bytesOf,
+  clientService,
+  groupService,
+  type Method,
+  transactionService,
+} from "@sordini/rpc";
 import type { Api } from "@sordini/wire";
 import { Chance } from "../../src/chance.ts";
 import { listenerName } from "../../src/cluster/sim-node.ts";
@@ -17,6 +29,10 @@ export const grpcMethods = {
   ...clientService,
   ...groupService,
   ...adminService,
+  ...transactionService,
+  // The transaction service has methods with the same names.
+  findGroupCoordinator: groupService.findCoordinator,
+  groupSession: groupService.session,
 };
 
 /** One broker with an authorizer and an observer, and a client for each of its protocols. */
@@ -101,6 +117,7 @@ export class GuardedCluster {
     const server = new InMemoryServer();
     server.add(clientService, clientHandlers(broker.api, listenerName, process));
     server.add(groupService, groupHandlers(broker.api, listenerName));
+    server.add(transactionService, transactionHandlers(broker.api, listenerName));
     server.add(adminService, brokerAdminHandlers(broker.api, listenerName));
     return this.#run(process, () => {
       const { promise, resolve } = Promise.withResolvers<object>();

@@ -17,7 +17,10 @@ import {
 const topicDenied = ["TOPIC_AUTHORIZATION_FAILED"];
 const groupDenied = ["GROUP_AUTHORIZATION_FAILED"];
 const clusterDenied = ["CLUSTER_AUTHORIZATION_FAILED"];
+const idDenied = ["TRANSACTIONAL_ID_AUTHORIZATION_FAILED"];
 const groupId = "group";
+const transactionalId = "worker";
+const producer = { producerId: 0, producerEpoch: 0 };
 
 let cluster: GuardedCluster;
 beforeAll(async () => {
@@ -64,11 +67,15 @@ const kafkaCases: Record<keyof typeof apis, [number, object, readonly string[]]>
   deleteRecords: [2, { topics }, topicDenied],
   initProducerId: [2, { transactionalId: null }, clusterDenied],
   offsetForLeaderEpoch: [4, { topics }, topicDenied],
-  txnOffsetCommit: [
+  addPartitionsToTxn: [
     3,
-    { transactionalId: "worker", groupId, topics },
-    ["TRANSACTIONAL_ID_AUTHORIZATION_FAILED"],
+    { v3AndBelowTransactionalId: transactionalId, v3AndBelowTopics: [{ name, partitions: [0] }] },
+    idDenied,
   ],
+  addOffsetsToTxn: [4, { transactionalId, groupId }, idDenied],
+  endTxn: [5, { transactionalId }, idDenied],
+  writeTxnMarkers: [1, { markers: [{ topics: [{ name, partitionIndexes: [0] }] }] }, clusterDenied],
+  txnOffsetCommit: [3, { transactionalId, groupId, topics }, idDenied],
   describeConfigs: [4, { resources }, topicDenied],
   alterConfigs: [2, { resources }, topicDenied],
   describeLogDirs: [4, { topics: null }, clusterDenied],
@@ -86,6 +93,8 @@ const kafkaCases: Record<keyof typeof apis, [number, object, readonly string[]]>
   describeCluster: [1, {}, []],
   describeProducers: [0, { topics: [{ name, partitionIndexes: [0] }] }, topicDenied],
   unregisterBroker: [0, { brokerId: 1 }, clusterDenied],
+  describeTransactions: [0, { transactionalIds: [transactionalId] }, idDenied],
+  listTransactions: [2, {}, []],
   consumerGroupHeartbeat: [0, { groupId }, groupDenied],
   consumerGroupDescribe: [0, { groupIds: [groupId] }, groupDenied],
   listConfigResources: [1, {}, clusterDenied],
@@ -113,8 +122,8 @@ const grpcCases: Record<keyof typeof grpcMethods, [(id: string) => object, reado
   getMetadata: [() => ({ topics: [name] }), topicDenied],
   listOffsets: [(id) => ({ partitions: partitionOf(id) }), topicDenied],
   deleteRecords: [(id) => ({ partitions: partitionOf(id) }), topicDenied],
-  findCoordinator: [() => ({ groupId }), groupDenied],
-  session: [() => ({ hello: { groupId } }), groupDenied],
+  findGroupCoordinator: [() => ({ groupId }), groupDenied],
+  groupSession: [() => ({ hello: { groupId } }), groupDenied],
   fetchOffsets: [() => ({ groupId }), groupDenied],
   createTopics: [() => ({ topics: [{ name: "new" }] }), topicDenied],
   deleteTopics: [(id) => ({ names: [name], topicIds: [id] }), topicDenied],
@@ -134,6 +143,14 @@ const grpcCases: Record<keyof typeof grpcMethods, [(id: string) => object, reado
   deleteGroup: [() => ({ groupId }), groupDenied],
   alterGroupOffsets: [() => ({ groupId }), groupDenied],
   deleteGroupOffsets: [() => ({ groupId }), groupDenied],
+  findCoordinator: [() => ({ transactionalId }), idDenied],
+  initTransactions: [() => ({ transactionalId }), idDenied],
+  session: [() => ({ transactionalId, producer }), idDenied],
+  commitOffsets: [() => ({ transactionalId, producer, groupId }), idDenied],
+  endTransaction: [() => ({ transactionalId, producer }), idDenied],
+  listTransactions: [() => ({}), []],
+  describeTransaction: [() => ({ transactionalId }), idDenied],
+  abortTransaction: [() => ({ transactionalId }), idDenied],
 };
 
 describe("a caller without permissions", () => {
@@ -298,7 +315,7 @@ describe("a caller with some permissions", () => {
     allowOnly("read group by-id");
     const commit = () =>
       cluster.grpc(
-        grpcMethods.session,
+        grpcMethods.groupSession,
         { hello: { groupId: "by-id" } },
         { commit: { offsets: partitionOf(cluster.topicId) } },
       );
