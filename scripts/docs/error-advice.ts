@@ -291,6 +291,14 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "A record took longer than `maxProcessingMs`. The consumer has left its group.",
     "Give the handler's calls timeouts, or raise the limit.",
   ],
+  TRANSACTION_ABORTED: [
+    "Nothing in the transaction was committed. The error's `cause` is the reason.",
+    "If the error is `retriable`, repeat the work in a new transaction.",
+  ],
+  TRANSACTION_OUTCOME_UNKNOWN: [
+    "A commit got no response, so the transaction may be committed.",
+    "Do not repeat its work. If the error is `retriable`, call `commit()` again.",
+  ],
   CLIENT_FAULT: [
     "An unexpected exception ended this producer or consumer.",
     "Create a new one, and report the error's `cause` as a bug.",

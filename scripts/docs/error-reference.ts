@@ -26,7 +26,11 @@ export function errorsPage(): string {
 
 function describeCode(name: ErrorCode): string {
   const isSdkOnly =
-    name === "CLIENT_CLOSED" || name === "CLIENT_FAULT" || name === "PROCESSING_TIMED_OUT";
+    name === "CLIENT_CLOSED" ||
+    name === "CLIENT_FAULT" ||
+    name === "PROCESSING_TIMED_OUT" ||
+    name === "TRANSACTION_ABORTED" ||
+    name === "TRANSACTION_OUTCOME_UNKNOWN";
   const number = isSdkOnly ? "SDK only" : errorCode(name);
   return new SordiniError(name, "").retriable ? `${number}, retriable` : String(number);
 }

@@ -29,6 +29,7 @@ export function sdkPage(): string {
     Consuming: ["./types/consumer.ts"],
     "Consumer groups": ["./types/group.ts"],
     "Topics and serdes": ["./types/topic.ts", "./serializers.ts"],
+    Transactions: ["./types/transaction.ts"],
     Administration: ["./types/admin.ts"],
     "Group administration": ["./types/group-admin.ts"],
     Errors: ["./errors.ts"],

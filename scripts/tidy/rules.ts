@@ -106,6 +106,7 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
   client: [
     ["run"],
     ["group"],
+    ["transactions"],
     ["admin", "producer", "consumer"],
     ["cluster"],
     ["runtime"],

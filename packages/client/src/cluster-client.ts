@@ -14,14 +14,26 @@ import {
   topicTimeoutMsDefault,
 } from "./limits.ts";
 import { checkNumbers, closeTimeoutMs, consumerSettings, producerSettings } from "./options.ts";
-import { RecordProducer } from "./producer/producer.ts";
+import { type ProducerContext, RecordProducer } from "./producer/producer.ts";
 import { RecordConsumer } from "./record-consumer.ts";
 import type { Runtime } from "./runtime/runtime.ts";
+import { TransactionProducer } from "./transactions/producer.ts";
+import {
+  isTransactional,
+  type TransactionalSettings,
+  transactionalSettings,
+} from "./transactions/settings.ts";
 import type { Admin } from "./types/admin.ts";
 import type { ClientApi, ClientOptions } from "./types/client.ts";
 import type { OnWaiting } from "./types/waiting.ts";
 import type { Consumer, ConsumerOptions } from "./types/consumer.ts";
-import type { CloseOptions, Producer, ProducerOptions } from "./types/producer.ts";
+import type {
+  CloseOptions,
+  Producer,
+  ProducerOptions,
+  TransactionalProducerOptions,
+} from "./types/producer.ts";
+import type { TransactionalProducer } from "./types/transaction.ts";
 
 /**
  * The client, independent of its runtime. `Client` supplies the system clock and gRPC, and the
@@ -34,7 +46,7 @@ export class ClusterClient implements ClientApi {
   readonly #metadata: Metadata;
   readonly #requestTimeoutMs: number;
   readonly #onWaiting: OnWaiting | undefined;
-  readonly #producers = new Set<RecordProducer>();
+  readonly #producers = new Set<Producer | TransactionalProducer>();
   readonly #consumers = new Set<RecordConsumer>();
   #isClosed = false;
 
@@ -66,14 +78,14 @@ export class ClusterClient implements ClientApi {
     this.#metadata = new Metadata({ brokers, runtime, maxAgeMs: metadataMaxAgeMs });
   }
 
-  producer(options: ProducerOptions = {}): Producer {
+  producer(options: TransactionalProducerOptions): TransactionalProducer;
+  producer(options?: ProducerOptions): Producer;
+  producer(options: ProducerOptions = {}): Producer | TransactionalProducer {
     this.#throwIfClosed();
+    if (isTransactional(options))
+      return this.#transactionalProducer(transactionalSettings(options));
     const producer = new RecordProducer({
-      runtime: this.#runtime,
-      connections: this.#connections,
-      metadata: this.#metadata,
-      brokers: this.#brokers,
-      requestTimeoutMs: this.#requestTimeoutMs,
+      ...this.#producerContext(),
       settings: this.#withOnWaiting(producerSettings(options)),
       onClosed: (closed) => this.#producers.delete(closed),
     });
@@ -88,10 +100,14 @@ export class ClusterClient implements ClientApi {
       runtime: this.#runtime,
       connections: this.#connections,
       metadata: this.#metadata,
-      offsets: this.#leaders(settings.topicTimeoutMs),
+      offsets: {
+        ...this.#leaders(settings.topicTimeoutMs),
+        readsCommitted: settings.isolation === "read_committed",
+      },
       settings,
       group: groupSettings(options),
       newProducer: (producerOptions) => this.producer(producerOptions),
+      newTransactionalProducer: (producer) => this.#transactionalProducer(producer),
       onClosed: (closed) => this.#consumers.delete(closed),
     });
     this.#consumers.add(consumer);
@@ -123,6 +139,26 @@ export class ClusterClient implements ClientApi {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  #transactionalProducer(settings: TransactionalSettings): TransactionProducer {
+    const producer: TransactionProducer = new TransactionProducer({
+      ...this.#producerContext(),
+      settings: this.#withOnWaiting(settings),
+      onClosed: () => this.#producers.delete(producer),
+    });
+    this.#producers.add(producer);
+    return producer;
+  }
+
+  #producerContext(): Omit<ProducerContext, "settings" | "onClosed"> {
+    return {
+      runtime: this.#runtime,
+      connections: this.#connections,
+      metadata: this.#metadata,
+      brokers: this.#brokers,
+      requestTimeoutMs: this.#requestTimeoutMs,
+    };
   }
 
   #withOnWaiting<S extends { readonly onWaiting: OnWaiting | undefined }>(settings: S): S {

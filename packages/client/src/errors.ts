@@ -5,9 +5,22 @@ export type ErrorCode = ErrorName | SdkErrorCode;
 
 /**
  * CLIENT_FAULT is an unexpected exception inside the SDK. PROCESSING_TIMED_OUT means that a group
- * member spent more than `maxProcessingMs` on one record.
+ * member spent more than `maxProcessingMs` on one record. The last two have error classes.
  */
-type SdkErrorCode = "CLIENT_CLOSED" | "CLIENT_FAULT" | "PROCESSING_TIMED_OUT";
+type SdkErrorCode =
+  | "CLIENT_CLOSED"
+  | "CLIENT_FAULT"
+  | "PROCESSING_TIMED_OUT"
+  | "TRANSACTION_ABORTED"
+  | "TRANSACTION_OUTCOME_UNKNOWN";
+
+const sdkErrorCodes: ReadonlySet<string> = new Set<SdkErrorCode>([
+  "CLIENT_CLOSED",
+  "CLIENT_FAULT",
+  "PROCESSING_TIMED_OUT",
+  "TRANSACTION_ABORTED",
+  "TRANSACTION_OUTCOME_UNKNOWN",
+]);
 
 export interface ErrorDetails {
   readonly topic?: string | undefined;
@@ -57,7 +70,7 @@ export class SordiniError extends Error {
 }
 
 function isSdkErrorCode(code: ErrorCode): code is SdkErrorCode {
-  return code === "CLIENT_CLOSED" || code === "CLIENT_FAULT" || code === "PROCESSING_TIMED_OUT";
+  return sdkErrorCodes.has(code);
 }
 
 /** No response arrived in time. The request may or may not have taken effect. */
@@ -84,6 +97,42 @@ export class SerializationError extends SordiniError {
 
   constructor(message: string, details: ErrorDetails = {}) {
     super("INVALID_RECORD", message, details);
+  }
+}
+
+/** Nothing in the transaction was committed, and nothing will be. `cause` is the reason. */
+export class TransactionAbortedError extends SordiniError {
+  override readonly name = "TransactionAbortedError";
+  /** Whether the same work may succeed in the producer's next transaction. */
+  override readonly retriable: boolean;
+
+  constructor(message: string, details: ErrorDetails & { readonly retriable: boolean }) {
+    super("TRANSACTION_ABORTED", message, details);
+    this.retriable = details.retriable;
+  }
+}
+
+/**
+ * A commit got no response, so the transaction may or may not be committed. Either way it is
+ * atomic. Repeating its work could commit that work twice.
+ */
+export class TransactionOutcomeUnknownError extends SordiniError {
+  override readonly name = "TransactionOutcomeUnknownError";
+  /** Whether calling `commit` again may reveal the outcome. */
+  override readonly retriable: boolean;
+
+  constructor(message: string, details: ErrorDetails & { readonly retriable: boolean }) {
+    super("TRANSACTION_OUTCOME_UNKNOWN", message, details);
+    this.retriable = details.retriable;
+  }
+}
+
+/** A newer producer has taken over the transactional id. This producer can only be closed. */
+export class ProducerFencedError extends SordiniError {
+  override readonly name = "ProducerFencedError";
+
+  constructor(message: string, details: ErrorDetails = {}) {
+    super("PRODUCER_FENCED", message, details);
   }
 }
 

@@ -3,9 +3,12 @@ export {
   ConnectionError,
   type ErrorCode,
   type ItemResult,
+  ProducerFencedError,
   SerializationError,
   SordiniError,
   TimeoutError,
+  TransactionAbortedError,
+  TransactionOutcomeUnknownError,
 } from "./errors.ts";
 export * from "./serializers.ts";
 export type * from "./types/admin.ts";
@@ -15,4 +18,5 @@ export type * from "./types/group.ts";
 export type * from "./types/group-admin.ts";
 export type * from "./types/producer.ts";
 export type * from "./types/topic.ts";
+export type * from "./types/transaction.ts";
 export type * from "./types/waiting.ts";

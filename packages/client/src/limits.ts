@@ -88,3 +88,10 @@ export const backoffMsDefault = [100, 10_000] as const;
 export const openRecordsMax = 1_000;
 /** A partition is paused when its handler backlog reaches this fraction of `fetchBytes`. */
 export const backlogShareMax = 1 / 4;
+
+export const transactionTimeoutMsDefault = 60_000;
+export const commitIntervalMsDefault = 100;
+/** Handlers pause while this much of their output is waiting for a transaction. */
+export const heldOutputBytesMax = 8 << 20;
+/** What a waiting record is taken to occupy beyond its key, value and headers. */
+export const heldRecordOverheadBytes = 128;

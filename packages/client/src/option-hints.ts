@@ -11,6 +11,8 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   requestBytes: ["max.request.size"],
   deliveryTimeoutMs: ["retries", "retry", "message.timeout.ms"],
   partitioner: ["createPartitioner"],
+  transactionTimeoutMs: ["transactionTimeout"],
+  isolation: ["isolation.level", "readUncommitted"],
   group: ["groupId"],
   instanceId: ["group.instance.id"],
   from: ["fromBeginning", "auto.offset.reset", "offset"],

@@ -72,7 +72,11 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
     partitioner: options.partitioner,
     onWaiting: options.onWaiting,
   };
-  checkOptionNames(options, { subject: "a producer", known: Object.keys(settings) });
+  checkOptionNames(options, {
+    subject: "a producer",
+    known: [...Object.keys(settings), "transactionalId", "transactionTimeoutMs"],
+  });
+  checkNoOrphans(options, ["transactionTimeoutMs"]);
   checkTypes(settings, { idempotent: "boolean", partitioner: "function", onWaiting: "function" });
   if (!compressionCodecs.includes(settings.compression)) {
     const allowed = compressionCodecs.join(", ");
@@ -86,6 +90,12 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
   settings.batchBytes = Math.min(settings.batchBytes, batchBytesMax);
   settings.requestBytes = Math.min(settings.requestBytes, batchBytesMax);
   return settings;
+}
+
+/** Throws if one of these options, which only apply to transactions, is set. */
+export function checkNoOrphans(options: object, names: readonly string[]): void {
+  const orphan = names.find((name) => Reflect.get(options, name) !== undefined);
+  if (orphan !== undefined) throw invalid(`${orphan} requires a transactionalId`);
 }
 
 function acksNumber(acks: Acks): number {
@@ -116,6 +126,7 @@ export const groupOptionNames: readonly (keyof GroupOptions)[] = [
 export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
   const settings = {
     from: options.from ?? "latest",
+    isolation: options.isolation ?? "read_committed",
     stopAtEnd: options.stopAtEnd ?? false,
     outOfRange: options.outOfRange ?? (options.group === undefined ? "error" : "earliest"),
     fetchBytes: options.fetchBytes ?? fetchBytesDefault,
@@ -132,6 +143,7 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
   checkNumbers(settings, { fetchBytes: 1, minBytes: 0, maxWaitMs: 1 });
   checkNumbers(settings, { decompressedBytesMax: 1, topicTimeoutMs: 0 });
   checkTypes(settings, { stopAtEnd: "boolean", onWaiting: "function" });
+  checkTypes(settings, { isolation: ["read_committed", "read_uncommitted"] });
   checkTypes(settings, { outOfRange: ["earliest", "latest", "error"] });
   return settings;
 }

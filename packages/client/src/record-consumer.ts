@@ -22,8 +22,13 @@ import {
   formatValue,
 } from "./options.ts";
 import { deadLetterOptions, DeadLetters } from "./run/dead-letters.ts";
+import { ExactlyOnce } from "./run/exactly-once.ts";
+import { AtLeastOnce } from "./run/processor.ts";
 import { Runner } from "./run/runner.ts";
-import { runSettings } from "./run/settings.ts";
+import { exactlyOnceSettings, runSettings } from "./run/settings.ts";
+import { type GroupOffsets, groupOffsetsOf, type OffsetSource } from "./transactions/offsets.ts";
+import type { TransactionProducer } from "./transactions/producer.ts";
+import { isTransactional, type TransactionalSettings } from "./transactions/settings.ts";
 import type {
   ConsumedBatch,
   Consumer,
@@ -40,6 +45,7 @@ import type {
   MemberIdentity,
   OffsetToCommit,
   RunOptions,
+  TransactionalHandler,
 } from "./types/group.ts";
 import type { CloseOptions, Producer, ProducerOptions } from "./types/producer.ts";
 import type { Topic, TopicDefinition, TopicPartition } from "./types/topic.ts";
@@ -49,6 +55,7 @@ export interface ConsumerContext extends Omit<IterationContext, "provider" | "si
   readonly group: GroupSettings | null;
   /** Creates the producer for dead letters. */
   readonly newProducer: (options: ProducerOptions) => Producer;
+  readonly newTransactionalProducer: (settings: TransactionalSettings) => TransactionProducer;
   readonly onClosed: (consumer: RecordConsumer) => void;
 }
 
@@ -61,7 +68,7 @@ interface Running {
  * Implements `Consumer`. Internally, records are untyped. The casts in this class apply the types
  * that the topic definitions declare.
  */
-export class RecordConsumer implements Consumer {
+export class RecordConsumer implements Consumer, OffsetSource {
   readonly #context: ConsumerContext;
   readonly #closing = new AbortController();
   #running: Running | null = null;
@@ -103,7 +110,7 @@ export class RecordConsumer implements Consumer {
 
   async run<const S extends Topic | RegExp>(
     topics: Sources<S>,
-    handler: Handler<RecordsOf<S>>,
+    handler: TransactionalHandler<RecordsOf<S>>,
     options: RunOptions = {},
   ): Promise<void> {
     const { runtime, settings, newProducer } = this.#context;
@@ -122,23 +129,28 @@ export class RecordConsumer implements Consumer {
     if (topic !== undefined && subscription.includes(topic)) {
       throw invalid(`deadLetter must not be a topic that this consumer reads, got "${topic}"`);
     }
-    const deadLetters =
-      topic === undefined
-        ? null
-        : new DeadLetters({
-            topic,
-            groupId: group.group,
-            producer: newProducer(deadLetterOptions),
-          });
-    const { membership } = this.#join({ group, subscription, signal, isLoop: false });
-    await new Runner({
-      ...config,
-      runtime,
-      membership,
-      handler: handler as unknown as Handler<FetchedRecord>,
-      deadLetters,
-      backlogBytesMax: settings.fetchBytes,
-    }).run();
+    const groupId = group.group;
+    const deadLetters = topic === undefined ? null : new DeadLetters({ topic, groupId });
+    const member = { group, subscription, signal, isLoop: false };
+    const runner = { ...config, runtime, backlogBytesMax: settings.fetchBytes };
+    if (isTransactional(options)) {
+      const { commitIntervalMs, producer } = exactlyOnceSettings(options, settings);
+      const processor = new ExactlyOnce({
+        cluster: this.#context.offsets,
+        groupId,
+        producer: this.#context.newTransactionalProducer(producer),
+        handler: handler as unknown as TransactionalHandler<FetchedRecord>,
+        deadLetters,
+        commitIntervalMs,
+        newMembership: (transactions) => this.#join({ ...member, transactions }).membership,
+      });
+      return new Runner({ ...runner, membership: processor.membership, processor }).run();
+    }
+    const processor = new AtLeastOnce(
+      handler as unknown as Handler<FetchedRecord>,
+      deadLetters && { topic: deadLetters, producer: newProducer(deadLetterOptions) },
+    );
+    return new Runner({ ...runner, membership: this.#join(member).membership, processor }).run();
   }
 
   get assignment(): readonly TopicPartition[] {
@@ -151,24 +163,21 @@ export class RecordConsumer implements Consumer {
   }
 
   async commit(offsets?: readonly OffsetToCommit[]): Promise<void> {
-    this.#groupFor("commit");
-    const membership = this.#running?.membership;
-    if (membership) return membership.commit(offsets);
-    this.#closing.signal.throwIfAborted();
-    const message =
-      "The consumer is not a group member now. Commit inside its loop or in onRevoked.";
-    throw new SordiniError("INVALID_REQUEST", message);
+    return this.#membershipFor("commit").commit(offsets);
+  }
+
+  [groupOffsetsOf](offsets: readonly OffsetToCommit[]): GroupOffsets {
+    return this.#membershipFor("sendOffsets").groupOffsetsOf(offsets);
   }
 
   async committed(partitions = this.assignment): Promise<ConsumerOffset[]> {
     const { group } = this.#groupFor("committed");
     checkArray(partitions, "partitions");
-    if (partitions.length === 0) return [];
-    const offsets = await fetchCommitted(
-      this.#context.offsets,
-      group,
-      partitions.map(toTopicPartition),
-    );
+    const offsets = await fetchCommitted(this.#context.offsets, {
+      groupId: group,
+      partitions: partitions.map(toTopicPartition),
+      requireStable: false,
+    });
     return offsets.map(({ topic, partition, offset, metadata }) => {
       return { topic, partition, offset: offset < 0 ? null : offset, metadata };
     });
@@ -259,7 +268,12 @@ export class RecordConsumer implements Consumer {
     return this.#running;
   }
 
-  #join(config: Pick<MembershipOptions, "group" | "subscription" | "signal" | "isLoop">) {
+  #join(
+    config: Pick<
+      MembershipOptions,
+      "group" | "subscription" | "signal" | "isLoop" | "transactions"
+    >,
+  ) {
     // A membership that was aborted before joining may end after the next one has started.
     const onEnd = (): void => {
       if (this.#running?.membership === membership) this.#onEnd();
@@ -275,6 +289,16 @@ export class RecordConsumer implements Consumer {
     if (this.#running === null || this.#running.membership?.isAbortedEarly === true) return;
     const message =
       "The consumer is already iterating. End that iteration or use another consumer.";
+    throw new SordiniError("INVALID_REQUEST", message);
+  }
+
+  #membershipFor(subject: string): Membership {
+    this.#groupFor(subject);
+    const membership = this.#running?.membership;
+    if (membership) return membership;
+    this.#closing.signal.throwIfAborted();
+    const message =
+      "The consumer is not a group member now. Commit inside its loop or in onRevoked.";
     throw new SordiniError("INVALID_REQUEST", message);
   }
 

@@ -13,6 +13,7 @@ import {
   type RecordHeaders,
   type Source,
   SordiniError,
+  type TransactionalProducer,
 } from "@sordini/client";
 
 /** A compact record literal for tests. */
@@ -64,9 +65,10 @@ export class FakeClient implements ClientApi {
     this.#parts = parts;
   }
 
-  producer(options?: ProducerOptions): Producer {
+  producer(options?: ProducerOptions): Producer & TransactionalProducer {
     this.producerOptions = options;
-    return (this.#parts.producer ?? new FakeProducer()) as unknown as Producer;
+    return (this.#parts.producer ?? new FakeProducer()) as unknown as Producer &
+      TransactionalProducer;
   }
 
   consumer(options?: ConsumerOptions): Consumer {
@@ -100,6 +102,7 @@ export class FakeClient implements ClientApi {
         firstOffset: consumed[0]?.offset ?? 0,
         nextOffset: (consumed.at(-1)?.offset ?? -1) + 1,
         highWatermark: 100,
+        lastStableOffset: 100,
         sizeBytes: 100,
       });
     }

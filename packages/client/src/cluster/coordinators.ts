@@ -9,12 +9,14 @@ import type { LeadersContext } from "./leader-calls.ts";
 export type CoordinatorContext = Pick<LeadersContext, "runtime" | "brokers" | "signal" | "wait">;
 
 /** The error fields of a coordinator's response. */
-interface Outcome {
+export interface Outcome {
   readonly errorCode: number;
   readonly errorMessage: string;
 }
 
-type CoordinatorMethod = Method & { readonly responseDeserialize: (bytes: Buffer) => Outcome };
+export type CoordinatorMethod = Method & {
+  readonly responseDeserialize: (bytes: Buffer) => Outcome;
+};
 
 /**
  * Returns the address of the group's coordinator. Rejects with a retriable error if no broker
@@ -45,7 +47,7 @@ async function searchCoordinator(brokers: Brokers, groupId: string): Promise<Add
  * non-retriable error immediately, and with the last retriable error after requestTimeoutMs.
  */
 export async function callCoordinator<M extends CoordinatorMethod>(
-  context: CoordinatorContext,
+  context: CoordinatorContext & { readonly onRetry?: (error: SordiniError) => void },
   method: M,
   request: RequestOf<M> & { readonly groupId: string },
 ): Promise<ReceivedResponseOf<M>> {
@@ -60,6 +62,7 @@ export async function callCoordinator<M extends CoordinatorMethod>(
     } catch (error) {
       if (!isRetriableError(error) || runtime.clock.monotonicMs() >= deadlineMs) throw error;
       wait?.failed(error);
+      context.onRetry?.(error);
       brokers.rotate();
     }
     await pause(runtime, retryDelayMs(runtime.rng, attempt), signal);

@@ -16,6 +16,8 @@ export interface LeadersContext {
   readonly brokers: Brokers;
   readonly metadata: Metadata;
   readonly topicTimeoutMs: number;
+  /** If true, offset lookups take the last stable offset to be the end of a partition. */
+  readonly readsCommitted?: boolean;
   readonly signal?: AbortSignal | undefined;
   /** Tracks what the call is waiting for, for `onWaiting`. */
   readonly wait?: Wait | undefined;

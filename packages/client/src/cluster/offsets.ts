@@ -3,13 +3,21 @@ import { SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
 import { formatValue } from "../options.ts";
 import type { StartPosition } from "../types/consumer.ts";
-import { callLeaders, type LeadersContext, type LeaderCall } from "./leader-calls.ts";
+import type { Address } from "../runtime/address.ts";
+import {
+  callLeaders,
+  type LeadersContext,
+  type LeaderCall,
+  type RoutedQuery,
+} from "./leader-calls.ts";
 
 export interface OffsetQuery {
   readonly topic: string;
   readonly partition: number;
   /** Milliseconds since 1970, or one of `offsetKinds`. */
   readonly timestampMs: number;
+  /** If true, the lookup goes up to the high watermark even if the context reads committed. */
+  readonly seesUncommitted?: boolean;
 }
 
 /** The special timestamps of Kafka's ListOffsets. */
@@ -77,27 +85,40 @@ export async function findOffsets(
 type ListedOffset = ReceivedResponseOf<typeof clientService.listOffsets>["offsets"][number];
 
 function listOffsetsCall<Fallback>(
-  { brokers }: LeadersContext,
+  context: LeadersContext,
   onError: (query: OffsetQuery, error: SordiniError) => Fallback,
 ): LeaderCall<OffsetQuery, ListedOffset, FoundOffset | Fallback> {
   return {
-    send: async (address, routed) => {
-      const partitions = routed.map(({ query: { partition, timestampMs }, ...at }) => ({
-        topicId: at.topicId,
-        partition,
-        leaderEpoch: at.leaderEpoch,
-        timestampMs,
-      }));
-      const { listOffsets: method } = clientService;
-      const call = { method, request: { partitions }, ms: 5 * attemptTimeoutMsMax };
-      return (await brokers.callAtLeader(address, call)).offsets;
-    },
+    send: (address, routed) => sendListOffsets(context, address, routed),
     toResult: ({ query: { topic, partition }, topicId }, listed) => {
       const { offset, timestampMs, leaderEpoch } = listed;
       return { topic, partition, topicId, offset, timestampMs, leaderEpoch };
     },
     onError,
   };
+}
+
+/** Sends one request for each isolation level among the queries, and keeps their order. */
+async function sendListOffsets(
+  { brokers, readsCommitted = false }: LeadersContext,
+  address: Address,
+  routed: readonly RoutedQuery<OffsetQuery>[],
+): Promise<ListedOffset[]> {
+  const levels = Map.groupBy(routed, ({ query }) => readsCommitted && !query.seesUncommitted);
+  const listed = new Map<RoutedQuery<OffsetQuery> | undefined, ListedOffset>();
+  for (const [readCommitted, ofLevel] of levels) {
+    const partitions = ofLevel.map(({ query: { partition, timestampMs }, ...at }) => ({
+      topicId: at.topicId,
+      partition,
+      leaderEpoch: at.leaderEpoch,
+      timestampMs,
+    }));
+    const { listOffsets: method } = clientService;
+    const call = { method, request: { partitions, readCommitted }, ms: 5 * attemptTimeoutMsMax };
+    const { offsets } = await brokers.callAtLeader(address, call);
+    for (const [index, offset] of offsets.entries()) listed.set(ofLevel[index], offset);
+  }
+  return routed.flatMap((query) => listed.get(query) ?? []);
 }
 
 function throwIt(_: OffsetQuery, error: SordiniError): never {

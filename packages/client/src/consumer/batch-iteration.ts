@@ -28,6 +28,8 @@ export interface PartitionProvider {
   onMetadata?(iteration: BatchIteration): void;
   /** Called after a seek or an offset reset. */
   onMoved?(partition: AssignedPartition): void;
+  /** Called when the position has passed a marker or a batch that is aborted or empty. */
+  onSkipped?(partition: AssignedPartition): void;
   /** Called when the iteration ends or fails. */
   onOver?(): void;
 }
@@ -68,6 +70,10 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   readonly #onAbort = (): void => {
     this.fail(this.#context.signal?.reason);
     this.#ending.abort(this.#context.signal?.reason);
+  };
+
+  readonly #onSkipped = (partition: AssignedPartition): void => {
+    this.#context.provider.onSkipped?.(partition);
   };
 
   constructor(context: IterationContext) {
@@ -211,7 +217,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       if (this.#chunk === null) return null;
       const chunk = this.#chunk;
       const { partition } = chunk;
-      const batch = chunk.isStale || partition.isFinished ? null : chunk.next();
+      const batch = chunk.isStale || partition.isFinished ? null : chunk.next(this.#onSkipped);
       // Stop fetching a finished partition, so that deleting its topic cannot fail the iteration.
       if (partition.isFinished) this.#fetcher?.unassign(partition);
       if (batch instanceof Promise) return this.#takenLater(batch, partition);
@@ -269,7 +275,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       if (buffered instanceof Promise) return this.#awaitDecompressed(buffered);
       if (buffered !== null) return { done: false, value: buffered };
       if (this.#failure !== null) continue;
-      if (provider.isComplete() && this.#isAllRead) {
+      if (this.#isAllRead && provider.isComplete()) {
         if (provider.shortfall) this.fail(provider.shortfall);
         else this.stop();
         continue;

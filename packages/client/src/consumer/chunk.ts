@@ -8,9 +8,11 @@ import {
   readBatchHeader,
   recordBytesOf,
 } from "@sordini/records";
+import type { ConsumedPartitionMessage } from "@sordini/rpc";
 import { systemCrc32c } from "../crc.ts";
 import { SordiniError } from "../errors.ts";
 import { decompressOffLoop, isForOffLoop } from "../off-loop.ts";
+import { AbortedBatches } from "./aborted-batches.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { ConsumeStream } from "./consume-stream.ts";
 import { toCorruptError, FetchedBatch } from "./record.ts";
@@ -19,7 +21,7 @@ export interface ChunkOptions {
   readonly partition: AssignedPartition;
   readonly stream: ConsumeStream;
   readonly bytes: Uint8Array;
-  readonly highWatermark: number;
+  readonly message: ConsumedPartitionMessage;
   readonly decompressedBytesMax: number;
 }
 
@@ -28,12 +30,16 @@ export class Chunk {
   readonly partition: AssignedPartition;
   readonly #options: ChunkOptions;
   readonly #assignmentId: number;
+  /** Null if the response has no aborted batches. */
+  readonly #aborted: AbortedBatches | null;
   #position = 0;
 
   constructor(options: ChunkOptions) {
     this.partition = options.partition;
     this.#options = options;
     this.#assignmentId = options.partition.assignmentId;
+    const { aborted } = options.message;
+    this.#aborted = aborted.length === 0 ? null : new AbortedBatches(aborted);
   }
 
   /** Whether the chunk predates a seek or a leader change and must be discarded. */
@@ -50,22 +56,26 @@ export class Chunk {
    * Returns the next batch with records for the application, or null at the end, and advances the
    * partition's `nextOffset`. Returns a promise if the batch is decompressed on the thread pool;
    * that resolves to null if a seek intervened. Throws CORRUPT_MESSAGE for corrupt data.
+   *
+   * Markers and aborted batches are not decoded. `onSkipped` is called after each of them.
    */
-  next(): FetchedBatch | Promise<FetchedBatch | null> | null {
-    const { bytes } = this.#options;
-    while (this.#position < bytes.length) {
+  next(
+    onSkipped: (partition: AssignedPartition) => void,
+  ): FetchedBatch | Promise<FetchedBatch | null> | null {
+    const { bytes, partition } = this.#options;
+    while (this.#position < bytes.length && !partition.isFinished) {
       const position = this.#position;
       const header = this.#readHeader(position);
       this.#position += header.sizeBytes;
-      const { partition } = this;
+      const isAborted = this.#aborted?.check(header) ?? false;
       const firstOffset = Math.max(header.baseOffset, partition.nextOffset);
       if (header.nextOffset <= partition.nextOffset) continue;
       partition.nextOffset = header.nextOffset;
       partition.leaderEpoch = header.leaderEpoch;
-      const hasUserRecords = !header.isControl && header.recordCount > 0;
-      const batch = hasUserRecords ? this.#batch({ position, header, firstOffset }) : null;
-      if (batch !== null) return batch;
+      const hasUserRecords = !isAborted && !header.isControl && header.recordCount > 0;
+      if (hasUserRecords) return this.#batch({ position, header, firstOffset });
       partition.position = header.nextOffset;
+      onSkipped(partition);
     }
     return null;
   }
@@ -98,7 +108,7 @@ export class Chunk {
     readonly header: BatchHeader;
     readonly firstOffset: number;
   }): FetchedBatch | Promise<FetchedBatch | null> {
-    const { bytes, partition, highWatermark, decompressedBytesMax } = this.#options;
+    const { bytes, partition, message, decompressedBytesMax } = this.#options;
     const { position, header, firstOffset } = located;
     const topicPartition = { topic: partition.topic, partition: partition.partition };
     const source = {
@@ -106,7 +116,8 @@ export class Chunk {
       definition: partition.definition,
       header,
       firstOffset,
-      highWatermark,
+      highWatermark: message.highWatermark,
+      lastStableOffset: message.lastStableOffset,
     };
     const { compression: codec, sizeBytes } = header;
     const block = bytes.subarray(position + batchOverheadBytes, position + sizeBytes);

@@ -19,6 +19,7 @@ export interface ConsumeStreamOptions extends StreamContext {
   readonly creditBytes: number;
   readonly minBytes: number;
   readonly maxWaitMs: number;
+  readonly readCommitted: boolean;
   readonly events: ConsumeStreamEvents;
 }
 
@@ -37,7 +38,7 @@ export class ConsumeStream {
   isConnected = false;
 
   constructor(options: ConsumeStreamOptions) {
-    const { leader, events, creditBytes, minBytes, maxWaitMs } = options;
+    const { leader, events, creditBytes, minBytes, maxWaitMs, readCommitted } = options;
     this.leader = leader;
     this.#options = options;
     const target = { ...options, address: leader.address };
@@ -57,6 +58,7 @@ export class ConsumeStream {
     this.#stream.write({
       creditBytes,
       minBytes,
+      readCommitted,
       maxWaitMs: Math.min(maxWaitMs, requestTimeoutMsMax),
     });
   }

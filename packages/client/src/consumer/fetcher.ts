@@ -145,6 +145,7 @@ export class Fetcher {
       creditBytes: Math.max(1, Math.floor(settings.fetchBytes / metadata.brokerCount)),
       minBytes: settings.minBytes,
       maxWaitMs: settings.maxWaitMs,
+      readCommitted: settings.isolation === "read_committed",
       events: {
         onConsumed: (partition, message) => this.#onConsumed(stream, partition, message),
         onClosed: (error) => this.#onClosed(stream, error),
@@ -168,9 +169,8 @@ export class Fetcher {
     if (bytes === undefined) return;
     partition.isAtStart = false;
     const { decompressedBytesMax } = this.#options.settings;
-    const { highWatermark } = message;
     this.#options.events.onChunk(
-      new Chunk({ partition, stream, bytes, highWatermark, decompressedBytesMax }),
+      new Chunk({ partition, stream, bytes, message, decompressedBytesMax }),
     );
   }
 

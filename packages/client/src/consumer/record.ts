@@ -19,6 +19,7 @@ export interface BatchSource {
   /** Records below this offset are skipped, because a batch may start before the fetch offset. */
   readonly firstOffset: number;
   readonly highWatermark: number;
+  readonly lastStableOffset: number;
 }
 
 /** Implements `ConsumedBatch`. Records are parsed lazily during iteration. */
@@ -45,6 +46,10 @@ export class FetchedBatch implements ConsumedBatch<ConsumedRecord<unknown, unkno
     return this.#source.highWatermark;
   }
 
+  get lastStableOffset(): number {
+    return this.#source.lastStableOffset;
+  }
+
   get sizeBytes(): number {
     return this.#source.header.sizeBytes;
   }
@@ -59,9 +64,9 @@ export class FetchedBatch implements ConsumedBatch<ConsumedRecord<unknown, unkno
   }
 
   toJSON(): object {
-    const { topic, partition, firstOffset, nextOffset, highWatermark, sizeBytes } = this;
-    const records = [...this];
-    return { topic, partition, firstOffset, nextOffset, highWatermark, sizeBytes, records };
+    const { topic, partition, firstOffset, nextOffset, highWatermark, lastStableOffset } = this;
+    const offsets = { firstOffset, nextOffset, highWatermark, lastStableOffset };
+    return { topic, partition, ...offsets, sizeBytes: this.sizeBytes, records: [...this] };
   }
 
   [inspect.custom](): object {

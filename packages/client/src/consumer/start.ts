@@ -55,7 +55,7 @@ export async function findStarts(
   const togetherUntilMs = clock.monotonicMs() + startTogetherMs;
   let open = wanted.map((topicPartition) => ({
     topicPartition,
-    search: searchOf(topicPartition, { stopAtEnd }),
+    search: searchOf(context, topicPartition, { stopAtEnd }),
   }));
   const begin = (found: FoundOffsets): void => {
     const isKnown = ({ search }: (typeof open)[number]): boolean =>
@@ -72,8 +72,8 @@ export async function findStarts(
         endOffset,
       });
       assigned.leaderEpoch = topicPartition.leaderEpoch ?? -1;
-      const isBeyond = search.start === null && start.offset > endOffset;
-      if (isBeyond && (end?.leaderEpoch ?? -1) >= assigned.leaderEpoch)
+      const limit = search.limit && found.get(search.limit);
+      if (limit && start.offset > limit.offset && limit.leaderEpoch >= assigned.leaderEpoch)
         resetBeyondEnd(assigned, outOfRange);
       return assigned;
     });
@@ -122,7 +122,7 @@ export async function resolveOffset(
   context: LeadersContext,
   topicPartition: PartitionPosition,
 ): Promise<number> {
-  const search = searchOf(topicPartition, { stopAtEnd: false });
+  const search = searchOf(context, topicPartition, { stopAtEnd: false });
   const found = await findOffsets(context, queriesOf(search));
   return startIn(context, { topicPartition, search, found }).offset;
 }
@@ -175,11 +175,14 @@ function checkNoDuplicates(wanted: readonly TopicPartition[]): void {
 interface Search {
   readonly start: OffsetQuery | null;
   readonly end: OffsetQuery | null;
+  /** The high watermark, if an explicit start offset must be checked against it. */
+  readonly limit?: OffsetQuery;
 }
 
 type PartitionPosition = TopicPartition & { readonly from: StartPosition };
 
 function searchOf(
+  { readsCommitted = false }: LeadersContext,
   { topic, partition, from }: PartitionPosition,
   { stopAtEnd }: { readonly stopAtEnd: boolean },
 ): Search {
@@ -187,7 +190,10 @@ function searchOf(
   const latest = { topic, partition, timestampMs: offsetKinds.latest };
   if (timestampMs === undefined) {
     checkOffset(from as number);
-    return { start: null, end: stopAtEnd ? latest : null };
+    if (!stopAtEnd) return { start: null, end: null };
+    // An offset between the last stable offset and the high watermark is not out of range.
+    const limit = readsCommitted ? { ...latest, seesUncommitted: true } : latest;
+    return { start: null, end: latest, limit };
   }
   // Reuse one query, because brokers reject duplicates in a request.
   if (timestampMs === latest.timestampMs) return { start: latest, end: latest };
@@ -196,8 +202,8 @@ function searchOf(
 }
 
 /** Puts the end first, so that records produced between the two lookups are not skipped. */
-function queriesOf({ start, end }: Search): OffsetQuery[] {
-  return [...new Set([end, start])].filter((query) => query !== null);
+function queriesOf({ start, end, limit }: Search): OffsetQuery[] {
+  return [...new Set([end, start, limit ?? null])].filter((query) => query !== null);
 }
 
 interface CompletedSearch {

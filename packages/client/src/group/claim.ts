@@ -11,8 +11,11 @@ export interface GroupPartition extends TopicPartition {
 export interface Work {
   readonly claim: Claim;
   readonly offset: number;
-  readonly nextOffset: number;
+  /** Where processing continues after this work. It grows if the next batches are skipped. */
+  nextOffset: number;
   isFinished: boolean;
+  /** Called when the claim's offset moves past this work, which never happens after a seek. */
+  onPassed: (() => void) | null;
 }
 
 /** A partition's progress. Offsets are comparable only within the same round. */
@@ -91,7 +94,7 @@ export class Claim implements GroupPartition {
   }
 
   open({ offset, nextOffset }: Pick<Work, "offset" | "nextOffset">): Work {
-    const work = { claim: this, offset, nextOffset, isFinished: false };
+    const work = { claim: this, offset, nextOffset, isFinished: false, onPassed: null };
     this.#open.push(work);
     return work;
   }
@@ -99,8 +102,17 @@ export class Claim implements GroupPartition {
   finish(work: Work): void {
     work.isFinished = true;
     while (this.#open.first?.isFinished === true) {
-      this.#offset = (this.#open.shift() as Work).nextOffset;
+      const passed = this.#open.shift() as Work;
+      this.#offset = passed.nextOffset;
+      passed.onPassed?.();
     }
+  }
+
+  /** Notes that there is no record between the last work that was opened and `offset`. */
+  skipTo(offset: number): void {
+    const { last } = this.#open;
+    if (last === undefined) this.#offset = offset;
+    else last.nextOffset = offset;
   }
 
   /** Continues at `offset` and forgets all earlier work, finished or not. */

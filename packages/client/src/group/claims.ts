@@ -5,7 +5,7 @@ import type { BatchIteration } from "../consumer/batch-iteration.ts";
 import { SordiniError } from "../errors.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { type Claim, type GroupPartition } from "./claim.ts";
-import type { CommitQueue } from "./commit-queue.ts";
+import type { Commits } from "./commit-queue.ts";
 import type { HookName, Hooks } from "./hooks.ts";
 import type { ActiveWork } from "./active-work.ts";
 import type { Assignment } from "./session.ts";
@@ -16,7 +16,7 @@ export interface ClaimsOptions {
   readonly group: GroupSettings;
   readonly iteration: BatchIteration;
   readonly starts: Starts;
-  readonly commits: CommitQueue;
+  readonly commits: Commits;
   readonly activeWork: ActiveWork;
   readonly hooks: Hooks;
   /**

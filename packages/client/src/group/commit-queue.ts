@@ -1,5 +1,5 @@
+import { inCommitRequests } from "../cluster/offset-commits.ts";
 import type { SordiniError } from "../errors.ts";
-import { commitMetadataLengthMax, groupOffsetsPerRequestMax } from "../limits.ts";
 import type { Claim, Progress } from "./claim.ts";
 
 export interface CommitEntry {
@@ -7,6 +7,14 @@ export interface CommitEntry {
   /** An explicit offset. By default, the claim's progress at the time of sending is used. */
   readonly given?: Progress;
   readonly metadata?: string;
+}
+
+/** How a member's progress reaches the coordinator: on its session, or in transactions. */
+export interface Commits {
+  /** Resolves once these entries and all earlier ones are committed. There is no timeout. */
+  add(entries: readonly CommitEntry[]): Promise<void>;
+  /** Rejects all queued commits. */
+  failAll(reason: unknown): void;
 }
 
 /** The next commit request. It stays at the head of the queue until `settle` is called. */
@@ -24,7 +32,7 @@ interface Queued extends PromiseWithResolvers<void> {
  * partitions, so this queue must drop commits for released partitions. Otherwise they could
  * overwrite the next owner's offset (I41).
  */
-export class CommitQueue {
+export class CommitQueue implements Commits {
   readonly #queued = new Set<Queued>();
   readonly #onAdded: () => void;
 
@@ -32,10 +40,12 @@ export class CommitQueue {
     this.#onAdded = onAdded;
   }
 
-  /** Resolves once these entries and all earlier ones are committed. There is no timeout. */
   async add(all: readonly CommitEntry[]): Promise<void> {
     if (this.#queued.size === 0 && dueOf(all).length === 0) return;
-    const parts = inRequests(all).map((entries) => ({ entries, ...Promise.withResolvers<void>() }));
+    const parts = inCommitRequests(all).map((entries) => ({
+      entries,
+      ...Promise.withResolvers<void>(),
+    }));
     for (const part of parts) this.#queued.add(part);
     this.#onAdded();
     await Promise.all(parts.map(({ promise }) => promise));
@@ -58,38 +68,22 @@ export class CommitQueue {
     return null;
   }
 
-  /** Rejects all queued commits. */
   failAll(reason: unknown): void {
     for (const { reject } of this.#queued) reject(reason);
     this.#queued.clear();
   }
 }
 
-/** Splits entries into one or more requests. An oversized request would end the session. */
-function inRequests(all: readonly CommitEntry[]): CommitEntry[][] {
-  const requests: CommitEntry[][] = [];
-  let entries: CommitEntry[] = [];
-  let metadataLength = 0;
-  for (const entry of all) {
-    if (entries.length >= groupOffsetsPerRequestMax || metadataLength >= commitMetadataLengthMax) {
-      requests.push(entries);
-      entries = [];
-      metadataLength = 0;
-    }
-    entries.push(entry);
-    metadataLength += entry.metadata?.length ?? 0;
-  }
-  return [...requests, entries];
-}
-
-function dueOf(entries: readonly CommitEntry[]) {
+/** Returns the entries that have something to commit, with their current progress. */
+export function dueOf(entries: readonly CommitEntry[]) {
   return entries.flatMap(({ claim, given, metadata = "" }) => {
     const progress = given ?? claim.uncommitted;
     return progress === null ? [] : [{ claim, progress, metadata }];
   });
 }
 
-function offsetOf({ claim, progress, metadata }: ReturnType<typeof dueOf>[number]) {
+/** Returns an entry of `dueOf` as it appears in a request. */
+export function offsetOf({ claim, progress, metadata }: ReturnType<typeof dueOf>[number]) {
   const { topicId, partition, position, leaderEpoch } = claim.assigned;
   const { offset } = progress;
   // Omit the epoch for an unread offset. A wrong one looks like truncation to Kafka's clients.

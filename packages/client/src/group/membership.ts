@@ -1,17 +1,20 @@
-import { groupTextLengthMax, type Millis, timeSliceMs } from "@sordini/base";
+import { type Millis, timeSliceMs } from "@sordini/base";
 import { Notifier } from "../notifier.ts";
+import { checkOffsetToCommit } from "../cluster/offset-commits.ts";
 import { partitionName } from "../cluster/topic-partitions.ts";
 import { BatchIteration, type IterationContext } from "../consumer/batch-iteration.ts";
 import { SordiniError, TimeoutError } from "../errors.ts";
 import { attemptTimeoutMsMax, waitingAfterMs } from "../limits.ts";
-import { checkArray, checkNumbers, checkTypes, checkOptionNames } from "../options.ts";
+import { checkArray, invalid } from "../options.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
+import type { GroupOffsets } from "../transactions/offsets.ts";
 import type { MemberIdentity, OffsetToCommit } from "../types/group.ts";
 import { inSeconds, pause, within } from "../waiting.ts";
 import { type Stuck, WaitReporter } from "../wait-reporter.ts";
+import type { Claim } from "./claim.ts";
 import { Claims, notOwned } from "./claims.ts";
-import { type CommitEntry, CommitQueue } from "./commit-queue.ts";
+import { type CommitEntry, CommitQueue, type Commits, dueOf, offsetOf } from "./commit-queue.ts";
 import { Hooks } from "./hooks.ts";
 import { ActiveWork } from "./active-work.ts";
 import { Session } from "./session.ts";
@@ -24,6 +27,8 @@ export interface MembershipOptions extends Omit<IterationContext, "provider"> {
   readonly subscription: Subscription;
   /** True for `subscribe` and `batches`, and false for `run`. */
   readonly isLoop: boolean;
+  /** Set if offsets are committed in transactions. The session then commits none. */
+  readonly transactions?: Commits;
 }
 
 /** A consumer's membership in its group, from the first requested record until it leaves. */
@@ -35,6 +40,8 @@ export class Membership {
   readonly changes = new Notifier();
   /** Returns true while handlers have unprocessed batches, which keeps the iteration open. */
   hasBacklog: () => boolean = () => false;
+  /** Moves the claim past offsets without records. `run` first lets its backlog catch up. */
+  skip = (claim: Claim, offset: number): void => claim.skipTo(offset);
   readonly #options: MembershipOptions;
   readonly #runtime: Runtime;
   readonly #session: Session;
@@ -78,6 +85,10 @@ export class Membership {
           this.claims.find(assigned)?.moveTo(assigned.position);
           this.changes.notify();
         },
+        onSkipped: (assigned) => {
+          const claim = this.claims.find(assigned);
+          if (claim !== undefined) this.skip(claim, assigned.position);
+        },
         onOver: () => this.changes.notify(),
       },
       // The consumer can start another iteration only after the member has left.
@@ -87,7 +98,7 @@ export class Membership {
       ...options,
       iteration: this.iteration,
       starts: this.#starts,
-      commits,
+      commits: options.transactions ?? commits,
       activeWork: this.activeWork,
       hooks: this.#hooks,
       onChanged: () => this.wake(),
@@ -158,13 +169,14 @@ export class Membership {
     if (this.iteration.isOver) return;
     this.#sessionLoop = this.#session.run().catch((error: unknown) => this.#abandon(error));
     void this.#every(Math.min(waitingAfterMs, maxProcessingMs), () => this.#watch());
-    if (autoCommitMs === false) return;
+    if (autoCommitMs === false || this.#options.transactions !== undefined) return;
     void this.#every(autoCommitMs, () => this.#autoCommit());
   }
 
   /** See `Consumer.commit`. */
   async commit(offsets: readonly OffsetToCommit[] | undefined): Promise<void> {
     const { isLoop, offsets: context } = this.#options;
+    this.#throwIfTransactional("commit");
     if (offsets !== undefined) checkArray(offsets, "offsets to commit");
     else if (this.#hooks.running === null) this.#throwIfWorkWasLost();
     for (const work of isLoop ? this.activeWork.all : []) {
@@ -177,6 +189,21 @@ export class Membership {
     const { requestTimeoutMs } = context.brokers;
     if (await within(this.#runtime, this.#commits.add(entries), requestTimeoutMs)) return;
     throw this.#timedOut("The commit was not acknowledged", requestTimeoutMs);
+  }
+
+  /** Prepares offsets for `Transaction.sendOffsets`. Throws unless the member owns them. */
+  groupOffsetsOf(offsets: readonly OffsetToCommit[]): GroupOffsets {
+    const { group: groupId, autoCommitMs } = this.#options.group;
+    this.#throwIfTransactional("sendOffsets");
+    if (autoCommitMs !== false) {
+      throw invalid(
+        "sendOffsets requires a consumer with autoCommitMs: false, because an automatic commit " +
+          "would also cover the records of an aborted transaction",
+      );
+    }
+    this.#throwIfWorkWasLost();
+    const entries = offsets.map((offset) => this.#entryOf(offset));
+    return { groupId, member: this.member, offsets: dueOf(entries).map(offsetOf) };
   }
 
   wake(): void {
@@ -302,23 +329,17 @@ export class Membership {
     if (all.every(({ claim }) => claim.isReleased)) all[0]?.claim.released.signal.throwIfAborted();
   }
 
+  #throwIfTransactional(method: string): void {
+    if (this.#options.transactions === undefined) return;
+    const message = `Cannot call ${method}: a run with a transactionalId commits its own offsets`;
+    throw new SordiniError("INVALID_REQUEST", message);
+  }
+
   #entryOf(given: OffsetToCommit): CommitEntry {
-    const required = ["topic", "partition", "offset"];
-    checkOptionNames(given, {
-      subject: "an offset to commit",
-      known: [...required, "metadata"],
-      required,
-    });
-    checkNumbers(given, { offset: 0 });
-    checkTypes(given, { metadata: "string" });
-    const { offset, metadata = "" } = given;
+    const { offset, metadata } = checkOffsetToCommit(given);
     const claim = this.claims.find(given);
     if (claim === undefined) throw notOwned(given);
-    if (metadata.length <= groupTextLengthMax) {
-      return { claim, given: { offset, round: claim.round }, metadata };
-    }
-    const message = `Metadata of ${metadata.length} characters exceeds offset.metadata.max.bytes`;
-    throw new SordiniError("OFFSET_METADATA_TOO_LARGE", message, claim);
+    return { claim, given: { offset, round: claim.round }, metadata };
   }
 
   #timedOut(subject: string, afterMs: number): TimeoutError {

@@ -29,14 +29,21 @@ export interface StartSearch {
   readonly onFound: (claims: readonly Claim[]) => void;
 }
 
+export interface CommittedQuery {
+  readonly groupId: string;
+  readonly partitions: readonly TopicPartition[];
+  /** If true, waits for open transactions that have offsets for these partitions (KIP-447). */
+  readonly requireStable: boolean;
+}
+
 /** Fetches the group's committed offsets in request order. A negative offset means none. */
-export function fetchCommitted(
+export async function fetchCommitted(
   context: CoordinatorContext,
-  groupId: string,
-  all: readonly TopicPartition[],
+  { groupId, partitions, requireStable }: CommittedQuery,
 ) {
-  return inChunks(all, namesPerRequestMax, async (chunk) => {
-    const request = { groupId, partitions: [...chunk] };
+  if (partitions.length === 0) return [];
+  return inChunks(partitions, namesPerRequestMax, async (chunk) => {
+    const request = { groupId, partitions: [...chunk], requireStable };
     return (await callCoordinator(context, groupService.fetchOffsets, request)).offsets;
   });
 }
@@ -89,7 +96,7 @@ export class Starts {
   ): Promise<void> {
     const { groupId, settings, subscription } = this.#options;
     await partitionsOf(context, [...new Set(partitions.map(({ topic }) => topic))], "earliest");
-    const offsets = await fetchCommitted(context, groupId, partitions);
+    const offsets = await fetchCommitted(context, { groupId, partitions, requireStable: true });
     const committed = indexByPartition(offsets);
     const wanted = offsets.map((each) => ({
       topic: each.topic,

@@ -24,6 +24,8 @@ export class Batch {
   bytes: Uint8Array | null = null;
   /** Whether the batch has its sequence number, which a retry must not change. */
   isSealed = false;
+  /** The sequence number of the first record, once the batch is sealed. */
+  baseSequence = 0;
   /**
    * The batches that were sent together with this one, if the outcome of that request is unknown.
    * The leader only detects the duplicates if the retry contains the same batches.

@@ -1,3 +1,4 @@
+import type { Clock } from "@sordini/base";
 import type { RecordContent, RecordHeader } from "@sordini/records";
 import { SerializationError, SordiniError } from "../errors.ts";
 import { notASerde, formatValue } from "../options.ts";
@@ -99,4 +100,17 @@ export function nameOf(topic: Topic | undefined): string {
   const example = 'send("orders", record)';
   const message = `Expected a topic name or { name }, as in ${example}, got ${formatValue(topic)}`;
   throw new SordiniError("INVALID_TOPIC_EXCEPTION", message);
+}
+
+/** Returns the record's timestamp, by default the current time. Throws INVALID_TIMESTAMP. */
+export function timestampOf(
+  { timestampMs }: { readonly timestampMs?: number | undefined },
+  clock: Clock,
+): number {
+  if (timestampMs === undefined) return clock.wallMs();
+  if (Number.isSafeInteger(timestampMs) && timestampMs >= 0) return timestampMs;
+  throw new SordiniError(
+    "INVALID_TIMESTAMP",
+    `timestampMs must be whole milliseconds since 1970, got ${timestampMs}`,
+  );
 }

@@ -16,9 +16,9 @@ import { Batch, type Outcome } from "./batch.ts";
 import type { BufferSpace } from "./buffer-space.ts";
 import type { BuilderPool } from "./builder-pool.ts";
 import { encodeBatch } from "./encode-batch.ts";
-import type { ProducerIdManager } from "./producer-id-manager.ts";
-import { type Part, splitBatch } from "./regroup.ts";
-import { Sequence } from "./sequence.ts";
+import type { Part } from "./regroup.ts";
+import { partsOf, recordErrors, sequenceErrors, withSizeAdvice } from "./rejections.ts";
+import type { Sequence, TransactionSequence } from "./sequence.ts";
 
 export interface QueueContext {
   readonly clock: Clock;
@@ -26,8 +26,7 @@ export interface QueueContext {
   readonly compression: CompressionCodec;
   readonly space: BufferSpace;
   readonly guard: Guard;
-  /** Null if the producer is not idempotent. */
-  readonly producerIds: ProducerIdManager | null;
+  readonly newSequence: () => Sequence | TransactionSequence;
   /** Called when a batch is full or has finished compressing, and should be sent. */
   readonly onReady: () => void;
 }
@@ -57,7 +56,7 @@ export class PartitionQueue {
   readonly #closed: Batch[] = [];
   /** In the order in which they were sent. */
   #inFlight: RecordSet[] = [];
-  readonly #sequence: Sequence;
+  readonly #sequence: Sequence | TransactionSequence;
   /** Whether the leader has acknowledged a batch, and so knows the current sequence. */
   #isSequenceConfirmed = false;
   /** Bytes of records that are queued or in flight. */
@@ -83,7 +82,7 @@ export class PartitionQueue {
   constructor(topicPartition: TopicPartition, context: QueueContext) {
     this.topicPartition = topicPartition;
     this.#context = context;
-    this.#sequence = new Sequence(context.producerIds);
+    this.#sequence = context.newSequence();
   }
 
   get isInFlight(): boolean {
@@ -213,25 +212,26 @@ export class PartitionQueue {
   /**
    * Returns whether a non-retriable error is final for the first record set in flight. A sequence
    * error is not final if an earlier attempt may have been stored: this leader may be stale, and
-   * its successor may have those batches.
+   * its successor may have those batches. In a transaction it is final: the abort undoes them.
    */
   isFinalRejection({ batches }: RecordSet, { code }: SordiniError): boolean {
+    if (this.#sequence.isTransactional) return true;
     return !sequenceErrors.has(code) || batches[0]?.sentWith === null;
   }
 
   /**
    * Handles a final rejection, and requeues everything in flight. A sequence error starts a new
-   * producer epoch. Otherwise, several batches are retried one by one, a single batch is split if
-   * only some of its records may be at fault, and anything else fails.
+   * producer epoch, except in a transaction. Otherwise, several batches are retried one by one, a
+   * single batch is split if only some of its records may be at fault, and anything else fails.
    */
   handleRejection({ batches }: RecordSet, error: SordiniError): void {
     this.#requeue();
     this.#recovered();
-    if (sequenceErrors.has(error.code)) {
+    if (sequenceErrors.has(error.code) && !this.#sequence.isTransactional) {
       // The leader lacks acknowledged batches, or another producer is using this id.
       if (error.code === "INVALID_PRODUCER_EPOCH") this.#sequence.discardProducerId();
       this.#isSequenceConfirmed = false;
-      return this.#beginEpoch();
+      return this.#renumber();
     }
     if (batches.length > 1) {
       this.#batchesPerSetMax = 1;
@@ -243,7 +243,7 @@ export class PartitionQueue {
     const parts = recordErrors.has(error.code) ? partsOf(batch) : [];
     this.#closed.unshift(...parts.map((part) => part.batch));
     for (const part of parts) this.#encode(part.batch, part.builder);
-    this.#beginEpoch();
+    this.#renumber(batch.baseSequence);
     if (parts.length > 0) return;
     this.#settle(batch, { error: batch.count === 1 ? withSizeAdvice(error) : error, offset: -1 });
   }
@@ -264,8 +264,17 @@ export class PartitionQueue {
       this.#closed.shift();
       this.#settle(next, { error: error(), offset: -1 });
     }
-    if (isSealed) this.#beginEpoch();
+    if (isSealed) this.#renumber(first.baseSequence);
     if (this.#closed.length === 0) this.failWaiting(error, isDue);
+  }
+
+  /** Fails all batches, and forgets their failed attempts. Nothing may be in flight. */
+  discard(error: SordiniError): void {
+    this.failWaiting(
+      () => error,
+      () => true,
+    );
+    this.#recovered();
   }
 
   /** Returns all unsettled batches in order. */
@@ -280,7 +289,7 @@ export class PartitionQueue {
     this.retryAtMs = 0;
     this.unknownSinceMs = null;
     this.#isSequenceConfirmed = false;
-    this.#beginEpoch();
+    this.#renumber();
   }
 
   /** Closes, removes and returns all batches. Nothing may be in flight. */
@@ -406,8 +415,12 @@ export class PartitionQueue {
   #seal(batch: Batch): number {
     const bytes = batch.bytes as Uint8Array;
     if (!batch.isSealed) {
-      sealBatch(bytes, { stamp: this.#sequence.take(batch.count), crc32c: systemCrc32c });
+      const stamp = this.#sequence.take(batch.count);
+      sealBatch(bytes, { stamp, crc32c: systemCrc32c });
       batch.isSealed = true;
+      batch.baseSequence = stamp.baseSequence;
+      // Each transaction begins a sequence that the leader does not know yet.
+      if (stamp.isTransactional && stamp.baseSequence === 0) this.#isSequenceConfirmed = false;
     }
     return bytes.length;
   }
@@ -417,10 +430,13 @@ export class PartitionQueue {
     this.#inFlight = [];
   }
 
-  /** Restarts the sequence in a new epoch. No queued batch may have been stored. */
-  #beginEpoch(): void {
-    const isKnown = this.#sequence.beginEpoch();
-    this.#isSequenceConfirmed &&= isKnown;
+  /**
+   * Numbers the queued batches again, none of which may have been stored. A transaction continues
+   * at `firstUnstored` in the same epoch, and any other producer restarts at 0 in a new epoch.
+   */
+  #renumber(firstUnstored = 0): void {
+    if (this.#sequence.isTransactional) this.#sequence.rewind(firstUnstored);
+    else if (!this.#sequence.beginEpoch()) this.#isSequenceConfirmed = false;
     for (const batch of this.#closed) {
       batch.isSealed = false;
       batch.sentWith = null;
@@ -434,39 +450,5 @@ export class PartitionQueue {
     this.retryAtMs = 0;
     this.unknownSinceMs = null;
     if (this.#closed.length === 0) this.#batchesPerSetMax = batchesPerRequestMax;
-  }
-}
-
-/** Adds advice to a MESSAGE_TOO_LARGE error for a single record. */
-function withSizeAdvice(error: SordiniError): SordiniError {
-  const { code, topic, partition } = error;
-  if (code !== "MESSAGE_TOO_LARGE") return error;
-  const message =
-    `The record is too large for topic "${topic}": ${error.message}; send a smaller record, or ` +
-    "raise that limit with alterConfigs or `sordini topic alter`";
-  return new SordiniError(code, message, { topic, partition, cause: error });
-}
-
-/** Errors that mean the leader expected a different sequence number or epoch. */
-const sequenceErrors: ReadonlySet<string> = new Set([
-  "OUT_OF_ORDER_SEQUENCE_NUMBER",
-  "INVALID_PRODUCER_EPOCH",
-  "UNKNOWN_PRODUCER_ID",
-]);
-
-/** Errors that are caused by the batch's size or by one of its records. */
-const recordErrors: ReadonlySet<string> = new Set([
-  "MESSAGE_TOO_LARGE",
-  "RECORD_LIST_TOO_LARGE",
-  "INVALID_RECORD",
-  "INVALID_TIMESTAMP",
-]);
-
-/** Returns the two halves of a batch, or an empty list if it cannot be split. */
-function partsOf(batch: Batch): readonly Part[] {
-  try {
-    return splitBatch(batch);
-  } catch {
-    return [];
   }
 }

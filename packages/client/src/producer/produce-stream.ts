@@ -30,6 +30,7 @@ export interface ProduceStreamOptions extends StreamContext {
   readonly clock: Clock;
   readonly leader: Leader;
   readonly acks: number;
+  readonly transactionalId: string;
   readonly events: ProduceStreamEvents;
 }
 
@@ -43,6 +44,7 @@ export class ProduceStream {
   readonly leader: Leader;
   readonly #clock: Clock;
   readonly #acks: number;
+  readonly #transactionalId: string;
   readonly #events: ProduceStreamEvents;
   readonly #stream: OpenStream<ProduceMethod>;
   readonly #unanswered = new Map<number, Unanswered>();
@@ -50,10 +52,11 @@ export class ProduceStream {
   #isDrained = true;
   #nextRequestId = 1;
 
-  constructor({ clock, leader, acks, events, ...context }: ProduceStreamOptions) {
+  constructor({ clock, leader, acks, transactionalId, events, ...context }: ProduceStreamOptions) {
     this.#clock = clock;
     this.leader = leader;
     this.#acks = acks;
+    this.#transactionalId = transactionalId;
     this.#events = events;
     this.#stream = openStream({ ...context, address: leader.address }, clientService.produce, {
       onMessage: (message) => this.#onResponse(message),
@@ -86,7 +89,7 @@ export class ProduceStream {
     }
     this.#isDrained = this.#stream.write({
       requestId,
-      transactionalId: "",
+      transactionalId: this.#transactionalId,
       acks: this.#acks,
       timeoutMs: Math.ceil(timeoutMs),
       partitions: recordSets.map(({ recordSet, topic, leader }) => ({

@@ -26,12 +26,13 @@ import { Wait, WaitReporter } from "../wait-reporter.ts";
 import type { Batch } from "./batch.ts";
 import { BufferSpace } from "./buffer-space.ts";
 import { BuilderPool } from "./builder-pool.ts";
-import { contentOf, copyOf, nameOf } from "./content.ts";
+import { contentOf, copyOf, nameOf, timestampOf } from "./content.ts";
 import { waitingMany } from "./many-sends.ts";
 import type { QueueContext } from "./partition-queue.ts";
 import { ProducerIdManager } from "./producer-id-manager.ts";
 import { moveToRecreated } from "./recreated.ts";
 import { Sender } from "./sender.ts";
+import { type ProducerIdentity, Sequence, TransactionSequence } from "./sequence.ts";
 import type { TopicEntry, Waiter, WaitingSend } from "./topic-entry.ts";
 import { TopicWriter } from "./topic-writer.ts";
 
@@ -42,7 +43,12 @@ export interface ProducerContext {
   readonly brokers: Brokers;
   readonly requestTimeoutMs: number;
   readonly settings: ProducerSettings;
-  readonly onClosed: (producer: RecordProducer) => void;
+  /** Set if every record belongs to a transaction. `producer` returns the open one's identity. */
+  readonly transactions?: {
+    readonly transactionalId: string;
+    readonly producer: () => ProducerIdentity;
+  };
+  readonly onClosed: (producer: RecordProducer, reason: SordiniError) => void;
 }
 
 /** Implements `Producer`. It appends records to batches, which `Sender` sends to the leaders. */
@@ -50,7 +56,7 @@ export class RecordProducer implements Producer {
   readonly #context: ProducerContext;
   readonly #clock: Clock;
   readonly #sender: Sender;
-  /** Null if the producer is not idempotent. */
+  /** Null if the producer is transactional or not idempotent. */
   readonly #producerIds: ProducerIdManager | null;
   readonly #waits: WaitReporter;
   /** Aborts in-flight lookups when the producer ends. */
@@ -67,7 +73,7 @@ export class RecordProducer implements Producer {
   #ended: SordiniError | null = null;
 
   constructor(context: ProducerContext) {
-    const { settings, metadata } = context;
+    const { settings, metadata, transactions } = context;
     const guard = new Guard((error) => this.#end(error));
     const runtime = { ...context.runtime, timers: guard.timers(context.runtime.timers) };
     this.#context = { ...context, runtime };
@@ -78,13 +84,15 @@ export class RecordProducer implements Producer {
     const onResponse = (): void => this.#sender.wake();
     const onRejected = (error: SordiniError): void => this.#sender.failWithoutProducerId(error);
     const idOptions = { brokers, guard, onResponse, onRejected };
-    this.#producerIds = settings.idempotent ? new ProducerIdManager(idOptions) : null;
+    const needsId = settings.idempotent && transactions === undefined;
+    this.#producerIds = needsId ? new ProducerIdManager(idOptions) : null;
     this.#sender = new Sender({
       ...settings,
       ...this.#context,
       guard,
       waits: this.#waits,
       producerIds: this.#producerIds,
+      transactionalId: transactions?.transactionalId ?? "",
       topicOf: (name) => this.#infoOf(name),
     });
     this.#queueContext = {
@@ -93,7 +101,10 @@ export class RecordProducer implements Producer {
       compression: settings.compression,
       space: this.#space,
       guard,
-      producerIds: this.#producerIds,
+      newSequence: () =>
+        transactions === undefined
+          ? new Sequence(this.#producerIds)
+          : new TransactionSequence(transactions.producer),
       onReady: () => this.#sender.wake(),
     };
     this.#stopListening = metadata.onChange(guard.wrap(() => this.#onMetadata()));
@@ -167,6 +178,12 @@ export class RecordProducer implements Producer {
     await abortable(this.#sender.flush(waiting), signal);
   }
 
+  /** Fails every record that is not yet acknowledged. The producer stays open. */
+  discard(error: SordiniError): void {
+    for (const entry of this.#waitingTopics) failWaiting(entry, error);
+    this.#sender.discard(error);
+  }
+
   /** Calling this again with a shorter timeout also shortens the wait of the earlier call. */
   async close(options: CloseOptions = {}): Promise<void> {
     const timeoutMs = closeTimeoutMs(options);
@@ -194,7 +211,7 @@ export class RecordProducer implements Producer {
       for (const entry of this.#waitingTopics) failWaiting(entry, error);
       this.#sender.close(() => error);
     } finally {
-      this.#context.onClosed(this);
+      this.#context.onClosed(this, error);
     }
   }
 
@@ -386,18 +403,6 @@ export class RecordProducer implements Producer {
 const newEntry = { isLookupRunning: false, isYielding: false };
 
 type PreparedRecord = Pick<WaitingSend, "content" | "timestampMs" | "partition">;
-
-function timestampOf(
-  { timestampMs }: { readonly timestampMs?: number | undefined },
-  clock: Clock,
-): number {
-  if (timestampMs === undefined) return clock.wallMs();
-  if (Number.isSafeInteger(timestampMs) && timestampMs >= 0) return timestampMs;
-  throw new SordiniError(
-    "INVALID_TIMESTAMP",
-    `timestampMs must be whole milliseconds since 1970, got ${timestampMs}`,
-  );
-}
 
 function failWaiting(
   { waiting }: TopicEntry,

@@ -19,8 +19,10 @@ export interface SenderOptions {
   readonly waits: WaitReporter;
   readonly connections: Connections;
   readonly metadata: Metadata;
-  /** Null if the producer is not idempotent. */
+  /** Null if the producer is transactional or not idempotent. */
   readonly producerIds: ProducerIdManager | null;
+  /** Empty unless the batches are transactional. */
+  readonly transactionalId: string;
   readonly acks: number;
   readonly lingerMs: number;
   readonly requestBytes: number;
@@ -106,6 +108,15 @@ export class Sender {
     await Promise.all(batches.map((batch) => batch.whenSettled()));
     await Promise.allSettled(alsoWaiting);
     this.#flushCount--;
+  }
+
+  /** Fails all unsettled batches, and ignores any late responses for them. */
+  discard(error: SordiniError): void {
+    for (const queue of this.#busy) {
+      this.recall(queue);
+      queue.discard(error);
+      this.#reschedule(queue);
+    }
   }
 
   /** Fails all unsettled batches and closes the streams. */
@@ -237,7 +248,7 @@ export class Sender {
       this.#wakeAt(retryAtMs);
       return null;
     }
-    const { connections, acks, guard, runtime } = this.#options;
+    const { connections, acks, transactionalId, guard, runtime } = this.#options;
     const clock = this.#clock;
     const { timers } = runtime;
     const events = {
@@ -247,7 +258,7 @@ export class Sender {
       onClosed: (error: SordiniError, unanswered: readonly AddressedRecordSet[]) =>
         this.#onClosed(stream, error, unanswered),
     };
-    const context = { clock, timers, guard, connections };
+    const context = { clock, timers, guard, connections, transactionalId };
     const stream: ProduceStream = new ProduceStream({ ...context, leader, acks, events });
     this.#streams.set(leader.nodeId, stream);
     return stream;

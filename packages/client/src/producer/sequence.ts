@@ -4,6 +4,11 @@ import type { ProducerIdManager } from "./producer-id-manager.ts";
 
 type ProducerIds = Pick<ProducerIdManager, "id" | "discard">;
 
+export interface ProducerIdentity {
+  readonly producerId: number;
+  readonly producerEpoch: number;
+}
+
 /**
  * Assigns sequence numbers for one partition, so that the leader stores each record once and in
  * order (I27). If a batch is abandoned, all later ones would follow a gap. The sequence then
@@ -11,6 +16,7 @@ type ProducerIds = Pick<ProducerIdManager, "id" | "discard">;
  * tracked per partition, so this needs no request to a broker.
  */
 export class Sequence {
+  readonly isTransactional = false;
   readonly #producerIds: ProducerIds | null;
   #id: number | null = null;
   #epoch = 0;
@@ -55,5 +61,39 @@ export class Sequence {
     this.#id = null;
     this.#epoch = 0;
     this.#next = 0;
+  }
+}
+
+/**
+ * Assigns a transactional producer's sequence numbers for one partition. They start at 0 in each
+ * transaction, and only the coordinator hands out epochs (KIP-890). A batch is never abandoned
+ * without its transaction, so there are no gaps to close.
+ */
+export class TransactionSequence {
+  readonly isTransactional = true;
+  readonly isIdempotent = true;
+  readonly isReady = true;
+  readonly #current: () => ProducerIdentity;
+  #producer: ProducerIdentity | null = null;
+  #next = 0;
+
+  /** `current` returns the identity of the open transaction. */
+  constructor(current: () => ProducerIdentity) {
+    this.#current = current;
+  }
+
+  /** Reserves sequence numbers for `count` records. */
+  take(count: number): ProducerStamp {
+    const producer = this.#current();
+    const baseSequence = producer === this.#producer ? this.#next : 0;
+    this.#producer = producer;
+    this.#next = sequenceAfter(baseSequence, count);
+    const { producerId: id, producerEpoch: epoch } = producer;
+    return { id, epoch, baseSequence, isTransactional: true };
+  }
+
+  /** Hands out the numbers from `sequence` on again. The leader must have none of them. */
+  rewind(sequence: number): void {
+    this.#next = sequence;
   }
 }

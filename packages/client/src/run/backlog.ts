@@ -12,13 +12,20 @@ export interface Task {
   readonly round: number;
 }
 
+interface QueuedBatch {
+  readonly bytes: number;
+  readonly records: Iterator<FetchedRecord, undefined>;
+  /** The offset after the markers and aborted batches that follow this batch, if any do. */
+  skipTo: number | null;
+}
+
 /** Holds one partition's records that are waiting for a handler, and enforces their order. */
 export class Backlog {
   readonly claim: Claim;
   /** The size of the batches that still have records. */
   bytes = 0;
   readonly #orderBy: RunSettings["orderBy"];
-  readonly #batches = new Fifo<{ bytes: number; records: Iterator<FetchedRecord, undefined> }>();
+  readonly #batches = new Fifo<QueuedBatch>();
   /** For each order key with a running or ready task, the tasks that are queued behind it. */
   readonly #queuesByKey = new Map<string, Fifo<Task>>();
   readonly #ready = new Fifo<Task>();
@@ -37,8 +44,17 @@ export class Backlog {
 
   add(batch: FetchedBatch): void {
     this.#forgetIfMoved();
-    this.#batches.push({ bytes: batch.uncompressedBytes, records: batch[Symbol.iterator]() });
-    this.bytes += batch.uncompressedBytes;
+    const bytes = batch.uncompressedBytes;
+    this.#batches.push({ bytes, records: batch[Symbol.iterator](), skipTo: null });
+    this.bytes += bytes;
+  }
+
+  /** Moves the claim to `offset` once all records that were added before are finished. */
+  skipTo(offset: number): void {
+    this.#forgetIfMoved();
+    const { last } = this.#batches;
+    if (last === undefined) this.claim.skipTo(offset);
+    else last.skipTo = offset;
   }
 
   /** Returns a task that may start now, or null. Throws CORRUPT_MESSAGE for a corrupt batch. */
@@ -79,6 +95,7 @@ export class Backlog {
       }
       this.#batches.shift();
       this.bytes -= batch.bytes;
+      if (batch.skipTo !== null) this.claim.skipTo(batch.skipTo);
     }
     return null;
   }

@@ -2,12 +2,17 @@ import { inspect } from "node:util";
 import { FetchedRecord } from "../consumer/record.ts";
 import { SordiniError } from "../errors.ts";
 import { headerTextLengthMax } from "../limits.ts";
-import type { Producer, ProducerOptions } from "../types/producer.ts";
+import type { OutgoingRecord, Producer, ProducerOptions } from "../types/producer.ts";
 
 export interface DeadLettersOptions {
   readonly topic: string;
   readonly groupId: string;
-  readonly producer: Producer;
+}
+
+/** The last error of a record, and how often it was tried. */
+export interface Failure {
+  readonly error: unknown;
+  readonly attempts: number;
 }
 
 /**
@@ -26,18 +31,24 @@ export class DeadLetters {
     this.#options = options;
   }
 
+  get topic(): string {
+    return this.#options.topic;
+  }
+
   /** Rejects if the topic is missing, so that `run` fails at startup instead of much later. */
-  async check(signal: AbortSignal | undefined): Promise<void> {
-    const { producer, topic } = this.#options;
-    await this.#explained("cannot be used", producer.ready(topic, { signal }));
+  async check(producer: Pick<Producer, "ready">, signal: AbortSignal | undefined): Promise<void> {
+    await this.#explained("cannot be used", producer.ready(this.topic, { signal }));
   }
 
   /** Resolves once the dead letter is acknowledged. */
-  async send(
-    record: FetchedRecord,
-    { error, attempts }: { readonly error: unknown; readonly attempts: number },
-  ): Promise<void> {
-    const { producer, groupId: group } = this.#options;
+  async send(producer: Producer, record: FetchedRecord, failure: Failure): Promise<void> {
+    const { topic, partition, offset } = record;
+    const sent = producer.send(this.topic, this.letterFor(record, failure));
+    await this.#explained(`did not accept offset ${offset} of ${topic}-${partition}`, sent);
+  }
+
+  letterFor(record: FetchedRecord, { error, attempts }: Failure): OutgoingRecord {
+    const { groupId: group } = this.#options;
     const { topic, partition, offset, timestampMs: timestamp } = record;
     const { name, message } = error instanceof Error ? error : new Error(inspect(error));
     const fields = { topic, partition, offset, timestamp, group, attempts, error: name, message };
@@ -48,14 +59,7 @@ export class DeadLetters {
     const { key, value } = FetchedRecord.bytesOf(record);
     // If the record was already a dead letter, replace the headers of its earlier failure.
     const own = [...record.headers].filter(([header]) => !header.startsWith(prefix));
-    const headers = [...own, ...added];
-    const sent = producer.send(this.#options.topic, { key, value, headers });
-    await this.#explained(`did not accept offset ${offset} of ${topic}-${partition}`, sent);
-  }
-
-  /** Does not flush: pending dead letters belong to uncommitted records, which are redelivered. */
-  close(): Promise<void> {
-    return this.#options.producer.close({ timeoutMs: 0 });
+    return { key, value, headers: [...own, ...added] };
   }
 
   async #explained(problem: string, action: Promise<unknown>): Promise<void> {

@@ -1,21 +1,19 @@
 import { Notifier } from "../notifier.ts";
-import type { FetchedBatch, FetchedRecord } from "../consumer/record.ts";
+import type { FetchedBatch } from "../consumer/record.ts";
 import { SerializationError } from "../errors.ts";
 import type { Claim } from "../group/claim.ts";
 import type { Membership } from "../group/membership.ts";
 import { backlogShareMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import type { Handler } from "../types/group.ts";
 import { pause } from "../waiting.ts";
 import { Backlog, type Task } from "./backlog.ts";
-import type { DeadLetters } from "./dead-letters.ts";
+import type { Processor } from "./processor.ts";
 import type { RunSettings } from "./settings.ts";
 
-export interface RunnerOptions extends RunSettings {
+export interface RunnerOptions<Output> extends RunSettings {
   readonly runtime: Runtime;
   readonly membership: Membership;
-  readonly handler: Handler<FetchedRecord>;
-  readonly deadLetters: DeadLetters | null;
+  readonly processor: Processor<Output>;
   /** The limit for all backlogs together. */
   readonly backlogBytesMax: number;
 }
@@ -25,30 +23,32 @@ export interface RunnerOptions extends RunSettings {
  * slow handlers apply backpressure to the brokers. A partition with a large backlog is paused so
  * that it cannot use up the buffer of the others.
  */
-export class Runner {
-  readonly #options: RunnerOptions;
+export class Runner<Output> {
+  readonly #options: RunnerOptions<Output>;
   /** In round-robin order. */
   readonly #backlogs = new Map<Claim, Backlog>();
   readonly #demand = new Notifier();
   #wantsBatches = false;
   #running = 0;
 
-  constructor(options: RunnerOptions) {
-    const { membership } = options;
+  constructor(options: RunnerOptions<Output>) {
+    const { membership, processor } = options;
     this.#options = options;
-    membership.hasBacklog = () => [...this.#backlogs.values()].some(({ isEmpty }) => !isEmpty);
+    membership.hasBacklog = () =>
+      [...this.#backlogs.values()].some(({ isEmpty }) => !isEmpty) || !processor.drain();
+    membership.skip = (claim, offset) => (this.#backlogs.get(claim) ?? claim).skipTo(offset);
     membership.iteration.listen((batch) => this.#add(batch));
   }
 
   /** See `Consumer.run`. */
   async run(): Promise<void> {
-    const { membership, deadLetters } = this.#options;
+    const { membership, processor } = this.#options;
     try {
-      await membership.join(async (signal) => deadLetters?.check(signal));
+      await membership.join((signal) => processor.prepare(signal));
       await Promise.all([this.#fetch(), this.#dispatch()]);
     } finally {
       await membership.leave();
-      await deadLetters?.close();
+      await processor.close();
       membership.throwIfFailed(); // A failure takes precedence over an abort reason.
     }
   }
@@ -71,14 +71,14 @@ export class Runner {
   }
 
   async #dispatch(): Promise<void> {
-    const { membership, concurrency } = this.#options;
+    const { membership, processor, concurrency } = this.#options;
     while (!membership.iteration.isOver) {
       const tick = membership.yieldIfDue();
       if (tick !== null) {
         await tick;
         continue;
       }
-      if (this.#running < concurrency && membership.mayDeliver) {
+      if (this.#running < concurrency && membership.mayDeliver && !processor.isBlocked) {
         if (this.#beginTask()) continue;
         this.#updateDemand();
       }
@@ -122,10 +122,9 @@ export class Runner {
 
   async #work(backlog: Backlog, task: Task): Promise<void> {
     const { membership } = this.#options;
-    const { claim } = backlog;
     this.#running += 1;
     try {
-      if (await this.#process(task)) claim.finish(task.work);
+      await this.#process(task);
     } catch (error) {
       membership.fail(error);
     }
@@ -135,33 +134,32 @@ export class Runner {
     membership.changes.notify();
   }
 
-  /** Returns false if the record stays unfinished because of a rebalance, seek or shutdown. */
-  async #process({ record, work, round }: Task): Promise<boolean> {
-    const { membership, handler, attempts, deadLetters, onError } = this.#options;
+  /** Finishes the record, unless a rebalance, seek or shutdown intervenes. */
+  async #process({ record, work, round }: Task): Promise<void> {
+    const { membership, processor, attempts, deadLetter, onError } = this.#options;
     const { claim } = work;
     for (let attempt = 1; !claim.isRevoked && claim.round === round; attempt++) {
       membership.activeWork.begin(work);
       try {
-        await handler(record, { attempt, signal: claim.released.signal });
-        return true;
+        const context = { attempt, signal: claim.released.signal };
+        return processor.finish(work, await processor.handle(record, context));
       } catch (error) {
         const isLast = attempt >= attempts || error instanceof SerializationError;
         const { topic, partition, offset } = record;
         // The work is still active here, so a hanging `onError` is detected like a handler.
         if (onError) await onError(error, { topic, partition, offset, attempt, isLast });
         membership.activeWork.stopTimer(work);
-        if (claim.isReleased || claim.round !== round) return false;
+        if (claim.isReleased || claim.round !== round) return;
         if (isLast) {
-          if (deadLetters === null) throw error;
+          if (deadLetter === undefined) throw error;
           // During shutdown, handlers often fail on closed resources. The record is not to blame.
-          if (membership.iteration.isOver) return false;
-          await deadLetters.send(record, { error, attempts: attempt });
-          return true;
+          if (membership.iteration.isOver) return;
+          const failure = { error, attempts: attempt };
+          return processor.finish(work, await processor.deadLetter(record, failure));
         }
       }
       await this.#backOff(claim, attempt);
     }
-    return false;
   }
 
   /** Waits until the next attempt may start or the partition is revoked. */

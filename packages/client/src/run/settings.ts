@@ -1,6 +1,19 @@
-import { backoffMsDefault } from "../limits.ts";
-import { checkNumbers, checkTypes, checkOptionNames } from "../options.ts";
-import type { RunOptions } from "../types/group.ts";
+import { backoffMsDefault, commitIntervalMsDefault } from "../limits.ts";
+import {
+  checkNoOrphans,
+  checkNumbers,
+  checkTypes,
+  checkOptionNames,
+  type ConsumerSettings,
+  formatValue,
+  invalid,
+} from "../options.ts";
+import {
+  isTransactional,
+  type TransactionalSettings,
+  transactionalSettings,
+} from "../transactions/settings.ts";
+import type { RunOptions, TransactionalRunOptions } from "../types/group.ts";
 
 export interface RunSettings extends Required<Pick<RunOptions, "concurrency" | "orderBy">> {
   readonly deadLetter: string | undefined;
@@ -13,7 +26,12 @@ export interface RunSettings extends Required<Pick<RunOptions, "concurrency" | "
 /** Validates the options of `run` and applies defaults. Throws INVALID_CONFIG. */
 export function runSettings(options: RunOptions): RunSettings {
   const known = ["concurrency", "orderBy", "retry", "deadLetter", "onError", "signal"];
-  checkOptionNames(options, { subject: "run", known });
+  const forTransactions = ["transactionTimeoutMs", "commitIntervalMs", "producer"];
+  checkOptionNames(options, {
+    subject: "run",
+    known: [...known, "transactionalId", ...forTransactions],
+  });
+  if (!isTransactional(options)) checkNoOrphans(options, forTransactions);
   checkTypes(options, { orderBy: ["partition", "key"], onError: "function", signal: "signal" });
   const { deadLetter: topic, onError } = options;
   const deadLetter = typeof topic === "string" ? topic : topic?.name;
@@ -31,4 +49,29 @@ export function runSettings(options: RunOptions): RunSettings {
   checkNumbers({ backoffMs: backoffMsFirst }, { backoffMs: 0 });
   checkNumbers({ backoffMs: backoffMsMax }, { backoffMs: backoffMsFirst });
   return { concurrency, orderBy, attempts, backoffMsFirst, backoffMsMax, deadLetter, onError };
+}
+
+/** Validates the options that `run` has with a `transactionalId`. Throws INVALID_CONFIG. */
+export function exactlyOnceSettings(
+  options: TransactionalRunOptions,
+  { isolation }: ConsumerSettings,
+): { readonly commitIntervalMs: number; readonly producer: TransactionalSettings } {
+  const { transactionalId, transactionTimeoutMs, producer: batching = {} } = options;
+  const { commitIntervalMs = commitIntervalMsDefault } = options;
+  if (isolation !== "read_committed") {
+    throw invalid(`transactionalId requires isolation: "read_committed", got "${isolation}"`);
+  }
+  if (typeof batching !== "object") {
+    throw invalid(`producer must be an object of options, got ${formatValue(batching)}`);
+  }
+  const timeout = transactionTimeoutMs === undefined ? {} : { transactionTimeoutMs };
+  const producer = transactionalSettings({ ...batching, ...timeout, transactionalId });
+  checkNumbers({ commitIntervalMs }, { commitIntervalMs: 1 });
+  if (commitIntervalMs >= producer.transactionTimeoutMs) {
+    throw invalid(
+      `commitIntervalMs must be less than transactionTimeoutMs, got ${commitIntervalMs} and ` +
+        `${producer.transactionTimeoutMs}`,
+    );
+  }
+  return { commitIntervalMs, producer };
 }

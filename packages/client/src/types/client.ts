@@ -1,6 +1,7 @@
 import type { Admin } from "./admin.ts";
 import type { Consumer, ConsumerOptions } from "./consumer.ts";
-import type { Producer, ProducerOptions } from "./producer.ts";
+import type { Producer, ProducerOptions, TransactionalProducerOptions } from "./producer.ts";
+import type { TransactionalProducer } from "./transaction.ts";
 import type { OnWaiting } from "./waiting.ts";
 
 /** Options for `new Client()`. */
@@ -30,6 +31,8 @@ export interface ClientOptions {
 
 /** The methods of `Client`. */
 export interface ClientApi extends AsyncDisposable {
+  /** Creates a producer that sends in transactions. Throws if an option is unknown or invalid. */
+  producer(options: TransactionalProducerOptions): TransactionalProducer;
   /** Creates a producer. Throws if an option is unknown or invalid. */
   producer(options?: ProducerOptions): Producer;
   /** Creates a consumer. Throws `INVALID_CONFIG` or `INVALID_GROUP_ID` for an invalid option. */

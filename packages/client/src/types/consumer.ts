@@ -5,6 +5,8 @@ import type {
   MemberIdentity,
   OffsetToCommit,
   RunOptions,
+  TransactionalHandler,
+  TransactionalRunOptions,
 } from "./group.ts";
 import type { CloseOptions } from "./producer.ts";
 import type { ReceivedKey, ReceivedValue, Topic, TopicPartition } from "./topic.ts";
@@ -87,11 +89,16 @@ export interface ConsumedBatch<R = ConsumedRecord> extends TopicPartition, Itera
   readonly firstOffset: number;
   /** The offset after this batch. Store it to resume from here. */
   readonly nextOffset: number;
-  /** The high watermark when the batch was fetched. The lag is `highWatermark - nextOffset`. */
+  /** The high watermark when the batch was fetched. */
   readonly highWatermark: number;
+  /** The offset below which every transaction had ended when the batch was fetched. */
+  readonly lastStableOffset: number;
   /** The stored size of the batch, after compression. */
   readonly sizeBytes: number;
 }
+
+/** Which records of transactions a consumer reads. See `ConsumerOptions`. */
+export type Isolation = "read_committed" | "read_uncommitted";
 
 /** Options for `client.consumer()`. */
 export interface ConsumerOptions extends GroupOptions {
@@ -101,6 +108,12 @@ export interface ConsumerOptions extends GroupOptions {
    * record may be skipped.
    */
   readonly from?: StartPosition;
+  /**
+   * With "read_committed" (the default), the consumer skips aborted records, and a partition ends
+   * at its last stable offset, where the oldest open transaction begins. That end also applies to
+   * "latest", `stopAtEnd` and `lag`. With "read_uncommitted", the consumer reads every record.
+   */
+  readonly isolation?: Isolation;
   /** Stops at the end offsets that the partitions had when reading started. Default: false. */
   readonly stopAtEnd?: boolean;
   /**
@@ -138,7 +151,7 @@ export interface IterationOptions {
 
 /** A result of `consumer.lag()`. */
 export interface ConsumerLag extends TopicPartition {
-  /** The number of offsets between the consumer's position and the high watermark. */
+  /** The number of offsets between the consumer's position and the end of the partition. */
   readonly lag: number;
 }
 
@@ -167,6 +180,27 @@ export interface Consumer extends AsyncDisposable {
   ): AsyncIterableIterator<ConsumedBatch<RecordsOf<S>>>;
 
   /**
+   * Consumes, processes and produces exactly once. What `handler` sends to `tx` is committed in one
+   * transaction with the offset of its record, and so is a dead letter. Requires a `group`.
+   *
+   * If a transaction aborts, the consumer rewinds to its committed offsets and calls `handler`
+   * again, so other side effects can happen more than once. `run` outlasts broker failures. It
+   * rejects with `ProducerFencedError` if another instance takes over the transactional id, and
+   * with `TransactionAbortedError` if the output can never be stored, for example because a record
+   * is too large.
+   *
+   * @example
+   * await consumer.run("orders", (order, { tx }) => {
+   *   tx.send("invoices", { key: order.key, value: invoiceFor(order.value) });
+   * }, { transactionalId: "billing-1" });
+   */
+  run<const S extends Topic | RegExp>(
+    topics: Sources<S>,
+    handler: TransactionalHandler<RecordsOf<S>>,
+    options: TransactionalRunOptions,
+  ): Promise<void>;
+
+  /**
    * Calls `handler` at least once for each record. Requires a `group`. Resolves after `close`, or
    * at the end with `stopAtEnd`.
    *
@@ -188,6 +222,7 @@ export interface Consumer extends AsyncDisposable {
    * Call this only from the loop, a handler or a rebalance hook. Rejects with `FENCED_MEMBER_EPOCH`
    * if the partitions were lost (the loop can continue), and with `INVALID_REQUEST` for a partition
    * that is not assigned. It can also reject with `OFFSET_METADATA_TOO_LARGE` or `TimeoutError`.
+   * A `run` with a `transactionalId` commits by itself and refuses this call.
    */
   commit(offsets?: readonly OffsetToCommit[]): Promise<void>;
   /** Returns the group's committed offsets for `partitions`, by default the current assignment. */

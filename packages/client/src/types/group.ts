@@ -1,3 +1,4 @@
+import type { BatchingOptions, RecordFor, TransactionOptions } from "./producer.ts";
 import type { Topic, TopicPartition } from "./topic.ts";
 
 /** A rebalance callback. Hooks are awaited and never overlap. An exception ends the iteration. */
@@ -110,6 +111,40 @@ export interface RunOptions {
   readonly onError?: (error: unknown, failed: FailedAttempt) => unknown;
   /** Aborting this signal stops `run` as `close` does, but makes it reject with `signal.reason`. */
   readonly signal?: AbortSignal | undefined;
+}
+
+/** The options of `consumer.run()` that process each record exactly once. */
+export interface TransactionalRunOptions extends RunOptions, TransactionOptions {
+  /**
+   * How long each transaction collects records before it commits. Consumers of the output see it
+   * that much later. Default: 100 ms. The consumer's `autoCommitMs` does not apply.
+   */
+  readonly commitIntervalMs?: number;
+  /** Options for the producer of the output and the dead letters, such as `compression`. */
+  readonly producer?: BatchingOptions;
+}
+
+/** A `Handler` whose output is committed together with the offset of its record. */
+export type TransactionalHandler<R> = (record: R, context: TransactionalHandlerContext) => unknown;
+
+/** The second argument of a `TransactionalHandler`. */
+export interface TransactionalHandlerContext extends HandlerContext {
+  readonly tx: HandlerTransaction;
+}
+
+/**
+ * A handler's part of the transaction, which `run` commits. The records are held back until the
+ * handler has returned, and are dropped if it throws, so there is nothing to await. The output of
+ * each input partition is sent in the order of its input, even with `concurrency`.
+ *
+ * Both methods throw for an invalid record, and with `INVALID_TXN_STATE` after the handler has
+ * returned.
+ */
+export interface HandlerTransaction {
+  /** Adds a record to the transaction. */
+  send<const T extends Topic>(topic: T, record: RecordFor<T>): void;
+  /** Adds several records to the transaction, or none if one of them is invalid. */
+  sendMany<const T extends Topic>(topic: T, records: Iterable<RecordFor<T>>): void;
 }
 
 /** The second argument of `onError`. */

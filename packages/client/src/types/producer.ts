@@ -97,6 +97,27 @@ export interface ProducerOptions {
   readonly onWaiting?: OnWaiting;
 }
 
+/** The producer options that also apply to transactions, which are always idempotent. */
+export type BatchingOptions = Omit<ProducerOptions, "acks" | "idempotent">;
+
+/** The options that make a producer or `consumer.run` transactional. */
+export interface TransactionOptions {
+  /**
+   * Identifies this producer across restarts. A new producer with the same id fences the previous
+   * one and aborts its open transaction, so each running instance needs an id of its own.
+   */
+  readonly transactionalId: string;
+  /**
+   * How long a transaction may stay open after its first write before the coordinator aborts it.
+   * Default: 60 s. Maximum: the brokers' `transaction.max.timeout.ms`. The transaction of a
+   * producer that has died is aborted within about a second, regardless of this timeout.
+   */
+  readonly transactionTimeoutMs?: number;
+}
+
+/** Options for `client.producer()` that create a `TransactionalProducer`. */
+export interface TransactionalProducerOptions extends BatchingOptions, TransactionOptions {}
+
 /** Options for the producer's asynchronous methods. */
 export interface SendOptions {
   /** Aborts the wait for buffer space or an acknowledgement. A buffered record is still sent. */

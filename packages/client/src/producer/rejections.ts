@@ -1,0 +1,39 @@
+import { SordiniError } from "../errors.ts";
+import type { Batch } from "./batch.ts";
+import { type Part, splitBatch } from "./regroup.ts";
+
+// Classifies the non-retriable errors with which a leader rejects a batch.
+
+/** Adds advice to a MESSAGE_TOO_LARGE error for a single record. */
+export function withSizeAdvice(error: SordiniError): SordiniError {
+  const { code, topic, partition } = error;
+  if (code !== "MESSAGE_TOO_LARGE") return error;
+  const message =
+    `The record is too large for topic "${topic}": ${error.message}; send a smaller record, or ` +
+    "raise that limit with alterConfigs or `sordini topic alter`";
+  return new SordiniError(code, message, { topic, partition, cause: error });
+}
+
+/** Errors that mean the leader expected a different sequence number or epoch. */
+export const sequenceErrors: ReadonlySet<string> = new Set([
+  "OUT_OF_ORDER_SEQUENCE_NUMBER",
+  "INVALID_PRODUCER_EPOCH",
+  "UNKNOWN_PRODUCER_ID",
+]);
+
+/** Errors that are caused by the batch's size or by one of its records. */
+export const recordErrors: ReadonlySet<string> = new Set([
+  "MESSAGE_TOO_LARGE",
+  "RECORD_LIST_TOO_LARGE",
+  "INVALID_RECORD",
+  "INVALID_TIMESTAMP",
+]);
+
+/** Returns the two halves of a batch, or an empty list if it cannot be split. */
+export function partsOf(batch: Batch): readonly Part[] {
+  try {
+    return splitBatch(batch);
+  } catch {
+    return [];
+  }
+}

@@ -1,0 +1,261 @@
+import { indexByPartition, partitionName } from "../cluster/topic-partitions.ts";
+import type { LeadersContext } from "../cluster/leader-calls.ts";
+import type { FetchedRecord } from "../consumer/record.ts";
+import { ProducerFencedError, SordiniError, TransactionOutcomeUnknownError } from "../errors.ts";
+import type { Claim, Work } from "../group/claim.ts";
+import { type Commits, dueOf, offsetOf } from "../group/commit-queue.ts";
+import type { Membership } from "../group/membership.ts";
+import { fetchCommitted } from "../group/starts.ts";
+import { attemptTimeoutMsMax, heldOutputBytesMax } from "../limits.ts";
+import { Notifier } from "../notifier.ts";
+import { isTransient } from "../transactions/failures.ts";
+import type { TransactionProducer } from "../transactions/producer.ts";
+import type { ProducerTransaction } from "../transactions/transaction.ts";
+import type { HandlerContext, TransactionalHandler } from "../types/group.ts";
+import { pause, rejected, retryDelayMs } from "../waiting.ts";
+import type { DeadLetters, Failure } from "./dead-letters.ts";
+import { type HeldRecord, Outbox } from "./outbox.ts";
+import type { Processor } from "./processor.ts";
+
+export interface ExactlyOnceOptions {
+  readonly cluster: LeadersContext;
+  readonly groupId: string;
+  readonly producer: TransactionProducer;
+  readonly handler: TransactionalHandler<FetchedRecord>;
+  readonly deadLetters: DeadLetters | null;
+  readonly commitIntervalMs: number;
+  /** Creates the member, which commits through the given object. */
+  readonly newMembership: (commits: Commits) => Membership;
+}
+
+type Output = readonly HeldRecord[];
+
+/** For each partition, the offset of its first record whose output is not known to be committed. */
+type Sources = Map<Claim, number>;
+
+/**
+ * Commits the output of handlers together with the offsets of their records (docs/adr/0041).
+ *
+ * A record's output is queued at the moment when its claim's offset moves past it. The queue and
+ * the claims' offsets therefore always match, and a transaction may end at any time by taking both
+ * at once. It never waits for a handler, and handlers keep running while it commits.
+ */
+export class ExactlyOnce implements Processor<Output>, Commits {
+  readonly membership: Membership;
+  readonly #options: ExactlyOnceOptions;
+  readonly #changes = new Notifier();
+  readonly #closing = new AbortController();
+  #queue: HeldRecord[] = [];
+  #queuedBytes = 0;
+  /** The sources of the output that the next commit will include. */
+  #sources: Sources = new Map();
+  /** The sources of the commit that is running or has failed. */
+  #committing: Sources = new Map();
+  /** The member's requests for a commit, oldest first. */
+  readonly #requests = new Set<PromiseWithResolvers<void>>();
+  #isDue = false;
+  #mustRewind = false;
+  #failure: { readonly reason: unknown } | null = null;
+  #loop: Promise<void> | null = null;
+
+  constructor(options: ExactlyOnceOptions) {
+    this.#options = options;
+    this.membership = options.newMembership(this);
+  }
+
+  get isBlocked(): boolean {
+    return this.#mustRewind || this.#queuedBytes >= heldOutputBytesMax;
+  }
+
+  /** Fences the previous instance, which also releases the offsets that it left pending. */
+  async prepare(signal: AbortSignal | undefined): Promise<void> {
+    const { producer, deadLetters } = this.#options;
+    const tx = await producer.transaction({ signal });
+    await deadLetters?.check(tx, signal);
+    await tx.abort();
+    this.#loop = this.#run().catch((error: unknown) => this.#fail(error));
+  }
+
+  async handle(record: FetchedRecord, { attempt, signal }: HandlerContext): Promise<Output> {
+    const { handler, cluster } = this.#options;
+    const tx = new Outbox(cluster.runtime.clock);
+    try {
+      await handler(record, { attempt, signal, tx });
+    } catch (error) {
+      Outbox.close(tx);
+      throw error;
+    }
+    return Outbox.close(tx);
+  }
+
+  deadLetter(record: FetchedRecord, failure: Failure): Output {
+    const { deadLetters, cluster } = this.#options;
+    if (deadLetters === null) throw failure.error;
+    const tx = new Outbox(cluster.runtime.clock);
+    tx.send(deadLetters.topic, deadLetters.letterFor(record, failure));
+    return Outbox.close(tx);
+  }
+
+  finish(work: Work, output: Output): void {
+    const { claim, offset } = work;
+    if (claim.isReleased) return;
+    work.onPassed = () => {
+      if (!this.#sources.has(claim)) this.#sources.set(claim, offset);
+      for (const held of output) {
+        this.#queue.push(held);
+        this.#queuedBytes += held.sizeBytes;
+      }
+      this.#changes.notify();
+    };
+    claim.finish(work);
+  }
+
+  drain(): boolean {
+    if (this.#sources.size > 0) this.#commitSoon();
+    return this.#sources.size === 0 && this.#committing.size === 0;
+  }
+
+  /** Resolves once a transaction has committed the offsets of all partitions as they are then. */
+  add(): Promise<void> {
+    if (this.#failure !== null) return rejected(this.#failure.reason);
+    const request = Promise.withResolvers<void>();
+    this.#requests.add(request);
+    this.#commitSoon();
+    return request.promise;
+  }
+
+  /** Called when the partitions are lost. A transaction with their output then aborts at once. */
+  failAll(reason: unknown): void {
+    for (const { reject } of this.#requests) reject(reason);
+    this.#requests.clear();
+    this.#commitSoon();
+  }
+
+  async close(): Promise<void> {
+    this.#closing.abort(new SordiniError("CLIENT_CLOSED", "The consumer is closed"));
+    await this.#options.producer.close({ timeoutMs: attemptTimeoutMsMax });
+    this.#commitSoon();
+    await this.#loop;
+  }
+
+  async #run(): Promise<void> {
+    const { producer, cluster } = this.#options;
+    const { runtime } = cluster;
+    for (let failures = 0; ; ) {
+      let tx: ProducerTransaction | null = null;
+      try {
+        // This settles the previous transaction, so that the offsets to rewind to are final.
+        tx = await producer.transaction();
+        if (this.#mustRewind) await this.#rewind();
+        await this.#fill(tx);
+        await this.#commit(tx);
+        failures = 0;
+      } catch (error) {
+        this.#mustRewind = true;
+        await tx?.[Symbol.asyncDispose]();
+        if (!isSurvivable(error)) throw error;
+        await pause(runtime, retryDelayMs(runtime.rng, ++failures), this.#closing.signal);
+      }
+    }
+  }
+
+  /** Sends output as it arrives, until the transaction is due. */
+  async #fill(tx: ProducerTransaction): Promise<void> {
+    const { cluster, commitIntervalMs } = this.#options;
+    const timer = cluster.runtime.timers.after(commitIntervalMs, () => this.#commitSoon());
+    try {
+      while (!this.#isDue && this.#requests.size === 0) {
+        if (this.#queue.length > 0) await this.#sendQueue(tx);
+        else await this.#changes.next();
+      }
+    } finally {
+      timer.cancel();
+    }
+  }
+
+  async #commit(tx: ProducerTransaction): Promise<void> {
+    const { groupId } = this.#options;
+    const { claims, member } = this.membership;
+    // Nothing may be awaited between here and the start of `#sendQueue`, which takes the queue.
+    const requests = [...this.#requests];
+    const due = dueOf(claims.held.flatMap((claim) => (claim.isAccepted ? [{ claim }] : [])));
+    const offsets = due.map(offsetOf);
+    this.#isDue = false;
+    this.#committing = this.#sources;
+    this.#sources = new Map();
+    if ([...this.#committing.keys()].some((claim) => claim.isReleased)) throw partitionsLost();
+    if (offsets.length > 0) void tx.sendGroupOffsets({ groupId, member, offsets });
+    await this.#sendQueue(tx);
+    await tx.commit();
+    for (const { claim, progress } of due) claim.committed(progress);
+    this.#committing = new Map();
+    for (const request of requests) {
+      this.#requests.delete(request);
+      request.resolve();
+    }
+    this.membership.wake();
+  }
+
+  async #sendQueue(tx: ProducerTransaction): Promise<void> {
+    for (const { topic, record } of this.#takeQueue()) {
+      while (!tx.enqueue(topic, record)) await tx.ready(topic);
+    }
+  }
+
+  #takeQueue(): Output {
+    const queue = this.#queue;
+    const wasBlocked = this.isBlocked;
+    this.#queue = [];
+    this.#queuedBytes = 0;
+    if (wasBlocked) this.membership.wake();
+    return queue;
+  }
+
+  /**
+   * Drops all uncommitted output, and returns to the records that produced it. The group's offsets
+   * are read back, because only they tell how a commit with an unknown outcome has ended.
+   */
+  async #rewind(): Promise<void> {
+    const { cluster, groupId } = this.#options;
+    const { claims, iteration } = this.membership;
+    const partitions = claims.held.map(({ topic, partition }) => ({ topic, partition }));
+    const context = { ...cluster, signal: this.#closing.signal };
+    const query = { groupId, partitions, requireStable: true };
+    const committed = indexByPartition(await fetchCommitted(context, query));
+    for (const [claim, firstOffset] of new Map([...this.#sources, ...this.#committing])) {
+      if (claim.isReleased) continue;
+      const found = committed.get(partitionName(claim));
+      const isKnown = found?.topicId === claim.topicId && found.offset >= 0;
+      iteration.moveTo(claim.assigned, isKnown ? found.offset : firstOffset);
+    }
+    this.#sources = new Map();
+    this.#committing = new Map();
+    this.#takeQueue();
+    this.#mustRewind = false;
+    this.membership.wake();
+  }
+
+  #commitSoon(): void {
+    this.#isDue = true;
+    this.#changes.notify();
+  }
+
+  #fail(error: unknown): void {
+    if (this.#closing.signal.aborted) return;
+    const isFenced = error instanceof SordiniError && error.cause instanceof ProducerFencedError;
+    const reason = isFenced ? error.cause : error;
+    this.#failure = { reason };
+    this.membership.fail(reason);
+    this.failAll(reason);
+  }
+}
+
+function isSurvivable(error: unknown): boolean {
+  if (error instanceof TransactionOutcomeUnknownError) return true;
+  return error instanceof SordiniError && isTransient(error);
+}
+
+function partitionsLost(): SordiniError {
+  const message = "The transaction holds the output of partitions that the consumer has lost";
+  return new SordiniError("FENCED_MEMBER_EPOCH", message);
+}

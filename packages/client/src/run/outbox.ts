@@ -1,0 +1,75 @@
+import type { Clock } from "@sordini/base";
+import { heldRecordOverheadBytes } from "../limits.ts";
+import { checkIterable } from "../options.ts";
+import { contentOf, copyOf, nameOf, timestampOf } from "../producer/content.ts";
+import { invalidState } from "../transactions/failures.ts";
+import type { HandlerTransaction } from "../types/group.ts";
+import type { OutgoingRecord, RecordFor } from "../types/producer.ts";
+import type { Topic } from "../types/topic.ts";
+
+/** A serialized record that is waiting for its transaction. */
+export interface HeldRecord {
+  readonly topic: string;
+  readonly record: OutgoingRecord;
+  /** An estimate of the memory that the record occupies. */
+  readonly sizeBytes: number;
+}
+
+/**
+ * Implements `HandlerTransaction` for one attempt at one record. It only collects records, because
+ * a record that has been sent cannot be taken out of its transaction again.
+ */
+export class Outbox implements HandlerTransaction {
+  readonly #clock: Clock;
+  readonly #records: HeldRecord[] = [];
+  #isClosed = false;
+
+  constructor(clock: Clock) {
+    this.#clock = clock;
+  }
+
+  send<const T extends Topic>(topic: T, record: RecordFor<T>): void {
+    this.#throwIfClosed();
+    this.#records.push(this.#hold(topic, record));
+  }
+
+  sendMany<const T extends Topic>(topic: T, records: Iterable<RecordFor<T>>): void {
+    this.#throwIfClosed();
+    checkIterable(records, "records");
+    const held = Array.from(records, (record) => this.#hold(topic, record));
+    for (const record of held) this.#records.push(record);
+  }
+
+  /** Refuses further records, and returns those that were sent. Handlers cannot call this. */
+  static close(outbox: Outbox): readonly HeldRecord[] {
+    outbox.#isClosed = true;
+    return outbox.#records;
+  }
+
+  #hold<T extends Topic>(topic: T, record: RecordFor<T>): HeldRecord {
+    const { key, value, headers } = copyOf(contentOf(topic, record));
+    let sizeBytes = heldRecordOverheadBytes + (key?.length ?? 0) + (value?.length ?? 0);
+    for (const header of headers ?? [])
+      sizeBytes += header.key.length + (header.value?.length ?? 0);
+    return {
+      topic: nameOf(topic),
+      record: {
+        partition: record.partition,
+        timestampMs: timestampOf(record, this.#clock),
+        key,
+        value,
+        // The cast is safe because `contentOf` accepts only strings as header names.
+        headers: headers?.map((header) => [header.key as string, header.value] as const),
+      },
+      sizeBytes,
+    };
+  }
+
+  #throwIfClosed(): void {
+    if (!this.#isClosed) return;
+    throw invalidState(
+      "Cannot send after the handler has returned, because its record may already be committed. " +
+        "Await all work that sends before you return.",
+    );
+  }
+}

@@ -1,0 +1,64 @@
+import type { FetchedRecord } from "../consumer/record.ts";
+import type { Work } from "../group/claim.ts";
+import type { Handler, HandlerContext } from "../types/group.ts";
+import type { Producer } from "../types/producer.ts";
+import type { DeadLetters, Failure } from "./dead-letters.ts";
+
+/**
+ * Decides what becomes of the result of a handler. `Runner` decides which record is handled when.
+ * `Output` is what a successful attempt leaves to be committed.
+ */
+export interface Processor<Output> {
+  /** Runs before the member joins its group, so that `run` fails at once if it cannot work. */
+  prepare(signal: AbortSignal | undefined): Promise<void>;
+  /** Makes one attempt at the record. */
+  handle(record: FetchedRecord, context: HandlerContext): Output | Promise<Output>;
+  /** Passes on a record that has failed its last attempt. */
+  deadLetter(record: FetchedRecord, failure: Failure): Output | Promise<Output>;
+  finish(work: Work, output: Output): void;
+  /** While this is true, no handler may start. */
+  readonly isBlocked: boolean;
+  /**
+   * Called when every record has been handled. Returns false while some may have to be handled
+   * again, and wakes the member when that changes.
+   */
+  drain(): boolean;
+  close(): Promise<void>;
+}
+
+/** A record is finished when its handler returns, and the member commits its offset later. */
+export class AtLeastOnce implements Processor<unknown> {
+  readonly isBlocked = false;
+  readonly handle: Handler<FetchedRecord>;
+  readonly #deadLetters: { readonly topic: DeadLetters; readonly producer: Producer } | null;
+
+  constructor(
+    handler: Handler<FetchedRecord>,
+    deadLetters: { readonly topic: DeadLetters; readonly producer: Producer } | null,
+  ) {
+    this.handle = (record, context) => handler(record, context);
+    this.#deadLetters = deadLetters;
+  }
+
+  async prepare(signal: AbortSignal | undefined): Promise<void> {
+    await this.#deadLetters?.topic.check(this.#deadLetters.producer, signal);
+  }
+
+  async deadLetter(record: FetchedRecord, failure: Failure): Promise<void> {
+    if (this.#deadLetters === null) throw failure.error;
+    await this.#deadLetters.topic.send(this.#deadLetters.producer, record, failure);
+  }
+
+  finish(work: Work): void {
+    work.claim.finish(work);
+  }
+
+  drain(): boolean {
+    return true;
+  }
+
+  /** Does not flush: pending dead letters belong to uncommitted records, which are redelivered. */
+  async close(): Promise<void> {
+    await this.#deadLetters?.producer.close({ timeoutMs: 0 });
+  }
+}

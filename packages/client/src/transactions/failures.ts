@@ -1,0 +1,82 @@
+import {
+  type ErrorCode,
+  isUnknownTopic,
+  ProducerFencedError,
+  SordiniError,
+  TransactionAbortedError,
+} from "../errors.ts";
+
+// Classifies the errors that a transactional producer can get, and explains them to the user.
+
+/** Whether the coordinator has responded that it did not, and will not, act on the request. */
+export function isRefusal({ code, retriable }: SordiniError): boolean {
+  return !retriable && code !== "UNKNOWN_SERVER_ERROR" && !code.startsWith("CLIENT_");
+}
+
+/** Whether a request that was not refused may have been, or may still be, carried out. */
+export function mayHaveTakenEffect({ code }: SordiniError): boolean {
+  return code !== "CONCURRENT_TRANSACTIONS";
+}
+
+/**
+ * Whether the producer's epoch is over. Brokers use the same errors whether the coordinator has
+ * aborted the transaction or a newer producer has taken over.
+ */
+export function isStaleEpoch({ code }: SordiniError): boolean {
+  return (
+    code === "PRODUCER_FENCED" ||
+    code === "INVALID_PRODUCER_EPOCH" ||
+    code === "INVALID_PRODUCER_ID_MAPPING"
+  );
+}
+
+export function fencedError(transactionalId: string, cause: SordiniError): ProducerFencedError {
+  const message =
+    `The producer has been fenced: a newer producer, or an operator, has taken over ` +
+    `transactional id "${transactionalId}". Close it, and give each running instance its own id.`;
+  return new ProducerFencedError(message, { cause });
+}
+
+/** Returns the error for a transaction that cannot commit because of `cause`. */
+export function abortedError(cause: unknown): TransactionAbortedError {
+  if (!(cause instanceof SordiniError)) {
+    const reason = cause instanceof Error ? cause.message : String(cause);
+    const message = `The transaction was aborted: ${reason}`;
+    return new TransactionAbortedError(message, { cause, retriable: false });
+  }
+  const { topic, partition } = cause;
+  const details = { cause, topic, partition, retriable: isTransient(cause) };
+  if (isStaleEpoch(cause) && !(cause instanceof ProducerFencedError)) {
+    const message =
+      "The transaction was aborted by its coordinator: it exceeded transactionTimeoutMs, the " +
+      "producer lost its connection, or a newer producer has taken over the transactional id";
+    return new TransactionAbortedError(message, details);
+  }
+  return new TransactionAbortedError(`The transaction was aborted: ${cause.message}`, details);
+}
+
+/** Whether a later transaction with the same content may be spared this error. */
+export function isTransient(error: SordiniError): boolean {
+  if (error instanceof ProducerFencedError || isUnknownTopic(error)) return false;
+  return error.retriable || isStaleEpoch(error) || errorsOfOneTransaction.has(error.code);
+}
+
+/** The error for a call that the state of the transaction does not allow. */
+export function invalidState(message: string): SordiniError {
+  return new SordiniError("INVALID_TXN_STATE", message);
+}
+
+/** These errors concern the state of one transaction, or the group membership behind it. */
+const errorsOfOneTransaction: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+  "INVALID_TXN_STATE",
+  "TRANSACTION_ABORTABLE",
+  "OUT_OF_ORDER_SEQUENCE_NUMBER",
+  "DUPLICATE_SEQUENCE_NUMBER",
+  "UNKNOWN_PRODUCER_ID",
+  "UNKNOWN_MEMBER_ID",
+  "ILLEGAL_GENERATION",
+  "FENCED_MEMBER_EPOCH",
+  "STALE_MEMBER_EPOCH",
+  "FENCED_INSTANCE_ID",
+  "GROUP_ID_NOT_FOUND",
+]);

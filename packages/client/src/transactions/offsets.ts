@@ -1,0 +1,111 @@
+import { groupTextLengthMax } from "@sordini/base";
+import { transactionService } from "@sordini/rpc";
+import { callCoordinator } from "../cluster/coordinators.ts";
+import { type LeadersContext, noPartition } from "../cluster/leader-calls.ts";
+import { inCommitRequests, checkOffsetToCommit } from "../cluster/offset-commits.ts";
+import { ConnectionError, SordiniError, TimeoutError } from "../errors.ts";
+import { checkArray, checkWellFormed, formatValue, invalid } from "../options.ts";
+import type { ProducerIdentity } from "../producer/sequence.ts";
+import type { MemberIdentity, OffsetToCommit } from "../types/group.ts";
+
+/** Offsets for a transaction, with the member that owned their partitions when they were taken. */
+export interface GroupOffsets {
+  readonly groupId: string;
+  readonly member: MemberIdentity | undefined;
+  readonly offsets: readonly {
+    readonly topicId: string;
+    readonly partition: number;
+    readonly offset: number;
+    readonly metadata: string;
+    readonly leaderEpoch: number;
+  }[];
+}
+
+/** Names the method with which a consumer vouches for offsets. It is not public. */
+export const groupOffsetsOf = Symbol("groupOffsetsOf");
+
+export interface OffsetSource {
+  /** Throws unless the consumer owns all of the partitions. */
+  [groupOffsetsOf](offsets: readonly OffsetToCommit[]): GroupOffsets;
+}
+
+export interface OffsetSenderOptions extends LeadersContext {
+  readonly transactionalId: string;
+  readonly producer: ProducerIdentity;
+}
+
+/** Adds offsets to one transaction, in the order of the calls. */
+export class OffsetSender {
+  readonly #options: OffsetSenderOptions;
+  #last: Promise<void> = Promise.resolve();
+  /** For each group, the error of a request that may still be on its way to the coordinator. */
+  readonly #unanswered = new Map<string, SordiniError>();
+
+  constructor(options: OffsetSenderOptions) {
+    this.#options = options;
+  }
+
+  /** Validates and sends the arguments of `Transaction.sendOffsets`. */
+  async sendFor(group: unknown, offsets: readonly OffsetToCommit[]): Promise<void> {
+    checkArray(offsets, "offsets to send");
+    if (isOffsetSource(group)) return this.send(group[groupOffsetsOf](offsets));
+    checkGroupId(group);
+    const checked = offsets.map(checkOffsetToCommit);
+    return this.#inOrder(async () => {
+      const resolved = await Promise.all(checked.map((offset) => this.#withTopicId(offset)));
+      await this.#send({ groupId: group, member: undefined, offsets: resolved });
+    });
+  }
+
+  send(offsets: GroupOffsets): Promise<void> {
+    return this.#inOrder(() => this.#send(offsets));
+  }
+
+  #inOrder(send: () => Promise<void>): Promise<void> {
+    this.#last = this.#last.then(send);
+    return this.#last;
+  }
+
+  async #send({ groupId, member, offsets: all }: GroupOffsets): Promise<void> {
+    const { transactionalId, producer } = this.#options;
+    if (all.length === 0) return;
+    // The delayed request could arrive after this one, and the older offsets would be committed.
+    const unanswered = this.#unanswered.get(groupId);
+    if (unanswered !== undefined) throw unanswered;
+    const onRetry = (error: SordiniError): void => {
+      const isLost = error instanceof TimeoutError || error instanceof ConnectionError;
+      if (isLost) this.#unanswered.set(groupId, error);
+    };
+    const identity = { memberId: member?.id ?? "", memberEpoch: member?.epoch ?? -1 };
+    for (const offsets of inCommitRequests(all)) {
+      const request = { transactionalId, producer, groupId, ...identity, offsets };
+      await callCoordinator(
+        { ...this.#options, onRetry },
+        transactionService.commitOffsets,
+        request,
+      );
+    }
+  }
+
+  async #withTopicId({ topic, partition, offset, metadata }: Required<OffsetToCommit>) {
+    const { metadata: cluster, brokers, topicTimeoutMs, signal } = this.#options;
+    const search = { topicTimeoutMs, timeoutMs: brokers.requestTimeoutMs, signal };
+    const { topicId, partitions } = await cluster.lookUp(topic, search);
+    if (partitions[partition] === undefined) throw noPartition({ topic, partition });
+    return { topicId, partition, offset, metadata, leaderEpoch: -1 };
+  }
+}
+
+function isOffsetSource(group: unknown): group is OffsetSource {
+  return typeof group === "object" && group !== null && groupOffsetsOf in group;
+}
+
+function checkGroupId(group: unknown): asserts group is string {
+  if (typeof group !== "string") {
+    throw invalid(`sendOffsets takes a consumer or a group id first, got ${formatValue(group)}`);
+  }
+  checkWellFormed(group, "the group id");
+  if (group.length >= 1 && group.length <= groupTextLengthMax) return;
+  const message = `A group id must have 1 to ${groupTextLengthMax} characters, got ${group.length}`;
+  throw new SordiniError("INVALID_GROUP_ID", message);
+}

@@ -1,0 +1,147 @@
+import { assert } from "@sordini/base";
+import { SordiniError } from "../errors.ts";
+import { checkOptionNames, checkTypes, closeTimeoutMs } from "../options.ts";
+import { type ProducerContext, RecordProducer } from "../producer/producer.ts";
+import type { ProducerIdentity } from "../producer/sequence.ts";
+import { Guard } from "../runtime/guard.ts";
+import type { Runtime } from "../runtime/runtime.ts";
+import type { CloseOptions, SendOptions } from "../types/producer.ts";
+import type { TransactionalProducer } from "../types/transaction.ts";
+import { WaitReporter } from "../wait-reporter.ts";
+import { rejected, within } from "../waiting.ts";
+import { invalidState } from "./failures.ts";
+import { TransactionManager } from "./manager.ts";
+import type { TransactionalSettings } from "./settings.ts";
+import { ProducerTransaction } from "./transaction.ts";
+
+export interface TransactionalProducerContext
+  extends Omit<ProducerContext, "transactions" | "onClosed"> {
+  readonly settings: TransactionalSettings;
+  readonly onClosed: () => void;
+}
+
+/**
+ * Implements `TransactionalProducer`. A `RecordProducer` batches and sends the records, and a
+ * `TransactionManager` talks to the coordinator.
+ */
+export class TransactionProducer implements TransactionalProducer {
+  readonly transactionalId: string;
+  readonly #context: TransactionalProducerContext;
+  readonly #runtime: Runtime;
+  readonly #records: RecordProducer;
+  readonly #manager: TransactionManager;
+  /** The open transaction, or else the most recent one. */
+  #latest: ProducerTransaction | null = null;
+  #isBeginning = false;
+  #isClosed = false;
+
+  constructor(context: TransactionalProducerContext) {
+    const { transactionalId, transactionTimeoutMs, onWaiting } = context.settings;
+    const guard = new Guard((error) => this.#manager.fail(error));
+    const runtime = { ...context.runtime, timers: guard.timers(context.runtime.timers) };
+    this.transactionalId = transactionalId;
+    this.#context = context;
+    this.#runtime = runtime;
+    this.#manager = new TransactionManager({
+      ...context,
+      runtime,
+      guard,
+      transactionalId,
+      transactionTimeoutMs,
+      waits: new WaitReporter(runtime, onWaiting),
+    });
+    this.#records = new RecordProducer({
+      ...context,
+      transactions: { transactionalId, producer: () => this.#producer() },
+      onClosed: (_, reason) => this.#manager.fail(reason),
+    });
+  }
+
+  get bufferedBytes(): number {
+    return this.#records.bufferedBytes;
+  }
+
+  async transaction(options: SendOptions = {}): Promise<ProducerTransaction> {
+    checkOptionNames(options, { subject: "a transaction", known: ["signal"] });
+    checkTypes(options, { signal: "signal" });
+    options.signal?.throwIfAborted();
+    this.#throwIfClosed();
+    if (this.#isBeginning || this.#latest?.isOver === false) {
+      throw invalidState(
+        "The producer already has an open transaction. Commit or abort that one first, or use " +
+          "another producer with its own transactionalId.",
+      );
+    }
+    const { transactionalId } = this;
+    const manager = this.#manager;
+    this.#isBeginning = true;
+    try {
+      const producer = await manager.prepare(options.signal);
+      this.#throwIfClosed();
+      const leaders = { ...this.#context, topicTimeoutMs: this.#context.settings.topicTimeoutMs };
+      const records = this.#records;
+      this.#latest = new ProducerTransaction({
+        transactionalId,
+        producer,
+        records,
+        manager,
+        leaders,
+      });
+      return this.#latest;
+    } finally {
+      this.#isBeginning = false;
+    }
+  }
+
+  async close(options: CloseOptions = {}): Promise<void> {
+    const timeoutMs = closeTimeoutMs(options);
+    this.#isClosed = true;
+    try {
+      if (this.#latest?.isOver === false) {
+        await within(this.#runtime, this.#latest[Symbol.asyncDispose](), timeoutMs);
+      }
+    } finally {
+      this.#manager.fail(closedError());
+      await this.#records.close({ timeoutMs: 0 });
+      this.#context.onClosed();
+    }
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  // The public type lacks the next three methods. They explain the mistake to untyped code.
+
+  send(): Promise<never> {
+    return rejected(outsideTransaction("send"));
+  }
+
+  sendMany(): Promise<never> {
+    return rejected(outsideTransaction("sendMany"));
+  }
+
+  enqueue(): never {
+    throw outsideTransaction("enqueue");
+  }
+
+  #producer(): ProducerIdentity {
+    assert(this.#latest !== null, "Records are buffered only in a transaction");
+    return this.#latest.producer;
+  }
+
+  #throwIfClosed(): void {
+    if (this.#isClosed) throw closedError();
+  }
+}
+
+function closedError(): SordiniError {
+  return new SordiniError("CLIENT_CLOSED", "The producer is closed");
+}
+
+function outsideTransaction(method: string): SordiniError {
+  return invalidState(
+    "A producer with a transactionalId sends only inside a transaction: " +
+      `await using tx = await producer.transaction(); tx.${method}(...); await tx.commit();`,
+  );
+}

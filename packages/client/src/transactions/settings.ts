@@ -1,0 +1,41 @@
+import { groupTextLengthMax } from "@sordini/base";
+import { transactionTimeoutMsDefault } from "../limits.ts";
+import {
+  checkNumbers,
+  checkTypes,
+  formatValue,
+  invalid,
+  type ProducerSettings,
+  producerSettings,
+} from "../options.ts";
+import type {
+  ProducerOptions,
+  TransactionalProducerOptions,
+  TransactionOptions,
+} from "../types/producer.ts";
+
+export interface TransactionalSettings extends ProducerSettings, Required<TransactionOptions> {}
+
+/** Whether these options of a producer or of `run` ask for transactions. */
+export function isTransactional(options: unknown): options is TransactionOptions {
+  return Reflect.get(Object(options), "transactionalId") !== undefined;
+}
+
+/** Validates a transactional producer's options and applies defaults. Throws INVALID_CONFIG. */
+export function transactionalSettings(
+  options: TransactionalProducerOptions & ProducerOptions,
+): TransactionalSettings {
+  const { transactionalId, transactionTimeoutMs = transactionTimeoutMsDefault, ...rest } = options;
+  checkTypes(options, { transactionalId: "string", transactionTimeoutMs: "int32" });
+  checkNumbers({ transactionTimeoutMs }, { transactionTimeoutMs: 1 });
+  const { length } = transactionalId;
+  if (length < 1 || length > groupTextLengthMax) {
+    throw invalid(`transactionalId must have 1 to ${groupTextLengthMax} characters, got ${length}`);
+  }
+  const settings = producerSettings(rest);
+  if (!settings.idempotent) {
+    const given = `acks: ${formatValue(rest.acks ?? "all")} and idempotent: false`;
+    throw invalid(`Transactions require acks: "all" and idempotent: true, got ${given}`);
+  }
+  return { ...settings, transactionalId, transactionTimeoutMs };
+}

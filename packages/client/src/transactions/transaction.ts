@@ -1,0 +1,250 @@
+import type { LeadersContext } from "../cluster/leader-calls.ts";
+import {
+  ProducerFencedError,
+  SordiniError,
+  TransactionAbortedError,
+  TransactionOutcomeUnknownError,
+} from "../errors.ts";
+import { Notifier } from "../notifier.ts";
+import type { RecordProducer } from "../producer/producer.ts";
+import type { ProducerIdentity } from "../producer/sequence.ts";
+import type { Consumer } from "../types/consumer.ts";
+import type { OffsetToCommit } from "../types/group.ts";
+import type { OnDelivery, RecordFor, RecordMetadata, SendOptions } from "../types/producer.ts";
+import type { Topic } from "../types/topic.ts";
+import type { Transaction } from "../types/transaction.ts";
+import { rejected } from "../waiting.ts";
+import { abortedError, invalidState } from "./failures.ts";
+import type { Ending, TransactionManager } from "./manager.ts";
+import { type GroupOffsets, OffsetSender } from "./offsets.ts";
+
+export interface TransactionContext {
+  readonly transactionalId: string;
+  /** The epoch of this transaction. Nothing that it writes ever carries another. */
+  readonly producer: ProducerIdentity;
+  readonly records: RecordProducer;
+  readonly manager: TransactionManager;
+  readonly leaders: LeadersContext;
+}
+
+/** Implements `Transaction`. It counts its writes, and commits only if all of them succeeded. */
+export class ProducerTransaction implements Transaction {
+  readonly #context: TransactionContext;
+  readonly #changes = new Notifier();
+  /** Aborted with `#failure`, to stop requests for offsets. */
+  readonly #failing = new AbortController();
+  #offsets: OffsetSender | null = null;
+  #hasWritten = false;
+  #pendingWrites = 0;
+  /** Why the transaction cannot commit, or null while it can. */
+  #failure: TransactionAbortedError | null = null;
+  /** Set by the first call of `commit` or `abort`. It resolves once that call is done. */
+  #ended: Promise<void> | null = null;
+  /** Whether the producer may begin its next transaction. */
+  #isOver = false;
+  /** The request that ends the transaction. An empty transaction needs none. */
+  #ending: Ending | null = null;
+  /** The error that cut short the latest wait for the coordinator. */
+  #interruption: SordiniError | null = null;
+
+  constructor(context: TransactionContext) {
+    this.#context = context;
+    context.manager.begin((cause) => this.fail(cause));
+  }
+
+  get producer(): ProducerIdentity {
+    return this.#context.producer;
+  }
+
+  get isOver(): boolean {
+    return this.#isOver;
+  }
+
+  send<const T extends Topic>(
+    topic: T,
+    record: RecordFor<T>,
+    options?: SendOptions,
+  ): Promise<RecordMetadata> {
+    return this.#write(() => this.#context.records.send(topic, record, options));
+  }
+
+  sendMany<const T extends Topic>(
+    topic: T,
+    records: Iterable<RecordFor<T>>,
+    options?: SendOptions,
+  ): Promise<RecordMetadata[]> {
+    const send = () => this.#context.records.sendMany(topic, records, options);
+    return this.#write(send, (stored) => stored.length > 0);
+  }
+
+  enqueue<const T extends Topic>(topic: T, record: RecordFor<T>, onDelivery?: OnDelivery): boolean {
+    this.#throwIfNotWritable();
+    try {
+      const callback = typeof onDelivery === "function" ? this.#counted(onDelivery) : onDelivery;
+      if (!this.#context.records.enqueue(topic, record, callback ?? this.#onDelivery)) return false;
+    } catch (error) {
+      throw this.fail(error);
+    }
+    this.#pendingWrites++;
+    this.#hasWritten = true;
+    return true;
+  }
+
+  async ready(topic: Topic, options?: SendOptions): Promise<void> {
+    this.#throwIfNotWritable();
+    await this.#context.records.ready(topic, options);
+  }
+
+  sendOffsets(group: Consumer | string, offsets: readonly OffsetToCommit[]): Promise<void> {
+    if (Array.isArray(offsets) && offsets.length === 0) {
+      return this.#write(
+        () => Promise.resolve(),
+        () => false,
+      );
+    }
+    const send = () => this.#offsetSender.sendFor(group, offsets);
+    return this.#write(send, () => offsets.length > 0);
+  }
+
+  /** Like `sendOffsets`, for offsets that are already validated. */
+  sendGroupOffsets(offsets: GroupOffsets): Promise<void> {
+    return this.#write(() => this.#offsetSender.send(offsets));
+  }
+
+  async commit(): Promise<void> {
+    const isRetry = this.#isOver;
+    this.#ended ??= this.#end();
+    await this.#ended;
+    if (isRetry && this.#failure === null) await this.#settle();
+    const error = this.#outcomeError();
+    if (error !== null) throw error;
+  }
+
+  async abort(): Promise<void> {
+    await this[Symbol.asyncDispose]();
+    if (this.#outcomeError() instanceof TransactionAbortedError) return;
+    throw invalidState("Cannot abort the transaction: it is committed, or its commit may succeed");
+  }
+
+  /** Aborts, unless `commit` has been called. */
+  async [Symbol.asyncDispose](): Promise<void> {
+    if (this.#ended === null) this.fail(new Error("abort was called, or its scope was left"));
+    this.#ended ??= this.#end();
+    await this.#ended;
+  }
+
+  /** Makes the transaction unable to commit, unless it is too late. Returns its first failure. */
+  fail(cause: unknown): TransactionAbortedError {
+    if (this.#failure !== null) return this.#failure;
+    const failure = abortedError(cause);
+    if (this.#ending !== null || this.#isOver) return failure;
+    this.#failure = failure;
+    this.#failing.abort(failure);
+    this.#changes.notify();
+    // The caller may be in the middle of an operation on the queue that is to be emptied.
+    queueMicrotask(() => this.#context.records.discard(failure));
+    return failure;
+  }
+
+  async #end(): Promise<void> {
+    const { records, manager, producer } = this.#context;
+    // Lingering would only delay the commit. The count below also covers the offsets.
+    if (this.#failure === null && this.#pendingWrites > 0) void records.flush();
+    await this.#changes.until(() => this.#failure !== null || this.#pendingWrites === 0);
+    if (this.#hasWritten || this.#pendingWrites > 0) {
+      this.#ending = manager.end(producer, this.#failure === null ? "commit" : "abort");
+      await this.#settle();
+    } else {
+      manager.release();
+    }
+    this.#isOver = true;
+  }
+
+  async #settle(): Promise<void> {
+    if (this.#ending !== null)
+      this.#interruption = await this.#context.manager.settle(this.#ending);
+  }
+
+  /** Returns null if the transaction is committed. */
+  #outcomeError(): SordiniError | null {
+    const ending = this.#ending;
+    const { failure: fatal } = this.#context.manager;
+    const fenced = fatal instanceof ProducerFencedError ? fatal : null;
+    if (this.#failure !== null) return fenced === null ? this.#failure : abortedError(fenced);
+    if (ending === null || ending.outcome === "commit") return null;
+    const cause = fenced ?? ending.refusal ?? this.#interruption;
+    if (ending.outcome === "abort") return abortedError(cause ?? epochIsOver());
+    const retriable = ending.outcome === null && fatal === null;
+    const advice = retriable ? " Call commit again to find out." : "";
+    const message = `The transaction may or may not be committed.${advice} ${cause?.message}`;
+    return new TransactionOutcomeUnknownError(message, { cause, retriable });
+  }
+
+  /**
+   * Runs a write. Its failure is reported by `commit`, so the caller need not handle it. Pass
+   * `hasWritten` for a write that may succeed without having sent anything.
+   */
+  #write<T>(write: () => Promise<T>, hasWritten?: (result: T) => boolean): Promise<T> {
+    if (this.#failure !== null) return handled(rejected(this.#failure));
+    if (this.#ended !== null) return rejected(hasEnded());
+    this.#pendingWrites++;
+    const written = write().then(
+      (result) => {
+        this.#hasWritten ||= hasWritten?.(result) ?? true;
+        this.#finishWrite();
+        return result;
+      },
+      (error: unknown) => {
+        const failure = this.fail(error);
+        this.#hasWritten = true;
+        this.#finishWrite();
+        throw failure;
+      },
+    );
+    return handled(written);
+  }
+
+  readonly #onDelivery = (error: SordiniError | null): void => {
+    if (error !== null) this.fail(error);
+    this.#finishWrite();
+  };
+
+  #counted(onDelivery: OnDelivery): OnDelivery {
+    return (error, metadata) => {
+      this.#onDelivery(error);
+      onDelivery(error && this.#failure, metadata);
+    };
+  }
+
+  #finishWrite(): void {
+    if (--this.#pendingWrites === 0) this.#changes.notify();
+  }
+
+  #throwIfNotWritable(): void {
+    if (this.#failure !== null) throw this.#failure;
+    if (this.#ended !== null) throw hasEnded();
+  }
+
+  get #offsetSender(): OffsetSender {
+    const { leaders, transactionalId, producer } = this.#context;
+    const { signal } = this.#failing;
+    this.#offsets ??= new OffsetSender({ ...leaders, transactionalId, producer, signal });
+    return this.#offsets;
+  }
+}
+
+function hasEnded(): SordiniError {
+  return invalidState("The transaction has ended. Begin another with producer.transaction().");
+}
+
+function epochIsOver(): SordiniError {
+  return new SordiniError("INVALID_PRODUCER_EPOCH", "The producer's epoch is over");
+}
+
+/** Keeps a rejection of `promise` from being reported as unhandled. */
+function handled<T>(promise: Promise<T>): Promise<T> {
+  promise.catch(ignore);
+  return promise;
+}
+
+function ignore(): void {}
