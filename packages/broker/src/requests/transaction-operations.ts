@@ -11,14 +11,13 @@ import {
   clusterResource,
   groupResource,
   isInternalTopic,
-  type PartitionRef,
   splitItems,
   topicByName,
   type TopicPartition,
   topicResource,
   transactionalIdResource,
 } from "@sordini/metadata";
-import type { ProducerIdentity } from "../api.ts";
+import type { ProducerIdentity, TopicState } from "../api.ts";
 import { internalTimeoutMs } from "../limits.ts";
 import type { TransactionalProducer } from "../transaction-ports.ts";
 import type {
@@ -109,7 +108,7 @@ export const openProducerSession = operation<
  * Writes abort markers without involving a coordinator. This is the operator's last resort for a
  * transaction that its coordinator has lost, for example in an unclean election (KIP-664).
  */
-export const abortInPartitions = operation<readonly AbortRequest[], readonly (object | Failure)[]>({
+export const abortInPartitions = operation<readonly AbortRequest[], PartitionOutcomes>({
   authorize: (_, permissions) =>
     permissions.allows("clusterAction", clusterResource)
       ? null
@@ -117,18 +116,16 @@ export const abortInPartitions = operation<readonly AbortRequest[], readonly (ob
   cost: (requests) => requests.length,
   async handle(requests, { core, context, pause, releaseSlot }) {
     const writes: Promise<Failure | null>[] = [];
-    for (const { topicId, partition, ...producer } of requests) {
-      const marker = { ...producer, result: "abort", version: 1 } as const;
-      const request = { ...marker, partition: { topicId, partition } };
-      writes.push(core.markers.writeMarker(request, context.timeoutMs));
+    for (const request of requests) {
+      writes.push(abortInPartition(core, request, context.timeoutMs));
       await pause();
     }
     releaseSlot();
-    return (await Promise.all(writes)).map((error) => error ?? {});
+    return Promise.all(writes);
   },
 });
 
-export type AbortRequest = PartitionRef & Omit<TransactionMarker, "result">;
+export type AbortRequest = TopicPartition & Omit<TransactionMarker, "result">;
 
 /** Describes each transactional id, with only the topics that the caller may describe. */
 export const describeTransactions = operation<
@@ -188,6 +185,20 @@ export const listTransactions = operation<
     return listed.filter((_, index) => selection[index]);
   },
 });
+
+async function abortInPartition(
+  { view, markers }: BrokerCore,
+  { topic, partition, ...producer }: AbortRequest,
+  timeoutMs: Millis,
+): Promise<Failure | null> {
+  const state = view.topicState(topic);
+  if (isFailure<TopicState>(state)) return state;
+  const target = { topicId: state.topicId, partition };
+  return markers.writeMarker(
+    { ...producer, result: "abort", version: 1, partition: target },
+    timeoutMs,
+  );
+}
 
 function selectorOf(
   { clock, matchTopics }: BrokerCore,

@@ -1,6 +1,7 @@
-import { type Failure, failure, groupTextLengthMax, producerEpochMax, quoted } from "@sordini/base";
+import { type Failure, failure, producerEpochMax, quoted } from "@sordini/base";
 import type { TransactionContext } from "./context.ts";
 import { isPrepared, type TransactionImage, type TransactionMetadata } from "./image.ts";
+import { transactionalIdLengthMax } from "./limits.ts";
 
 // Which producer owns a transactional id, and how its epoch advances (I35).
 
@@ -21,8 +22,8 @@ export function checkTransactionalId(transactionalId: string): Failure | null {
   if (transactionalId === "") {
     return failure("INVALID_REQUEST", "The transactional id is empty. Set transactional.id.");
   }
-  if (transactionalId.length <= groupTextLengthMax) return null;
-  const message = `The transactional id is longer than ${groupTextLengthMax} characters`;
+  if (transactionalId.length <= transactionalIdLengthMax) return null;
+  const message = `The transactional id is longer than ${transactionalIdLengthMax} characters`;
   return failure("INVALID_REQUEST", message);
 }
 

@@ -1,9 +1,9 @@
-import { type Failure, failure } from "@sordini/base";
+import { errorCode } from "@sordini/base";
 import type { AbortRequest } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
-import { outcomeOf } from "../translate/outcome.ts";
-import { runForPartitions, topicIdOf } from "../translate/topic-ids.ts";
-import { type Context, handler } from "./handler.ts";
+import { resultAt } from "../translate/outcome.ts";
+import { checkTopicNameLengths } from "../translate/topic-names.ts";
+import { handler } from "./handler.ts";
 
 type Marker = RequestOf<typeof apis.writeTxnMarkers>["markers"][number];
 
@@ -16,18 +16,23 @@ export const writeTxnMarkers = handler({
   versions: [1, 2],
   operations: ["abortInPartitions"],
   async handle({ markers }, context) {
-    const results = await runForPartitions(
-      markers.flatMap((marker) => toRequests(marker, context)),
-      (requests: readonly AbortRequest[]) => context.broker.abortInPartitions(requests, context),
+    checkTopicNameLengths(
+      markers
+        .flatMap(({ topics }) => topics)
+        .map(({ name, partitionIndexes }) => ({ name, partitions: partitionIndexes })),
     );
+    const aborts = markers.filter(({ transactionResult: isCommit }) => !isCommit);
+    const outcomes = await context.broker.abortInPartitions(aborts.flatMap(toRequests), context);
+    let next = 0;
+    const nextError = () => resultAt(outcomes, next++)?.error ?? "NONE";
     return {
-      markers: markers.map(({ producerId, topics }) => ({
+      markers: markers.map(({ producerId, transactionResult: isCommit, topics }) => ({
         producerId,
         topics: topics.map(({ name, partitionIndexes }) => ({
           name,
           partitions: partitionIndexes.map((partitionIndex) => ({
             partitionIndex,
-            errorCode: outcomeOf(results.next().value).errorCode,
+            errorCode: errorCode(isCommit ? "INVALID_REQUEST" : nextError()),
           })),
         })),
       })),
@@ -35,18 +40,14 @@ export const writeTxnMarkers = handler({
   },
 });
 
-function toRequests(marker: Marker, context: Context): (AbortRequest | Failure)[] {
-  const { producerId, producerEpoch, coordinatorEpoch } = marker;
-  return marker.topics.flatMap(({ name, partitionIndexes }) => {
-    const topicId = marker.transactionResult
-      ? onlyAborts
-      : topicIdOf(context, { name }, "describe");
-    return partitionIndexes.map((partition) =>
-      typeof topicId === "string"
-        ? { topicId, partition, producerId, producerEpoch, coordinatorEpoch }
-        : topicId,
-    );
-  });
+function toRequests({
+  producerId,
+  producerEpoch,
+  coordinatorEpoch,
+  topics,
+}: Marker): AbortRequest[] {
+  const producer = { producerId, producerEpoch, coordinatorEpoch };
+  return topics.flatMap(({ name: topic, partitionIndexes }) =>
+    partitionIndexes.map((partition) => ({ topic, partition, ...producer })),
+  );
 }
-
-const onlyAborts = failure("INVALID_REQUEST", "Only a transaction coordinator can commit");

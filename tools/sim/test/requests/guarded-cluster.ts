@@ -157,7 +157,8 @@ export class GuardedCluster {
 export function errorsIn(response: unknown): string[] {
   const errors = new Set<string>();
   JSON.stringify(response, (key, value: unknown) => {
-    if (key === "errorCode" && value !== 0) errors.add(errorName(value as number));
+    const isErrorCode = key === "errorCode" || key === "partitionErrorCode";
+    if (isErrorCode && value !== 0) errors.add(errorName(value as number));
     return value;
   });
   return [...errors].sort();

@@ -243,7 +243,8 @@ describe("a caller with some permissions", () => {
     await cluster.kafka(apis.createTopics, 5, { topics: [newTopic("open")] });
     allowOnly("write topic open", "read topic open");
     const topicData = [produceTo(name), produceTo("open", cluster.wallMs)];
-    const produced = await cluster.kafka(apis.produce, 9, { acks: -1, topicData });
+    const request = { acks: -1, timeoutMs: 5_000, topicData };
+    const produced = await cluster.kafka(apis.produce, 9, request);
     expect(codesOf(produced?.responses.flatMap((each) => each.partitionResponses))).toEqual([
       denied,
       0,
