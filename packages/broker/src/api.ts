@@ -237,7 +237,10 @@ export interface FetchPartition extends PartitionRef {
 
 export interface FetchedPartition {
   readonly highWatermark: Offset;
-  /** The offset below which every transaction has ended. It is at most the high watermark. */
+  /**
+   * The offset below which every transaction has ended. It is at most the high watermark, and -1 if
+   * the replica does not know it yet.
+   */
   readonly lastStable: Offset;
   readonly logStart: Offset;
   /**
@@ -246,8 +249,8 @@ export interface FetchedPartition {
   readonly recordSets: readonly Uint8Array[];
   readonly sizeBytes: number;
   /**
-   * The aborted transactions that have batches in `recordSets`, ordered by first offset. Only a
-   * `readCommitted` fetch reports them, and the field is absent if there are none.
+   * The aborted transactions that have batches in `recordSets`, in the order in which they appear
+   * there. Only a `readCommitted` fetch reports them, and the field is absent if there are none.
    */
   readonly aborted?: readonly AbortedTransaction[];
   /** The offset at which the next fetch continues. */
@@ -311,6 +314,8 @@ export interface ListOffsetsPartition extends PartitionRef {
    * earliest, and -3 the record with the largest timestamp (KIP-734).
    */
   readonly timestampMs: Millis;
+  /** Where the log ends for this lookup. The default is `readUncommitted`. */
+  readonly isolation?: Isolation;
 }
 
 export interface ListedOffset {

@@ -17,6 +17,7 @@ import {
   batchLengthEndsAtByte,
   batchOverheadBytes,
   compressionBits,
+  controlBit,
   crcAtByte,
   deleteHorizonBit,
   type LocatedBatch,
@@ -24,6 +25,7 @@ import {
   producerEpochAtByte,
   producerIdAtByte,
   recordCountAtByte,
+  transactionalBit,
 } from "./header.ts";
 
 // Compaction removes records from a batch, but keeps their offsets and the header's offset range.
@@ -137,13 +139,36 @@ export function withoutRecords(bytes: Uint8Array, batch: LocatedBatch, crc32c: C
   return withKeptRecords(bytes, batch, { ...nothing, deleteHorizonMs: null, crc32c });
 }
 
-/** Returns a copy of one batch with its producer id, epoch and base sequence cleared. */
+/**
+ * Returns a copy of one batch that belongs to no producer, and therefore to no transaction. A
+ * control batch must have lost its record first.
+ */
 export function withoutProducer(bytes: Uint8Array, crc32c: Crc32c): Uint8Array {
+  return withHeaderChanged(bytes, crc32c, (view) => {
+    writeInt64(view, producerIdAtByte, -1);
+    view.setInt16(producerEpochAtByte, -1);
+    view.setInt32(baseSequenceAtByte, -1);
+    clearAttributes(view, transactionalBit | controlBit);
+  });
+}
+
+/** Returns a copy of one data batch that is not transactional. It keeps its producer fields. */
+export function withoutTransaction(bytes: Uint8Array, crc32c: Crc32c): Uint8Array {
+  return withHeaderChanged(bytes, crc32c, (view) => clearAttributes(view, transactionalBit));
+}
+
+function withHeaderChanged(
+  bytes: Uint8Array,
+  crc32c: Crc32c,
+  change: (view: DataView) => void,
+): Uint8Array {
   const batch = new Uint8Array(bytes);
   const view = viewOf(batch);
-  writeInt64(view, producerIdAtByte, -1);
-  view.setInt16(producerEpochAtByte, -1);
-  view.setInt32(baseSequenceAtByte, -1);
+  change(view);
   view.setUint32(crcAtByte, crc32c(batch.subarray(attributesAtByte)));
   return batch;
+}
+
+function clearAttributes(view: DataView, bits: number): void {
+  view.setInt16(attributesAtByte, view.getInt16(attributesAtByte) & ~bits);
 }

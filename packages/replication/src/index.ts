@@ -1,3 +1,4 @@
+export * from "./aborted-batches.ts";
 export type { OffsetSpan } from "./aborted-index.ts";
 export * from "./push.ts";
 export * from "./follower.ts";

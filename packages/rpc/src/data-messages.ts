@@ -39,7 +39,7 @@ export interface ConsumedPartitionMessage {
   readonly lastStableOffset: number;
   readonly logStartOffset: number;
   readonly currentLeader: CurrentLeaderMessage | null;
-  /** The aborted transactions that have batches in `recordSets`, ordered by first offset. */
+  /** The aborted transactions that have batches in `recordSets`. */
   readonly aborted: readonly AbortedTransactionMessage[];
   readonly recordSets: readonly Uint8Array[];
 }

@@ -8,7 +8,7 @@ import type {
   Offset,
   TopicId,
 } from "@sordini/base";
-import type { HashSecret } from "@sordini/records";
+import type { BatchHeader, HashSecret } from "@sordini/records";
 
 // The broker's interface to storage: one LogDirectory per data directory, and one PartitionLog per
 // replica. An append is synchronous and only queues the batches. The directory writes and syncs the
@@ -41,7 +41,7 @@ export interface CompactionConfig {
   readonly minLagMs: Millis;
   /** `max.compaction.lag.ms`: the age at which a record is cleaned, whatever the dirty ratio. */
   readonly maxLagMs: Millis;
-  /** A tombstone stays this long after every replica has cleaned past it. */
+  /** A tombstone or marker stays this long after every replica has cleaned past it. */
   readonly deleteRetentionMs: Millis;
 }
 
@@ -161,19 +161,22 @@ export interface PartitionLog {
    */
   sealExpired(highWatermark: Offset): Offset;
   reconfigure(config: LogConfig): void;
-  /** Below this offset, the cleaner has kept only the latest record of each key. */
+  /**
+   * Below this offset, the cleaner has kept only the latest committed record of each key, and no
+   * data batch is transactional.
+   */
   readonly cleanedEnd: Offset;
   /** The tombstones that the latest pass kept; null if no pass has ended since the log opened. */
   readonly tombstones: TombstoneSummary | null;
   /** Rolls the active segment if it has records below `offset`, so that they can be cleaned. */
   sealBelow(offset: Offset): void;
   /**
-   * Returns the range that a pass would clean below `highWatermark`. Returns null if the log cannot
+   * Returns the range that a pass would clean below `lastStable`. Returns null if the log cannot
    * be cleaned now, or if nothing is dirty and the pass is not forced.
    */
-  dirtyPart(highWatermark: Offset, options?: Pick<CleaningOptions, "isForced">): DirtyPart | null;
+  dirtyPart(lastStable: Offset, options?: Pick<CleaningOptions, "isForced">): DirtyPart | null;
   /**
-   * Runs one compaction pass below `highWatermark`, concurrently with appends and reads. Only one
+   * Runs one compaction pass below `lastStable`, concurrently with appends and reads. Only one
    * pass runs at a time, and a truncation or a close stops it. Returns null if it was stopped or
    * had nothing to do. Rejects with FileError or LogCorruptError. A full disk leaves the log
    * intact.
@@ -204,7 +207,7 @@ export interface DirtyPart {
   readonly isOverdue: boolean;
 }
 
-/** The tombstones in the cleaned part of a log. */
+/** The tombstones in the cleaned part of a log. Transaction markers count as tombstones. */
 export interface TombstoneSummary {
   /**
    * The end offsets of the first and last batches whose tombstones could not start to expire,
@@ -216,9 +219,12 @@ export interface TombstoneSummary {
 }
 
 export interface CleaningOptions {
-  readonly highWatermark: Offset;
+  /** The last stable offset. Every batch below it is replicated, and its transaction has ended. */
+  readonly lastStable: Offset;
+  /** Tells whether a transactional data batch below `lastStable` was aborted or committed. */
+  readonly isAborted: (header: BatchHeader) => boolean;
   readonly producers: RetainedProducers;
-  /** Every replica has cleaned below this offset. Only tombstones below it can expire. */
+  /** Every replica has cleaned below this offset. Only tombstones and markers below it expire. */
   readonly tombstoneRemovalEnd: Offset;
   /** If true, the pass runs even if nothing is dirty, to expire tombstones. */
   readonly isForced?: boolean;
@@ -237,8 +243,11 @@ export interface CleaningOptions {
 export interface RetainedProducers {
   /** False for an expired producer. The cleaner removes its id from the batches that remain. */
   has(producerId: number): boolean;
-  /** True for the last five batches of a producer. Their headers remain even without records. */
-  needsBatch(header: { readonly producerId: number; readonly baseOffset: Offset }): boolean;
+  /**
+   * True for the last five data batches of a producer, whose headers remain even without records,
+   * and for a marker that is its last batch.
+   */
+  needsBatch(header: BatchHeader): boolean;
 }
 
 export interface CleaningReport {

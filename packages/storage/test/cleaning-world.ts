@@ -28,13 +28,14 @@ export function openUntailed(files: Files, clock: TestClock): Promise<Opened> {
 
 /** Returns the options for an unthrottled pass. */
 export function cleaningUpTo(
-  highWatermark: Offset,
+  lastStable: Offset,
   options: Partial<CleaningOptions> = {},
 ): CleaningOptions {
   return {
-    highWatermark,
+    lastStable,
+    isAborted: () => false,
     producers: { has: () => true, needsBatch: () => false },
-    tombstoneRemovalEnd: highWatermark,
+    tombstoneRemovalEnd: lastStable,
     mapBytesMax: 1 << 20,
     secret: [1, 2, 3, 4],
     pace: () => Promise.resolve(true),

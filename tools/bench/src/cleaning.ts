@@ -63,7 +63,8 @@ async function measure(valueBytes: number, directory: string): Promise<object> {
   const startedMs = performance.now();
   const cleaning = await writer.writeDuring(() =>
     log.clean({
-      highWatermark: log.durableEnd,
+      lastStable: log.durableEnd,
+      isAborted: () => false,
       producers: { has: () => true, needsBatch: () => false },
       tombstoneRemovalEnd: log.durableEnd,
       mapBytesMax: 128 * mebibyte,

@@ -22,7 +22,7 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
   chargedBytes = 0;
   /** The bytes that count towards the round's `minBytes`. */
   availableBytes = 0;
-  /** True if the next batch does not fit into the current response. */
+  /** True if the current response takes no more batches of this partition. */
   isLimited = false;
 
   constructor(requested: P, rank: number, onChanged: (partition: CursorPartition<P>) => void) {
@@ -61,7 +61,9 @@ export class CursorPartition<P extends FetchPartition> implements ReplicaObserve
       return;
     }
     const recordSets = [...before.recordSets, ...read.recordSets];
-    this.result = { ...read, recordSets, sizeBytes: before.sizeBytes + read.sizeBytes };
+    const merged = { ...read, recordSets, sizeBytes: before.sizeBytes + read.sizeBytes };
+    if (before.aborted === undefined) this.result = merged;
+    else this.result = { ...merged, aborted: [...before.aborted, ...(read.aborted ?? [])] };
   }
 
   /** Clears the state of the current round. */

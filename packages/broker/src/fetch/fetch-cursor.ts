@@ -13,12 +13,14 @@ import type {
   FetchedPartition,
   FetchPartition,
   FetchRound,
+  Isolation,
   PartitionFailure,
 } from "../api.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
 import { bytesPerCost, diskReadsMax, fetchWaitMsMax, reservedBytes } from "../limits.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
+import { endsInsideAbortedTransaction } from "./aborted-reads.ts";
 import { CursorPartition } from "./cursor-partition.ts";
 import {
   type FetchReader,
@@ -86,6 +88,8 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   readonly #response: ResponseBuilder<P>;
   readonly #deadline = new RoundDeadline(() => this.#onDue());
   #round: Round<P> | null = null;
+  /** The isolation level of the latest round. */
+  #isolation: Isolation | null = null;
   #nextRank = 0;
   /** The disk reads in progress, and the sum of their limits. */
   #diskReads = 0;
@@ -147,6 +151,11 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     const { maxWaitMs, isolation, includesEmpty = false } = request;
     const bytesMax = Math.max(0, Math.min(request.bytesMax, this.#host.responseBytesMax()));
     const minBytes = Math.min(request.minBytes, bytesMax);
+    if (isolation !== this.#isolation) {
+      // A Kafka fetch session may change its isolation level, and with it what is readable.
+      this.#isolation = isolation;
+      for (const partition of this.#partitions.values()) this.#onChanged(partition);
+    }
     this.#round = {
       bytesMax,
       minBytes,
@@ -402,6 +411,10 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     const partitionLimitBytes = partition.requested.bytesMax - partition.chargedBytes;
     if (read.isLimited === true && limitBytes < partitionLimitBytes) round.isUrgent = true;
     this.#response.add(partition, read, limitBytes);
+    if (endsInsideAbortedTransaction(read)) {
+      partition.isLimited = true;
+      round.isUrgent = true;
+    }
     const isRedirected = read.preferredReplica !== undefined;
     if (isRedirected) round.isUrgent = true;
     const hasMore = !isRedirected && read.nextOffset < readableEnd(read, round.isolation);

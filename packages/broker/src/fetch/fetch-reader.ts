@@ -1,11 +1,13 @@
 import { type Failure, failure, isFailure, type NodeId } from "@sordini/base";
 import { isLive } from "@sordini/metadata";
 import { checkClientEpoch, canServeConsumer } from "@sordini/replication";
+import type { ReadResult } from "@sordini/storage";
 import type { FetchedPartition, FetchPartition, Isolation, PartitionFailure } from "../api.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { ReadableReplica } from "../replicas/readable-replica.ts";
+import { withAbortedTransactions } from "./aborted-reads.ts";
 import { readSkippingEmptyBatches } from "./empty-batches.ts";
 
 /** The outcome of reading one partition: committed batches, an error, or "not known yet". */
@@ -16,7 +18,7 @@ export interface PartitionRead extends FetchedPartition {
   readonly isLimited?: true;
 }
 
-/** The replica cannot tell yet what is committed (see `ReadableReplica.knowsOffset`). */
+/** The replica cannot tell yet what is committed or stable at the requested offset. */
 export const notYetKnown = "notYetKnown";
 
 export interface FetchReaderOptions extends ReplicaLookup {
@@ -87,7 +89,7 @@ export class FetchReader {
     requested: FetchPartition,
     limit: ReadLimit,
   ): ReadOutcome | Promise<PartitionRead | Failure> {
-    if (!replica.knowsOffset(requested.offset)) return notYetKnown;
+    if (!canServe(replica, requested)) return notYetKnown;
     const refused = checkPosition(replica, requested);
     if (refused !== null) return refused;
     const bounds = boundsOf(replica);
@@ -95,13 +97,16 @@ export class FetchReader {
     if (requested.offset >= end) return emptyResult(replica, requested);
     const { bytesMax, isStrict } = limit;
     if (isStrict && bytesMax === 0) return emptyResult(replica, requested);
+    // The offsets and the aborted batches are taken together and before the read (B50).
+    const aborted = limit.isolation === "readCommitted" ? replica.abortedBatches() : null;
+    const complete = (read: ReadResult) => withAbortedTransactions({ ...bounds, ...read }, aborted);
     try {
       const request = { offset: requested.offset, bytesMax, isStrict, end };
       const read = readSkippingEmptyBatches(replica, request);
-      if (!(read instanceof Promise)) return { ...bounds, ...read };
+      if (!(read instanceof Promise)) return complete(read);
       return read.then(
         // A disk read pins its segments, so it also succeeds if the records are deleted meanwhile.
-        (result) => checkOffset(replica, requested) ?? { ...bounds, ...result },
+        (result) => checkOffset(replica, requested) ?? complete(result),
         (error: unknown) => replica.toReadError(error),
       );
     } catch (error) {
@@ -116,10 +121,9 @@ export class FetchReader {
   ): FetchedPartition | PartitionFailure {
     const replica = this.find(requested, location);
     if (isFailure<ReadableReplica>(replica)) return replica;
-    const refused = replica.knowsOffset(requested.offset)
-      ? checkPosition(replica, requested)
-      : null;
-    return refused ?? emptyResult(replica, requested);
+    const empty = emptyResult(replica, requested);
+    if (!canServe(replica, requested)) return { ...empty, lastStable: unknownOffset };
+    return checkPosition(replica, requested) ?? empty;
   }
 
   /** Returns the error for a fetch that timed out while its offset was `notYetKnown`. */
@@ -140,8 +144,21 @@ interface ReadLimit {
 
 type Bounds = Pick<FetchedPartition, "highWatermark" | "lastStable" | "logStart">;
 
-function boundsOf({ highWatermark, lastStable, logStart }: ReadableReplica): Bounds {
-  return { highWatermark, lastStable: lastStable ?? logStart, logStart };
+const unknownOffset = -1;
+
+/**
+ * Returns false if a response could mislead the consumer. A new leader's last stable offset may be
+ * lower than the previous leader's, like its high watermark, and must not be reported as the end.
+ */
+function canServe(replica: ReadableReplica, { offset }: FetchPartition): boolean {
+  const { lastStable, highWatermark } = replica;
+  if (lastStable === undefined || !replica.knowsOffset(offset)) return false;
+  return offset < lastStable || replica.knowsOffset(highWatermark);
+}
+
+/** Returns the offsets of a replica at this moment. */
+export function boundsOf({ highWatermark, lastStable, logStart }: ReadableReplica): Bounds {
+  return { highWatermark, lastStable: lastStable ?? unknownOffset, logStart };
 }
 
 /** Returns the offset below which a consumer with this isolation level may read. */

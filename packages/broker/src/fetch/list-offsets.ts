@@ -18,6 +18,7 @@ import {
 } from "../limits.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
+import { boundsOf, readableEnd } from "./fetch-reader.ts";
 
 export interface OffsetListerOptions extends ReplicaLookup {
   readonly clock: Clock;
@@ -47,7 +48,8 @@ const notFound: Found = { offset: -1, timestampMs: -1 };
 
 /**
  * Handles ListOffsets: finds the offset for a timestamp, the latest offset (-1), the earliest (-2),
- * or that of the largest timestamp (-3, KIP-734). Only committed records are considered.
+ * or that of the largest timestamp (-3, KIP-734). Only the records that a consumer with the
+ * requested isolation level can read are considered.
  *
  * A timestamp lookup reads from the log and may decompress a batch. Each request therefore runs one
  * lookup at a time, and only a few requests run concurrently.
@@ -116,7 +118,7 @@ export class OffsetLister {
       return failure("OFFSET_NOT_AVAILABLE", message);
     }
     try {
-      const found = await find(leader, requested.timestampMs);
+      const found = await find(leader, requested);
       if (isFailure<Found>(found)) return found;
       const leaderEpoch = found.offset < 0 ? -1 : leader.epochOf(found.offset);
       return { ...found, leaderEpoch };
@@ -131,12 +133,16 @@ export function isByTime({ timestampMs }: ListOffsetsPartition): boolean {
   return timestampMs !== latest && timestampMs !== earliest;
 }
 
-async function find(leader: LeaderReplica, timestampMs: Millis): Promise<Found | Failure> {
-  if (timestampMs === latest) return { offset: leader.highWatermark, timestampMs: -1 };
+async function find(
+  leader: LeaderReplica,
+  { timestampMs, isolation = "readUncommitted" }: ListOffsetsPartition,
+): Promise<Found | Failure> {
+  const end = readableEnd(boundsOf(leader), isolation);
+  if (timestampMs === latest) return { offset: end, timestampMs: -1 };
   if (timestampMs === earliest) return { offset: leader.logStart, timestampMs: -1 };
   if (timestampMs < largestTimestamp) {
     return failure("UNSUPPORTED_VERSION", `Unsupported ListOffsets timestamp ${timestampMs}`);
   }
   const isLargest = timestampMs === largestTimestamp;
-  return (await leader.offsetByTime(isLargest ? "largest" : timestampMs)) ?? notFound;
+  return (await leader.offsetByTime(isLargest ? "largest" : timestampMs, { end })) ?? notFound;
 }

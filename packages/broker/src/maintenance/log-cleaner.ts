@@ -41,7 +41,8 @@ interface Candidate {
 /**
  * Compacts the logs of compacted topics, dirtiest first. It cleans one log at a time, so it needs
  * memory for only one key map. Each broker cleans its own replicas, so replicas of a partition can
- * differ in what they retain.
+ * differ in what they retain. A replica is cleaned only below its own last stable offset, and
+ * therefore only while its producer state is loaded.
  */
 export class LogCleaner {
   readonly #options: LogCleanerOptions;
@@ -123,9 +124,13 @@ export class LogCleaner {
     const startedMs = clock.monotonicMs();
     try {
       const retained = await retainedProducersOf(producers, { below: part.to, timers });
-      if (retained === null) return false; // The log was truncated or closed meanwhile.
+      const { lastStable } = producers;
+      // The log may have been truncated or closed meanwhile.
+      if (retained === null || lastStable === undefined) return false;
+      const aborted = producers.abortedBatches();
       const report = await log.clean({
-        highWatermark: Math.min(partition.replica.highWatermark, retained.end),
+        lastStable: Math.min(lastStable, retained.end),
+        isAborted: (header) => aborted?.transactionOf(header) !== undefined,
         producers: retained,
         tombstoneRemovalEnd: tombstoneRemovalEndOf(partition),
         isForced: part.dirtyBytes === 0,
@@ -134,6 +139,7 @@ export class LogCleaner {
         pace: (bytes) => this.#throttler.take(bytes),
       });
       if (report === null) return false;
+      producers.forgetRemovedTransactions();
       this.#tombstones.onCleaned(log);
       this.#logReport(partition, report, clock.monotonicMs() - startedMs);
       return report.end > part.from;
@@ -153,10 +159,11 @@ export class LogCleaner {
   }
 }
 
-function partWorthCleaning({ log, isBusy, replica }: Partition): DirtyPart | null {
+function partWorthCleaning({ log, isBusy, producers }: Partition): DirtyPart | null {
   const compaction = log?.config.compaction ?? null;
-  if (log === null || compaction === null || isBusy) return null;
-  const part = log.dirtyPart(replica.highWatermark);
+  const lastStable = producers?.lastStable;
+  if (log === null || compaction === null || lastStable === undefined || isBusy) return null;
+  const part = log.dirtyPart(lastStable);
   if (part === null) return null;
   return part.isOverdue || dirtyRatioOf(part) > compaction.dirtyRatioMin ? part : null;
 }

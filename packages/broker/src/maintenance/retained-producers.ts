@@ -27,7 +27,12 @@ export async function retainedProducersOf(
   return {
     end: snapshot.end,
     has: (producerId) => retained.has(producerId),
-    needsBatch: ({ producerId, baseOffset }) =>
-      retained.get(producerId)?.batches.some((each) => each.baseOffset === baseOffset) === true,
+    needsBatch: ({ producerId, baseOffset, nextOffset }) => {
+      const entry = retained.get(producerId);
+      if (entry === undefined) return false;
+      return (
+        entry.end === nextOffset || entry.batches.some((each) => each.baseOffset === baseOffset)
+      );
+    },
   };
 }

@@ -24,6 +24,7 @@ interface LogState {
  * The cleaner's part in coordinated tombstone removal (docs/adr/0029). It reports each replica's
  * progress, and schedules the passes that tombstones need but the dirty ratio would never trigger.
  * A log gets at most one such pass per `delete.retention.ms`, because a pass reads the whole log.
+ * Transaction markers count as tombstones throughout (docs/adr/0040).
  */
 export class TombstoneScheduler {
   readonly #options: TombstoneSchedulerOptions;
@@ -55,19 +56,19 @@ export class TombstoneScheduler {
     const pauseMs =
       tombstones === null ? Math.min(retentionMs, maintenanceDelayMsMax) : retentionMs;
     if (this.#options.clock.monotonicMs() - state.lastPassAtMs < pauseMs) return null;
-    const { highWatermark, tombstoneBounds } = replica;
-    const { removalEnd, cleaningTarget } = tombstoneBounds;
-    // After a restart the replica's high watermark may not have caught up yet.
-    if (highWatermark < log.cleanedEnd) return null;
+    const { removalEnd, cleaningTarget } = replica.tombstoneBounds;
+    const lastStable = partition.producers?.lastStable;
+    // After a restart the last stable offset may be unknown, or may not have caught up yet.
+    if (lastStable === undefined || lastStable < log.cleanedEnd) return null;
     const isBehind = partition.cleaningProgress.cleanedEnd < cleaningTarget;
-    if (isBehind && cleaningTarget <= highWatermark) {
+    if (isBehind && cleaningTarget <= lastStable) {
       // Replicas roll at different offsets, so the target may lie in this one's active segment.
       log.sealBelow(cleaningTarget);
-      const part = log.dirtyPart(highWatermark);
+      const part = log.dirtyPart(lastStable);
       if (part !== null) return part;
     }
     const hasWork = tombstones === null ? log.cleanedEnd > 0 : this.#isDue(tombstones, removalEnd);
-    return hasWork ? log.dirtyPart(highWatermark, { isForced: true }) : null;
+    return hasWork ? log.dirtyPart(lastStable, { isForced: true }) : null;
   }
 
   /** Called after each completed pass, whatever triggered it. */

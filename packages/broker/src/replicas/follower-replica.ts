@@ -1,5 +1,4 @@
 import {
-  type AbortedTransaction,
   assert,
   type BrokerEpoch,
   type Crc32c,
@@ -15,12 +14,12 @@ import {
 import type { PartitionRef } from "@sordini/metadata";
 import { iterateBatches } from "@sordini/records";
 import {
+  type AbortedBatches,
   attachResponseArrived,
   beginAttach,
   type Follower,
   type FollowerAction,
   followerDurable,
-  type OffsetSpan,
   noCleaningProgress,
   type Position,
   positionOf,
@@ -394,8 +393,8 @@ export class FollowerReplica implements Role, ReadableReplica {
     return this.#producers.lastStable;
   }
 
-  abortedTransactions(span: OffsetSpan): readonly AbortedTransaction[] | undefined {
-    return this.#producers.abortedTransactions(span);
+  abortedBatches(): AbortedBatches | null {
+    return this.#producers.abortedBatches();
   }
 
   /**

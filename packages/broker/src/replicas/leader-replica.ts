@@ -1,5 +1,4 @@
 import {
-  type AbortedTransaction,
   assert,
   type Budget,
   type Clock,
@@ -13,6 +12,7 @@ import {
 import type { PartitionRef, TopicConfig } from "@sordini/metadata";
 import { type LocatedBatch, stampBatch } from "@sordini/records";
 import {
+  type AbortedBatches,
   appended,
   appendFailure,
   type BrokerTable,
@@ -20,7 +20,6 @@ import {
   checkIsr,
   clientHighWatermark,
   type IsrProposal,
-  type OffsetSpan,
   type Leader,
   leaderDurable,
   type LeaderOutput,
@@ -317,8 +316,8 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     return this.#producers.lastStable;
   }
 
-  abortedTransactions(span: OffsetSpan): readonly AbortedTransaction[] | undefined {
-    return this.#producers.abortedTransactions(span);
+  abortedBatches(): AbortedBatches | null {
+    return this.#producers.abortedBatches();
   }
 
   /**
@@ -341,9 +340,11 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     return this.#log.epochs.epochOf(offset);
   }
 
-  /** Finds the first committed record at or after a time, or the one with the largest timestamp. */
-  offsetByTime(timestampMs: Millis | "largest"): Promise<TimedOffset | null | Failure> {
-    const below = { end: this.highWatermark };
+  /** Finds the first record at or after a time, or the one with the largest timestamp. */
+  offsetByTime(
+    timestampMs: Millis | "largest",
+    below: { readonly end: Offset },
+  ): Promise<TimedOffset | null | Failure> {
     return timestampMs === "largest"
       ? this.#log.offsetOfLargestTimestamp(below)
       : this.#log.offsetForTimestamp(timestampMs, below);

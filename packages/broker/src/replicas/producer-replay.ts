@@ -61,7 +61,7 @@ export async function replayProducers(log: PartitionLog, job: ReplayJob): Promis
       const stored = await log.loadSnapshot({ ahead: !job.asLeader });
       if (job.isCancelled()) return;
       if (stored !== null && stored.end > log.logEnd) return job.onLogTooShort(stored.end);
-      const table = (await restore(stored, job)) ?? new ProducerTable(log.logStart);
+      const table = (await restore(stored, log, job)) ?? new ProducerTable(log.logStart);
       replay = { table, snapshotEnd: table.end, replayedBytes: 0 };
     } else if (replay.table.end >= job.end()) {
       return job.onReplayed(replay);
@@ -125,10 +125,21 @@ function codecOf(header: BatchHeader): number {
 /** No produced batch has this codec, so the CRC of a compacted batch is never compared. */
 const compactedCodec = -1;
 
-async function restore(stored: LogSnapshot | null, job: ReplayJob): Promise<ProducerTable | null> {
+async function restore(
+  stored: LogSnapshot | null,
+  log: PartitionLog,
+  job: ReplayJob,
+): Promise<ProducerTable | null> {
   const snapshot = stored && decodeProducers(stored, job.clock.monotonicMs());
   if (snapshot === null) return null;
-  const table = new ProducerTable(snapshot.end, snapshot.transactions());
+  const { open, abortedRows } = snapshot.transactions();
+  // If the newest snapshot is corrupt, the cleaner may have passed this older one. It has then
+  // resolved the batches of the open transactions, and may have removed their markers.
+  const isCleaned = snapshot.end < log.cleanedEnd;
+  const table = new ProducerTable(snapshot.end, {
+    open: isCleaned ? new Map() : open,
+    abortedRows,
+  });
   let count = 0;
   for (const entry of snapshot.entries()) {
     table.restore(entry);

@@ -1,5 +1,6 @@
 import {
   type AbortedTransaction,
+  assert,
   type Budget,
   chunkBytesMax,
   type Clock,
@@ -9,6 +10,7 @@ import {
 } from "@sordini/base";
 import type { LocatedBatch } from "@sordini/records";
 import {
+  AbortedBatches,
   abortedTransactionBytes,
   decodeProducers,
   encodeProducers,
@@ -97,17 +99,23 @@ export class ProducerStateManager {
     return Math.min(Math.max(stable, this.#log.logStart), highWatermark);
   }
 
-  /** See `ReadableReplica.abortedTransactions`. */
+  /** Returns the aborted transactions that overlap `span`, or undefined before the load. */
   abortedTransactions(span: OffsetSpan): readonly AbortedTransaction[] | undefined {
     return this.#table?.transactions.aborted.overlapping(span);
   }
 
-  /**
-   * Forgets the aborted transactions whose markers are below `offset`. The log must have none of
-   * their records. A load may bring them back from an older snapshot.
-   */
-  forgetAbortedBelow(offset: Offset): void {
-    if (this.#table?.transactions.aborted.removeBelow(offset) === true) this.#updateBudget();
+  /** See `ReadableReplica.abortedBatches`. */
+  abortedBatches(): AbortedBatches | null {
+    assert(this.#table !== null, "I38: aborted batches are known only with the state loaded");
+    const { aborted } = this.#table.transactions;
+    return aborted.size === 0 ? null : new AbortedBatches(aborted);
+  }
+
+  /** Forgets the aborted transactions whose records retention or the cleaner has removed. */
+  forgetRemovedTransactions(): void {
+    const { logStart, cleanedEnd } = this.#log;
+    const aborted = this.#table?.transactions.aborted;
+    if (aborted?.removeBelow(Math.max(logStart, cleanedEnd)) === true) this.#updateBudget();
   }
 
   /** True if the state is not loaded and a follower could load it now. */
@@ -127,7 +135,7 @@ export class ProducerStateManager {
       this.#table = table;
       this.#snapshot = { end: snapshotEnd, takenAtMs: null };
       this.#replayBytes = replayedBytes;
-      this.forgetAbortedBelow(this.#log.logStart);
+      this.forgetRemovedTransactions();
       this.#updateBudget();
       this.#owner.onProducersLoaded();
     };
@@ -193,7 +201,7 @@ export class ProducerStateManager {
    */
   onProgress(): Promise<void> | null {
     this.#table?.transactions.advanceTo(this.#owner.replica.highWatermark);
-    this.forgetAbortedBelow(this.#log.logStart);
+    this.forgetRemovedTransactions();
     const hasRolled = this.#log.activeSegmentBase > this.#snapshot.end;
     const isDue = hasRolled || this.#replayBytes >= producerReplayBytesMax;
     // Without this, a large table would be rewritten for every tiny segment.

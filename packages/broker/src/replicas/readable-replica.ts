@@ -1,5 +1,5 @@
-import type { AbortedTransaction, Epoch, EpochEnd, Failure, Offset } from "@sordini/base";
-import type { OffsetSpan } from "@sordini/replication";
+import type { Epoch, EpochEnd, Failure, Offset } from "@sordini/base";
+import type { AbortedBatches } from "@sordini/replication";
 import type { ReadRequest, ReadResult } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
 
@@ -21,10 +21,10 @@ export interface ReadableReplica {
    */
   readonly lastStable: Offset | undefined;
   /**
-   * Returns the aborted transactions that overlap `span`, in the order of their markers (I38). The
-   * list is final if `span` ends at or below `lastStable`, and undefined if that is.
+   * Returns which batches below `lastStable` are aborted (I38), or null if none is. Later changes
+   * of the log do not affect the result. `lastStable` must be known.
    */
-  abortedTransactions(span: OffsetSpan): readonly AbortedTransaction[] | undefined;
+  abortedBatches(): AbortedBatches | null;
   /**
    * Returns false if the replica cannot tell yet what is committed at this offset. An empty
    * response or OFFSET_OUT_OF_RANGE could then be wrong, so the fetch has to wait.

@@ -1,10 +1,18 @@
-import { chunkBytesMax, type Failure, failure, isFailure, quickRetryMs } from "@sordini/base";
+import {
+  chunkBytesMax,
+  type Failure,
+  failure,
+  isFailure,
+  type Offset,
+  quickRetryMs,
+} from "@sordini/base";
 import type {
   BrokerApi,
   ClientCursor,
   CursorResult,
   FetchedPartition,
   FetchPartition,
+  Isolation,
   RequestContext,
 } from "@sordini/broker";
 import {
@@ -30,6 +38,8 @@ type ConsumeRequest = ReceivedRequestOf<typeof clientService.consume>;
 /** A partition as it is assigned to the cursor. */
 interface Assigned extends FetchPartition {
   readonly assignmentId: number;
+  /** The last stable offset that the client was last sent, if it was below the high watermark. */
+  reportedOpenOffset: Offset | null;
 }
 
 export interface ConsumeOptions {
@@ -50,6 +60,8 @@ export class ConsumeSession {
   readonly #failed: FailureFields;
   readonly #stream: ConsumeStream;
   readonly #cursor: ClientCursor<Assigned> | Failure;
+  /** Null until the first request has set it. */
+  #isolation: Isolation | null = null;
   #isFetching = false;
   #creditBytes = 0;
   #minBytes = 1;
@@ -82,6 +94,7 @@ export class ConsumeSession {
       this.#refuse(cursor);
       return;
     }
+    this.#isolation ??= request.readCommitted ? "readCommitted" : "readUncommitted";
     this.#creditBytes = Math.min(this.#creditBytes + request.creditBytes, consumeCreditBytesMax);
     this.#minBytes = request.minBytes || this.#minBytes;
     const waitMs = Math.min(request.maxWaitMs || this.#maxWaitMs, fetchWaitMsMax);
@@ -94,26 +107,35 @@ export class ConsumeSession {
         this.#refuse(failure("INVALID_REQUEST", refusal));
         return;
       }
-      const bytesMax = chunkBytesMax;
-      cursor.assign({ topicId, partition, leaderEpoch, assignmentId, offset, bytesMax });
+      cursor.assign({
+        topicId,
+        partition,
+        leaderEpoch,
+        assignmentId,
+        offset,
+        bytesMax: chunkBytesMax,
+        reportedOpenOffset: null,
+      });
     }
     this.#next(cursor);
   }
 
   #next(cursor: ClientCursor<Assigned>): void {
     if (!this.#open || this.#isFetching || this.#isBehind) return;
-    if (this.#creditBytes <= 0 || cursor.size === 0) return;
+    if (this.#creditBytes <= 0 || cursor.size === 0 || this.#isolation === null) return;
     this.#isFetching = true;
     const round = {
       minBytes: this.#minBytes,
       maxWaitMs: this.#maxWaitMs,
       bytesMax: Math.min(this.#bytesMax, this.#creditBytes),
-      isolation: "readCommitted",
-    } as const;
+      isolation: this.#isolation,
+      includesEmpty: true,
+    };
     void this.#broker.fetch({ cursor, round }, this.#context).then((results) => {
       this.#isFetching = false;
       if (!this.#open) return;
-      if (results.length > 0) this.#push(cursor, results);
+      const news = results.filter(mustReport);
+      if (news.length > 0) this.#push(cursor, news);
       this.#next(cursor);
     });
   }
@@ -129,6 +151,7 @@ export class ConsumeSession {
     const partitions = results.map(({ requested, result }) => {
       if ("error" in result) return toFailed(requested, this.#failed(result));
       bytes += result.sizeBytes;
+      requested.reportedOpenOffset = openOffsetOf(result);
       return toConsumed(requested, result);
     });
     this.#creditBytes -= bytes;
@@ -160,6 +183,20 @@ function checkCapacity(cursor: ClientCursor<Assigned>): string | null {
   }
   if (cursor.hasCapacity) return null;
   return "Too many partitions are being consumed from this broker; assign fewer on this connection";
+}
+
+/**
+ * A partition without batches is reported only if an open transaction has started or stopped
+ * holding back its last stable offset, so that a partition without transactions causes no messages.
+ */
+function mustReport({ requested, result }: CursorResult<Assigned>): boolean {
+  if ("error" in result || result.sizeBytes > 0) return true;
+  return openOffsetOf(result) !== requested.reportedOpenOffset;
+}
+
+/** Returns the offset at which the oldest open transaction starts, or null if none is open. */
+function openOffsetOf({ lastStable, highWatermark }: FetchedPartition): Offset | null {
+  return lastStable < highWatermark ? lastStable : null;
 }
 
 function toFailed(assigned: Assigned, failure: FailedFields): ConsumedPartitionMessage {

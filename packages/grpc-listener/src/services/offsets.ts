@@ -2,6 +2,7 @@ import { isFailure } from "@sordini/base";
 import {
   type BrokerApi,
   chunksOf,
+  type Isolation,
   type ListedOffset,
   mapInSlices,
   type RequestContext,
@@ -17,13 +18,21 @@ const { DeleteRecordsResponse, ListOffsetsResponse } = sordini.client.v1;
 /** Implements ListOffsets. A request may repeat a partition with different timestamps. */
 export async function listOffsets(
   broker: BrokerApi,
-  { partitions }: ReceivedRequestOf<typeof clientService.listOffsets>,
+  { partitions, readCommitted }: ReceivedRequestOf<typeof clientService.listOffsets>,
   context: RequestContext,
 ): Promise<EncodedMessage> {
   requireDistinct(partitions.map((each) => `${nameOf(each)} at ${each.timestampMs}`));
   const failed = failureFields(broker, context.caller.listener);
   const notFound = { offset: -1, timestampMs: -1, leaderEpoch: -1 };
-  const parts = await broker.listOffsets(partitions, context, (results, pause) => {
+  const isolation: Isolation = readCommitted ? "readCommitted" : "readUncommitted";
+  const lookups = partitions.map(({ topicId, partition, leaderEpoch, timestampMs }) => ({
+    topicId,
+    partition,
+    leaderEpoch,
+    timestampMs,
+    isolation,
+  }));
+  const parts = await broker.listOffsets(lookups, context, (results, pause) => {
     let next = 0;
     return mapInSlices(chunksOf(results, entriesPerStepMax), pause, (chunk) => {
       const offsets = chunk.map((result) => {

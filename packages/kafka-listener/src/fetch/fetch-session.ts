@@ -60,8 +60,11 @@ interface CachedPartition {
   assigned: AssignedPartition | null;
   /** The offsets that the client was last sent; -1 if it must be sent them again. */
   highWatermark: Offset;
+  lastStable: Offset;
   logStart: Offset;
 }
+
+const unsentOffsets = { highWatermark: -1, lastStable: -1, logStart: -1 };
 
 /**
  * The partitions of one fetch session (KIP-227). A sessionless fetch uses a temporary instance.
@@ -174,7 +177,7 @@ export class FetchSession {
     const key = keyOf(wanted);
     let cached = this.#partitions.get(key);
     if (cached === undefined) {
-      cached = { wanted, rank: this.#nextRank++, assigned: null, highWatermark: -1, logStart: -1 };
+      cached = { wanted, rank: this.#nextRank++, assigned: null, ...unsentOffsets };
       this.#partitions.set(key, cached);
     }
     cached.wanted = wanted;
@@ -233,6 +236,7 @@ export class FetchSession {
       this.#stale.add(cached);
     } else {
       cached.highWatermark = result.highWatermark;
+      cached.lastStable = result.lastStable;
       cached.logStart = result.logStart;
       if (result.sizeBytes > 0 || result.preferredReplica !== undefined) this.#stale.add(cached);
     }
@@ -245,7 +249,11 @@ type Results = ReadonlyMap<CachedPartition, FetchedPartition | PartitionFailure>
 function mustReport(cached: CachedPartition, result: FetchedPartition | PartitionFailure): boolean {
   if (isFailure<FetchedPartition>(result)) return true;
   if (result.sizeBytes > 0 || result.preferredReplica !== undefined) return true;
-  return result.highWatermark !== cached.highWatermark || result.logStart !== cached.logStart;
+  return (
+    result.highWatermark !== cached.highWatermark ||
+    result.lastStable !== cached.lastStable ||
+    result.logStart !== cached.logStart
+  );
 }
 
 function isUnknownTopicId({ result }: FetchResult): boolean {

@@ -1,7 +1,8 @@
 import { errorCode, isFailure } from "@sordini/base";
-import type { FetchedPartition, PartitionFailure } from "@sordini/broker";
+import type { FetchedPartition, Isolation, PartitionFailure } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
 import type { Change, FetchResult } from "../fetch/fetch-session.ts";
+import { isolationOf } from "../translate/isolation.ts";
 import { byName, PartitionErrors, type Substitutes } from "../translate/partition-errors.ts";
 import { checkTopicNameLengths } from "../translate/topic-names.ts";
 import { type Context, handler } from "./handler.ts";
@@ -11,10 +12,10 @@ type FetchRequest = RequestOf<typeof apis.fetch>;
 /**
  * Fetch v4-17 is a long poll on a cursor of the broker. It supports sessions (KIP-227), topic ids
  * (KIP-516), leader hints (KIP-951), diverging epochs (KIP-595) and fetching from followers
- * (KIP-392).
+ * (KIP-392). A `read_committed` fetch ends at the last stable offset, and lists the aborted
+ * transactions that the client has to skip (KIP-98).
  *
- * Aborted transactions are not implemented. The fields for followers are ignored, because brokers
- * replicate over gRPC.
+ * The fields for followers are ignored, because brokers replicate over gRPC.
  */
 export const fetch = handler({
   api: apis.fetch,
@@ -38,12 +39,12 @@ export const fetch = handler({
       return { errorCode: errorCode(opened), sessionId: 0, responses: [] };
     }
     const { id: sessionId, session } = opened;
-    const isReadCommitted = request.isolationLevel === 1;
+    const isolation = isolationOf(request.isolationLevel);
     const round = {
       minBytes: request.minBytes,
       maxWaitMs: request.maxWaitMs,
       bytesMax: request.maxBytes,
-      isolation: isReadCommitted ? "readCommitted" : "readUncommitted",
+      isolation,
       includesEmpty: true,
     } as const;
     const { results, sent } = await session.read((cursor) =>
@@ -53,7 +54,7 @@ export const fetch = handler({
       sent();
       if (sessionId === 0) fetchSessions.release(session);
     });
-    return { errorCode: 0, sessionId, ...responsesOf(results, context, isReadCommitted) };
+    return { errorCode: 0, sessionId, ...responsesOf(results, context, isolation) };
   },
 });
 
@@ -90,7 +91,7 @@ function substitutesFor(version: number): Substitutes {
   };
 }
 
-function responsesOf(results: readonly FetchResult[], context: Context, isReadCommitted: boolean) {
+function responsesOf(results: readonly FetchResult[], context: Context, isolation: Isolation) {
   const errors = new PartitionErrors(substitutesFor(context.version));
   const responses: { topic: string; topicId: string; partitions: PartitionResponse[] }[] = [];
   for (const each of results) {
@@ -101,14 +102,14 @@ function responsesOf(results: readonly FetchResult[], context: Context, isReadCo
       last = { topic: name, topicId, partitions: [] };
       responses.push(last);
     }
-    last.partitions.push(toPartition(each, errors, isReadCommitted));
+    last.partitions.push(toPartition(each, errors, isolation));
   }
   return { responses, nodeEndpoints: errors.nodeEndpoints(context) };
 }
 
 type PartitionResponse = ReturnType<typeof toPartition>;
 
-function toPartition(each: FetchResult, errors: PartitionErrors, isReadCommitted: boolean) {
+function toPartition(each: FetchResult, errors: PartitionErrors, isolation: Isolation) {
   const { wanted, result, isUnknown } = each;
   const partitionIndex = wanted.partition;
   if (isFailure<FetchedPartition>(result)) {
@@ -123,13 +124,14 @@ function toPartition(each: FetchResult, errors: PartitionErrors, isReadCommitted
     const divergingEpoch = { epoch: diverging.epoch, endOffset: diverging.end };
     return { ...empty, errorCode: 0, divergingEpoch };
   }
-  const { recordSets, preferredReplica } = result;
+  const { recordSets, preferredReplica, aborted = [] } = result;
+  const listsAborted = isolation === "readCommitted" && preferredReplica === undefined;
   return {
     partitionIndex,
     errorCode: 0,
     ...offsetFields(result),
     preferredReadReplica: preferredReplica ?? -1,
-    abortedTransactions: isReadCommitted && preferredReplica === undefined ? [] : null,
+    abortedTransactions: listsAborted ? aborted : null,
     records: recordSets.length === 1 ? (recordSets[0] as Uint8Array) : Buffer.concat(recordSets),
   };
 }

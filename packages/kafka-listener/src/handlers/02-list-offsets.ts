@@ -1,6 +1,12 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
-import type { ListedOffset, ListOffsetsPartition, PartitionFailure } from "@sordini/broker";
+import type {
+  Isolation,
+  ListedOffset,
+  ListOffsetsPartition,
+  PartitionFailure,
+} from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
+import { isolationOf } from "../translate/isolation.ts";
 import { byName, PartitionErrors } from "../translate/partition-errors.ts";
 import { withTimeout } from "../translate/timeouts.ts";
 import { runForPartitions, topicIdOf } from "../translate/topic-ids.ts";
@@ -11,7 +17,7 @@ type Topic = RequestOf<typeof apis.listOffsets>["topics"][number];
 /**
  * ListOffsets v1-11 finds offsets by timestamp. Negative timestamps select the latest offset (-1),
  * the earliest (-2 and -4), and the record with the largest timestamp (-3). There is no tiered
- * storage, so -5 and -6 find nothing.
+ * storage, so -5 and -6 find nothing. With `read_committed` the log ends at the last stable offset.
  *
  * A special timestamp that is newer than the request's version fails only its own partition.
  */
@@ -24,10 +30,11 @@ export const listOffsets = handler({
       name,
       partitions: partitions.map(({ partitionIndex }) => partitionIndex),
     })),
-  async handle({ topics, timeoutMs }, context) {
+  async handle({ topics, timeoutMs, isolationLevel }, context) {
+    const isolation = isolationOf(isolationLevel);
     const repeated = repeatedPartitions(topics);
     const results = await runForPartitions(
-      topics.flatMap((topic) => toPartitions(topic, repeated, context)),
+      topics.flatMap((topic) => toPartitions(topic, { repeated, isolation }, context)),
       (partitions: readonly ListOffsetsPartition[]) =>
         context.broker.listOffsets(partitions, withTimeout(context, timeoutMs)),
     );
@@ -81,7 +88,10 @@ function repeatedPartitions(topics: readonly Topic[]): ReadonlySet<string> {
 /** Converts each partition to the broker's form, or to its result if that is already known. */
 function toPartitions(
   { name, partitions }: Topic,
-  repeated: ReadonlySet<string>,
+  {
+    repeated,
+    isolation,
+  }: { readonly repeated: ReadonlySet<string>; readonly isolation: Isolation },
   context: Context,
 ): (ListOffsetsPartition | ListedOffset | Failure)[] {
   const { version } = context;
@@ -98,7 +108,7 @@ function toPartitions(
       return { offset: -1, timestampMs: -1, leaderEpoch: -1 };
     }
     const timestampMs = timestamp === earliestLocal ? -2 : timestamp;
-    return { topicId, partition, leaderEpoch: currentLeaderEpoch, timestampMs };
+    return { topicId, partition, leaderEpoch: currentLeaderEpoch, timestampMs, isolation };
   });
 }
 

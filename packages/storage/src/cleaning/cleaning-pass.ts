@@ -1,5 +1,6 @@
-import { type Failure, isFailure, type Offset } from "@sordini/base";
+import { type Crc32c, type Failure, isFailure, type Offset } from "@sordini/base";
 import {
+  type BatchHeader,
   type RecordsQueryResult,
   opaqueBatch,
   withoutRecords,
@@ -11,6 +12,7 @@ import {
   recordKinds,
   withKeptRecords,
   withoutProducer,
+  withoutTransaction,
 } from "@sordini/records";
 import type { SegmentState } from "../journal/log-state.ts";
 import { cleaningReadBytes, cleaningFreeBytesMin, segmentOffsetsLimit } from "../limits.ts";
@@ -29,6 +31,8 @@ import { KeyMap } from "./key-map.ts";
 import { SegmentWriter } from "./segment-writer.ts";
 import {
   type CleaningRules,
+  expiryOf,
+  hasExpired,
   mergeTombstones,
   noTombstones,
   retainedRecordsOf,
@@ -69,6 +73,10 @@ interface FoundBatch {
  * One compaction pass over a log. It first reads the dirty part to find the latest offset of each
  * key, until the key map is full. It then rewrites the log up to that point without the superseded
  * records. Each group of segments is swapped in atomically, so a pass may safely stop at any time.
+ *
+ * A pass also resolves transactions: it removes aborted batches, and turns committed ones into
+ * plain batches (docs/adr/0040). Each batch is decided on its own, so no transaction state has to
+ * carry over from one group or pass to the next.
  */
 export class CleaningPass<Segment extends PassSegment> {
   readonly #ports: StoragePorts;
@@ -127,7 +135,7 @@ export class CleaningPass<Segment extends PassSegment> {
   async #buildKeyMap(latest: KeyMap, { from, to }: DirtyPart): Promise<Offset> {
     for await (const found of this.#batches(from, to)) {
       const { header } = found.batch;
-      if (header.isControl || header.recordCount === 0) continue;
+      if (header.isControl || header.recordCount === 0 || this.#isAborted(header)) continue;
       const keys = await this.#keysOf(found);
       for (let i = 0; i < (keys?.count ?? 0); i++) {
         const offset = header.baseOffset + (keys?.offsetDeltas[i] as number);
@@ -192,47 +200,77 @@ export class CleaningPass<Segment extends PassSegment> {
       // (I21).
       const { leaderEpoch } = found.batch.header;
       if (dropped !== null && dropped.batch.header.leaderEpoch !== leaderEpoch) {
-        await add(withoutRecords(dropped.bytes, dropped.batch, crc32c));
+        await add(placeholderFor(dropped, crc32c));
       }
-      const kept = this.#withoutExpiredProducer(await this.#compactBatch(found, rules), found);
+      const kept = await this.#cleanBatch(found, rules);
       dropped = kept === null ? found : null;
       hasChanged ||= kept?.buffer !== found.bytes.buffer;
       if (kept !== null) await add(kept);
     }
     // A segment must end exactly where the next one begins (see LogState).
-    if (dropped !== null) await add(withoutRecords(dropped.bytes, dropped.batch, crc32c));
+    if (dropped !== null) await add(placeholderFor(dropped, crc32c));
     return hasChanged;
   }
 
-  /**
-   * The cleaner may remove the last batches of an expired producer while earlier ones remain. If
-   * those kept the producer id, a replica that copies the log would expect an outdated sequence.
-   */
-  #withoutExpiredProducer(kept: Uint8Array | null, { batch }: FoundBatch): Uint8Array | null {
-    const { producerId, isTransactional } = batch.header;
-    if (kept === null || producerId === -1 || isTransactional) return kept;
-    if (this.#options.producers.has(producerId)) return kept;
-    return withoutProducer(kept, this.#ports.crc32c);
+  /** Returns the batch as the cleaned segment holds it, or null to drop it. */
+  async #cleanBatch(found: FoundBatch, rules: CleaningRules): Promise<Uint8Array | null> {
+    const { crc32c } = this.#ports;
+    const { header } = found.batch;
+    // The rest of the last segment waits for a later pass. It may even be in an open transaction.
+    if (header.baseOffset >= rules.end) return bytesOf(found);
+    const kept = await this.#compactBatch(found, rules);
+    if (kept === null || header.producerId === -1 || header.isControl) return kept;
+    // The cleaner may remove the last batches of an expired producer while earlier ones remain. If
+    // those kept the producer id, a replica that copies the log would expect an outdated sequence.
+    if (!this.#options.producers.has(header.producerId)) return withoutProducer(kept, crc32c);
+    // The batch is committed or empty by now, so it need not depend on a marker any longer.
+    return header.isTransactional ? withoutTransaction(kept, crc32c) : kept;
   }
 
-  /** Returns the compacted batch, or null to drop it. An unreadable batch is kept unchanged. */
+  /** Returns the compacted batch, or null to drop it. An unreadable batch keeps its records. */
   async #compactBatch(found: FoundBatch, rules: CleaningRules): Promise<Uint8Array | null> {
-    const { bytes, batch } = found;
-    const { header, position } = batch;
-    const { crc32c } = this.#ports;
-    const whole = bytes.subarray(position, position + header.sizeBytes);
-    const isKnown = this.#options.producers.needsBatch(header);
-    if (header.isControl) return whole;
-    if (header.recordCount === 0) return isKnown ? whole : null;
+    const { header } = found.batch;
+    if (header.recordCount === 0) return this.#isNeeded(header) ? bytesOf(found) : null;
+    if (header.isControl) return this.#compactMarker(found, rules);
+    if (this.#isAborted(header)) return this.#removeAllRecords(found);
     const keys = await this.#keysOf(found);
-    if (keys === null) return whole;
+    if (keys === null) return bytesOf(found);
     const { isKept, count, deleteHorizonMs, tombstones } = retainedRecordsOf(header, keys, rules);
     this.#tombstones = mergeTombstones(this.#tombstones, tombstones);
-    if (count === keys.count && deleteHorizonMs === null) return whole;
-    if (count === 0) return isKnown ? withoutRecords(bytes, batch, crc32c) : null;
-    const query = { kind: "keep", isKept, deleteHorizonMs } as const;
+    if (count === keys.count && deleteHorizonMs === null) return bytesOf(found);
+    if (count === 0) return this.#removeAllRecords(found);
+    return this.#rewrite(found, { kind: "keep", isKept, deleteHorizonMs });
+  }
+
+  /**
+   * A marker expires like a tombstone, and is never superseded, because all markers have the same
+   * two keys (B53). It stays for as long as it is the last batch of its producer.
+   */
+  async #compactMarker(found: FoundBatch, rules: CleaningRules): Promise<Uint8Array | null> {
+    const { header } = found.batch;
+    if (hasExpired(header, rules)) return this.#isNeeded(header) ? bytesOf(found) : null;
+    const { deleteHorizonMs, tombstones } = expiryOf(header, header.maxTimestamp, rules);
+    this.#tombstones = mergeTombstones(this.#tombstones, tombstones);
+    if (deleteHorizonMs === null) return bytesOf(found);
+    return this.#rewrite(found, { kind: "keep", isKept: Uint8Array.of(1), deleteHorizonMs });
+  }
+
+  #removeAllRecords({ bytes, batch }: FoundBatch): Uint8Array | null {
+    return this.#isNeeded(batch.header) ? withoutRecords(bytes, batch, this.#ports.crc32c) : null;
+  }
+
+  async #rewrite(found: FoundBatch, query: KeepQuery): Promise<Uint8Array> {
     const kept = await this.#inspect(found, query);
-    return kept === null ? whole : withKeptRecords(bytes, batch, { ...kept, crc32c });
+    if (kept === null) return bytesOf(found);
+    return withKeptRecords(found.bytes, found.batch, { ...kept, crc32c: this.#ports.crc32c });
+  }
+
+  #isNeeded(header: BatchHeader): boolean {
+    return this.#options.producers.needsBatch(header);
+  }
+
+  #isAborted(header: BatchHeader): boolean {
+    return header.isTransactional && this.#options.isAborted(header);
   }
 
   #keysOf(found: FoundBatch): Promise<RecordKeys | null> {
@@ -290,4 +328,13 @@ export class CleaningPass<Segment extends PassSegment> {
       offset = nextOffset;
     }
   }
+}
+
+function bytesOf({ bytes, batch: { position, header } }: FoundBatch): Uint8Array {
+  return bytes.subarray(position, position + header.sizeBytes);
+}
+
+/** Returns a batch that only preserves the offsets and the leader epoch of a dropped one. */
+function placeholderFor({ bytes, batch }: FoundBatch, crc32c: Crc32c): Uint8Array {
+  return withoutProducer(withoutRecords(bytes, batch, crc32c), crc32c);
 }

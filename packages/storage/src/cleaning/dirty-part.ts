@@ -12,14 +12,14 @@ export interface CleanedSegment {
 
 /**
  * Returns the range to clean, or null if there is none. It consists of sealed segments that are
- * fully committed and older than `min.compaction.lag.ms`.
+ * below the last stable offset and older than `min.compaction.lag.ms`.
  */
 export function dirtyPartOf(
   segments: readonly CleanedSegment[],
   limits: {
     /** The log has already been cleaned below this offset. */
     readonly cleanedEnd: Offset;
-    /** The end of the committed records. */
+    /** The last stable offset. */
     readonly end: Offset;
     readonly nowMs: Millis;
     readonly config: CompactionConfig;

@@ -9,7 +9,7 @@ export interface CleaningRules {
   readonly latest: Pick<KeyMap, "latest">;
   /** The pass has not read the keys at or above this offset, so those records stay. */
   readonly end: Offset;
-  /** Every replica has cleaned below this offset. Tombstones at or above it stay. */
+  /** Every replica has cleaned below this offset. Tombstones and markers at or above it stay. */
   readonly tombstoneRemovalEnd: Offset;
   /** The current wall-clock time. */
   readonly nowMs: Millis;
@@ -17,35 +17,33 @@ export interface CleaningRules {
   readonly deleteRetentionMs: Millis;
 }
 
-export interface RetainedRecords {
+/** What a pass decides about the tombstones or the marker that a batch keeps. */
+export interface Expiry {
+  /** The delete horizon to write into the batch, or null if it needs no new one. */
+  readonly deleteHorizonMs: Millis | null;
+  readonly tombstones: TombstoneSummary;
+}
+
+export interface RetainedRecords extends Expiry {
   /** Has one element per record: 1 if it is kept, and 0 if it is removed. */
   readonly isKept: Uint8Array;
   readonly count: number;
-  /** The delete horizon to write into the batch, or null if it needs no new one. */
-  readonly deleteHorizonMs: Millis | null;
-  /** The tombstones among the kept records. */
-  readonly tombstones: TombstoneSummary;
 }
 
 export const noTombstones: TombstoneSummary = { held: null, expiresAtMs: null };
 
+const noExpiry: Expiry = { deleteHorizonMs: null, tombstones: noTombstones };
+
 /**
  * Selects the records of a batch that a compacted log keeps: the latest one of each key, and a
  * tombstone until its delete horizon (KIP-534). Records without a key are dropped, as in Kafka.
- *
- * A tombstone's retention starts when a pass first finds it below `tombstoneRemovalEnd`. Until then
- * some replica may still serve the value that it deletes, and a consumer that reads that value must
- * get the full retention time to reach the tombstone.
  */
 export function retainedRecordsOf(
   header: BatchHeader,
   keys: RecordKeys,
   rules: CleaningRules,
 ): RetainedRecords {
-  const horizonMs = deleteHorizonOf(header);
-  const isCleaned = header.nextOffset <= rules.end;
-  const isReleased = isCleaned && header.nextOffset <= rules.tombstoneRemovalEnd;
-  const isExpired = isReleased && horizonMs !== null && rules.nowMs >= horizonMs;
+  const isExpired = hasExpired(header, rules);
   const isKept = new Uint8Array(keys.count);
   let count = 0;
   let hasTombstone = false;
@@ -60,16 +58,37 @@ export function retainedRecordsOf(
     count += 1;
     hasTombstone ||= kind === recordKinds.tombstone;
   }
-  if (!hasTombstone || !isCleaned) {
-    return { isKept, count, deleteHorizonMs: null, tombstones: noTombstones };
-  }
-  if (!isReleased) {
+  const expiry = hasTombstone ? expiryOf(header, keys.minTimestamp, rules) : noExpiry;
+  return { isKept, count, ...expiry };
+}
+
+/** Returns true if the tombstones or the marker of the batch may be removed. */
+export function hasExpired(header: BatchHeader, rules: CleaningRules): boolean {
+  const horizonMs = deleteHorizonOf(header);
+  return isReleased(header, rules) && horizonMs !== null && rules.nowMs >= horizonMs;
+}
+
+/**
+ * Decides when the tombstones or the marker of a batch will expire.
+ *
+ * The retention starts when a pass first finds the batch below `tombstoneRemovalEnd`. Until then
+ * some replica may still serve the value that a tombstone deletes, or the transaction that a marker
+ * ends. A reader of those records must get the full retention time to reach this batch.
+ */
+export function expiryOf(header: BatchHeader, minTimestamp: Millis, rules: CleaningRules): Expiry {
+  if (header.nextOffset > rules.end) return noExpiry;
+  if (!isReleased(header, rules)) {
     const held = { firstEnd: header.nextOffset, lastEnd: header.nextOffset };
-    return { isKept, count, deleteHorizonMs: null, tombstones: { held, expiresAtMs: null } };
+    return { deleteHorizonMs: null, tombstones: { held, expiresAtMs: null } };
   }
-  const deleteHorizonMs = horizonMs === null ? horizonFor(keys, rules) : null;
-  const tombstones = { held: null, expiresAtMs: horizonMs ?? deleteHorizonMs };
-  return { isKept, count, deleteHorizonMs, tombstones };
+  const horizonMs = deleteHorizonOf(header);
+  const deleteHorizonMs = horizonMs === null ? horizonFor(minTimestamp, rules) : null;
+  return { deleteHorizonMs, tombstones: { held: null, expiresAtMs: horizonMs ?? deleteHorizonMs } };
+}
+
+/** Returns true if this pass and every replica have cleaned past the batch. */
+function isReleased({ nextOffset }: BatchHeader, rules: CleaningRules): boolean {
+  return nextOffset <= Math.min(rules.end, rules.tombstoneRemovalEnd);
 }
 
 /** Adds the tombstones of the `next` batch to those of the batches `before` it. */
@@ -89,7 +108,7 @@ export function mergeTombstones(
  * relative to the horizon, and those deltas would exceed 2^53. The tombstones are then kept
  * forever, which is what a `delete.retention.ms` of Long.MAX_VALUE means.
  */
-function horizonFor({ minTimestamp }: RecordKeys, rules: CleaningRules): Millis | null {
+function horizonFor(minTimestamp: Millis, rules: CleaningRules): Millis | null {
   const horizonMs = rules.nowMs + rules.deleteRetentionMs;
   const isSafe = Number.isSafeInteger(horizonMs) && Number.isSafeInteger(minTimestamp - horizonMs);
   return isSafe ? horizonMs : null;

@@ -36,12 +36,12 @@ export class LogCompactor implements CleanedLog<Segment> {
   }
 
   /** See `PartitionLog.dirtyPart`. */
-  dirtyPart(highWatermark: Offset, { isForced }: { readonly isForced: boolean }): DirtyPart | null {
+  dirtyPart(lastStable: Offset, { isForced }: { readonly isForced: boolean }): DirtyPart | null {
     const { config, cleanedEnd, durableEnd } = this.#contents;
     if (config.compaction === null) return null;
     return dirtyPartOf(this.segments, {
       cleanedEnd,
-      end: Math.min(highWatermark, durableEnd),
+      end: Math.min(lastStable, durableEnd),
       nowMs: this.#shared.clock.wallMs(),
       config: config.compaction,
       isForced,

@@ -186,13 +186,13 @@ export class SegmentedLog implements PartitionLog {
     if (this.online && !this.#truncator.isTruncating) this.#compactor.sealBelow(offset);
   }
 
-  dirtyPart(highWatermark: Offset, { isForced = false } = {}): DirtyPart | null {
+  dirtyPart(lastStable: Offset, { isForced = false } = {}): DirtyPart | null {
     if (!this.online || this.#truncator.isTruncating) return null;
-    return this.#compactor.dirtyPart(highWatermark, { isForced });
+    return this.#compactor.dirtyPart(lastStable, { isForced });
   }
 
   async clean(options: CleaningOptions): Promise<CleaningReport | null> {
-    const part = this.dirtyPart(options.highWatermark, options);
+    const part = this.dirtyPart(options.lastStable, options);
     return part === null ? null : this.#compactor.clean(part, options);
   }
 

@@ -21,7 +21,7 @@ export default {
   edits: [
     {
       file: "packages/storage/src/log/log-compactor.ts",
-      fragment: "end: Math.min(highWatermark, durableEnd)",
+      fragment: "end: Math.min(lastStable, durableEnd)",
       replacement: "end: this.#contents.writtenEnd",
     },
     // The producer snapshot only covers committed records, which would also stop this bug.

@@ -7,7 +7,7 @@ export default {
   edits: [
     {
       file: "packages/broker/src/fetch/list-offsets.ts",
-      fragment: "return { offset: leader.highWatermark, timestampMs: -1 };",
+      fragment: "return { offset: end, timestampMs: -1 };",
       replacement: "return { offset: leader.logEnd, timestampMs: -1 };",
     },
   ],

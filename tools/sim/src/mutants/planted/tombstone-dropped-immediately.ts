@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/storage/src/cleaning/retained-records.ts",
-      fragment: "isReleased && horizonMs !== null && rules.nowMs >= horizonMs",
-      replacement: "true",
+      fragment: "const isExpired = hasExpired(header, rules);",
+      replacement: "const isExpired = true;",
     },
   ],
 } satisfies Mutant;

@@ -1,0 +1,50 @@
+import type { AbortedTransaction } from "@sordini/base";
+import { baseOffsetAt, iterateBatches } from "@sordini/records";
+import type { AbortedBatches } from "@sordini/replication";
+import type { ReadResult } from "@sordini/storage";
+import type { FetchedPartition } from "../api.ts";
+
+// A client skips a producer's transactional batches from a listed offset to its next abort marker.
+// If the cleaner had removed the marker of a listed transaction, the client would skip committed
+// records too. The two functions below rule that out (docs/adr/0040).
+
+/**
+ * Adds to a read the aborted transactions that have a batch in it. The cleaner removes those
+ * batches before their marker, so such a transaction still has its marker in the files that were
+ * read.
+ *
+ * The list is in the order of the batches, because kafkajs takes one entry from it per record.
+ */
+export function withAbortedTransactions(
+  read: FetchedPartition,
+  abortedBatches: AbortedBatches | null,
+): FetchedPartition {
+  const first = read.recordSets[0];
+  if (abortedBatches === null || first === undefined) return read;
+  if (!abortedBatches.overlaps({ from: baseOffsetAt(first, 0), to: read.nextOffset })) return read;
+  const aborted = abortedTransactionsIn(read, abortedBatches);
+  return aborted.length === 0 ? read : { ...read, aborted };
+}
+
+/**
+ * Returns true if the read lists a transaction without reaching its marker. The response must end
+ * there, because the marker could be gone by the time of the next read.
+ */
+export function endsInsideAbortedTransaction({ aborted, nextOffset }: FetchedPartition): boolean {
+  return aborted?.some(({ markerOffset }) => markerOffset >= nextOffset) === true;
+}
+
+function abortedTransactionsIn(
+  { recordSets }: ReadResult,
+  abortedBatches: AbortedBatches,
+): AbortedTransaction[] {
+  const byMarkerOffset = new Map<number, AbortedTransaction>();
+  for (const bytes of recordSets) {
+    for (const { header } of iterateBatches(bytes)) {
+      if (!header.isTransactional || header.isControl) continue;
+      const transaction = abortedBatches.transactionOf(header);
+      if (transaction !== undefined) byMarkerOffset.set(transaction.markerOffset, transaction);
+    }
+  }
+  return [...byMarkerOffset.values()];
+}

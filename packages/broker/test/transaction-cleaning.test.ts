@@ -1,0 +1,146 @@
+import type { NodeId } from "@sordini/base";
+import { expect, test } from "vitest";
+import type { FetchedPartition } from "../src/api.ts";
+import { cleanerBackoffMs, committedRecordsOf, TransactionalTopic } from "./transactional-topic.ts";
+
+const retentionMs = 500;
+/** Long enough for every replica to clean, for the retention to pass, and for the removal. */
+const removalMs = 4 * retentionMs + 10 * cleanerBackoffMs;
+
+/** Creates a compacted partition in which each batch has its own segment. */
+function start(replicas: readonly NodeId[]): Promise<TransactionalTopic> {
+  return TransactionalTopic.start(replicas, {
+    "cleanup.policy": "compact",
+    "segment.ms": "1",
+    "min.cleanable.dirty.ratio": "0.01",
+    "delete.retention.ms": `${retentionMs}`,
+  });
+}
+
+/** Makes the previous batch cleanable, and waits until the cleaners have nothing left to do. */
+async function settle(topic: TransactionalTopic): Promise<void> {
+  await topic.write(null, "end=1");
+  await topic.cluster.time.advance(removalMs);
+}
+
+function abortedOn(topic: TransactionalTopic, id: NodeId) {
+  return topic.partitionOn(id).producers?.abortedTransactions({ from: 0, to: Infinity });
+}
+
+function passesOf({ cluster }: TransactionalTopic): number {
+  return cluster.log.lines.filter(({ message }) => message === "Cleaned a log").length;
+}
+
+test("aborted records displace nothing, and only each producer's last marker stays", async () => {
+  const topic = await start([1, 2]);
+  await topic.write(7, "a=committed");
+  await topic.end(7, "commit");
+  await topic.write(7, "a=aborted");
+  await topic.write(8, "a");
+  await topic.end(7, "abort");
+  await topic.end(8, "abort");
+  await topic.write(7, "b=committed");
+  await topic.end(7, "commit");
+  await settle(topic);
+  for (const id of [1, 2]) {
+    const expected = ["a=committed", "abort 8", "b=committed", "commit 7", "end=1"];
+    expect(await topic.contents(id)).toEqual(expected);
+    expect(await topic.readCommitted(id)).toEqual(["a=committed", "b=committed", "end=1"]);
+    expect(abortedOn(topic, id)).toEqual([]);
+  }
+  const passes = passesOf(topic);
+  await topic.cluster.time.advance(removalMs);
+  expect(passesOf(topic)).toBe(passes);
+});
+
+test("the last marker of a producer is removed once the producer has expired", async () => {
+  const topic = await start([1]);
+  await topic.write(7, "a=1");
+  await topic.end(7, "commit");
+  await settle(topic);
+  expect(topic.partitionOn(1).producers?.expire({ idleMs: 0, countMax: 1 })).toBe(1);
+  await settle(topic);
+  expect(await topic.contents(1)).toEqual(["a=1", "end=1", "end=1"]);
+});
+
+test("an open transaction stops the cleaner, which does not spin meanwhile", async () => {
+  const topic = await start([1, 2]);
+  await topic.write(null, "a=1");
+  await topic.write(7, "a=open");
+  await topic.write(null, "b=1");
+  await topic.write(null, "b=2");
+  await settle(topic);
+  for (const id of [1, 2]) {
+    expect(await topic.contents(id)).toEqual(["a=1", "a=open", "b=1", "b=2", "end=1"]);
+  }
+  expect(passesOf(topic)).toBe(2);
+  await topic.end(7, "abort");
+  await topic.cluster.time.advance(removalMs);
+  for (const id of [1, 2]) {
+    expect(await topic.contents(id)).toEqual(["a=1", "b=2", "end=1", "abort 7"]);
+  }
+});
+
+test.each([
+  ["abort", "commit", ["b=second", "end=1"]],
+  ["commit", "abort", ["a=first", "end=1"]],
+] as const)("B53: an absent replica still gets the %s marker", async (first, second, expected) => {
+  const topic = await start([1, 2, 3]);
+  const { cluster } = topic;
+  await topic.write(7, "a=first");
+  cluster.killAndFence(3);
+  await topic.end(7, first);
+  await topic.write(7, "b=second");
+  await topic.end(7, second);
+  await settle(topic);
+  expect(await topic.contents(1)).toContain(`${first} 7`);
+
+  await topic.rejoin(3);
+  expect(await topic.readCommitted(3)).toEqual(expected);
+  await cluster.time.advance(removalMs);
+  for (const id of [1, 2, 3]) expect(await topic.contents(id)).not.toContain(`${first} 7`);
+  for (const id of [1, 2]) cluster.killAndFence(id);
+  await topic.rejoin(1);
+  expect(topic.leaderId).toBe(3);
+  expect(await topic.readCommitted(3)).toEqual(expected);
+});
+
+test("a replica that copies a compacted log has the same view and producer state", async () => {
+  const topic = await start([1, 2]);
+  for (const result of ["commit", "abort", "commit", "abort"] as const) {
+    await topic.write(7, `a=${result}`);
+    await topic.end(7, result);
+  }
+  await settle(topic);
+  await topic.write(8, "a=open");
+  topic.cluster.killAndFence(2);
+  topic.cluster.disks.delete(2);
+  await topic.rejoin(2);
+  expect(await topic.readCommitted(2)).toEqual(["a=commit", "end=1"]);
+  expect(await topic.fetch(2)).toMatchObject({ lastStable: 9, highWatermark: 10 });
+
+  await topic.cluster.shutdown(1);
+  await topic.cluster.time.advance(50);
+  expect(topic.leader.activeProducers()).toMatchObject([
+    { producerId: 7, lastSequence: 3 },
+    { producerId: 8, lastSequence: 0 },
+  ]);
+});
+
+test("a read of files that are being replaced still lists their aborted transactions", async () => {
+  const topic = await start([1]);
+  await topic.write(7, "a=aborted");
+  const { leader, cluster } = topic;
+  const read = leader.read.bind(leader);
+  const disk = Promise.withResolvers<void>();
+  leader.read = async (request) => (await Promise.all([read(request), disk.promise]))[0];
+  const poll = cluster.at(1).poll(topic.ref, { isolation: "readCommitted", maxWaitMs: 20_000 });
+  await topic.end(7, "abort");
+  await settle(topic);
+  expect(abortedOn(topic, 1)).toEqual([]);
+  disk.resolve();
+  await cluster.time.advance(10);
+  const fetched = poll.response?.[0] as FetchedPartition;
+  expect(fetched.aborted).toMatchObject([{ producerId: 7, firstOffset: 0 }]);
+  expect(committedRecordsOf(fetched)).not.toContain("a=aborted");
+});
