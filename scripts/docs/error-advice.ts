@@ -65,10 +65,10 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "Send smaller batches, or raise `segment.bytes`.",
   ],
   NOT_ENOUGH_REPLICAS: [
-    "Fewer than `min.insync.replicas` are in sync, or the broker has no capacity for " +
-      "another idempotent producer. Nothing was written.",
-    "The message says which. Bring the missing brokers back, or raise " +
-      "`sordini.producer.state.max.entries`.",
+    "Fewer than `min.insync.replicas` are in sync, the broker has no capacity for another " +
+      "producer or transaction, or it cannot reach the transaction coordinator. " +
+      "Nothing was written.",
+    "The message says which. Bring the missing brokers back, or raise the setting it names.",
   ],
   NOT_ENOUGH_REPLICAS_AFTER_APPEND: [
     "The ISR became too small after the write. It may still commit.",

@@ -1,4 +1,5 @@
 import { ByteWriter, crc32c, isFailure, Prng, utf8Decode, utf8Encode } from "@sordini/base";
+import { buildMarkerBatch } from "@sordini/records";
 import type { MemoryFiles } from "@sordini/storage-testing";
 import { describe, expect, test } from "vitest";
 import {
@@ -249,7 +250,16 @@ test("dumpLogFile lists each batch, including a corrupt one", async () => {
   const rows = [];
   for await (const row of dumpLogFile({ files, crc32c }, path)) rows.push(row);
   const sizeBytes = bytes.length / 2;
-  const common = { leaderEpoch: 0, recordCount: 1, compression: "none", sizeBytes };
+  const common = {
+    leaderEpoch: 0,
+    recordCount: 1,
+    compression: "none",
+    sizeBytes,
+    producerId: -1,
+    producerEpoch: -1,
+    isTransactional: false,
+    marker: null,
+  };
   expect(rows).toEqual([
     { ...common, position: 0, baseOffset: 0, lastOffset: 0, crcValid: true, maxTimestamp: 1000 },
     {
@@ -261,6 +271,17 @@ test("dumpLogFile lists each batch, including a corrupt one", async () => {
       maxTimestamp: 1001,
     },
   ]);
+});
+
+test("dumpLogFile shows a marker's producer and result", async () => {
+  const files = await written(1);
+  const path = files.paths().find((each) => each.endsWith(".log")) as string;
+  const marker = { result: "abort", coordinatorEpoch: 3 } as const;
+  const producer = { producerId: 7, producerEpoch: 2 };
+  files.plant(path, buildMarkerBatch({ ...producer, ...marker }, { timestamp: 0, crc32c }));
+  const rows = [];
+  for await (const row of dumpLogFile({ files, crc32c }, path)) rows.push(row);
+  expect(rows).toMatchObject([{ ...producer, isTransactional: true, marker }]);
 });
 
 test("a recreated log never contains the deleted log's records (I46)", async () => {

@@ -15,6 +15,8 @@ const columns: readonly Column<DumpedBatch>[] = [
   { title: "RECORDS", value: ({ recordCount }) => recordCount, align: "right" },
   { title: "EPOCH", value: ({ leaderEpoch }) => leaderEpoch, align: "right" },
   { title: "CODEC", value: ({ compression }) => compression },
+  { title: "PRODUCER", value: producerOf },
+  { title: "TXN", value: transactionOf },
   { title: "MAX-TIME", value: ({ maxTimestamp }) => isoTime(maxTimestamp) },
   { title: "CRC", value: ({ crcValid }) => (crcValid ? "ok" : "BAD") },
 ];
@@ -36,6 +38,14 @@ export function logDump(context: Context): Command {
       if (failure !== null) throw failure;
       checkIntact(file, { batches, sizeBytes });
     });
+}
+
+function producerOf({ producerId, producerEpoch }: DumpedBatch): string {
+  return producerId === -1 ? "-" : `${producerId}/${producerEpoch}`;
+}
+
+function transactionOf({ isTransactional, marker }: DumpedBatch): string {
+  return marker?.result ?? (isTransactional ? "yes" : "-");
 }
 
 interface Contents {

@@ -1,9 +1,17 @@
-import { chunkBytesMax, type Crc32c, type Epoch, type Millis, type Offset } from "@sordini/base";
+import {
+  chunkBytesMax,
+  type Crc32c,
+  type Epoch,
+  type Millis,
+  type Offset,
+  type TransactionMarker,
+} from "@sordini/base";
 import {
   batchOverheadBytes,
   type CompressionCodec,
   isBatchIntact,
   readBatchHeader,
+  readMarker,
 } from "@sordini/records";
 import type { Files } from "../ports/files.ts";
 
@@ -18,6 +26,12 @@ export interface DumpedBatch {
   readonly crcValid: boolean;
   readonly maxTimestamp: Millis;
   readonly sizeBytes: number;
+  /** The producer id and epoch are -1 if the producer is not idempotent. */
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  readonly isTransactional: boolean;
+  /** Null unless the batch is intact and ends a transaction. */
+  readonly marker: Pick<TransactionMarker, "result" | "coordinatorEpoch"> | null;
 }
 
 /**
@@ -61,6 +75,8 @@ function dumped(
 ): DumpedBatch {
   const header = readBatchHeader(bytes, at);
   const { baseOffset, lastOffset, leaderEpoch, recordCount, compression } = header;
+  const crcValid = isBatchIntact(bytes, at, crc32c);
+  const marker = crcValid ? readMarker(bytes, { position: at, header }) : null;
   return {
     position,
     baseOffset,
@@ -68,8 +84,12 @@ function dumped(
     leaderEpoch,
     recordCount,
     compression,
-    crcValid: isBatchIntact(bytes, at, crc32c),
+    crcValid,
     maxTimestamp: header.maxTimestamp,
     sizeBytes: header.sizeBytes,
+    producerId: header.producerId,
+    producerEpoch: header.producerEpoch,
+    isTransactional: header.isTransactional,
+    marker: marker && { result: marker.result, coordinatorEpoch: marker.coordinatorEpoch },
   };
 }
