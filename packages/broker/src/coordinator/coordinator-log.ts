@@ -74,6 +74,10 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
     this.#failUncommitted();
   }
 
+  get isLoading(): boolean {
+    return !this.#isLoaded && !this.#isStopped;
+  }
+
   committed(): Image {
     return this.#image;
   }

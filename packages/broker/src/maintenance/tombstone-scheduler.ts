@@ -47,7 +47,8 @@ export class TombstoneScheduler {
     const retentionMs = compaction.deleteRetentionMs;
     followerReplicaOf(partition)?.reportCleaning();
     const leader = leaderReplicaOf(partition);
-    if (leader !== null) {
+    // A loading coordinator may have read records whose tombstone or marker it has yet to reach.
+    if (leader !== null && !leader.isBeingLoaded) {
       leader.followers.advanceTombstoneBounds(partition.cleaningProgress);
       this.#logLag(leader, { partition, state, retentionMs });
     }

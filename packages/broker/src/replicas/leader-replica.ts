@@ -162,6 +162,11 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     this.#observers.delete(observer);
   }
 
+  /** Whether a coordinator is still loading its state from this log. */
+  get isBeingLoaded(): boolean {
+    return [...this.#observers].some(({ isLoading }) => isLoading === true);
+  }
+
   onProgress(): void {
     const log = this.#log;
     this.#waiters.onWritten(log.writtenEnd, log.logStart);

@@ -42,6 +42,8 @@ export interface ReadableReplica {
 
 /** Receives the events of a leader or follower role. Fetch cursors and coordinators use it. */
 export interface ReplicaObserver {
+  /** True while the observer builds state from the log, and so needs every tombstone and marker. */
+  readonly isLoading?: boolean;
   /** The role continues in a new leader epoch, or a follower attaches again after a truncation. */
   onEpochStarted(): void;
   /** The high watermark or the last stable offset may have advanced. */
