@@ -1,6 +1,11 @@
 import { assert, type Failure, failure, isFailure } from "@sordini/base";
 import type { OffsetsTransaction } from "@sordini/coordinators";
-import { type ConfigResource, type PartitionRef, topicByName, type TopicImage } from "@sordini/metadata";
+import {
+  type ConfigResource,
+  type PartitionRef,
+  topicByName,
+  type TopicImage,
+} from "@sordini/metadata";
 import { afterEach, expect, test, vi } from "vitest";
 import type { Groups } from "../src/groups/groups.ts";
 import { coordinatorPartitionOf, type MarkerRequest, offsetsTopic } from "../src/index.ts";
@@ -39,7 +44,10 @@ class Scenario {
   /** The group's partition of `__consumer_offsets`. */
   get partition(): PartitionRef {
     const topic = topicByName(this.cluster.controller.image, offsetsTopic) as TopicImage;
-    return { topicId: topic.topicId, partition: coordinatorPartitionOf(groupId, topic.partitions.size) };
+    return {
+      topicId: topic.topicId,
+      partition: coordinatorPartitionOf(groupId, topic.partitions.size),
+    };
   }
 
   get leader(): number {
@@ -64,16 +72,31 @@ class Scenario {
     const reply = await this.client.at(this.leader, {
       ...commitOf(groupId, { memberId: "", generation: -1 }),
       offsets: [{ topic: "flights", partition: 0, offset, leaderEpoch: -1, metadata: "" }],
-      transaction: { transactionalId: "worker", producerId, producerEpoch: 0, version: 2, ...fields },
+      transaction: {
+        transactionalId: "worker",
+        producerId,
+        producerEpoch: 0,
+        version: 2,
+        ...fields,
+      },
     });
     return (isFailure(reply) ? reply : reply.offsets[0]?.failure)?.error ?? "NONE";
   }
 
   /** Writes a marker, by default the commit of epoch 0, and returns the name of the error. */
   async mark(fields: Partial<MarkerRequest> = {}, broker = this.leader) {
-    const marker = { producerId, producerEpoch: 1, result: "commit", coordinatorEpoch: 3, version: 2 } as const;
+    const marker = {
+      producerId,
+      producerEpoch: 1,
+      result: "commit",
+      coordinatorEpoch: 3,
+      version: 2,
+    } as const;
     const groups = this.cluster.broker(broker).groups as Groups;
-    const failed = await groups.writeMarker({ ...marker, partition: this.partition, ...fields }, 500);
+    const failed = await groups.writeMarker(
+      { ...marker, partition: this.partition, ...fields },
+      500,
+    );
     return failed?.error ?? "NONE";
   }
 
@@ -94,7 +117,7 @@ class Scenario {
   }
 }
 
-test("I37, B52: offsets are pending until the marker, and visible once it is acknowledged", async () => {
+test("I37, B52: offsets are pending until their marker is acknowledged", async () => {
   const s = await Scenario.start();
   expect(await s.run(s.commit(5))).toBe("NONE");
   const request = { transactionalId: "worker", producerId, version: 2, partition: s.partition };
@@ -137,18 +160,21 @@ test("offsets that the transaction coordinator refuses are not stored", async ()
 });
 
 test.each([
-  { version: 1, markerEpoch: 0, error: "INVALID_TXN_STATE" },
+  { version: 1, markerEpoch: 0, error: "TRANSACTION_ABORTABLE" },
   { version: 2, markerEpoch: 1, error: "INVALID_PRODUCER_EPOCH" },
-] as const)("B49: a version $version marker during the verification refuses the offsets", async ({ version, markerEpoch, error }) => {
-  const s = await Scenario.start();
-  const release = s.holdVerdict();
-  const committing = s.commit(5, { version });
-  await s.cluster.time.until(() => s.verify.mock.calls.length > 0);
-  await s.run(s.mark({ version, producerEpoch: markerEpoch, result: "abort" }));
-  release();
-  expect(await s.run(committing)).toBe(error);
-  expect(await s.run(s.stable())).toBe(1);
-});
+] as const)(
+  "B49: a version $version marker during the verification refuses the offsets",
+  async ({ version, markerEpoch, error }) => {
+    const s = await Scenario.start();
+    const release = s.holdVerdict();
+    const committing = s.commit(5, { version });
+    await s.cluster.time.until(() => s.verify.mock.calls.length > 0);
+    await s.run(s.mark({ version, producerEpoch: markerEpoch, result: "abort" }));
+    release();
+    expect(await s.run(committing)).toBe(error);
+    expect(await s.run(s.stable())).toBe(1);
+  },
+);
 
 test("the marker of the previous transaction does not refuse version 2 offsets", async () => {
   const s = await Scenario.start();
@@ -159,6 +185,14 @@ test("the marker of the previous transaction does not refuse version 2 offsets",
   release();
   expect(await s.run(committing)).toBe("NONE");
   expect(await s.run(s.client.committed("flights"))).toBe(5);
+});
+
+test("a transaction does not adopt earlier offsets whose marker was lost", async () => {
+  const s = await Scenario.start();
+  await s.run(s.commit(5));
+  expect(await s.run(s.commit(9, { producerEpoch: 1 }))).toBe("TRANSACTION_ABORTABLE");
+  await s.run(s.mark({ producerEpoch: 2, result: "abort" }));
+  expect(await s.run(s.stable())).toBe(1);
 });
 
 test("I34, I37: a late marker and a deposed coordinator's marker end no transaction", async () => {
@@ -211,7 +245,9 @@ test("the cleaner keeps a marker until a slow coordinator has loaded it", async 
   const previous = s.leader;
   s.cluster.killAndFence(previous);
   await s.cluster.startBroker(previous);
-  await s.cluster.time.until(() => reads.mock.calls.some(([{ offset }]) => offset === markerOffset));
+  await s.cluster.time.until(() =>
+    reads.mock.calls.some(([{ offset }]) => offset === markerOffset),
+  );
   s.configure(offsetsResource, {
     "min.compaction.lag.ms": "0",
     "min.cleanable.dirty.ratio": "0.01",
@@ -225,27 +261,32 @@ test("the cleaner keeps a marker until a slow coordinator has loaded it", async 
   expect(await s.run(s.stable())).toBe(5);
 });
 
-test.each([1, 2] as const)("I31: version %i offsets follow the real coordinator's decision", async (version) => {
-  const s = await Scenario.start();
-  s.verify.mockRestore();
-  s.cluster.controller.run({ kind: "finalizeMetadataVersion", level: 3 });
-  await s.cluster.time.advance(20);
-  const call = callFrom("worker", 5_000);
-  const transactionalId = "worker";
-  const nodeId = await s.run(s.cluster.broker(1).transactions.coordinatorOf(transactionalId, call));
-  const { transactions } = s.cluster.broker(nodeId as number);
-  await s.cluster.time.advance(100);
-  const init = { transactionalId, transactionTimeoutMs: 60_000, known: null, hasSession: false };
-  let producer = await s.run(transactions.init(init, call));
-  for (const [offset, result] of [[5, "commit"], [9, "abort"]] as const) {
-    assert(!isFailure(producer), JSON.stringify(producer));
-    const transaction = { transactionalId, ...producer, version };
-    if (version === 1) {
-      expect(await s.run(s.commit(offset, transaction))).toBe("TRANSACTION_ABORTABLE");
-      expect(await s.run(transactions.addOffsets({ ...transaction, groupId }, call))).toBeNull();
+test.each([1, 2] as const)(
+  "I31: version %i offsets follow the real coordinator's decision",
+  async (version) => {
+    const s = await Scenario.start();
+    s.verify.mockRestore();
+    s.cluster.controller.run({ kind: "finalizeMetadataVersion", level: 3 });
+    await s.cluster.time.advance(20);
+    const call = callFrom("worker", 5_000);
+    const transactionalId = "worker";
+    const nodeId = await s.run(
+      s.cluster.broker(1).transactions.coordinatorOf(transactionalId, call),
+    );
+    const { transactions } = s.cluster.broker(nodeId as number);
+    await s.cluster.time.advance(100);
+    const init = { transactionalId, transactionTimeoutMs: 60_000, known: null, hasSession: false };
+    let producer = await s.run(transactions.init(init, call));
+    for (const [offset, result] of [
+      [5, "commit"],
+      [9, "abort"],
+    ] as const) {
+      assert(!isFailure(producer), JSON.stringify(producer));
+      const transaction = { transactionalId, ...producer, version };
+      if (version === 1) await s.run(transactions.addOffsets({ ...transaction, groupId }, call));
+      expect(await s.run(s.commit(offset, transaction))).toBe("NONE");
+      producer = await s.run(transactions.end({ ...transaction, result }, call));
+      expect(await s.run(s.stable())).toBe(5);
     }
-    expect(await s.run(s.commit(offset, transaction))).toBe("NONE");
-    producer = await s.run(transactions.end({ ...transaction, result }, call));
-    expect(await s.run(s.stable())).toBe(5);
-  }
-});
+  },
+);

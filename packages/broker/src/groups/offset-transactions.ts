@@ -6,11 +6,12 @@ import {
   type OffsetsTransaction,
 } from "@sordini/coordinators";
 import type { TopicPartition } from "@sordini/metadata";
-import { checkMarker } from "@sordini/replication";
+import { checkMarker, type ProducerTransactionState } from "@sordini/replication";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { Conditions } from "../coordinator/conditions.ts";
 import type { PendingCall } from "../coordinator/pending-call.ts";
 import type { Shard } from "../coordinator/shard.ts";
+import type { Verification } from "../replicas/verifications.ts";
 import type { MarkerRequest, TransactionVerifier } from "../transaction-ports.ts";
 import type { GroupTypes } from "./group-state-machine.ts";
 
@@ -19,12 +20,6 @@ export interface OffsetTransactionsOptions {
   readonly wheel: DeadlineWheel;
   /** Called when a write has ended, and may have changed the pending offsets. */
   readonly onWritten: () => void;
-}
-
-/** A commit that is waiting for the transaction coordinator's verdict. */
-interface Verification {
-  /** Whether a marker of the same producer has been appended since the verification began. */
-  isOutdated: boolean;
 }
 
 /**
@@ -36,8 +31,6 @@ interface Verification {
 export class OffsetTransactions {
   readonly #shard: Shard<GroupTypes>;
   readonly #options: OffsetTransactionsOptions;
-  /** The verifications in flight, by producer id. */
-  readonly #verifications = new Map<number, Set<Verification>>();
   /** The fetches that are waiting for a marker. */
   readonly #fetches: Conditions;
 
@@ -53,22 +46,18 @@ export class OffsetTransactions {
     transaction: OffsetsTransaction,
     { call, timeoutMs }: { readonly call: PendingCall<GroupReply>; readonly timeoutMs: Millis },
   ): Promise<void> {
-    const request = { ...transaction, partition: this.#shard.leader.ref };
-    while (!call.isFinished) {
-      const verification = this.#beginVerification(transaction.producerId);
-      const verdict = await this.#options.verifier.verify(request, timeoutMs);
-      this.#endVerification(transaction.producerId, verification);
-      if (call.isFinished) return;
-      const refused = this.#shard.checkActive() ?? verdict ?? this.#checkEpoch(transaction);
-      if (refused !== null) return call.respond(refused);
-      if (!verification.isOutdated) {
-        await this.#shard.submit(command, call);
-        return this.#onWritten();
-      }
-      if (transaction.version === 1) return call.respond(transactionEnded(transaction));
-      // A version 2 producer does not wait for the markers of its previous transaction. This marker
-      // did not fence the epoch and is probably one of those, so the coordinator decides again.
-    }
+    const { leader } = this.#shard;
+    const request = { ...transaction, partition: leader.ref };
+    const verify = () => this.#options.verifier.verify(request, timeoutMs);
+    const verification = leader.verifications.hold(request, verify);
+    await verification.settled;
+    verification.release();
+    if (call.isFinished) return;
+    const state = leader.transactionStateOf(transaction.producerId);
+    const refused = this.#shard.checkActive() ?? checkWrite(transaction, verification, state);
+    if (refused !== null) return call.respond(refused);
+    await this.#shard.submit(command, call);
+    this.#onWritten();
   }
 
   /** Appends a marker, and resolves to null once fetches see its effect (I37, B52). */
@@ -76,7 +65,7 @@ export class OffsetTransactions {
     const state = this.#shard.leader.transactionStateOf(request.producerId);
     const refused = this.#shard.checkActive() ?? checkMarker(request, state);
     if (refused !== null) return refused;
-    for (const each of this.#verifications.get(request.producerId) ?? []) each.isOutdated = true;
+    this.#shard.leader.verifications.onMarker(request);
     const failed = await this.#shard.appendMarker(request);
     this.#onWritten();
     return failed;
@@ -93,38 +82,38 @@ export class OffsetTransactions {
     return this.#fetches.until(isStable, timeoutMs);
   }
 
-  #checkEpoch({ producerId, producerEpoch }: OffsetsTransaction): Failure | null {
-    const { epoch = producerEpoch } = this.#shard.leader.transactionStateOf(producerId) ?? {};
-    if (producerEpoch >= epoch) return null;
-    return failure(
-      "INVALID_PRODUCER_EPOCH",
-      `Producer ${producerId} with epoch ${producerEpoch} is fenced: the group coordinator has ` +
-        `seen its newer epoch ${epoch}`,
-    );
-  }
-
-  #beginVerification(producerId: number): Verification {
-    const verification = { isOutdated: false };
-    const ofProducer = this.#verifications.get(producerId) ?? new Set();
-    this.#verifications.set(producerId, ofProducer.add(verification));
-    return verification;
-  }
-
-  #endVerification(producerId: number, verification: Verification): void {
-    const ofProducer = this.#verifications.get(producerId);
-    ofProducer?.delete(verification);
-    if (ofProducer?.size === 0) this.#verifications.delete(producerId);
-  }
-
   #onWritten(): void {
     this.#fetches.recheck();
     this.#options.onWritten();
   }
 }
 
-function transactionEnded({ transactionalId }: OffsetsTransaction): Failure {
+/** Returns null if the offsets belong to a transaction whose marker is still to come. */
+function checkWrite(
+  { transactionalId, producerId, producerEpoch }: OffsetsTransaction,
+  { outcome }: Verification,
+  state: ProducerTransactionState | undefined,
+): Failure | null {
+  if (typeof outcome === "object") return outcome;
+  const { epoch = producerEpoch, transactionStart = null } = state ?? {};
+  if (producerEpoch < epoch) {
+    return failure(
+      "INVALID_PRODUCER_EPOCH",
+      `Producer ${producerId} with epoch ${producerEpoch} is fenced: the group coordinator has ` +
+        `seen its newer epoch ${epoch}`,
+    );
+  }
+  if (outcome !== "verified") {
+    return failure(
+      "TRANSACTION_ABORTABLE",
+      `The transaction of ${quoted(transactionalId)} ended before its offsets were stored`,
+    );
+  }
+  if (producerEpoch === epoch || transactionStart === null) return null;
+  // An unclean election has lost a marker. This transaction must not adopt the earlier offsets.
   return failure(
-    "INVALID_TXN_STATE",
-    `The transaction of ${quoted(transactionalId)} ended before its offsets were stored`,
+    "TRANSACTION_ABORTABLE",
+    `An earlier transaction of ${quoted(transactionalId)} still has pending offsets. Abort the ` +
+      "transaction and try again.",
   );
 }

@@ -68,6 +68,11 @@ const groupRequests: Requests = {
   14: () => ({ ...group, protocolType: "consumer", protocolName: "range", assignments: [] }),
   15: () => ({ groups: ["group"] }),
   16: () => ({ statesFilter: [], typesFilter: [] }),
+  28: () => ({
+    transactionalId: "unknown",
+    groupId: "group",
+    topics: [{ ...inTopic, partitions: [{ ...offset, committedMetadata: null }] }],
+  }),
   42: () => ({ groupsNames: ["missing"] }),
   47: () => ({ groupId: "group", topics: [{ ...inTopic, partitions: [offset] }] }),
   68: () => ({
@@ -155,6 +160,7 @@ const expected: Readonly<Record<number, number>> = {
   13: errorCode("UNKNOWN_MEMBER_ID"),
   14: errorCode("UNKNOWN_MEMBER_ID"),
   20: errorCode("UNKNOWN_TOPIC_OR_PARTITION"),
+  28: errorCode("INVALID_PRODUCER_ID_MAPPING"),
   42: errorCode("GROUP_ID_NOT_FOUND"),
   43: errorCode("ELECTION_NOT_NEEDED"),
   64: errorCode("BROKER_ID_NOT_REGISTERED"),
