@@ -7,6 +7,7 @@ import { partitionsPerTransactionMax } from "./limits.ts";
 import { countPartitions, hasPartition, withPartitions } from "./partition-set.ts";
 import { isCurrent, notCurrent } from "./producers.ts";
 import { done, outOfMemory, stillCompleting } from "./replies.ts";
+import { withAdd } from "./trust.ts";
 
 /** Plans AddPartitionsToTxn and AddOffsetsToTxn. Either all partitions are added or none. */
 export function addPartitions(draft: Draft, command: AddPartitions): ReplyTo<AddPartitions> {
@@ -14,7 +15,7 @@ export function addPartitions(draft: Draft, command: AddPartitions): ReplyTo<Add
   if (metadata === undefined || !isCurrent(metadata, command)) return notCurrent(metadata, command);
   const refused = add(draft, metadata, { partitions: command.partitions, version: 1 });
   if (refused !== null) return refused;
-  draft.trust(command.connection);
+  draft.setTrust(withAdd(draft.trust, command.connection));
   return done;
 }
 

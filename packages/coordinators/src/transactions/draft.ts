@@ -2,7 +2,6 @@ import { assert, type Failure, type Millis } from "@sordini/base";
 import type { TransactionReply } from "./commands.ts";
 import type { TransactionContext } from "./context.ts";
 import type { TransactionMetadata } from "./image.ts";
-import { trustedConnectionsMax } from "./limits.ts";
 import type { TransactionRecord } from "./records.ts";
 import { replay } from "./replay.ts";
 import {
@@ -11,6 +10,7 @@ import {
   type TransactionCoordinatorState,
   type TransactionPlan,
 } from "./state.ts";
+import type { ConnectionTrust } from "./trust.ts";
 
 /** A plan under construction for one transactional id. It writes at most one record. */
 export class Draft {
@@ -66,17 +66,13 @@ export class Draft {
     this.#live = { ...this.#existingLive, wakeAt: this.context.now + delayMs };
   }
 
-  /** Returns whether the connection may end the open transaction in version 1. */
-  trusts(connection: string): boolean {
-    return this.#existingLive.trustedConnections.includes(connection);
+  /** What is known about the connections of the open transaction. */
+  get trust(): ConnectionTrust {
+    return this.#existingLive.trust;
   }
 
-  /** Lets the connection end the open transaction. The oldest connection may lose that right. */
-  trust(connection: string): void {
-    if (this.trusts(connection)) return;
-    const live = this.#existingLive;
-    const connections = [...live.trustedConnections, connection];
-    this.#live = { ...live, trustedConnections: connections.slice(-trustedConnectionsMax) };
+  setTrust(trust: ConnectionTrust): void {
+    this.#live = { ...this.#existingLive, trust };
   }
 
   /** Finishes the plan. */

@@ -5,6 +5,7 @@ import type { Draft } from "./draft.ts";
 import { isPrepared, resultOf, type TransactionMetadata } from "./image.ts";
 import { fenced, isCurrent, isOneEpochBehind, notCurrent } from "./producers.ts";
 import { producerReply, stillCompleting } from "./replies.ts";
+import { isTrusted, withChallenge } from "./trust.ts";
 
 type Reply = ReplyTo<EndTransaction>;
 
@@ -35,14 +36,13 @@ function endInSameEpoch(
     const isRetry = resultOf(metadata) === command.result;
     return isRetry ? producerReply(metadata) : notOpen(metadata, command);
   }
-  if (!draft.trusts(command.connection)) {
-    // This may be a delayed copy of the request that ended an earlier transaction. Such a copy
-    // arrives on an abandoned connection, so only a current request is repeated (docs/adr/0037).
-    draft.trust(command.connection);
+  if (!isTrusted(draft.trust, command.connection)) {
+    // Only a client that still uses the connection reads this response and repeats the request.
+    draft.setTrust(withChallenge(draft.trust, command.connection));
     return failure(
       "CONCURRENT_TRANSACTIONS",
-      `The request to end the transaction of ${quoted(command.transactionalId)} arrived on a new ` +
-        "connection and may be a delayed copy; retry on the same connection to confirm it",
+      `The request to end the transaction of ${quoted(command.transactionalId)} may be a delayed ` +
+        "copy of an earlier one; retry on the same connection to confirm it",
     );
   }
   decide(draft, { ...metadata, version: 1 }, command.result);

@@ -4,10 +4,10 @@
  */
 export const partitionsPerTransactionMax = 10_000;
 /**
- * The connections that one transaction trusts at a time (docs/adr/0037). A producer needs only its
- * latest one, and a connection that has been dropped from the list is merely challenged again.
+ * The challenged connections that one transaction remembers (docs/adr/0037). A producer needs only
+ * its latest one, and a connection that has been forgotten is merely challenged again.
  */
-export const trustedConnectionsMax = 8;
+export const challengedConnectionsMax = 8;
 /** The share of the memory that new ids may fill. The rest is for open transactions. */
 export const newIdsShareMax = 0.75;
 /**

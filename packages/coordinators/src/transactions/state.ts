@@ -9,6 +9,7 @@ import {
   type TransactionMetadata,
 } from "./image.ts";
 import type { TransactionRecord } from "./records.ts";
+import { type ConnectionTrust, noTrust } from "./trust.ts";
 
 /** The complete state of the coordinator for one partition of `__transaction_state`. */
 export interface TransactionCoordinatorState {
@@ -25,8 +26,7 @@ export interface LiveTransaction {
    * Infinity while markers are being written.
    */
   readonly wakeAt: Millis;
-  /** The connections that may end the open transaction in version 1, oldest first. */
-  readonly trustedConnections: readonly string[];
+  readonly trust: ConnectionTrust;
 }
 
 /** The outcome of a command. It has no effect until the coordinator runtime applies it. */
@@ -42,8 +42,6 @@ export const emptyState: TransactionCoordinatorState = {
   image: emptyTransactionImage,
   live: PersistentMap.empty(),
 };
-
-const noConnections: readonly string[] = [];
 
 /**
  * Rebuilds the in-memory state of the ids from the image alone, after a takeover or a failed
@@ -82,5 +80,5 @@ export function liveStateOf(
   let periodMs = settings.idExpirationMs;
   if (metadata.state === "Ongoing") periodMs = metadata.transactionTimeoutMs;
   else if (isPrepared(metadata)) periodMs = Number.POSITIVE_INFINITY;
-  return { wakeAt: Math.max(now, enteredAt + periodMs), trustedConnections: noConnections };
+  return { wakeAt: Math.max(now, enteredAt + periodMs), trust: noTrust };
 }

@@ -1,0 +1,35 @@
+import { challengedConnectionsMax } from "./limits.ts";
+
+// In version 1, all transactions of a producer share one epoch, so a delayed copy of an EndTxn looks
+// like a request to end the next transaction. Such a copy always arrives on a connection that its
+// client has abandoned. The coordinator therefore accepts EndTxn only from a connection that is
+// evidently in use during the open transaction (docs/adr/0037).
+
+/** What the coordinator has seen of a producer's connections during one open transaction. */
+export interface ConnectionTrust {
+  /** The first two connections on which partitions were added. More would change nothing. */
+  readonly addedOn: readonly string[];
+  /** The latest connections whose EndTxn was answered with a request to repeat it, oldest first. */
+  readonly challenged: readonly string[];
+}
+
+export const noTrust: ConnectionTrust = { addedOn: [], challenged: [] };
+
+/**
+ * Returns whether the connection may end the transaction. An add proves that only if no other
+ * connection has added anything, because it may itself be delayed, with an EndTxn behind it.
+ */
+export function isTrusted({ addedOn, challenged }: ConnectionTrust, connection: string): boolean {
+  return (addedOn.length === 1 && addedOn[0] === connection) || challenged.includes(connection);
+}
+
+export function withAdd(trust: ConnectionTrust, connection: string): ConnectionTrust {
+  const { addedOn } = trust;
+  if (addedOn.length === 2 || addedOn.includes(connection)) return trust;
+  return { ...trust, addedOn: [...addedOn, connection] };
+}
+
+export function withChallenge(trust: ConnectionTrust, connection: string): ConnectionTrust {
+  const challenged = [...trust.challenged, connection].slice(-challengedConnectionsMax);
+  return { ...trust, challenged };
+}
