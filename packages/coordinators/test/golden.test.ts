@@ -7,7 +7,7 @@ import { World } from "./world.ts";
 const directory = join(import.meta.dirname, "../testdata");
 
 describe("golden scripts", () => {
-  test.each(readdirSync(directory))("%s", async (name) => {
+  test.each(readdirSync(directory).filter((name) => name.endsWith(".txt")))("%s", async (name) => {
     const path = join(directory, name);
     const world = new World();
     const rendered = renderScript(readFileSync(path, "utf8"), (command) => world.run(command));
