@@ -43,6 +43,8 @@ export interface MetadataView {
   readonly controllerId: NodeId;
   /** The finalized level of `metadata.version`. */
   readonly metadataVersion: number;
+  /** The finalized level of `transaction.version`. */
+  readonly transactionVersion: number;
   /** The offset up to which this broker has replayed the metadata log. */
   readonly metadataOffset: Offset;
   /** True until metadata arrives, because the broker is starting or the controllers reject it. */

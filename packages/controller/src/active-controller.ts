@@ -116,11 +116,19 @@ export class ActiveController {
   submit(command: Command): Redirect | Promise<CommandReply | Redirect> {
     const { nodeId, metadata } = this.#options;
     if (this.#planner.isFull) return throttled(nodeId);
+    if (command.kind === "updateFeatures") {
+      return this.#submitIfSupported(command, command.metadataVersion ?? 0);
+    }
     if (command.kind !== "finalizeMetadataVersion") return this.#submitInParts(command);
     const level = command.level === 0 ? metadata.supportedLevel : command.level;
+    return this.#submitIfSupported({ ...command, level }, level);
+  }
+
+  /** Submits a command that finalizes this `metadata.version`, if the controllers support it. */
+  #submitIfSupported(command: Command, level: number): Redirect | Promise<CommandReply | Redirect> {
     const problem = this.#checkFinalizable(level);
-    if (problem === null) return this.#planner.submit({ ...command, level });
-    return { ...failure("INVALID_UPDATE_VERSION", problem), controllerId: nodeId };
+    if (problem === null) return this.#planner.submit(command);
+    return { ...failure("INVALID_UPDATE_VERSION", problem), controllerId: this.#options.nodeId };
   }
 
   /** Checks that all controllers support `level`. The planner checks the brokers afterwards. */

@@ -17,6 +17,11 @@ export function transactionVersionOf({ features }: Image): number {
   return features.get(transactionVersionFeature) ?? 0;
 }
 
+/** Returns the record that finalizes `level`. */
+export function transactionVersionRecord(level: number) {
+  return { kind: "featureLevel", v: 1, feature: transactionVersionFeature, level } as const;
+}
+
 /** Returns UNSUPPORTED_VERSION if the cluster has not enabled transactions, or null if it has. */
 export function checkTransactionsEnabled(image: Image): Failure | null {
   const finalized = metadataVersionOf(image);

@@ -82,6 +82,12 @@ const arbitraryCommand = fc.oneof(
   fc.record({ kind: fc.constant("unregisterBroker"), brokerId: number }),
   fc.record({ kind: fc.constant("finalizeMetadataVersion"), level: number }),
   fc.record({
+    kind: fc.constant("updateFeatures"),
+    metadataVersion: number,
+    transactionVersion: fc.record({ level: number, allowsDowngrade: fc.boolean() }),
+    validateOnly: fc.boolean(),
+  }),
+  fc.record({
     kind: fc.constant("alterPartition"),
     ...ofBroker,
     incarnationId: uuid,

@@ -103,6 +103,17 @@ const verbs: Readonly<Record<string, Verb>> = {
     world.submit({ kind: "unregisterBroker", brokerId: Number(words[0]) }),
   finalize: (world, { words }) =>
     world.submit({ kind: "finalizeMetadataVersion", level: Number(words[0]) }),
+  features(world, { words, options }) {
+    const [metadata, transaction] = [options.get("metadata"), options.get("transaction")];
+    const allowsDowngrade = words.includes("downgrade");
+    return world.submit({
+      kind: "updateFeatures",
+      metadataVersion: metadata === undefined ? undefined : Number(metadata),
+      transactionVersion:
+        transaction === undefined ? undefined : { level: Number(transaction), allowsDowngrade },
+      validateOnly: words.includes("validate"),
+    });
+  },
   create(world, { words, options }) {
     const names = words.filter((word) => word !== "validate");
     const assignments = parseAssignments(options.get("assign"));

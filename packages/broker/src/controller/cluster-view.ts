@@ -31,6 +31,7 @@ import {
   topicByName,
   type TopicImage,
   topicsOf,
+  transactionVersionOf,
 } from "@sordini/metadata";
 import type {
   BrokerDescription,
@@ -79,6 +80,10 @@ export class ClusterView implements MetadataView {
 
   get metadataVersion(): number {
     return metadataVersionOf(this.image);
+  }
+
+  get transactionVersion(): number {
+    return transactionVersionOf(this.image);
   }
 
   get isEmpty(): boolean {

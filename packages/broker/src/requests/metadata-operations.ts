@@ -22,6 +22,8 @@ export interface ClusterDescription {
   readonly controllerId: NodeId;
   /** The finalized level of `metadata.version`. */
   readonly metadataVersion: number;
+  /** The finalized level of `transaction.version`. */
+  readonly transactionVersion: number;
   /** The offset up to which this broker has replayed the metadata log. */
   readonly metadataOffset: Offset;
   readonly brokers: readonly BrokerDescription[];
@@ -31,8 +33,14 @@ export interface ClusterDescription {
 export const describeCluster = operation<null, ClusterDescription>({
   authorize: anyone,
   handle(_, { core: { view } }) {
-    const { clusterId, controllerId, metadataVersion, metadataOffset } = view;
-    return { clusterId, controllerId, metadataVersion, metadataOffset, brokers: view.brokers() };
+    return {
+      clusterId: view.clusterId,
+      controllerId: view.controllerId,
+      metadataVersion: view.metadataVersion,
+      transactionVersion: view.transactionVersion,
+      metadataOffset: view.metadataOffset,
+      brokers: view.brokers(),
+    };
   },
 });
 

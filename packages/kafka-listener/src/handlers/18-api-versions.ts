@@ -2,7 +2,7 @@ import { errorCode } from "@sordini/base";
 import type { ClusterDescription } from "@sordini/broker";
 import { orClose } from "../translate/outcome.ts";
 import { apis } from "@sordini/wire";
-import { featuresAt } from "../translate/features.ts";
+import { featuresOf } from "../translate/features.ts";
 import { type Context, type Handler, handler } from "./handler.ts";
 
 /**
@@ -21,7 +21,7 @@ export const apiVersions = handler({
     );
     if (version >= 3 && !isValid) return { errorCode: errorCode("INVALID_REQUEST"), apiKeys: [] };
     const cluster = orClose(await broker.describeCluster(null, context));
-    return { errorCode: 0, apiKeys: announcedBy(handlers), ...featuresOf(cluster) };
+    return { errorCode: 0, apiKeys: announcedBy(handlers), ...describeFeatures(cluster, version) };
   },
 });
 
@@ -35,14 +35,18 @@ function announcedBy(handlers: Context["handlers"]) {
   });
 }
 
-function featuresOf({ metadataVersion, metadataOffset }: ClusterDescription) {
-  const features = featuresAt(metadataVersion);
+function describeFeatures(cluster: ClusterDescription, version: number) {
+  const features = featuresOf(cluster);
+  // Clients that send v3 fail on a minimum of 0, so Kafka hides such features (KAFKA-17011).
+  const supported = features.filter(({ minVersion }) => minVersion > 0 || version >= 4);
+  // Level 0 means that a feature is disabled, which Kafka reports by omitting it.
+  const enabled = features.filter(({ finalized }) => finalized > 0);
   return {
-    supportedFeatures: features.map(({ name, minVersion, maxVersion }) => {
+    supportedFeatures: supported.map(({ name, minVersion, maxVersion }) => {
       return { name, minVersion, maxVersion };
     }),
-    finalizedFeaturesEpoch: metadataOffset,
-    finalizedFeatures: features.map(({ name, finalized }) => {
+    finalizedFeaturesEpoch: cluster.metadataOffset,
+    finalizedFeatures: enabled.map(({ name, finalized }) => {
       return { name, minVersionLevel: finalized, maxVersionLevel: finalized };
     }),
   };

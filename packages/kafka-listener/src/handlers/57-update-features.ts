@@ -1,4 +1,5 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
+import { transactionVersionFeature, type UpdateFeatures } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
 import { checkFeatureUpdate, metadataVersionFeature } from "../translate/features.ts";
 import { outcomeOf } from "../translate/outcome.ts";
@@ -8,15 +9,15 @@ import { type Context, handler } from "./handler.ts";
 type Request = RequestOf<typeof apis.updateFeatures>;
 
 /**
- * UpdateFeatures v0-2 applies all updates or none, as Kafka 4 does. Only `sordini.metadata.version`
- * can change, and it can only rise; see `sordini cluster finalize`.
+ * UpdateFeatures v0-2 applies all updates or none, as Kafka 4 does. Two features can change:
+ * `transaction.version`, and `sordini.metadata.version`, which can only rise.
  */
 export const updateFeatures = handler({
   api: apis.updateFeatures,
   versions: [0, 2],
-  operations: ["finalizeMetadataVersion"],
+  operations: ["updateFeatures"],
   async handle(request, context) {
-    const outcome = checkUpdates(request) ?? (await finalize(request, context));
+    const outcome = checkUpdates(request) ?? (await update(request, context));
     if (isFailure(outcome)) return { ...outcomeOf(outcome), results: [] };
     const success = outcomeOf(outcome);
     const results = request.featureUpdates.map(({ feature }) => ({ feature, ...success }));
@@ -37,14 +38,24 @@ function checkUpdates({ featureUpdates }: Request): Failure | null {
   return null;
 }
 
-async function finalize(
-  request: Request,
-  context: Context<"finalizeMetadataVersion">,
+/** The `upgradeType` of an update that may not lower the level. */
+const upgradeOnly = 1;
+
+async function update(
+  { featureUpdates, validateOnly, timeoutMs }: Request,
+  context: Context<"updateFeatures">,
 ): Promise<object | Failure> {
-  const { featureUpdates, validateOnly, timeoutMs } = request;
-  const update = featureUpdates.find(({ feature }) => feature === metadataVersionFeature);
-  if (update === undefined) return {};
-  const level = update.maxVersionLevel;
-  const command = { kind: "finalizeMetadataVersion", level, validateOnly } as const;
-  return context.broker.finalizeMetadataVersion(command, withTimeout(context, timeoutMs));
+  const metadata = featureUpdates.find(({ feature }) => feature === metadataVersionFeature);
+  const transaction = featureUpdates.find(({ feature }) => feature === transactionVersionFeature);
+  if (metadata === undefined && transaction === undefined) return {};
+  const command: UpdateFeatures = {
+    kind: "updateFeatures",
+    metadataVersion: metadata?.maxVersionLevel,
+    transactionVersion: transaction && {
+      level: transaction.maxVersionLevel,
+      allowsDowngrade: transaction.allowDowngrade || transaction.upgradeType > upgradeOnly,
+    },
+    validateOnly,
+  };
+  return context.broker.updateFeatures(command, withTimeout(context, timeoutMs));
 }

@@ -1,7 +1,8 @@
 import { type Failure, failure } from "@sordini/base";
-import { newestMetadataVersion } from "@sordini/metadata";
+import type { ClusterDescription } from "@sordini/broker";
+import { newestMetadataVersion, newestTransactionVersion, transactionVersionFeature } from "@sordini/metadata";
 
-/** The feature that versions Sordini's metadata records. No other feature can be changed. */
+/** The feature that versions Sordini's metadata records. */
 export const metadataVersionFeature = "sordini.metadata.version";
 
 /** A feature as ApiVersions lists it (KIP-584). */
@@ -13,8 +14,8 @@ export interface Feature {
 }
 
 /**
- * Kafka's features, each at the one level that Sordini has. Tools translate `metadata.version` into
- * a Kafka release: 25 is 4.0-IV3, the first release in which the consumer protocol of KIP-848 is
+ * Kafka's features of which Sordini has only one level. Tools translate `metadata.version` into a
+ * Kafka release: 25 is 4.0-IV3, the first release in which the consumer protocol of KIP-848 is
  * generally available. `group.version` 1 says that this protocol is enabled.
  */
 const fixedLevels: ReadonlyMap<string, number> = new Map([
@@ -22,14 +23,25 @@ const fixedLevels: ReadonlyMap<string, number> = new Map([
   ["metadata.version", 25],
 ]);
 
-/** All features, given the cluster's finalized level of `sordini.metadata.version`. */
-export function featuresAt(finalized: number): Feature[] {
+/** All features, with the levels that the cluster has finalized. */
+export function featuresOf(cluster: ClusterDescription): Feature[] {
   const fixed = [...fixedLevels].map(([name, level]) => {
     return { name, minVersion: level, maxVersion: level, finalized: level };
   });
   return [
     ...fixed,
-    { name: metadataVersionFeature, minVersion: 1, maxVersion: newestMetadataVersion, finalized },
+    {
+      name: metadataVersionFeature,
+      minVersion: 1,
+      maxVersion: newestMetadataVersion,
+      finalized: cluster.metadataVersion,
+    },
+    {
+      name: transactionVersionFeature,
+      minVersion: 0,
+      maxVersion: newestTransactionVersion,
+      finalized: cluster.transactionVersion,
+    },
   ];
 }
 
@@ -44,6 +56,8 @@ export function checkFeatureUpdate(name: string, level: number): Failure | null 
       `Invalid update version ${level} for feature ${name}. ${reason}`,
     );
   if (name === metadataVersionFeature) return level >= 1 ? null : invalid("It cannot be disabled.");
+  // The controller checks this one, because the allowed levels depend on the current ones.
+  if (name === transactionVersionFeature) return null;
   const fixed = fixedLevels.get(name);
   if (level === (fixed ?? 0)) return null;
   if (fixed === undefined) return invalid("Sordini does not support this feature.");

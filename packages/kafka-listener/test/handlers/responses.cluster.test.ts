@@ -390,6 +390,7 @@ test("UpdateFeatures accepts the levels that ApiVersions lists, and no others", 
     ["group.version", 1],
     ["metadata.version", 25],
     ["sordini.metadata.version", newestMetadataVersion],
+    ["transaction.version", 2],
   ]);
   const update = async (updates: readonly (readonly [string, number])[]) => {
     const featureUpdates = updates.map(([feature, maxVersionLevel]) => ({
@@ -404,6 +405,35 @@ test("UpdateFeatures accepts the levels that ApiVersions lists, and no others", 
     expect(await update([[name, level + 1]])).toBe("INVALID_UPDATE_VERSION");
   }
   expect(await update([["sordini.metadata.version", 0]])).toBe("INVALID_UPDATE_VERSION");
+});
+
+test("transaction.version can be lowered and raised, and each change has a new epoch", async () => {
+  const name = "transaction.version";
+  const describeFeature = async (version = 4) => {
+    const client = { clientSoftwareName: "test", clientSoftwareVersion: "1" };
+    const response = await broker.send(apis.apiVersions, version, client);
+    return {
+      supported: response.supportedFeatures.find((feature) => feature.name === name),
+      level: response.finalizedFeatures.find((feature) => feature.name === name)?.maxVersionLevel,
+      epoch: response.finalizedFeaturesEpoch,
+    };
+  };
+  const update = async (maxVersionLevel: number, upgradeType: number) => {
+    const featureUpdates = [{ feature: name, maxVersionLevel, upgradeType }];
+    const request = { featureUpdates, validateOnly: false };
+    return errorName((await broker.send(apis.updateFeatures, 2, request)).errorCode);
+  };
+  const [upgrade, safeDowngrade] = [1, 2];
+  const before = await describeFeature();
+  expect(before).toMatchObject({ supported: { minVersion: 0, maxVersion: 2 }, level: 2 });
+  expect(await describeFeature(3)).toMatchObject({ supported: undefined, level: 2 });
+
+  expect(await update(0, upgrade)).toBe("INVALID_UPDATE_VERSION");
+  expect(await update(0, safeDowngrade)).toBe("NONE");
+  await expect.poll(() => describeFeature()).toMatchObject({ level: undefined });
+  expect((await describeFeature()).epoch).toBeGreaterThan(before.epoch);
+  expect(await update(2, upgrade)).toBe("NONE");
+  await expect.poll(() => describeFeature()).toMatchObject({ level: 2 });
 });
 
 test("AddRaftVoter finds the controller by its listener, whatever the directory id", async () => {

@@ -142,7 +142,7 @@ const requests: Requests = {
     validateOnly: true,
   }),
   55: () => ({ topics: [{ topicName: "__cluster_metadata", partitions: [offset] }] }),
-  57: () => ({ featureUpdates: [{ feature: "sordini.metadata.version", maxVersionLevel: 2 }] }),
+  57: () => ({ featureUpdates: [{ feature: "sordini.metadata.version", maxVersionLevel: 3 }] }),
   60: () => ({ includeClusterAuthorizedOperations: true }),
   61: () => ({ topics: [{ ...inTopic, partitionIndexes: [0] }] }),
   64: () => ({ brokerId: 7 }),

@@ -1,8 +1,8 @@
-import { type Failure, failure } from "@sordini/base";
+import type { Failure } from "@sordini/base";
 import { clusterResource } from "../authorization.ts";
-import { brokersOf, type Image } from "../image.ts";
-import { metadataVersionOf, metadataVersionRecord, supportedLevelOf } from "../metadata-version.ts";
+import type { Image } from "../image.ts";
 import { Draft, type Plan } from "../plan/draft.ts";
+import { checkMetadataVersion, raiseMetadataVersion } from "../plan/features.ts";
 import { boolean, optional, uint32 } from "../shapes.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
@@ -30,29 +30,14 @@ export const finalizeMetadataVersion: AdminCommandDefinition<
   changesTopics: false,
 };
 
-/**
- * Finalizes `level`. Every registered broker must support it, including brokers that are down,
- * because they may restart without an upgrade. Returns INVALID_UPDATE_VERSION otherwise. The active
- * controller checks the other controllers before it submits this command.
- */
+/** Finalizes `level`, or returns INVALID_UPDATE_VERSION if a broker does not support it. */
 function planFinalizeMetadataVersion(
   image: Image,
   { level, validateOnly = false }: FinalizeMetadataVersion,
 ): Plan<FinalizeMetadataVersionReply> | Failure {
-  const finalized = metadataVersionOf(image);
-  if (!Number.isSafeInteger(level) || level < finalized) {
-    const message = `metadata.version can only be raised: it is ${finalized}, requested ${level}`;
-    return failure("INVALID_UPDATE_VERSION", message);
-  }
-  const outdated = brokersOf(image).find((broker) => supportedLevelOf(broker) < level);
-  if (outdated !== undefined) {
-    const message =
-      `Broker ${outdated.brokerId} supports metadata.version up to ` +
-      `${supportedLevelOf(outdated)}, not ${level}: upgrade it first, or unregister it if it is ` +
-      "no longer used";
-    return failure("INVALID_UPDATE_VERSION", message);
-  }
+  const invalid = checkMetadataVersion(image, level);
+  if (invalid !== null) return invalid;
   const draft = new Draft(image);
-  if (level > finalized && !validateOnly) draft.add(metadataVersionRecord(level));
+  if (!validateOnly) raiseMetadataVersion(draft, level);
   return draft.plan({ kind: "finalizeMetadataVersion", level });
 }

@@ -8,3 +8,4 @@ export * from "./delete-topics.ts";
 export * from "./elect-leaders.ts";
 export * from "./finalize-metadata-version.ts";
 export * from "./unregister-broker.ts";
+export * from "./update-features.ts";

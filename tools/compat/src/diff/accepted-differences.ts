@@ -21,7 +21,7 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
       "ApiVersions v* | valid | apiKeys.{34,45,46,48,49}: * -> absent",
       "ApiVersions v* | valid | apiKeys.{76,77,78,79,83,84,85,86,87,88,89,90,91,92}: * -> absent",
       "ApiVersions v* | valid | apiKeys.1.maxVersion: 18 -> 17",
-      "ApiVersions v* | valid | *Features.{transaction,share,streams}.version: * -> absent",
+      "ApiVersions v* | valid | *Features.{share,streams}.version: * -> absent",
       "ApiVersions v* | valid | *Features.eligible.leader.replicas.version: * -> absent",
     ],
   },

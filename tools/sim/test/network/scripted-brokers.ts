@@ -242,6 +242,7 @@ export class ScriptedBrokers {
       controllerId: 1,
       controllerListenerName: "CONTROLLER",
       metadataVersion: 1,
+      transactionVersion: 0,
       metadataOffset: 1,
       isEmpty: false,
       brokers: () =>

@@ -1,0 +1,94 @@
+import { type Failure, failure } from "@sordini/base";
+import { clusterResource } from "../authorization.ts";
+import type { Image } from "../image.ts";
+import { metadataVersionOf, transactionsLevel } from "../metadata-version.ts";
+import { Draft, type Plan } from "../plan/draft.ts";
+import { checkMetadataVersion, raiseMetadataVersion } from "../plan/features.ts";
+import { boolean, int32, optional, struct } from "../shapes.ts";
+import {
+  newestTransactionVersion,
+  transactionVersionOf,
+  transactionVersionRecord,
+} from "../transaction-version.ts";
+import type { AdminCommandDefinition } from "./definition.ts";
+
+/** Changes the levels of features (KIP-584). Either all updates are applied or none. */
+export interface UpdateFeatures {
+  readonly kind: "updateFeatures";
+  /** The new `metadata.version`, with the rules of `FinalizeMetadataVersion`. */
+  readonly metadataVersion?: number | undefined;
+  readonly transactionVersion?: FeatureUpdate | undefined;
+  /** If true, the request is validated but nothing is changed. */
+  readonly validateOnly: boolean;
+}
+
+export interface FeatureUpdate {
+  readonly level: number;
+  /** Whether the level may be lower than the current one. */
+  readonly allowsDowngrade: boolean;
+}
+
+export interface UpdateFeaturesReply {
+  readonly kind: "updateFeatures";
+  /** The finalized levels after the command. */
+  readonly metadataVersion: number;
+  readonly transactionVersion: number;
+}
+
+export const updateFeatures: AdminCommandDefinition<UpdateFeatures, UpdateFeaturesReply> = {
+  fields: {
+    metadataVersion: optional(int32),
+    transactionVersion: optional(struct<FeatureUpdate>({ level: int32, allowsDowngrade: boolean })),
+    validateOnly: boolean,
+  },
+  authorize: (_, permissions) => permissions.check("alter", clusterResource),
+  plan: planUpdateFeatures,
+  changesTopics: false,
+};
+
+/** Returns INVALID_UPDATE_VERSION if either update is not allowed. */
+function planUpdateFeatures(
+  image: Image,
+  command: UpdateFeatures,
+): Plan<UpdateFeaturesReply> | Failure {
+  const { metadataVersion = metadataVersionOf(image), transactionVersion, validateOnly } = command;
+  const invalid =
+    checkMetadataVersion(image, metadataVersion) ?? checkTransactionVersion(image, command);
+  if (invalid !== null) return invalid;
+  const draft = new Draft(image);
+  if (!validateOnly) {
+    raiseMetadataVersion(draft, metadataVersion);
+    const level = transactionVersion?.level;
+    if (level !== undefined && level !== transactionVersionOf(draft.image)) {
+      draft.add(transactionVersionRecord(level));
+    }
+  }
+  return draft.plan({
+    kind: "updateFeatures",
+    metadataVersion: metadataVersionOf(draft.image),
+    transactionVersion: transactionVersionOf(draft.image),
+  });
+}
+
+function checkTransactionVersion(image: Image, command: UpdateFeatures): Failure | null {
+  const { metadataVersion = metadataVersionOf(image), transactionVersion } = command;
+  if (transactionVersion === undefined) return null;
+  const { level, allowsDowngrade } = transactionVersion;
+  const invalid = (reason: string) =>
+    failure(
+      "INVALID_UPDATE_VERSION",
+      `Invalid update version ${level} for feature transaction.version. ${reason}`,
+    );
+  if (level < 0 || level > newestTransactionVersion) {
+    return invalid(`Sordini supports versions 0 to ${newestTransactionVersion}.`);
+  }
+  if (level > 0 && metadataVersion < transactionsLevel) {
+    return invalid(
+      `It needs sordini.metadata.version ${transactionsLevel}: upgrade every node, then run ` +
+        "`sordini cluster finalize`.",
+    );
+  }
+  const finalized = transactionVersionOf(image);
+  if (level >= finalized || allowsDowngrade) return null;
+  return invalid(`The current version is ${finalized}, so request a downgrade.`);
+}
