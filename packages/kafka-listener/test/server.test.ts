@@ -27,7 +27,11 @@ function startServer(): KafkaServer {
   };
   const options = { listener: "OUTSIDE", log, budgets, requestBytesMax: 1 << 25, idleMsMax };
   const server = new KafkaServer({ ...options, clock, timers });
-  const describeCluster = async () => ({ metadataVersion: 1, transactionVersion: 0, metadataOffset: 0 });
+  const describeCluster = async () => ({
+    metadataVersion: 1,
+    transactionVersion: 0,
+    metadataOffset: 0,
+  });
   server.open({ canAccept: () => true, describeCluster } as unknown as BrokerApi);
   return server;
 }

@@ -1,6 +1,10 @@
 import { type Failure, failure } from "@sordini/base";
 import type { ClusterDescription } from "@sordini/broker";
-import { newestMetadataVersion, newestTransactionVersion, transactionVersionFeature } from "@sordini/metadata";
+import {
+  newestMetadataVersion,
+  newestTransactionVersion,
+  transactionVersionFeature,
+} from "@sordini/metadata";
 
 /** The feature that versions Sordini's metadata records. */
 export const metadataVersionFeature = "sordini.metadata.version";

@@ -19,7 +19,11 @@ function startServers({ hasKafka = true } = {}): Serve {
   const grpc = new GrpcServer(context);
   grpc.add(nodeService, nodeHandlers({ nodeId: 1, clusterId: "the-cluster", role: "broker" }));
   const kafka = new LazyKafkaServer({ ...context, listener: "CLIENT" });
-  const describeCluster = async () => ({ metadataVersion: 1, transactionVersion: 0, metadataOffset: 0 });
+  const describeCluster = async () => ({
+    metadataVersion: 1,
+    transactionVersion: 0,
+    metadataOffset: 0,
+  });
   const metadata = { isEmpty: false };
   kafka.open({ canAccept: () => true, describeCluster, metadata } as unknown as BrokerApi);
   onTestFinished(() => {
