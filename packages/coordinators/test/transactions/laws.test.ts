@@ -202,7 +202,7 @@ class World {
   }
 }
 
-test("delayed and duplicated requests never tear or change a transaction (I32, I34, I35, B48)", () => {
+test("delayed and duplicated requests never tear a transaction (I32, I34, I35, B48)", () => {
   let commits = 0;
   const property = fc.property(fc.nat(), fc.constantFrom(0, 32_755, 32_765), (seed, epoch) => {
     const world = new World(seed, epoch);

@@ -10,9 +10,10 @@ import {
 } from "../../src/transactions/index.ts";
 import { Coordinator, imageOf } from "./coordinator.ts";
 
-// The bytes in this file are written by hand from Kafka's TransactionLogKey and TransactionLogValue.
+// These bytes are written by hand from Kafka's TransactionLogKey and TransactionLogValue.
 
-const fromHex = (...fields: string[]) => new Uint8Array(Buffer.from(fields.join("").replaceAll(" ", ""), "hex"));
+const fromHex = (...fields: string[]) =>
+  new Uint8Array(Buffer.from(fields.join("").replaceAll(" ", ""), "hex"));
 
 const key = fromHex("0000", "0001", "74");
 
