@@ -6,6 +6,7 @@ import { expect, test, vi } from "vitest";
 import { DeadlineWheel } from "../src/admission/deadlines.ts";
 import { CoordinatorRuntime } from "../src/coordinator/runtime.ts";
 import type { ShardHandler } from "../src/coordinator/state-machine.ts";
+import { costPerTickMax } from "../src/limits.ts";
 import type { LeaderReplica } from "../src/replicas/leader-replica.ts";
 import type { ReplicaObserver } from "../src/replicas/readable-replica.ts";
 import { type CounterCommand, counterMachine, type CounterTypes } from "./counter-machine.ts";
@@ -296,4 +297,19 @@ test("concurrent lookups create the compacted internal topic once", async () => 
   expect(client.submit).toHaveBeenCalledOnce();
   const configs = expect.arrayContaining([{ key: "cleanup.policy", value: "compact" }]);
   expect(client.submit.mock.calls[0]?.[0].topics).toMatchObject([{ name: "__counters", configs }]);
+});
+
+test("a takeover restores many keys in several ticks, and serves only afterwards", async () => {
+  const keys = Array.from({ length: 2 * costPerTickMax + 1 }, (_, i) => `key-${i}`);
+  using _keysOf = vi.spyOn(counterMachine, "keysOf").mockReturnValue(keys);
+  using restore = vi.spyOn(counterMachine, "restore");
+  using wakeAt = vi.spyOn(counterMachine, "wakeAt");
+  const fixture = new Fixture();
+  fixture.lead();
+  expect(restore).toHaveBeenCalledTimes(1);
+  expect(fixture.runtime.shards.get(0)?.isLoading).toBe(true);
+  await fixture.time.settle();
+  expect(fixture.effects).toEqual(["loaded 0 pending"]);
+  expect(restore.mock.calls.flatMap(([, restored]) => restored)).toEqual(keys);
+  expect(wakeAt.mock.calls.map(([, key]) => key)).toEqual(keys);
 });

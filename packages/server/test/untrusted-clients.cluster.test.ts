@@ -176,3 +176,32 @@ test("a forged broker epoch acknowledges nothing", async () => {
   expect(pushes).toEqual([]);
   peers.close();
 });
+
+test("only a registered broker can write markers", async () => {
+  const [description] = await client.admin().describeTopics(["t"]);
+  const { leader = -1, leaderEpoch = 0 } = description?.partitions[0] ?? {};
+  const toBrokerId = leader ?? -1;
+  const sender = { clusterId: clusterId(), brokerId: (toBrokerId % 3) + 1, brokerEpoch: 1_000 };
+  const hello = { ...sender, directoryIds: [forgedId], toBrokerId, streamId: 1 };
+  const request = {
+    kind: "marker",
+    partition: { topicId: description?.topicId ?? "", partition: 0 },
+    leaderEpoch,
+    producerId: 0,
+    producerEpoch: 0,
+    coordinatorEpoch: 0,
+    result: "abort",
+    version: 2,
+  } as const;
+  const peers = createGrpcPeers(clusterId());
+  const forge = (endpoint: { host: string; port: number }) =>
+    new Promise((settle) => {
+      const events = { onResults: settle, onClosed: settle };
+      const stream = peers.openTransactionStream(endpoint, hello, events);
+      stream.send([{ callId: 1, timeoutMs: 1_000, request }]);
+    });
+  const clients = { host: "127.0.0.1", port: Number(cluster.bootstrap.split(/[:,]/)[1]) };
+  expect(await forge(clients)).toMatch(/method/i);
+  expect(await forge(replicationEndpointOf(toBrokerId))).toContain("is not registered");
+  peers.close();
+});

@@ -1,4 +1,4 @@
-import { type Failure, failure, Fifo, type Offset, type Timers } from "@sordini/base";
+import { type Failure, failure, type FairScheduler, Fifo, type Offset } from "@sordini/base";
 import type { AppendOutcome, Refused, ReplicatedLog } from "@sordini/pipeline";
 import { iterateBatches } from "@sordini/records";
 import type { ReadResult } from "@sordini/storage";
@@ -9,7 +9,8 @@ import { LeadershipCheck, type LeadershipCheckOptions } from "./leadership-check
 
 export interface CoordinatorLogOptions<Image> extends LeadershipCheckOptions {
   readonly leader: LeaderReplica;
-  readonly timers: Timers;
+  /** Runs the steps of long work. All shards share it, since they often load at the same time. */
+  readonly steps: Pick<FairScheduler<object>, "enqueue">;
   readonly emptyImage: Image;
   /** Applies the encoded batches to `image` and returns the new image. */
   readonly replay: (image: Image, batches: Uint8Array) => Image;
@@ -160,7 +161,7 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
     this.#reportProgress();
     if (seenEnd >= this.#leader.highWatermark) return;
     this.#isReading = true;
-    this.#options.timers.soon(() => {
+    this.#options.steps.enqueue(this, () => {
       this.#isReading = false;
       this.#replayCommitted();
     });

@@ -2,6 +2,7 @@ import {
   type Crc32c,
   type Failure,
   failure,
+  FairScheduler,
   isFailure,
   type Millis,
   type NodeId,
@@ -54,6 +55,8 @@ export class CoordinatorRuntime<T extends CoordinatorTypes, H extends ShardHandl
   readonly #shards = new Map<number, CoordinatorShard<T, H>>();
   /** The requests that are waiting for a shard to load. */
   readonly #loading: Conditions;
+  /** Runs one step of one loading shard in each event-loop tick. */
+  readonly #steps: FairScheduler<object>;
   #lastCallId = 0;
 
   constructor(spec: CoordinatorSpec<T, H>, ports: CoordinatorPorts) {
@@ -62,6 +65,7 @@ export class CoordinatorRuntime<T extends CoordinatorTypes, H extends ShardHandl
     this.#topic = new InternalTopic({ ...ports, topic: spec.topic });
     this.#codec = new BatchCodec(spec.machine, ports);
     this.#loading = new Conditions(ports.wheel);
+    this.#steps = new FairScheduler({ timers: ports.timers, costPerTick: 1 });
   }
 
   /** The shards on this broker by partition, including those that are still loading. */
@@ -158,6 +162,7 @@ export class CoordinatorRuntime<T extends CoordinatorTypes, H extends ShardHandl
       ...this.#ports,
       ...this.#spec,
       codec: this.#codec,
+      steps: this.#steps,
       onLoaded: () => this.#loading.recheck(),
       onUnreadable: () => {
         this.#ports.timers.after(slowRetryMs, () => {

@@ -34,7 +34,7 @@ import type {
 export interface ShardOptions<T extends CoordinatorTypes, H extends ShardHandler<T>>
   extends Pick<
     CoordinatorLogOptions<unknown>,
-    "view" | "sync" | "hasControllerSession" | "isLinearizable"
+    "view" | "sync" | "hasControllerSession" | "isLinearizable" | "steps"
   > {
   readonly machine: StateMachine<T>;
   readonly createHandler: (shard: Shard<T>) => H;
@@ -231,21 +231,35 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
     const { machine } = this.#options;
     const image = this.#log.committed();
     const keys = machine.keysOf(image);
-    this.#state = machine.restore({ ...machine.emptyState, image }, keys, this.#context());
-    this.#isLoaded = true;
-    this.#startTimers(keys, 0);
-    this.handler.onLoaded();
-    this.#options.onLoaded();
+    const restore = (slice: readonly string[]): void => {
+      this.#state = machine.restore(this.#state, slice, this.#context());
+    };
+    const startTimers = (slice: readonly string[]): void => {
+      for (const key of slice) this.#timers.set(key, machine.wakeAt(this.state, key));
+    };
+    this.#state = { ...machine.emptyState, image };
+    this.#inSlices(keys, restore, () => {
+      this.#isLoaded = true;
+      this.#inSlices(keys, startTimers);
+      this.handler.onLoaded();
+      this.#options.onLoaded();
+    });
   }
 
-  /** Sets the timers of `keys` from index `start` on, a limited number in each event-loop tick. */
-  #startTimers(keys: readonly string[], start: number): void {
-    if (this.#stopReason !== null) return;
-    const { machine, timers } = this.#options;
-    const end = start + costPerTickMax;
-    for (const key of keys.slice(start, end))
-      this.#timers.set(key, machine.wakeAt(this.state, key));
-    if (end < keys.length) timers.soon(() => this.#startTimers(keys, end));
+  /** Processes one slice of the keys now and one in each later step, unless the shard stops. */
+  #inSlices(
+    keys: readonly string[],
+    work: (slice: readonly string[]) => void,
+    onDone?: () => void,
+  ) {
+    const step = (start: number): void => {
+      if (this.#stopReason !== null) return;
+      const end = start + costPerTickMax;
+      work(keys.slice(start, end));
+      if (end < keys.length) this.#options.steps.enqueue(this, () => step(end));
+      else onDone?.();
+    };
+    step(0);
   }
 
   /**

@@ -1,0 +1,97 @@
+import { type Failure, isFailure } from "@sordini/base";
+import { expect, test } from "vitest";
+import { producerGraceMs, producerTakeOverGraceMs } from "../src/limits.ts";
+import { call, type TestProducer, TransactionCluster } from "./transaction-cluster.ts";
+
+async function start() {
+  const cluster = await TransactionCluster.create();
+  return { cluster, producer: await cluster.producer(2, { hasSession: true }) };
+}
+
+async function connect(cluster: TransactionCluster, { identity }: TestProducer) {
+  const endings: string[] = [];
+  const events = { onEnded: ({ error }: Failure) => void endings.push(error) };
+  const session = await cluster.retry((each) => each.openSession(identity, events, call));
+  if (isFailure(session)) throw new Error(session.error);
+  return { session, endings };
+}
+
+test("a transaction is aborted soon after its producer's stream has closed", async () => {
+  const { cluster, producer } = await start();
+  const { session } = await connect(cluster, producer);
+  await producer.send(cluster.a, "first");
+  await producer.end("commit");
+  await producer.send(cluster.a, "second");
+  await cluster.time.advance(3 * producerGraceMs + producerTakeOverGraceMs);
+  session.close();
+  await cluster.time.advance(producerGraceMs - 10);
+  expect(await cluster.transactionState()).toBe("Ongoing");
+  await cluster.time.advance(20);
+  expect(await cluster.contentOf(cluster.a)).toEqual(["first", "<commit>", "second", "<abort>"]);
+  expect(await producer.end("commit")).toBe("PRODUCER_FENCED");
+});
+
+test("a producer that reconnects in time keeps its transaction", async () => {
+  const { cluster, producer } = await start();
+  await cluster.time.advance(producerTakeOverGraceMs);
+  const first = await connect(cluster, producer);
+  await producer.send(cluster.a, "x");
+  first.session.close();
+  await cluster.time.advance(producerGraceMs / 2);
+  const second = await connect(cluster, producer);
+  await connect(cluster, producer);
+  expect(second.endings).toEqual(["NETWORK_EXCEPTION"]);
+  second.session.close();
+  await cluster.time.advance(2 * producerGraceMs);
+  expect(await producer.end("commit")).toBeNull();
+});
+
+test("a late write of a dead producer opens a transaction only briefly", async () => {
+  const { cluster, producer } = await start();
+  (await connect(cluster, producer)).session.close();
+  await cluster.time.advance(producerTakeOverGraceMs);
+  await producer.send(cluster.a, "late");
+  await cluster.time.advance(producerGraceMs + 10);
+  expect(await cluster.contentOf(cluster.a)).toEqual(["late", "<abort>"]);
+});
+
+test("a new coordinator gives the producer longer to reconnect", async () => {
+  const { cluster, producer } = await start();
+  await connect(cluster, producer);
+  await producer.send(cluster.a, "x");
+  cluster.killAndFence(1);
+  await cluster.time.advance(producerTakeOverGraceMs - 100);
+  expect(await cluster.transactionState()).toBe("Ongoing");
+  await cluster.time.advance(200);
+  expect(await cluster.contentOf(cluster.a)).toEqual(["x", "<abort>"]);
+});
+
+test("a stream ends when its broker stops coordinating", async () => {
+  const { cluster, producer } = await start();
+  const { endings } = await connect(cluster, producer);
+  await cluster.shutdown(1);
+  expect(endings).toEqual(["NOT_COORDINATOR"]);
+});
+
+test("a fenced producer's stream does not keep its successor's transaction open", async () => {
+  const { cluster, producer: zombie } = await start();
+  await cluster.time.advance(producerTakeOverGraceMs);
+  const { endings } = await connect(cluster, zombie);
+  const successor = await cluster.producer(2, { hasSession: true });
+  expect(endings).toEqual(["PRODUCER_FENCED"]);
+  await expect(connect(cluster, zombie)).rejects.toThrow("PRODUCER_FENCED");
+  await successor.send(cluster.a, "x");
+  await cluster.time.advance(producerGraceMs + 10);
+  expect(await cluster.contentOf(cluster.a)).toEqual(["x", "<abort>"]);
+});
+
+test("closing a fenced producer's stream does not abort its successor", async () => {
+  const { cluster, producer: zombie } = await start();
+  const { session } = await connect(cluster, zombie);
+  const successor = await cluster.producer(2, { hasSession: true });
+  await connect(cluster, successor);
+  await successor.send(cluster.a, "x");
+  session.close();
+  await cluster.time.advance(producerTakeOverGraceMs + producerGraceMs);
+  expect(await successor.end("commit")).toBeNull();
+});
