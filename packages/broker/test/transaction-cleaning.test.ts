@@ -1,6 +1,8 @@
-import type { NodeId } from "@sordini/base";
+import { crc32c, type NodeId } from "@sordini/base";
+import { BatchBuilder, iterateBatches } from "@sordini/records";
 import { expect, test } from "vitest";
 import type { FetchedPartition } from "../src/api.ts";
+import { checkSequences } from "../src/replicas/sequence-check.ts";
 import { cleanerBackoffMs, committedRecordsOf, TransactionalTopic } from "./transactional-topic.ts";
 
 const retentionMs = 500;
@@ -125,6 +127,13 @@ test("a replica that copies a compacted log has the same view and producer state
     { producerId: 7, lastSequence: 3 },
     { producerId: 8, lastSequence: 0 },
   ]);
+  // A retry of the committed batch is still recognized, although it is no longer transactional.
+  const builder = new BatchBuilder({ bytesMax: 1000 });
+  builder.append({ key: "a", value: "commit" }, 1000);
+  const producer = { id: 7, epoch: 0, baseSequence: 2, isTransactional: true };
+  const retry = [...iterateBatches(builder.build({ crc32c, producer }))];
+  const duplicate = { kind: "duplicate", baseOffset: 4, toCompare: [] };
+  expect(checkSequences(topic.leader.producers, retry)).toMatchObject(duplicate);
 });
 
 test("a read of files that are being replaced still lists their aborted transactions", async () => {
@@ -143,4 +152,52 @@ test("a read of files that are being replaced still lists their aborted transact
   const fetched = poll.response?.[0] as FetchedPartition;
   expect(fetched.aborted).toMatchObject([{ producerId: 7, firstOffset: 0 }]);
   expect(committedRecordsOf(fetched)).not.toContain("a=aborted");
+});
+
+test("an older snapshot does not reopen a transaction whose marker is gone", async () => {
+  const topic = await start([1]);
+  const { cluster } = topic;
+  const snapshots = () =>
+    cluster.disks
+      .get(1)!
+      .paths()
+      .filter((path) => path.endsWith(".producers"));
+  await topic.write(null, "a=1");
+  await topic.write(7, "b=1");
+  await cluster.time.advance(removalMs);
+  const older = snapshots().map((path) => ({ path, bytes: cluster.disks.get(1)!.bytesOf(path) }));
+  expect(older).not.toEqual([]);
+  await topic.end(7, "commit");
+  await settle(topic);
+  topic.partitionOn(1).producers?.expire({ idleMs: 0, countMax: 1 });
+  await settle(topic);
+  expect(await topic.contents(1)).not.toContain("commit 7");
+
+  await cluster.shutdown(1);
+  for (const path of snapshots()) cluster.disks.get(1)!.unlink(path);
+  for (const { path, bytes } of older) cluster.disks.get(1)!.plant(path, bytes);
+  await topic.rejoin(1);
+  expect(await topic.readCommitted(1)).toEqual(["a=1", "b=1", "end=1", "end=1"]);
+});
+
+test("a follower neither serves nor cleans before it has loaded its producer state", async () => {
+  const topic = await start([1, 2]);
+  const { cluster, ref } = topic;
+  const producers = topic.partitionOn(2).producers!;
+  const truncation = Promise.withResolvers<void>();
+  void producers.whileTruncating(() => truncation.promise);
+  await topic.write(7, "a=aborted");
+  await topic.end(7, "abort");
+  await settle(topic);
+  const request = { isolation: "readCommitted", rack: "2" } as const;
+  expect(await cluster.at(2).fetch(ref, request)).toMatchObject({ error: "OFFSET_NOT_AVAILABLE" });
+  expect(await topic.contents(2)).toEqual(["a=aborted", "abort 7", "end=1"]);
+
+  const poll = cluster.at(2).poll(ref, { ...request, maxWaitMs: 20_000 });
+  truncation.resolve();
+  await cluster.time.advance(10);
+  topic.partitionOn(2).loadProducersAsFollower();
+  await cluster.time.advance(removalMs);
+  expect(committedRecordsOf(poll.response?.[0] as FetchedPartition)).toEqual(["end=1"]);
+  expect(await topic.contents(2)).toEqual(["abort 7", "end=1"]);
 });

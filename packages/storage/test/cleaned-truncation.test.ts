@@ -1,8 +1,9 @@
+import { iterateBatches } from "@sordini/records";
 import { MemoryFiles } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
 import type { PartitionLog } from "../src/index.ts";
 import { appendKeyed, cleaningUpTo, compaction, recordsIn } from "./cleaning-world.ts";
-import { config, createLog, logId, memoryFiles, openOn, TestClock } from "./world.ts";
+import { config, createLog, logId, memoryFiles, openOn, readAll, TestClock } from "./world.ts";
 
 const settings = { ...config, compaction, segmentBytesMax: 200 };
 
@@ -42,4 +43,21 @@ test("a key deleted after an interrupted truncation of a cleaned log stays delet
     const left = (await recordsIn(log)).filter(({ key }) => key === "k0");
     expect(left, `killed before operation ${operation}`).toEqual([]);
   }
+});
+
+test("a pass does not resolve an open transaction in a truncated segment", async () => {
+  const world = await openOn(memoryFiles(), { clock: new TestClock() });
+  const log = await createLog(world, logId(0), { compaction });
+  for (const key of ["a", "b"]) appendKeyed(log, [[key, "v"]], { timestamp: 1 });
+  log.sealBelow(log.logEnd);
+  await world.directory.flush();
+  await log.clean(cleaningUpTo(2));
+  await log.truncateTo(1);
+  const producer = { id: 7, epoch: 0, baseSequence: 0, isTransactional: true };
+  appendKeyed(log, [["c", "open"]], { timestamp: 1, epoch: 1, producer });
+  log.sealBelow(log.logEnd);
+  await world.directory.flush();
+  expect(await log.clean(cleaningUpTo(1, { isForced: true }))).toMatchObject({ end: 1 });
+  const batches = [...iterateBatches(await readAll(log))];
+  expect(batches.map(({ header }) => header.isTransactional)).toEqual([false, true]);
 });

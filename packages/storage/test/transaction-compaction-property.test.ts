@@ -42,12 +42,13 @@ function stepOf<const Kind extends string, Fields>(
 const step = fc.oneof(
   stepOf("append", 8, { producerId: fc.option(producerId), records }),
   stepOf("end", 8, { producerId, isCommit: fc.boolean() }),
-  stepOf("clean", 8, {
+  stepOf("clean", 6, {
     isLeader: fc.boolean(),
     mapBytesMax: fc.constantFrom(60, 100, 1 << 16),
     stepsMax: fc.oneof(fc.nat(12), fc.constant(1_000_000), fc.constant(1_000_000)),
   }),
-  stepOf("copy", 3, { bytesMax: fc.constantFrom(1, 300, 1 << 20) }),
+  stepOf("expire", 2, {}),
+  stepOf("copy", 5, { bytesMax: fc.constantFrom(1, 300, 1 << 20) }),
   stepOf("wait", 2, { ms: fc.nat(1_000) }),
   stepOf("rebuild", 1, {}),
 );
@@ -61,6 +62,7 @@ test("compaction preserves the committed view on every replica", async () => {
       else if (each.kind === "end") partition.end(each.producerId, each.isCommit);
       else if (each.kind === "wait") partition.clock.nowMs += each.ms;
       else if (each.kind === "rebuild") partition.follower = await Replica.start(partition.clock);
+      else if (each.kind === "expire") await partition.expire([partition.leader]);
       else if (each.kind === "copy") await partition.copy(each.bytesMax);
       else {
         let stepsLeft = each.stepsMax;
@@ -214,6 +216,15 @@ class Partition {
     }
   }
 
+  /** Runs the passes that resolve transactions, start the markers' retention, and remove them. */
+  async expire(replicas: readonly Replica[]): Promise<void> {
+    for (const { log } of replicas) log.sealBelow(log.logEnd);
+    for (let pass = 0; pass < 3; pass++) {
+      for (const replica of replicas) await this.clean(replica);
+      this.clock.nowMs += compaction.deleteRetentionMs;
+    }
+  }
+
   async clean(replica: Replica, options: Partial<CleaningOptions> = {}): Promise<void> {
     const cleanedByBoth = Math.min(this.leader.log.cleanedEnd, this.follower.log.cleanedEnd);
     this.#removalEnd = Math.max(this.#removalEnd, cleanedByBoth);
@@ -239,12 +250,7 @@ async function expectAllMarkersToExpire(partition: Partition): Promise<void> {
   const replicas = [partition.leader, partition.follower];
   for (const id of partition.uncommitted.keys()) partition.end(id, id % 2 === 0);
   while (partition.follower.log.logEnd < partition.leader.log.logEnd) await partition.copy(1 << 20);
-  for (const { log } of replicas) log.sealBelow(log.logEnd);
-  // The passes resolve the transactions, start the retention of the markers, and remove them.
-  for (let pass = 0; pass < 3; pass++) {
-    for (const replica of replicas) await partition.clean(replica);
-    partition.clock.nowMs += compaction.deleteRetentionMs;
-  }
+  await partition.expire(replicas);
   await expectCommittedView(partition);
   for (const { log } of replicas) {
     const headers = Array.from(iterateBatches(await readAll(log)), ({ header }) => header);

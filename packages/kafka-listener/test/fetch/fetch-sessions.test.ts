@@ -1,5 +1,6 @@
 import { failure } from "@sordini/base";
 import { expect, test } from "vitest";
+import { type AssignedPartition, FetchSession } from "../../src/fetch/fetch-session.ts";
 import { FetchSessions, type OpenSession } from "../../src/fetch/fetch-sessions.ts";
 import { FetchSessionCache } from "../../src/fetch/session-cache.ts";
 import { fetchSessionUnknownPartitionsMax as countMax } from "../../src/limits.ts";
@@ -29,4 +30,23 @@ test("a session ends when it gains too many unknown partitions", () => {
   expect(fetch({ sessionId, sessionEpoch: 1 }, 0)).toMatchObject({ id: sessionId });
   expect(fetch({ sessionId, sessionEpoch: 2 }, countMax + 1)).toBe("FETCH_SESSION_ID_NOT_FOUND");
   expect(fetch({ sessionId, sessionEpoch: 3 }, 0)).toBe("FETCH_SESSION_ID_NOT_FOUND");
+});
+
+test("an incremental fetch reports a move of the last stable offset alone", async () => {
+  const assigned: AssignedPartition[] = [];
+  const cursor = { hasCapacity: true, assign: (each: AssignedPartition) => assigned.push(each) };
+  const session = new FetchSession(() => "id");
+  session.attach(cursor as never, () => "id");
+  const fields = { name: "orders", topicId: "", leaderEpoch: -1, offset: 9, bytesMax: 1 };
+  session.update({ wanted: [{ ...fields, partition: 0 }], forgotten: [] });
+  const counts: number[] = [];
+  for (const lastStable of [3, 3, 5]) {
+    const offsets = { highWatermark: 9, lastStable, logStart: 0, nextOffset: 9 };
+    const result = { ...offsets, recordSets: [], sizeBytes: 0 };
+    const read = await session.read(async () =>
+      assigned.map((requested) => ({ requested, result })),
+    );
+    counts.push(read.results.length);
+  }
+  expect(counts).toEqual([1, 0, 1]);
 });
