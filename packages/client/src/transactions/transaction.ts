@@ -142,7 +142,7 @@ export class ProducerTransaction implements Transaction {
     this.#failing.abort(failure);
     this.#changes.notify();
     // The caller may be in the middle of an operation on the queue that is to be emptied.
-    queueMicrotask(() => this.#context.records.discard(failure));
+    void Promise.resolve().then(() => this.#context.records.discard(failure));
     return failure;
   }
 
