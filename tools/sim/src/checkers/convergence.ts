@@ -1,15 +1,17 @@
-import { isSameEndpoint, type NodeId, type Offset, recordBatchBytesMax } from "@sordini/base";
+import { isSameEndpoint, type NodeId, recordBatchBytesMax } from "@sordini/base";
 import type { Broker, ReplicaView } from "@sordini/broker";
 import type { Controller } from "@sordini/controller";
 import { nodeCompression } from "@sordini/compression";
 import { type Image, type PartitionState, topicsOf } from "@sordini/metadata";
 import { isSame } from "@sordini/raft";
-import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
+import { iterateRecords, recordBytesOf } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
 import { type ClusterView, InvariantViolation } from "./cluster-view.ts";
 import { isSameImage } from "./image-text.ts";
 import { imageOf } from "./raft/broker-images.ts";
+import { type OffsetRange, readRecordSets } from "./read-log.ts";
 import { firstDifference } from "./replication/partition-model.ts";
+import { resolveTransactions } from "./transactions/logged-transactions.ts";
 
 // Once the faults have ended, all running nodes must converge on the same state. Partitions without
 // a running in-sync replica are skipped, because they are unavailable but not incorrect.
@@ -197,65 +199,45 @@ async function compareReplicas(partitions: readonly ReplicaView[]): Promise<void
   }
 }
 
-const readBytes = 1_048_576;
 const decompression = { compression: nodeCompression, bytesMax: recordBatchBytesMax };
-
-interface OffsetRange {
-  readonly from: Offset;
-  readonly to: Offset;
-}
 
 /**
  * Returns the FNV-1a hash and the size of the batches in the range, regardless of how reads split
  * them. Returns null if the log does not hold the whole range.
  */
 async function digestOf(log: PartitionLog, range: OffsetRange): Promise<string | null> {
+  const recordSets = await readRecordSets(log, range);
+  if (recordSets === null) return null;
   let hash = 0x811c9dc5;
   let sizeBytes = 0;
-  const isComplete = await readEach(log, range, (recordSet) => {
+  for (const recordSet of recordSets) {
     sizeBytes += recordSet.length;
     for (const byte of recordSet) hash = Math.imul(hash ^ byte, 0x01000193);
-  });
-  return isComplete ? `${(hash >>> 0).toString(16)} of ${sizeBytes} bytes` : null;
+  }
+  return `${(hash >>> 0).toString(16)} of ${sizeBytes} bytes`;
 }
 
-/** Replicas are compacted independently, so only the last value of each key must match (I44). */
+/**
+ * Replicas are compacted independently, so only the last committed value of each key and the open
+ * transactions must match (I44).
+ */
 async function lastValuesOf(log: PartitionLog, range: OffsetRange): Promise<string | null> {
-  const last = new Map<string, string>();
   const { sizeBytes } = log;
-  const isComplete = await readEach(log, range, (recordSet) => {
-    for (const batch of iterateBatches(recordSet)) {
-      const { leaderEpoch } = batch.header;
-      for (const record of iterateRecords(
-        recordBytesOf(recordSet, batch, decompression),
-        batch.header,
-      )) {
-        const key = record.key?.join() ?? "";
-        last.delete(key);
-        if (record.value === null) continue; // Another replica may have removed the tombstone.
-        last.set(key, `${record.offset} of ${leaderEpoch}: ${record.value.join()}`);
-      }
-    }
-  });
+  const recordSets = await readRecordSets(log, range);
   // The cleaner may have removed the tombstone of a value that was already read, so read again.
   if (log.sizeBytes !== sizeBytes) return lastValuesOf(log, range);
-  return isComplete ? JSON.stringify([...last]) : null;
-}
-
-/** Passes each record set in the range to the callback. Returns false if the log lacks a part. */
-async function readEach(
-  log: PartitionLog,
-  { from, to }: OffsetRange,
-  onRecordSet: (recordSet: Uint8Array) => void,
-): Promise<boolean> {
-  let offset = from;
-  while (offset < to) {
-    if (offset < log.logStart || offset >= log.logEnd) return false;
-    const end = Math.min(to, log.logEnd);
-    const { recordSets, nextOffset } = await log.read({ offset, bytesMax: readBytes, end });
-    if (nextOffset <= offset) return false;
-    for (const recordSet of recordSets) onRecordSet(recordSet);
-    offset = nextOffset;
+  if (recordSets === null) return null;
+  const last = new Map<string, string>();
+  for (const batch of resolveTransactions(recordSets).batches) {
+    const { header, recordSet, result } = batch;
+    if (result === "open") last.set(`open ${header.baseOffset}`, `${header.producerId}`);
+    if (result !== "commit") continue;
+    for (const record of iterateRecords(recordBytesOf(recordSet, batch, decompression), header)) {
+      const key = record.key?.join() ?? "";
+      last.delete(key);
+      if (record.value === null) continue; // Another replica may have removed the tombstone.
+      last.set(key, `${record.offset} of ${header.leaderEpoch}: ${record.value.join()}`);
+    }
   }
-  return true;
+  return JSON.stringify([...last]);
 }

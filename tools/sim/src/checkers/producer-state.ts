@@ -4,8 +4,7 @@ import { type BatchHeader, iterateBatches } from "@sordini/records";
 import { decodeProducers, type ProducerSnapshot } from "@sordini/replication";
 import type { PartitionLog } from "@sordini/storage";
 import { type ClusterView, InvariantViolation } from "./cluster-view.ts";
-
-const readBytes = 1_048_576;
+import { readRecordSets } from "./read-log.ts";
 
 /**
  * Checks that the producer state of each replica, in memory and in its newest snapshot, matches its
@@ -71,7 +70,14 @@ function findInvented(
 
 function findDropped(state: ProducerSnapshot, batches: readonly BatchHeader[]): string | null {
   const inState = new Set(batchesIn(state).map(describe));
-  const lastBatches = new Map(batches.map((batch) => [batch.producerId, batch]));
+  const lastBatches = new Map<number, BatchHeader>();
+  for (const batch of batches) {
+    const { producerId, producerEpoch, baseSequence } = batch;
+    // Markers and offset commits have no sequence. In a new epoch they end the need for retries.
+    if (baseSequence !== -1) lastBatches.set(producerId, batch);
+    else if (lastBatches.get(producerId)?.producerEpoch !== producerEpoch)
+      lastBatches.delete(producerId);
+  }
   for (const batch of lastBatches.values()) {
     if (batch.producerId !== -1 && !inState.has(describe(batch))) return `lacks ${describe(batch)}`;
   }
@@ -83,18 +89,8 @@ function findDropped(state: ProducerSnapshot, batches: readonly BatchHeader[]): 
  * during the read.
  */
 async function batchesOf(log: PartitionLog, end: Offset): Promise<BatchHeader[] | null> {
-  const batches: BatchHeader[] = [];
-  let offset = log.logStart;
-  while (offset < end) {
-    if (offset < log.logStart || offset >= log.logEnd) return null;
-    const read = await log.read({ offset, bytesMax: readBytes, end: Math.min(end, log.logEnd) });
-    for (const recordSet of read.recordSets) {
-      for (const { header } of iterateBatches(recordSet)) batches.push(header);
-    }
-    if (read.nextOffset <= offset) return null;
-    offset = read.nextOffset;
-  }
-  return batches;
+  const recordSets = await readRecordSets(log, { from: log.logStart, to: end });
+  return recordSets?.flatMap((it) => [...iterateBatches(it)].map(({ header }) => header)) ?? null;
 }
 
 type BatchIdentity = Pick<BatchHeader, "producerId" | "baseSequence" | "baseOffset">;

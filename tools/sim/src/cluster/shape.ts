@@ -81,6 +81,19 @@ export interface Shape {
   readonly kafkaRounds: number;
   /** True if idempotent producers expire within the run. */
   readonly expiresProducers: boolean;
+  /** The number of services that write in transactions. With 0 the run has no transactions. */
+  readonly transactionalWriters: number;
+  /** True if the last of those services uses the SDK. The others use Kafka's protocol. */
+  readonly hasSdkWriter: boolean;
+  /** Which client copies their records to another topic exactly once. */
+  readonly copier: "none" | "kafka" | "sdk";
+  readonly transactionTimeoutMs: Millis;
+  /** True if idle transactional ids expire within the run. */
+  readonly expiresTransactionalIds: boolean;
+  /** True if the transactional producers start a few epochs before the last one. */
+  readonly exhaustsEpochs: boolean;
+  /** The share of the brokers' verifications and markers that arrive after their retries. */
+  readonly delayedCallShare: number;
 }
 
 /** Returns the rack of the node or reader with this number, or null if the run has no racks. */
@@ -197,6 +210,13 @@ function drawValues(chance: Chance): Shape {
     kafkaRounds: chance.pick([0, 0, 5, 10]),
     ioMs: drawIo(chance),
     expiresProducers: chance.isHit(0.15),
+    transactionalWriters: chance.pick([0, 0, 0, 1, 2]),
+    hasSdkWriter: chance.isHit(0.35),
+    copier: chance.pick(["none", "kafka", "kafka", "sdk"]),
+    transactionTimeoutMs: chance.pick([500, 1_000, 2_000]),
+    expiresTransactionalIds: chance.isHit(0.2),
+    exhaustsEpochs: chance.isHit(0.25),
+    delayedCallShare: chance.pick([0, 0.03, 0.15]),
   };
 }
 
@@ -233,6 +253,7 @@ export function withManyPartitions(shape: Shape): Shape {
     straggles: false,
     kafkaRounds: 0,
     expiresProducers: false,
+    transactionalWriters: 0,
   };
   const cleaning = { cleanerBackoffMs: 0 };
   const logs = { storage: {}, segmentBytes: 1 << 20, segmentMs: dayMs, retention: keepsAll };
@@ -296,6 +317,7 @@ export function staticConfigsOf(shape: Shape): ReadonlyMap<string, string> {
     ["log.roll.ms", `${shape.segmentMs}`],
     ["message.max.bytes", `${shape.messageBytesMax}`],
     ...groupConfigsOf(shape),
+    ...transactionConfigsOf(shape),
     ["log.message.timestamp.type", shape.timestampType],
     ["compression.type", shape.compression],
     ["log.message.timestamp.before.max.ms", `${timestampMsMax.before}`],
@@ -321,6 +343,15 @@ function groupConfigsOf({ replicationFactor }: Shape): readonly (readonly [strin
     ["group.consumer.min.session.timeout.ms", `${sessionMs}`],
     ["group.consumer.min.heartbeat.interval.ms", "100"],
     ["offsets.retention.check.interval.ms", "500"],
+  ];
+}
+
+function transactionConfigsOf(shape: Shape): readonly (readonly [string, string])[] {
+  return [
+    ["transaction.state.log.num.partitions", "2"],
+    ["transaction.state.log.replication.factor", `${shape.replicationFactor}`],
+    ["transaction.state.log.min.isr", `${shape.minInsync}`],
+    ["transactional.id.expiration.ms", `${shape.expiresTransactionalIds ? 400 : dayMs}`],
   ];
 }
 

@@ -265,6 +265,7 @@ export class SimCluster implements ClusterView, Listeners {
       listeners: this,
       shape: this.shape,
       clusterId: this.clusterId,
+      counts: this.counts,
       pipeline: this.#options.pipeline ?? {},
       log: (node: SimNode) => this.#log(node),
       onRan: (node: SimNode) => void this.#touched.add(node),

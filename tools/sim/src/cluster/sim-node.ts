@@ -34,6 +34,7 @@ import { NodePeers } from "../network/node-peers.ts";
 import { RaftLinks } from "../network/raft-links.ts";
 import { SimProcess } from "../world/sim-process.ts";
 import type { World } from "../world/world.ts";
+import type { Counts } from "./counts.ts";
 import { hasManyPartitions, rackOf, type Shape, staticConfigsOf } from "./shape.ts";
 import { SimInspector } from "./sim-inspector.ts";
 import { openKafkaListener } from "./sim-kafka-listener.ts";
@@ -47,6 +48,7 @@ export interface NodeHost {
   readonly listeners: Listeners;
   readonly shape: Shape;
   readonly clusterId: Uuid;
+  readonly counts: Counts;
   readonly pipeline: PipelineOptions;
   readonly log: (node: SimNode) => LogSink;
   /** Called after the node has run, so that it is checked. */
@@ -283,6 +285,8 @@ export class SimNode implements NodeView {
           this.sessionSinceMs = isOpen ? this.#host.world.nowMs : Number.POSITIVE_INFINITY;
         },
         pushesInFlightMax: shape.pushesInFlightMax,
+        delayedCallShare: shape.delayedCallShare,
+        onDelayed: () => this.#host.counts.add("markers and verifications delayed"),
       }),
       rng: this.#rng("broker"),
       ...this.#host.pipeline,

@@ -57,6 +57,7 @@ function acknowledgeAll(
     network: cluster.network,
     listeners: cluster,
     onMetadata: () => undefined,
+    delayedCallShare: 0,
     pushesInFlightMax: 16,
   });
   const target = { host: "leader", port: hello.leaderId };

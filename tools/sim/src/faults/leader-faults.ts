@@ -1,5 +1,5 @@
 import type { Millis } from "@sordini/base";
-import { offsetsTopic } from "@sordini/broker";
+import { offsetsTopic, transactionStateTopic } from "@sordini/broker";
 import {
   partitionOf,
   partitionsOf,
@@ -76,7 +76,7 @@ const leaderFlapping: Fault = {
 };
 
 /**
- * Isolates a group coordinator from all other nodes, but not from clients, for long enough that
+ * Isolates a coordinator from all other nodes, but not from clients, for long enough that
  * members commit to its successor (F6, B59).
  */
 const deposition: Fault = {
@@ -84,9 +84,11 @@ const deposition: Fault = {
   weight: 4,
   inject(nemesis, chance) {
     const { image, network, shape } = nemesis.cluster;
-    const topic = topicByName(image, offsetsTopic);
-    if (topic === undefined) return null;
-    const { leader } = chance.pick(partitionsOf(topic));
+    const topics = [offsetsTopic, transactionStateTopic].flatMap(
+      (it) => topicByName(image, it) ?? [],
+    );
+    if (topics.length === 0) return null;
+    const { leader } = chance.pick(topics.flatMap((topic) => partitionsOf(topic)));
     if (leader === -1) return null;
     const others = nemesis.nodeIds.filter((id) => id !== leader);
     const blockMs = shape.controller.disconnectGraceMs + chance.pick([1_000, 2_000]);

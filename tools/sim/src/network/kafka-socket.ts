@@ -14,8 +14,8 @@ import type { SimProcess } from "../world/sim-process.ts";
 import type { Connection } from "./connection.ts";
 import type { Network } from "./network.ts";
 
-type Request<A extends Api> = Parameters<typeof encodeRequest<A>>[2];
-type Response<A extends Api> = ReturnType<typeof decodeResponse<A>>["response"];
+export type Request<A extends Api> = Parameters<typeof encodeRequest<A>>[2];
+export type Response<A extends Api> = ReturnType<typeof decodeResponse<A>>["response"];
 
 /** The Kafka listener of a broker, and the process in which it runs. */
 export interface KafkaEndpoint {
@@ -71,6 +71,10 @@ export class KafkaSocket {
       onBroken: (side) => (side === "client" ? this.#fail() : this.#accepted?.onClosed()),
     });
     this.#connection.deliver("server", () => this.#accept());
+  }
+
+  get isOpen(): boolean {
+    return this.#isOpen;
   }
 
   /** Queues a request. Resolves to its response, or to null if the connection ends before that. */

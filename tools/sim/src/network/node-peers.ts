@@ -8,7 +8,6 @@ import {
   type NodeId,
 } from "@sordini/base";
 import type {
-  CalleeEvents,
   CallerEvents,
   CallerStream,
   ControllerRequest,
@@ -37,6 +36,7 @@ import { call, type CallResult } from "./call.ts";
 import type { Connection } from "./connection.ts";
 import type { ListenerRole, Listeners } from "./listeners.ts";
 import type { Network } from "./network.ts";
+import { openTransactionStream } from "./transaction-stream.ts";
 
 export interface NodePeersOptions {
   readonly process: SimProcess;
@@ -48,6 +48,9 @@ export interface NodePeersOptions {
   readonly onSession?: (isOpen: boolean) => void;
   /** The number of pushes in flight above which a stream reports that it is full. */
   readonly pushesInFlightMax: number;
+  /** The share of verifications and markers that arrive after their stream has broken. */
+  readonly delayedCallShare: number;
+  readonly onDelayed?: () => void;
 }
 
 /** Connects a broker to other nodes over the simulated network. A node's port is its id. */
@@ -96,31 +99,7 @@ export class NodePeers implements Peers {
     hello: TransactionHello,
     events: CallerEvents,
   ): CallerStream {
-    let callee: CalleeEvents | undefined;
-    let caller: CallerEvents | undefined = events;
-    const connection: Connection = this.#connect(target, "broker", {
-      what: "transactions",
-      onBroken: (side, reason) => {
-        if (side === "client") caller?.onClosed(reason);
-        else callee?.onClosed();
-      },
-    });
-    connection.deliver("server", () => {
-      const accepted = this.#options.listeners.brokerAt(target)?.acceptTransactionStream(hello, {
-        send: (results) => connection.deliver("client", () => caller?.onResults(results)),
-        close: (reason) => connection.break(reason.message),
-      });
-      if (accepted === undefined) connection.break("no server is listening");
-      else if (isFailure<CalleeEvents>(accepted)) connection.break(accepted.message);
-      else callee = accepted;
-    });
-    return {
-      send: (calls) => connection.deliver("server", () => callee?.onCalls(calls)),
-      close: () => {
-        caller = undefined;
-        connection.close("client");
-      },
-    };
+    return openTransactionStream({ ...this.#options, target }, hello, events);
   }
 
   openSession(

@@ -10,17 +10,21 @@ import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { checkLogsAgree, findDivergence } from "../checkers/convergence.ts";
 import { checkHistory } from "../checkers/log-history.ts";
 import { checkProducerState } from "../checkers/producer-state.ts";
+import { checkAbortedIndexes } from "../checkers/transactions/aborted-index.ts";
 import { hasManyPartitions, rackOf } from "../cluster/shape.ts";
 import { readAllLogs } from "../faults/bit-rot.ts";
 import { ClusterClient, type PartitionName } from "../workload/cluster-client.ts";
 import { expiringTopic } from "../workload/expiring-producers.ts";
 import { keyedTopic } from "../workload/keyed-load.ts";
 import { LoadReader } from "../workload/load-reader.ts";
+import { transactionTopics } from "../workload/transactions/transaction-topics.ts";
 import type { Recovery } from "./recovery.ts";
 import { deadlines, type Simulation } from "./simulation.ts";
 import { activePartitions } from "./workloads.ts";
 
 const convergenceMsMax = 30_000;
+/** The ordinary history does not track the records of these topics. */
+const unrecordedTopics = new Set([keyedTopic, expiringTopic, ...transactionTopics]);
 
 /** The last phase of a run. It compares the replicas, reads everything and checks the histories. */
 export class FinalChecks {
@@ -39,6 +43,7 @@ export class FinalChecks {
     // Comparing a thousand partitions after every event would take longer than the rest of the run.
     if (!hasManyPartitions(this.#simulation.scenario.shape)) {
       await this.#detectCorruption();
+      await this.#checkTransactions();
       await this.#checkConvergence();
       await this.#checkKeys();
     }
@@ -64,7 +69,9 @@ export class FinalChecks {
     const divergence = findDivergence(cluster, exemptions);
     if (divergence !== null) throw new InvariantViolation(divergence.invariant, divergence.text);
     let outcome: "equal" | "corrupt" | null = null;
-    void Promise.all([checkLogsAgree(cluster), checkProducerState(cluster, cluster.shape)]).then(
+    const checks = [checkLogsAgree(cluster), checkProducerState(cluster, cluster.shape)];
+    if (cluster.shape.transactionalWriters > 0) checks.push(checkAbortedIndexes(cluster));
+    void Promise.all(checks).then(
       () => (outcome = "equal"),
       (error: unknown) => {
         if (error instanceof LogCorruptError && mayFlipBits) outcome = "corrupt";
@@ -80,6 +87,16 @@ export class FinalChecks {
     // A batch that had been cached was read from disk for the first time (seed 14189).
     await this.#recovery.awaitInSync();
     await this.#checkConvergence();
+  }
+
+  /** Waits until no transaction is open (L6), and checks the transactional history. */
+  async #checkTransactions(): Promise<void> {
+    const { transactions } = this.#simulation.workloads;
+    if (transactions === null) return;
+    const hasNoneOpen = () => transactions.openTransaction === undefined;
+    const describeOpen = () => transactions.openTransaction ?? "";
+    await this.#simulation.runUntil(deadlines.transactions, hasNoneOpen, describeOpen);
+    await this.#simulation.complete(transactions.check(), () => "a transactional read is stuck");
   }
 
   async #checkKeys(): Promise<void> {
@@ -126,9 +143,8 @@ export class FinalChecks {
   /** Uses the committed metadata, so it includes topics whose creation was never acknowledged. */
   #recordedPartitions(): readonly PartitionName[] {
     const { image, shape } = this.#simulation.cluster;
-    // The history does not track the records of these topics.
     const topics = topicsOf(image).filter(
-      ({ internal, name }) => !internal && name !== keyedTopic && name !== expiringTopic,
+      ({ internal, name }) => !internal && !unrecordedTopics.has(name),
     );
     const all = topics.flatMap((topic) =>
       partitionsOf(topic).map(({ partition }) => ({ topic: topic.name, partition })),

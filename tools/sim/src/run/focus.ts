@@ -39,6 +39,7 @@ const defaults: ShapeOverrides = {
   producerEntriesMax: 0,
   kafkaRounds: 0,
   expiresProducers: false,
+  transactionalWriters: 0,
 };
 
 /** Returns a scenario with the ingredients of `focus`. The seed decides everything else. */

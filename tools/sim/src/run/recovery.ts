@@ -24,7 +24,9 @@ export class Recovery {
       () => "the controllers disagree on the voter set",
     );
     await this.#finishRecurringLoad();
+    this.#simulation.workloads.transactions?.stopChurn();
     await this.#awaitStableGroups();
+    await this.#awaitCommits();
     const chance = new Chance(world.stream("retirement"));
     const retired = chance.isHit(0.5) ? nemesis.retireSome(chance) : [];
     world.note(`RETIRED ${retired.map(({ nodeId }) => `n${nodeId}`).join(" ")}`);
@@ -57,18 +59,37 @@ export class Recovery {
   }
 
   async #awaitStableGroups(): Promise<void> {
-    const { cluster, exemptions, workloads } = this.#simulation;
+    const { cluster, workloads } = this.#simulation;
     const { groups } = workloads;
     groups.stopChurn();
     const isOverloaded = watchOverload(cluster, deadlines.groups);
-    const waitsForDisk = (state: PartitionState) =>
-      state.isr.some((id) => exemptions.waitsForDisk(state, id));
     const isStable = () => {
       if (workloads.isStopped) return true;
-      if (isOverloaded(groups.partitions.some(waitsForDisk))) workloads.stopAllButGroups();
+      if (isOverloaded(this.#isAnyWaitingForDisk(groups.partitions)))
+        workloads.stopAllButCoordinated();
       return groups.unstableReason === undefined;
     };
     await this.#simulation.runUntil(deadlines.groups, isStable, () => groups.unstableReason ?? "");
+  }
+
+  /** Waits until every transactional service has committed again (L6). */
+  async #awaitCommits(): Promise<void> {
+    const { cluster, workloads } = this.#simulation;
+    const { transactions } = workloads;
+    if (transactions === null) return;
+    const isOverloaded = watchOverload(cluster, deadlines.transactions);
+    const hasCommitted = () => {
+      if (isOverloaded(this.#isAnyWaitingForDisk(transactions.partitions)))
+        workloads.stopAllButCoordinated();
+      return workloads.isStopped || transactions.stalledIds.length === 0;
+    };
+    const describeFailure = () => `${transactions.stalledIds.join(", ")} cannot commit`;
+    await this.#simulation.runUntil(deadlines.transactions, hasCommitted, describeFailure);
+  }
+
+  #isAnyWaitingForDisk(partitions: readonly PartitionState[]): boolean {
+    const { exemptions } = this.#simulation;
+    return partitions.some((state) => state.isr.some((id) => exemptions.waitsForDisk(state, id)));
   }
 
   async #stopWorkloads(): Promise<void> {

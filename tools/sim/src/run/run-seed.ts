@@ -73,6 +73,10 @@ async function start(simulation: Simulation): Promise<void> {
   void topics.createPermanent();
   const hasStarted = () => topics.partitions().length > 0;
   await simulation.runUntil(deadlines.start, hasStarted, () => "the cluster did not start");
+  if (workloads.transactions !== null) {
+    const prepared = workloads.transactions.prepare();
+    await simulation.complete(prepared, () => "the topics for transactions were not created");
+  }
   cluster.startSpares();
   workloads.start();
   void raiseProducerBound(cluster, scenario.faultsMs);

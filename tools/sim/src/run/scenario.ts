@@ -25,7 +25,8 @@ export function drawScenario(seed: number): Scenario {
   const chance = new Chance(streams.stream("scenario"));
   const shape = drawShape(new Chance(streams.stream("shape")));
   const faultsMs = chance.pick([1_500, 3_000, 3_000, 8_000]);
-  const draw = shape.groups > 0 && chance.isHit(0.2) ? drawSparseFailovers : drawActions;
+  const hasCoordinators = shape.groups > 0 || shape.transactionalWriters > 0;
+  const draw = hasCoordinators && chance.isHit(0.2) ? drawSparseFailovers : drawActions;
   const scenario = { seed, shape, faultsMs, actions: draw(chance, faultsMs) };
   return withOpeningDeposition(scenario, new Chance(streams.stream("opening")));
 }

@@ -112,6 +112,7 @@ const simplifications: readonly Simplify[] = [
   shorter,
   fewer("sdks", 0),
   fewer("kafkaRounds", 0),
+  fewer("transactionalWriters", 0),
   fewer("idempotent", 0),
   fewer("producers", 0),
   fewer("readers", 0),
@@ -133,6 +134,7 @@ function shorter(scenario: Scenario): Scenario[] {
 type Count =
   | "sdks"
   | "kafkaRounds"
+  | "transactionalWriters"
   | "idempotent"
   | "producers"
   | "readers"

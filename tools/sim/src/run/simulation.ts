@@ -3,6 +3,7 @@ import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { RaftChecker } from "../checkers/raft/raft-checker.ts";
 import { ReplicationChecker } from "../checkers/replication/replication-checker.ts";
 import { TickChecker } from "../checkers/tick-checker.ts";
+import { LastStableOffsetChecker } from "../checkers/transactions/last-stable-offsets.ts";
 import { hasManyPartitions } from "../cluster/shape.ts";
 import { SimCluster } from "../cluster/sim-cluster.ts";
 import { Nemesis } from "../faults/nemesis.ts";
@@ -33,6 +34,7 @@ export const deadlines = {
   inSync: { invariant: "L3", msMax: 60_000 },
   operations: { invariant: "L4", msMax: 60_000 },
   groups: { invariant: "L5", msMax: 30_000 },
+  transactions: { invariant: "L6", msMax: 40_000 },
   voters: { invariant: "L9", msMax: 30_000 },
   producerExpiry: { invariant: "I30", msMax: 30_000 },
 } as const satisfies Record<string, Deadline>;
@@ -71,6 +73,7 @@ export class Simulation {
       checkers: (view) => [
         new RaftChecker(view),
         hasManyPartitions(shape) ? this.#newTickChecker() : this.replication,
+        ...(shape.transactionalWriters > 0 ? [new LastStableOffsetChecker()] : []),
       ],
       trace: trace !== undefined,
     });

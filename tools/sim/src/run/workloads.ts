@@ -4,6 +4,7 @@ import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { ClusterClient, type PartitionName } from "../workload/cluster-client.ts";
 import { ExpiringProducers } from "../workload/expiring-producers.ts";
 import { GroupLoads } from "../workload/groups/group-load.ts";
+import type { PartitionTruth } from "../workload/groups/sdk-group.ts";
 import { IdempotentProducer } from "../workload/idempotent-producer.ts";
 import { KafkaLoad } from "../workload/kafka/kafka-load.ts";
 import { KeyedLoad } from "../workload/keyed-load.ts";
@@ -15,6 +16,7 @@ import { RecurringLoad } from "../workload/recurring-load.ts";
 import { SdkLoad } from "../workload/sdk-load.ts";
 import { Stragglers } from "../workload/stragglers.ts";
 import type { Topics } from "../workload/topics.ts";
+import { TransactionLoad } from "../workload/transactions/transaction-load.ts";
 import type { Exemptions } from "./exemptions.ts";
 
 interface WorkloadsOptions {
@@ -40,6 +42,7 @@ export class Workloads {
   readonly expiring: ExpiringProducers | null;
   readonly keyed: KeyedLoad | null;
   readonly recurring: RecurringLoad | null;
+  readonly transactions: TransactionLoad | null;
   /** Every workload except `recurring`, which ends by itself. */
   readonly #stoppable: readonly Workload[];
   #isStopped = false;
@@ -69,16 +72,18 @@ export class Workloads {
       shape.sdks,
       (i) => new SdkLoad({ cluster, recorder, name: `sdk ${i}`, thinkMs }),
     );
-    this.groups = new GroupLoads(cluster, {
+    const truth: PartitionTruth = {
       isLost: exemptions.isUnavailable,
       logStartOf: (ref) => replication.logStartOf(ref),
-    });
+    };
+    this.groups = new GroupLoads(cluster, truth);
     this.recurring = shape.recurs ? new RecurringLoad({ cluster, recorder, thinkMs }) : null;
     const deleters = times(
       shape.deleters,
       () => new RecordDeletions({ ...withClient(), replication }),
     );
     this.keyed = shape.cleanerBackoffMs > 0 ? new KeyedLoad({ cluster, thinkMs }) : null;
+    this.transactions = shape.transactionalWriters > 0 ? new TransactionLoad(cluster, truth) : null;
     this.#stoppable = [
       ...producers,
       ...idempotent,
@@ -88,6 +93,7 @@ export class Workloads {
       ...deleters,
       this.groups,
       this.keyed,
+      this.transactions,
       shape.straggles ? new Stragglers(cluster, { mayFlipBits }) : null,
       shape.kafkaRounds > 0 ? new KafkaLoad(cluster, recorder) : null,
     ].filter((workload) => workload !== null);
@@ -108,8 +114,11 @@ export class Workloads {
     for (const workload of this.#stoppable) workload.stop();
   }
 
-  stopAllButGroups(): void {
-    for (const workload of this.#stoppable) if (workload !== this.groups) workload.stop();
+  /** Stops every workload that does not depend on a coordinator. */
+  stopAllButCoordinated(): void {
+    for (const workload of this.#stoppable) {
+      if (workload !== this.groups && workload !== this.transactions) workload.stop();
+    }
   }
 }
 

@@ -1,4 +1,4 @@
-import { offsetsTopic } from "@sordini/broker";
+import { offsetsTopic, transactionStateTopic } from "@sordini/broker";
 import { InvariantViolation } from "../cluster-view.ts";
 import type { ReplicaFacts, ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
@@ -13,7 +13,10 @@ export class CoordinatorAppends implements ReplicaRule {
     if (now.logEnd <= before.logEnd || now.leaderEpoch !== before.leaderEpoch) return;
     const isUnderMinIsr = ({ isr, minInSyncReplicas }: ReplicaFacts) =>
       isr.length < Math.min(minInSyncReplicas, replica.replicas.length);
-    if (!model.name.startsWith(offsetsTopic) || ![before, now].every(isUnderMinIsr)) return;
+    const isInternal = [offsetsTopic, transactionStateTopic].some((it) =>
+      model.name.startsWith(it),
+    );
+    if (!isInternal || ![before, now].every(isUnderMinIsr)) return;
     const text = `${model.name}: coordinator ${nodeId} appends with ${now.isr.length} in sync`;
     throw new InvariantViolation("B36", `${text}; min.insync.replicas is ${now.minInSyncReplicas}`);
   }

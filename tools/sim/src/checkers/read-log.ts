@@ -1,0 +1,29 @@
+import type { Offset } from "@sordini/base";
+import type { PartitionLog } from "@sordini/storage";
+
+export interface OffsetRange {
+  readonly from: Offset;
+  readonly to: Offset;
+}
+
+const readBytes = 1_048_576;
+
+/**
+ * Returns the batches in the range, or null if the log lacks a part of it. That happens when
+ * retention or a truncation removes batches during the read.
+ */
+export async function readRecordSets(
+  log: PartitionLog,
+  { from, to }: OffsetRange,
+): Promise<Uint8Array[] | null> {
+  const recordSets: Uint8Array[] = [];
+  let offset = from;
+  while (offset < to) {
+    if (offset < log.logStart || offset >= log.logEnd) return null;
+    const read = await log.read({ offset, bytesMax: readBytes, end: Math.min(to, log.logEnd) });
+    if (read.nextOffset <= offset) return null;
+    recordSets.push(...read.recordSets);
+    offset = read.nextOffset;
+  }
+  return recordSets;
+}

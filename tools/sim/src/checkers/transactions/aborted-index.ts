@@ -1,0 +1,74 @@
+import type { AbortedTransaction, Offset } from "@sordini/base";
+import type { ReplicaView } from "@sordini/broker";
+import { type ClusterView, InvariantViolation } from "../cluster-view.ts";
+import { readRecordSets } from "../read-log.ts";
+import { type LoggedTransactions, resolveTransactions } from "./logged-transactions.ts";
+
+/** What a replica believes about the transactions in its log. */
+export interface IndexedTransactions {
+  readonly aborted: readonly AbortedTransaction[];
+  /** The first offset of each producer's open transaction. */
+  readonly open: ReadonlyMap<number, Offset>;
+  /** Retention and compaction have removed nothing from this offset on. */
+  readonly intactFrom: Offset;
+}
+
+/**
+ * Checks that each replica's open and aborted transactions equal those that a scan of its log finds
+ * (I38). Call it after the cluster has converged. Throws `InvariantViolation`, or the error of a
+ * failed read.
+ */
+export async function checkAbortedIndexes(cluster: ClusterView): Promise<void> {
+  for (const { nodeId, broker } of cluster.nodes()) {
+    for (const replica of broker?.replicas ?? []) {
+      const mismatch = await checkReplica(replica);
+      if (mismatch === null) continue;
+      throw new InvariantViolation("I38", `${replica.name} on ${nodeId}: the index ${mismatch}`);
+    }
+  }
+}
+
+async function checkReplica(replica: ReplicaView): Promise<string | null> {
+  const { log, producers } = replica;
+  const state = producers?.table?.snapshot();
+  if (log?.online !== true || replica.isBusy || state === undefined) return null;
+  const { logStart, cleanedEnd } = log;
+  const range = { from: logStart, to: state.end };
+  const aborted = producers?.abortedTransactions(range) ?? [];
+  const { open } = state.transactions();
+  const recordSets = await readRecordSets(log, range);
+  if (recordSets === null || replica.isBusy) return null;
+  if (log.cleanedEnd !== cleanedEnd) return checkReplica(replica);
+  const intactFrom = Math.max(logStart, cleanedEnd);
+  return findIndexMismatch({ aborted, open, intactFrom }, resolveTransactions(recordSets));
+}
+
+/**
+ * Describes how the index differs from the log, or returns null. The index may remember batches
+ * that retention or compaction has removed.
+ */
+export function findIndexMismatch(
+  { aborted, open, intactFrom }: IndexedTransactions,
+  logged: LoggedTransactions,
+): string | null {
+  for (const { header, result } of logged.batches) {
+    const { producerId, baseOffset, lastOffset, isTransactional } = header;
+    if (!isTransactional) continue;
+    const isAborted = aborted.some(
+      (it) =>
+        it.producerId === producerId &&
+        it.firstOffset <= lastOffset &&
+        baseOffset < it.markerOffset,
+    );
+    const isOpen = (open.get(producerId) ?? Infinity) <= lastOffset;
+    const indexed = isAborted ? "abort" : isOpen ? "open" : "commit";
+    if (indexed !== result) return `says "${indexed}" for ${baseOffset}, but the log "${result}"`;
+  }
+  const inLog = new Set(logged.aborted.map(describe));
+  const invented = aborted.find((it) => it.firstOffset >= intactFrom && !inLog.has(describe(it)));
+  return invented === undefined ? null : `has ${describe(invented)}, which is not in the log`;
+}
+
+function describe({ producerId, firstOffset, markerOffset }: AbortedTransaction): string {
+  return `an abort of producer ${producerId} from ${firstOffset} to ${markerOffset}`;
+}

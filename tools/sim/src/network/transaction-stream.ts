@@ -1,0 +1,72 @@
+import { isFailure, type NodeId } from "@sordini/base";
+import type { CalleeEvents, CallerEvents, CallerStream, TransactionHello } from "@sordini/broker";
+import type { SimProcess } from "../world/sim-process.ts";
+import type { Connection } from "./connection.ts";
+import type { Listeners } from "./listeners.ts";
+import type { Network } from "./network.ts";
+
+export interface TransactionStreamOptions {
+  readonly process: SimProcess;
+  readonly network: Network;
+  readonly listeners: Listeners;
+  readonly target: NodeId;
+  /** The share of messages that the network holds back. */
+  readonly delayedCallShare: number;
+  readonly onDelayed?: () => void;
+}
+
+const delaysMsMax = [20, 200, 1_000];
+
+/**
+ * Opens the stream that carries verifications and markers to another broker. The network sometimes
+ * holds back a message while the caller sees the stream break (F8). The calls in it then arrive
+ * after their retries, when the producer may be in its next transaction.
+ */
+export function openTransactionStream(
+  options: TransactionStreamOptions,
+  hello: TransactionHello,
+  events: CallerEvents,
+): CallerStream {
+  const { process, network, listeners, target, delayedCallShare } = options;
+  const chance = network.chance(process.nodeId, target);
+  let callee: CalleeEvents | undefined;
+  let caller: CallerEvents | undefined = events;
+  let isHeld = false;
+  const connection: Connection = network.connect({
+    from: process,
+    to: target,
+    listenerRole: "broker",
+    what: "transactions",
+    onBroken: (side, reason) => {
+      if (side === "client") caller?.onClosed(reason);
+      else callee?.onClosed();
+    },
+  });
+  connection.deliver("server", () => {
+    const accepted = listeners.brokerAt(target)?.acceptTransactionStream(hello, {
+      send: (results) => connection.deliver("client", () => caller?.onResults(results)),
+      close: (reason) => connection.break(reason.message),
+    });
+    if (accepted === undefined) connection.break("no server is listening");
+    else if (isFailure<CalleeEvents>(accepted)) connection.break(accepted.message);
+    else callee = accepted;
+  });
+  return {
+    send: (calls) => {
+      const deliver = () => connection.deliver("server", () => callee?.onCalls(calls));
+      if (isHeld) return;
+      isHeld = chance.isHit(delayedCallShare);
+      if (!isHeld) return deliver();
+      process.soon(() => caller?.onClosed("timed out"));
+      network.world.after(chance.within(0, chance.pick(delaysMsMax)), "held calls go on", () => {
+        options.onDelayed?.();
+        deliver();
+        connection.close("client");
+      });
+    },
+    close: () => {
+      caller = undefined;
+      if (!isHeld) connection.close("client");
+    },
+  };
+}

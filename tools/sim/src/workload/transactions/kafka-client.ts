@@ -1,0 +1,142 @@
+import { type ErrorName, errorName, type Millis, type NodeId } from "@sordini/base";
+import { type Api, apis } from "@sordini/wire";
+import { KafkaSocket, type Request, type Response } from "../../network/kafka-socket.ts";
+import type { ClusterClient } from "../cluster-client.ts";
+
+/** A request in one version of its API. */
+export interface KafkaRequest<A extends Api> {
+  readonly api: A;
+  readonly version: number;
+  readonly body: Request<A>;
+}
+
+/** The key of a FindCoordinator request. */
+export interface CoordinatorKey {
+  readonly keyType: typeof groupKeyType | typeof transactionKeyType;
+  readonly key: string;
+}
+
+export const groupKeyType = 0;
+export const transactionKeyType = 1;
+
+/** A connection's requests that the network holds back. Calling it delivers them. */
+type Release = () => void;
+
+const requestTimeoutMs: Millis = 1_000;
+/** Connections are replaced now and then, so some transactions use several of them. */
+const connectionLifetimesMs: readonly Millis[] = [1_500, 10_000];
+const delayMsMax: Millis = 2_000;
+const movedErrors = new Set<ErrorName>(["NOT_COORDINATOR", "COORDINATOR_NOT_AVAILABLE"]);
+
+/**
+ * The connections of one Kafka client to the production listeners. As in Kafka's clients, each
+ * starts with ApiVersions, and is abandoned when a request on it times out. Nothing is retried.
+ *
+ * The network holds back a share of the requests (F8). The client sees a timeout, and the request
+ * arrives on the abandoned connection between two of the client's later requests.
+ */
+export class KafkaClient {
+  readonly client: ClusterClient;
+  readonly #delayedShare: number;
+  readonly #sockets = new Map<NodeId, KafkaSocket>();
+  readonly #coordinators = new Map<CoordinatorKey, NodeId>();
+  readonly #delayed = new Set<Release>();
+  #socketCount = 0;
+
+  constructor(client: ClusterClient, { delayedShare } = { delayedShare: 0 }) {
+    this.client = client;
+    this.#delayedShare = delayedShare;
+  }
+
+  /** Pipelines the requests. A response is null if it did not arrive in time. */
+  async send<A extends Api>(
+    brokerId: NodeId,
+    requests: readonly KafkaRequest<A>[],
+  ): Promise<(Response<A> | null)[]> {
+    const { chance } = this.client;
+    const socket = await this.#socketTo(brokerId);
+    if (socket === null) return requests.map(() => null);
+    const responses = Promise.all(
+      requests.map(({ api, version, body }) => socket.request(api, version, body)),
+    );
+    if (chance.isHit(this.#delayedShare)) {
+      this.#sockets.delete(brokerId);
+      const deliver = () => void this.#exchange(socket, responses).then(() => socket.close());
+      this.#delay(`${requests[0]?.api.name}`, deliver);
+      return requests.map(() => null);
+    }
+    const received = await this.#exchange(socket, responses);
+    for (const release of this.#delayed) if (chance.isHit(0.25)) release();
+    return received;
+  }
+
+  /** Sends a request to a coordinator. Returns its error code, or null if there is no response. */
+  async sendToCoordinator<A extends Api>(
+    key: CoordinatorKey,
+    request: KafkaRequest<A>,
+    errorCodeOf: (response: Response<A>) => number | undefined,
+  ): Promise<{ readonly error: ErrorName; readonly response: Response<A> } | null> {
+    const coordinator = this.#coordinators.get(key) ?? (await this.findCoordinator(key));
+    if (coordinator === null) return null;
+    this.#coordinators.delete(key);
+    const [response = null] = await this.send(coordinator, [request]);
+    if (response === null) return null;
+    const error = errorName(errorCodeOf(response) ?? -1);
+    if (!movedErrors.has(error)) this.#coordinators.set(key, coordinator);
+    return { error, response };
+  }
+
+  /** Asks a random broker, which creates the internal topic if necessary. */
+  async findCoordinator(body: CoordinatorKey): Promise<NodeId | null> {
+    const { chance, cluster } = this.client;
+    const socket = await this.#socketTo(chance.pick(cluster.brokerIds));
+    if (socket === null) return null;
+    const response = await this.#exchange(socket, socket.request(apis.findCoordinator, 3, body));
+    return response?.errorCode === 0 ? response.nodeId : null;
+  }
+
+  /** Closes the connections. Requests that the network holds back still arrive. */
+  close(): void {
+    for (const socket of this.#sockets.values()) socket.close();
+    this.#sockets.clear();
+  }
+
+  #delay(apiName: string, deliver: () => void): void {
+    const { chance, cluster, process } = this.client;
+    const release = (): void => {
+      if (!this.#delayed.delete(release)) return;
+      cluster.counts.add(`${apiName} requests delayed`);
+      cluster.world.note(`client ${process.nodeId}: the held ${apiName} goes on`);
+      deliver();
+    };
+    cluster.world.note(`client ${process.nodeId}: ${apiName} is held`);
+    this.#delayed.add(release);
+    process.after(chance.within(0, delayMsMax), release);
+  }
+
+  async #exchange<T>(socket: KafkaSocket, responses: Promise<T>): Promise<T> {
+    if (socket.isOpen) socket.flush();
+    const timer = this.client.process.after(requestTimeoutMs, () => socket.close());
+    const received = await responses;
+    timer.cancel();
+    return received;
+  }
+
+  async #socketTo(brokerId: NodeId): Promise<KafkaSocket | null> {
+    const known = this.#sockets.get(brokerId);
+    if (known?.isOpen === true) return known;
+    const { chance, cluster, process } = this.client;
+    const socket = new KafkaSocket({
+      network: cluster.network,
+      process,
+      chance,
+      brokerId,
+      address: `client-${process.nodeId}:${this.#socketCount++}`,
+      endpoint: () => cluster.node(brokerId).kafkaEndpoint(),
+      timeoutMs: chance.pick(connectionLifetimesMs),
+    });
+    this.#sockets.set(brokerId, socket);
+    await this.#exchange(socket, socket.request(apis.apiVersions, 0, {}));
+    return socket.isOpen ? socket : null;
+  }
+}
