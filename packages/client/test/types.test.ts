@@ -1,5 +1,6 @@
 import { describe, expectTypeOf, test } from "vitest";
 import {
+  type ClientApi,
   type ConsumedBatch,
   type ConsumedRecord,
   type Consumer,
@@ -18,6 +19,7 @@ interface Order {
   placedAt: Date;
 }
 declare const orderSchema: StandardSchema<OrderInput, Order>;
+declare const client: ClientApi;
 declare const producer: Producer;
 declare const consumer: Consumer;
 const orders = { name: "orders", key: string, value: null as unknown as OrderSerde } as const;
@@ -58,6 +60,32 @@ async function typed() {
   expectTypeOf(consumer.subscribe(/^o/)).toEqualTypeOf<AsyncIterableIterator<ConsumedRecord>>();
   await consumer.run(orders, (record) => expectTypeOf(record).toEqualTypeOf<Typed>());
 }
+
+async function transactional() {
+  expectTypeOf(client.producer({ lingerMs: 1 })).toEqualTypeOf<Producer>();
+  const inTransactions = client.producer({ transactionalId: "t" });
+  // @ts-expect-error a send needs a transaction
+  await inTransactions.send("plain", { value: "text" });
+  // @ts-expect-error a transaction needs all in-sync replicas
+  client.producer({ transactionalId: "t", acks: 1 });
+  await using tx = await inTransactions.transaction();
+  // @ts-expect-error an order has an id
+  await tx.send(orders, { value: { placedAt: "today" } });
+
+  await consumer.run(
+    orders,
+    (record, context) => {
+      expectTypeOf(record.value).toEqualTypeOf<Order | null>();
+      expectTypeOf<keyof typeof context.tx>().toEqualTypeOf<"send" | "sendMany">();
+    },
+    { transactionalId: "t" },
+  );
+  await consumer.run(orders, (_, context) => expectTypeOf(context).not.toHaveProperty("tx"), {});
+}
+
+test("only a transaction can send transactional records, and a handler cannot end it", () => {
+  expectTypeOf(transactional).toBeFunction();
+});
 
 describe("types follow the topic's definition", () => {
   test("on both sides, with null for tombstones", () => {

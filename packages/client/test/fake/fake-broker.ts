@@ -11,6 +11,7 @@ import {
   type ProduceRequestMessage,
   type ReceivedRequestOf,
   type ServerStream,
+  transactionService,
 } from "@sordini/rpc";
 import type { FakeCluster, ProduceVerdict } from "./fake-cluster.ts";
 import { FakeConsumeStream } from "./fake-consume-stream.ts";
@@ -57,6 +58,11 @@ export class FakeBroker {
     this.#server.addService(
       adminService,
       implementation(adminService, this.#cluster.adminHandlers() as never),
+    );
+    const transactions = this.#cluster.coordinator.handlers(() => this.#port);
+    this.#server.addService(
+      transactionService,
+      implementation(transactionService, transactions as never),
     );
     this.#port = await new Promise<number>((resolve, reject) => {
       const credentials = ServerCredentials.createInsecure();

@@ -9,6 +9,7 @@ import {
   toServiceError,
 } from "@sordini/rpc";
 import { FakeBroker } from "./fake-broker.ts";
+import { FakeCoordinator } from "./fake-coordinator.ts";
 import { FakeLog } from "./fake-log.ts";
 
 type MetadataRequest = ReceivedRequestOf<typeof clientService.getMetadata>;
@@ -46,6 +47,7 @@ export interface FakeTopic {
  */
 export class FakeCluster {
   readonly brokers: FakeBroker[] = [];
+  readonly coordinator = new FakeCoordinator();
   readonly topics = new Map<string, FakeTopic>();
   /** Called for each partition of each produce request. */
   onProduce: (seen: SeenProduce) => ProduceVerdict | Promise<ProduceVerdict> = () => "append";

@@ -1,0 +1,301 @@
+import { readBatchHeader } from "@sordini/records";
+import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import {
+  Client,
+  type Producer,
+  ProducerFencedError,
+  SerializationError,
+  TimeoutError,
+  TransactionAbortedError,
+  type TransactionalProducer,
+  TransactionOutcomeUnknownError,
+} from "../../src/index.ts";
+import { FakeCluster } from "../fake/fake-cluster.ts";
+import type { EndVerdict, FakeCoordinator } from "../fake/fake-coordinator.ts";
+
+let cluster: FakeCluster;
+let coordinator: FakeCoordinator;
+let client: Client;
+let producer: TransactionalProducer;
+
+beforeEach(async () => {
+  cluster = await FakeCluster.start(1);
+  cluster.createTopic("t", 1);
+  ({ coordinator } = cluster);
+  client = new Client({ bootstrap: cluster.bootstrap });
+  producer = client.producer({ transactionalId: "id" });
+});
+
+afterEach(async () => {
+  await client.close({ timeoutMs: 0 });
+  cluster.close();
+});
+
+async function transactionWith(...values: string[]) {
+  const tx = await producer.transaction();
+  for (const value of values) await tx.send("t", { value });
+  return tx;
+}
+
+async function commit(...values: string[]): Promise<void> {
+  await (await transactionWith(...values)).commit();
+}
+
+/** Returns "id/epoch#sequence" of each stored batch. All of them must be transactional. */
+function stamps(): string[] {
+  return cluster.log("t").batches.map(({ bytes }) => {
+    const { producerId, producerEpoch, baseSequence, isTransactional } = readBatchHeader(bytes, 0);
+    expect(isTransactional).toBe(true);
+    return `${producerId}/${producerEpoch}#${baseSequence}`;
+  });
+}
+
+function errorOf(promise: Promise<unknown>): Promise<unknown> {
+  return promise.then(
+    () => null,
+    (error: unknown) => error,
+  );
+}
+
+/** Treats the next request to end a transaction as `verdict`, and calls `meanwhile` after it. */
+function interfereOnce(verdict: EndVerdict, meanwhile: () => void = () => {}): void {
+  coordinator.onEnd = () => {
+    coordinator.onEnd = () => {
+      meanwhile();
+      coordinator.onEnd = () => "serve";
+      return "serve";
+    };
+    return verdict;
+  };
+}
+
+describe("a transaction", () => {
+  test("has its own epoch and sequences, also when the producer id changes (I34)", async () => {
+    coordinator.lastEpoch = 1;
+    await commit("a", "b");
+    await commit("c");
+    await commit("d", "e");
+    expect(stamps()).toEqual(["7/0#0", "7/0#1", "7/1#0", "8/0#0", "8/0#1"]);
+    expect(coordinator.requests).toEqual(["init", "commit 7/0", "commit 7/1", "commit 8/0"]);
+  });
+
+  test("costs no request if it is empty", async () => {
+    const tx = await producer.transaction();
+    await tx.sendMany("t", []);
+    await tx.sendOffsets("group", []);
+    await tx.commit();
+    await (await producer.transaction()).abort();
+    expect(coordinator.requests).toEqual(["init"]);
+  });
+
+  test("commits only after all of its writes, without lingering", async () => {
+    producer = client.producer({ transactionalId: "id", lingerMs: 600_000 });
+    const tx = await producer.transaction();
+    void tx.send("t", { value: "a" });
+    void tx.sendMany("t", [{ value: "b" }]);
+    await tx.ready("t");
+    expect(tx.enqueue("t", { value: "c" })).toBe(true);
+    let stored: string[] = [];
+    coordinator.onEnd = () => {
+      stored = cluster.log("t").values();
+      return "serve";
+    };
+    await tx.commit();
+    expect(stored).toEqual(["a", "b", "c"]);
+  });
+
+  test("aborts when its scope is left, and discards its buffered records", async () => {
+    producer = client.producer({ transactionalId: "id", lingerMs: 600_000 });
+    {
+      await using tx = await producer.transaction();
+      await tx.ready("t");
+      void tx.send("t", { value: "dropped" });
+    }
+    expect(producer.bufferedBytes).toBe(0);
+    const next = await producer.transaction();
+    next.enqueue("t", { value: "kept" });
+    await next.commit();
+    expect(cluster.log("t").values()).toEqual(["kept"]);
+    expect(coordinator.requests).toEqual(["init", "abort 7/0", "commit 7/1"]);
+  });
+
+  test("does not carry a record that is in flight into the next transaction", async () => {
+    const tx = await transactionWith();
+    const seen = Promise.withResolvers<void>();
+    cluster.onProduce = () => {
+      seen.resolve();
+      return "ignore";
+    };
+    const sent = errorOf(tx.send("t", { value: "lost" }));
+    await seen.promise;
+    await tx.abort();
+    expect(await sent).toBeInstanceOf(TransactionAbortedError);
+    cluster.onProduce = () => "append";
+    await commit("a");
+    expect(cluster.log("t").values()).toEqual(["a"]);
+    expect(stamps()).toEqual(["7/1#0"]);
+  });
+
+  test("keeps its epoch and its sequence numbers when a batch is split", async () => {
+    cluster.onProduce = ({ partition: { recordSets } }) =>
+      readBatchHeader(recordSets[0] as Uint8Array, 0).recordCount > 2
+        ? { error: "MESSAGE_TOO_LARGE" }
+        : "append";
+    const tx = await transactionWith("a");
+    await tx.sendMany(
+      "t",
+      ["b", "c", "d", "e"].map((value) => ({ value })),
+    );
+    await tx.commit();
+    expect(stamps()).toEqual(["7/0#0", "7/0#1", "7/0#3"]);
+  });
+
+  test.each(["INVALID_RECORD", "OUT_OF_ORDER_SEQUENCE_NUMBER", "INVALID_PRODUCER_EPOCH"] as const)(
+    "is aborted by an unawaited send that fails with %s",
+    async (code) => {
+      const tx = await transactionWith("a");
+      cluster.onProduce = () => ({ error: code });
+      void tx.send("t", { value: "b" });
+      const error = await errorOf(tx.commit());
+      expect(error).toBeInstanceOf(TransactionAbortedError);
+      expect(error).toMatchObject({ cause: { code }, retriable: code !== "INVALID_RECORD" });
+      expect(coordinator.requests).toEqual(["init", "abort 7/0"]);
+    },
+  );
+
+  test("is aborted by an invalid record, even if the caller catches the error", async () => {
+    const tx = await transactionWith("a");
+    expect(() => tx.enqueue("t", { value: 7 as never })).toThrow(TransactionAbortedError);
+    await expect(tx.send("t", { value: "b" })).rejects.toThrow(TransactionAbortedError);
+    await expect(tx.commit()).rejects.toHaveProperty("cause", expect.any(SerializationError));
+  });
+
+  test("is aborted when its producer closes", async () => {
+    const tx = await transactionWith("a");
+    await producer.close();
+    await expect(tx.commit()).rejects.toThrow(TransactionAbortedError);
+    await expect(producer.transaction()).rejects.toMatchObject({ code: "CLIENT_CLOSED" });
+    expect(coordinator.requests).toEqual(["init", "abort 7/0"]);
+    await expect.poll(() => coordinator.sessions.size).toBe(0);
+  });
+});
+
+describe("a commit without a response (I32, B55)", () => {
+  test.each(["loseRequest", "loseResponse"] as const)("is retried after %s", async (verdict) => {
+    interfereOnce(verdict);
+    await commit("a");
+    expect(coordinator.requests).toEqual(["init", "commit 7/0", "commit 7/0"]);
+  });
+
+  test("is never followed by an abort, and is settled before the next transaction", async () => {
+    await using impatient = new Client({ bootstrap: cluster.bootstrap, requestTimeoutMs: 1_000 });
+    producer = impatient.producer({ transactionalId: "id" });
+    const tx = await transactionWith("a");
+    coordinator.onEnd = () => "loseRequest";
+    const error = await errorOf(tx.commit());
+    expect(error).toBeInstanceOf(TransactionOutcomeUnknownError);
+    expect(error).toMatchObject({ retriable: true, cause: expect.any(TimeoutError) });
+    await tx[Symbol.asyncDispose]();
+    await expect(tx.abort()).rejects.toMatchObject({ code: "INVALID_TXN_STATE" });
+    coordinator.onEnd = () => "serve";
+    await commit("b");
+    await tx.commit();
+    expect([...new Set(coordinator.requests)]).toEqual(["init", "commit 7/0", "commit 7/1"]);
+  });
+
+  test("stays unknown if the retry is refused, because it may have succeeded", async () => {
+    interfereOnce("loseResponse", () => coordinator.fence());
+    const error = await errorOf(commit("a"));
+    expect(error).toBeInstanceOf(TransactionOutcomeUnknownError);
+    expect(error).toMatchObject({ retriable: false, cause: expect.any(ProducerFencedError) });
+  });
+
+  test("is reported as aborted if the coordinator's state proves it", async () => {
+    interfereOnce("loseRequest", () => coordinator.timeOut());
+    await expect(commit("a")).rejects.toThrow(TransactionAbortedError);
+    await commit("b");
+  });
+});
+
+describe("a producer", () => {
+  test("goes on after the coordinator has aborted its transaction", async () => {
+    const tx = await transactionWith("a");
+    coordinator.timeOut();
+    await expect(tx.commit()).rejects.toMatchObject({
+      name: "TransactionAbortedError",
+      retriable: true,
+    });
+    await commit("b");
+    expect(coordinator.requests).toEqual(["init", "commit 7/0", "init 7/0", "commit 7/1"]);
+  });
+
+  test("stops for good when a successor has fenced it (I35)", async () => {
+    const tx = await transactionWith("a");
+    coordinator.fence();
+    await expect(tx.commit()).rejects.toMatchObject({
+      name: "TransactionAbortedError",
+      retriable: false,
+      cause: expect.any(ProducerFencedError),
+    });
+    await expect(producer.transaction()).rejects.toThrow(ProducerFencedError);
+    expect(coordinator.requests.filter((request) => request === "init")).toHaveLength(1);
+  });
+
+  test("reopens its session while a transaction is open, without losing that", async () => {
+    const tx = await transactionWith("a");
+    coordinator.endSessions("NOT_COORDINATOR");
+    await expect.poll(() => coordinator.sessions.size).toBe(1);
+    await tx.commit();
+    expect(coordinator.requests).toEqual(["init", "commit 7/0"]);
+  });
+});
+
+describe("bad input changes nothing", () => {
+  const invalidState = { code: "INVALID_TXN_STATE" };
+
+  test("a send outside a transaction", async () => {
+    const untyped = producer as unknown as Producer;
+    await expect(untyped.send("t", { value: "a" })).rejects.toThrow("only inside a transaction");
+    expect(() => untyped.enqueue("t", { value: "a" }, () => {})).toThrow("producer.transaction()");
+    const tx = await transactionWith("a");
+    const committed = tx.commit();
+    await expect(tx.send("t", { value: "late" })).rejects.toMatchObject(invalidState);
+    await committed;
+    expect(cluster.log("t").values()).toEqual(["a"]);
+  });
+
+  test("a second open transaction", async () => {
+    const first = producer.transaction();
+    await expect(producer.transaction()).rejects.toMatchObject(invalidState);
+    const tx = await first;
+    await expect(producer.transaction()).rejects.toThrow("already has an open transaction");
+    await tx.commit();
+  });
+
+  test("a timeout above the maximum", async () => {
+    const slow = client.producer({ transactionalId: "id", transactionTimeoutMs: 900_001 });
+    await expect(slow.transaction()).rejects.toMatchObject({ code: "INVALID_TRANSACTION_TIMEOUT" });
+  });
+
+  test.each([
+    [{ transactionalId: "" }, "transactionalId must have 1 to 10000 characters"],
+    [{ transactionalId: 7 }, "transactionalId must be a string"],
+    [{ transactionalId: "id", transactionTimeoutMs: 0 }, "must be an integer of at least 1"],
+    [{ transactionalId: "id", acks: 1 }, 'Transactions require acks: "all"'],
+    [{ transactionTimeoutMs: 1 }, "transactionTimeoutMs requires a transactionalId"],
+    [{ "transactional.id": "id" }, "did you mean transactionalId?"],
+  ])("the producer options %j", (options, message) => {
+    expect(() => client.producer(options as object)).toThrow(message);
+  });
+
+  test.each<[object, object, string]>([
+    [{}, { commitIntervalMs: 5 }, "commitIntervalMs requires a transactionalId"],
+    [{}, { transactionalId: "id", commitIntervalMs: 60_000 }, "less than transactionTimeoutMs"],
+    [{}, { transactionalId: "id", producer: { linger: 1 } }, "Unknown option linger"],
+    [{ isolation: "read_uncommitted" }, { transactionalId: "id" }, "requires isolation"],
+  ])("the consumer options %j with the run options %j", async (ofConsumer, ofRun, message) => {
+    const consumer = client.consumer({ group: "g", ...ofConsumer });
+    await expect(consumer.run("t", () => {}, ofRun)).rejects.toThrow(message);
+    expect(coordinator.requests).toEqual([]);
+  });
+});

@@ -1,0 +1,241 @@
+import { errorCode } from "@sordini/base";
+import { CallError, transactionService } from "@sordini/rpc";
+import { type Cluster, startCluster } from "@sordini/testing";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { Client, type HandlerTransaction, ProducerFencedError } from "../../src/index.ts";
+import {
+  createInput,
+  createTopic,
+  interceptedClient,
+  read,
+  readSettled,
+  sorted,
+  until,
+} from "./support.ts";
+
+let cluster: Cluster;
+let client: Client;
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1 });
+  client = new Client({ bootstrap: cluster.bootstrap });
+});
+
+afterAll(async () => {
+  await client.close({ timeoutMs: 0 });
+  await cluster.close();
+});
+
+const toTheEnd = { from: "earliest", stopAtEnd: true } as const;
+
+/** Creates a topic with "a", a marker, an aborted "b", a marker, and "c" in an open transaction. */
+async function createMixedTopic() {
+  const topic = await createTopic(client);
+  const producer = client.producer({ transactionalId: topic.name });
+  const begin = async (value: string) => {
+    const tx = await producer.transaction();
+    await tx.send(topic, { value });
+    return tx;
+  };
+  await (await begin("a")).commit();
+  await (await begin("b")).abort();
+  return { topic, open: await begin("c"), partition: { topic: topic.name, partition: 0 } };
+}
+
+describe.concurrent("a consumer", () => {
+  test("reads committed records, up to the last stable offset (I31)", async () => {
+    const { topic, open } = await createMixedTopic();
+    expect(await read(client, topic)).toEqual(["a"]);
+    expect(await read(client, topic, { isolation: "read_uncommitted" })).toEqual(["a", "b", "c"]);
+    expect(await read(client, topic, { from: 5, outOfRange: "earliest" })).toEqual([]);
+    await expect(read(client, topic, { from: 6 })).rejects.toHaveProperty(
+      "code",
+      "OFFSET_OUT_OF_RANGE",
+    );
+    await open.commit();
+    expect(await readSettled(client, topic)).toEqual(["a", "c"]);
+  });
+
+  test('starts at the last stable offset with "latest"', async () => {
+    const { topic, open, partition } = await createMixedTopic();
+    await using consumer = client.consumer({ from: "latest" });
+    const first = consumer.subscribe(topic).next();
+    await until(() => consumer.position(partition) === 4);
+    expect(await consumer.lag()).toEqual([{ ...partition, lag: 0 }]);
+    await open.commit();
+    expect((await first).value).toMatchObject({ value: "c" });
+  });
+
+  test.each(["subscribe", "run"])("commits past markers and aborted batches in %s", async (how) => {
+    const { topic, partition } = await createMixedTopic();
+    const group = topic.name;
+    await using consumer = client.consumer({ group, ...toTheEnd });
+    if (how === "run") await consumer.run(topic, () => {});
+    else await read(client, topic, { group });
+    expect(await consumer.committed([partition])).toMatchObject([{ offset: 4 }]);
+  });
+
+  test("waits for offsets that are pending in a transaction (I36)", async () => {
+    const { topic } = await createInput(client, 3);
+    const group = topic.name;
+    await using producer = client.producer({ transactionalId: group });
+    await using tx = await producer.transaction();
+    {
+      await using first = client.consumer({ group, autoCommitMs: false, ...toTheEnd });
+      for await (const { partition, offset } of first.subscribe(topic)) {
+        await tx.sendOffsets(first, [{ topic: topic.name, partition, offset: offset + 1 }]);
+        break;
+      }
+    }
+    await using second = client.consumer({ group, ...toTheEnd });
+    const next = second.subscribe(topic).next();
+    await until(() => second.member !== undefined);
+    await tx.commit();
+    expect((await next).value).toMatchObject({ value: "1" });
+  });
+
+  test("that commits automatically cannot send offsets", async () => {
+    const { topic } = await createInput(client, 1);
+    await using producer = client.producer({ transactionalId: topic.name });
+    await using tx = await producer.transaction();
+    await using consumer = client.consumer({ group: topic.name, ...toTheEnd });
+    await consumer.subscribe(topic).next();
+    const offsets = [{ topic: topic.name, partition: 0, offset: 1 }];
+    await expect(tx.sendOffsets(consumer, offsets)).rejects.toThrow("autoCommitMs: false");
+  });
+});
+
+describe.concurrent("run with a transactionalId (I36)", () => {
+  test("commits the output of successful attempts and dead letters, in input order", async () => {
+    const { topic, values } = await createInput(client, 60);
+    const [output, deadLetter] = [await createTopic(client), await createTopic(client)];
+    const overtaken = Promise.withResolvers<void>();
+    let escaped: HandlerTransaction | undefined;
+    await using consumer = client.consumer({ group: topic.name, ...toTheEnd });
+    await consumer.run(
+      topic,
+      async ({ value }, { tx, attempt }) => {
+        escaped = tx;
+        tx.send(output, { value });
+        if (value === "1") await overtaken.promise;
+        if (value === "30") overtaken.resolve();
+        if (value === "5" || (value === "9" && attempt === 1)) throw new Error("no");
+      },
+      {
+        transactionalId: topic.name,
+        concurrency: 4,
+        orderBy: "key",
+        retry: { attempts: 2, backoffMs: 0 },
+        deadLetter,
+      },
+    );
+    expect(await readSettled(client, output)).toEqual(values.filter((value) => value !== "5"));
+    expect(await readSettled(client, deadLetter)).toEqual(["5"]);
+    expect(() => escaped?.send(output, { value: "late" })).toThrow("handler has returned");
+  });
+
+  test("commits nothing at or beyond a record that fails for good", async () => {
+    const { topic, values } = await createInput(client, 20);
+    const output = await createTopic(client);
+    const group = topic.name;
+    const overtaken = Promise.withResolvers<void>();
+    await using consumer = client.consumer({ group, ...toTheEnd });
+    const running = consumer.run(
+      topic,
+      async ({ value }, { tx }) => {
+        tx.send(output, { value });
+        if (value === "15") overtaken.resolve();
+        if (value === "10") throw await overtaken.promise.then(() => new Error("poison"));
+      },
+      { transactionalId: group, concurrency: 2, orderBy: "key" },
+    );
+    await expect(running).rejects.toThrow("poison");
+    expect(await readSettled(client, output)).toEqual(values.slice(0, 10));
+    expect(await read(client, topic, { group })).toEqual(values.slice(10));
+  });
+
+  test("survives aborts, lost responses and unknown outcomes", async () => {
+    const { topic, values } = await createInput(client, 40, 2);
+    const output = await createTopic(client, 2);
+    const lost = new CallError("timedOut", "lost");
+    const refused = { errorCode: errorCode("PRODUCER_FENCED"), errorMessage: "", producer: null };
+    const faults = [
+      () => Promise.resolve(refused),
+      (send: () => Promise<unknown>) => send().then(() => Promise.reject(lost)),
+      () => Promise.resolve(refused), // The commit has succeeded, but the SDK cannot know.
+      () => Promise.reject(lost),
+      () => Promise.resolve(refused),
+    ];
+    let handled = 0;
+    await using faulty = interceptedClient(cluster.bootstrap, (method, send) => {
+      const isHit = method === transactionService.endTransaction && handled > 0;
+      return (isHit ? faults.shift()?.(send) : undefined) ?? send();
+    });
+    await faulty.consumer({ group: topic.name, ...toTheEnd }).run(
+      topic,
+      async ({ key, value }, { tx }) => {
+        handled++;
+        tx.send(output, { key, value });
+        if (faults.length > 0) await client.admin().listOffsets([topic.name], "latest");
+      },
+      { transactionalId: topic.name, commitIntervalMs: 1 },
+    );
+    expect(faults).toEqual([]);
+    expect(handled).toBeGreaterThan(values.length);
+    expect(sorted(await readSettled(client, output))).toEqual(values);
+  });
+
+  test("commits before it gives up a partition", async () => {
+    const { topic, values } = await createInput(client, 30, 2);
+    const output = await createTopic(client);
+    let handled = 0;
+    const start = (transactionalId: string) => {
+      const consumer = client.consumer({ group: topic.name, from: "earliest" });
+      const options = { transactionalId, commitIntervalMs: 50_000 };
+      const running = consumer.run(
+        topic,
+        ({ value }, { tx }) => {
+          handled++;
+          tx.send(output, { value });
+        },
+        options,
+      );
+      return { consumer, running };
+    };
+    const first = start(`${topic.name}-1`);
+    await until(() => handled === values.length);
+    await expect(first.consumer.commit()).rejects.toThrow("commits its own offsets");
+    expect(await read(client, output)).toEqual([]);
+    const second = start(`${topic.name}-2`);
+    await until(() => second.consumer.assignment.length === 1);
+    expect(sorted(await readSettled(client, output))).toEqual(values);
+    await Promise.all([first, second].map(({ consumer }) => consumer.close()));
+    await Promise.all([first.running, second.running]);
+    expect(handled).toBe(values.length);
+  });
+
+  test("ends when it is fenced, even while it is idle (I35)", async () => {
+    const topic = await createTopic(client);
+    const options = { transactionalId: topic.name };
+    await using consumer = client.consumer({ group: topic.name });
+    const ended = consumer.run(topic, () => {}, options).catch((error: unknown) => error);
+    await until(() => consumer.assignment.length === 1);
+    await using successor = client.producer(options);
+    await successor.transaction();
+    expect(await ended).toBeInstanceOf(ProducerFencedError);
+  });
+
+  test("ends without a commit if the output can never be stored", async () => {
+    const { topic, values } = await createInput(client, 2);
+    const group = topic.name;
+    await using consumer = client.consumer({ group, ...toTheEnd });
+    const value = new Uint8Array(2 << 20);
+    const output = await createTopic(client);
+    await expect(
+      consumer.run(topic, (_, { tx }) => tx.send(output.name, { value }), {
+        transactionalId: group,
+      }),
+    ).rejects.toMatchObject({ code: "TRANSACTION_ABORTED", cause: { code: "MESSAGE_TOO_LARGE" } });
+    expect(await read(client, topic, { group })).toEqual(values);
+  });
+});
