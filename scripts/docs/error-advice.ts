@@ -123,7 +123,7 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   ],
   TRANSACTIONAL_ID_NOT_FOUND: [
     "No producer has used this transactional id, or it has expired.",
-    "Check the spelling of the id.",
+    "Check the spelling of the id. `sordini txn list` shows the ids that exist.",
   ],
   TRANSACTION_ABORTABLE: [
     "The write cannot join the transaction, but the producer is still usable.",

@@ -32,6 +32,7 @@ export function sdkPage(): string {
     Transactions: ["./types/transaction.ts"],
     Administration: ["./types/admin.ts"],
     "Group administration": ["./types/group-admin.ts"],
+    "Transaction administration": ["./types/transaction-admin.ts"],
     Errors: ["./errors.ts"],
   });
 }

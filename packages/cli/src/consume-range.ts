@@ -9,6 +9,7 @@ export type RangeStart = StartPosition | { readonly last: number };
 
 export interface RangeOptions {
   readonly from: RangeStart;
+  readonly isolation: "read_committed" | "read_uncommitted";
   readonly until?: StartPosition;
   readonly partition?: readonly number[];
 }
@@ -31,7 +32,7 @@ export function rangeStart(now: () => number): (text: string) => RangeStart {
 export async function findRange(
   admin: Admin,
   names: readonly string[],
-  { from, until, partition: numbers }: RangeOptions,
+  { from, until, isolation, partition: numbers }: RangeOptions,
 ): Promise<Range> {
   const sources = names.flatMap<TopicOrPartition>(
     (topic) => numbers?.map((partition) => ({ topic, partition })) ?? topic,
@@ -44,7 +45,7 @@ export async function findRange(
   if (typeof from !== "object" || !("last" in from)) return { sources, from, limitOf };
   const [starts, ends] = await Promise.all([
     admin.listOffsets(sources, "earliest"),
-    admin.listOffsets(sources, "latest"),
+    admin.listOffsets(sources, "latest", { isolation }),
   ]);
   const startOf = byPartition(starts, 0);
   const tails = ends.map(({ topic, partition, offset: end }) => {

@@ -103,6 +103,7 @@ const hints: ReadonlyMap<string, string> = new Map([
   ["NETWORK_EXCEPTION", "set -b HOST:PORT or SORDINI_BOOTSTRAP; `sordini dev` starts a cluster"],
   ["OFFSET_OUT_OF_RANGE", "see `sordini offsets TOPIC`"],
   ["GROUP_ID_NOT_FOUND", "see `sordini group list`"],
+  ["TRANSACTIONAL_ID_NOT_FOUND", "see `sordini txn list`"],
   ["NON_EMPTY_GROUP", "`sordini group describe GROUP` lists the members"],
   ["NOT_ENOUGH_REPLICAS", "`sordini topic describe TOPIC` shows the ISR"],
 ]);

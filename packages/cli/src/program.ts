@@ -35,6 +35,9 @@ import { topicDelete } from "./commands/topic-delete.ts";
 import { topicDeleteRecords } from "./commands/topic-delete-records.ts";
 import { topicDescribe } from "./commands/topic-describe.ts";
 import { topicList } from "./commands/topic-list.ts";
+import { txnAbort } from "./commands/txn-abort.ts";
+import { txnDescribe } from "./commands/txn-describe.ts";
+import { txnList } from "./commands/txn-list.ts";
 import type { Context } from "./context.ts";
 import { oneLine } from "./errors.ts";
 
@@ -50,55 +53,7 @@ export function createProgram(context: Context): Command {
   program.commandsGroup("Records:");
   program.addCommand(produce(context)).addCommand(consume(context)).addCommand(offsets(context));
   program.commandsGroup("Administration:");
-  program
-    .addCommand(
-      noun("topic", "Create, inspect, change and delete topics.", [
-        topicCreate(context),
-        topicList(context),
-        topicDescribe(context),
-        topicAlter(context),
-        topicDelete(context),
-        topicDeleteRecords(context),
-      ]),
-    )
-    .addCommand(
-      noun("group", "Inspect consumer groups and manage their offsets.", [
-        groupList(context),
-        groupDescribe(context),
-        groupLag(context),
-        groupReset(context),
-        groupDeleteOffsets(context),
-        groupDelete(context),
-      ]),
-    )
-    .addCommand(
-      noun("config", "Show and change settings without a restart.", [
-        configDescribe(context),
-        configSet(context),
-        configDelete(context),
-      ]),
-    )
-    .addCommand(
-      noun("cluster", "Inspect and manage brokers, leaders and upgrades.", [
-        clusterInfo(context),
-        clusterLogDirs(context),
-        clusterElectLeaders(context),
-        clusterWait(context),
-        clusterUnregister(context),
-        clusterFinalize(context),
-      ]),
-    )
-    .addCommand(
-      noun("quorum", "Inspect and manage the controller quorum.", [
-        quorumStatus(context),
-        quorumAdd(context),
-        quorumRemove(context),
-        quorumRecover(context),
-      ]),
-    )
-    .addCommand(
-      noun("log", "Inspect and repair log files on disk.", [logDump(context), logRepair(context)]),
-    );
+  for (const command of administration(context)) program.addCommand(command);
 
   program.addCommand(help(program), { hidden: true });
   program.addHelpText(
@@ -107,6 +62,52 @@ export function createProgram(context: Context): Command {
   );
   prepare(program, context);
   return program;
+}
+
+function administration(context: Context): Command[] {
+  return [
+    noun("topic", "Create, inspect, change and delete topics.", [
+      topicCreate(context),
+      topicList(context),
+      topicDescribe(context),
+      topicAlter(context),
+      topicDelete(context),
+      topicDeleteRecords(context),
+    ]),
+    noun("group", "Inspect consumer groups and manage their offsets.", [
+      groupList(context),
+      groupDescribe(context),
+      groupLag(context),
+      groupReset(context),
+      groupDeleteOffsets(context),
+      groupDelete(context),
+    ]),
+    noun("txn", "Inspect and abort transactions.", [
+      txnList(context),
+      txnDescribe(context),
+      txnAbort(context),
+    ]),
+    noun("config", "Show and change settings without a restart.", [
+      configDescribe(context),
+      configSet(context),
+      configDelete(context),
+    ]),
+    noun("cluster", "Inspect and manage brokers, leaders and upgrades.", [
+      clusterInfo(context),
+      clusterLogDirs(context),
+      clusterElectLeaders(context),
+      clusterWait(context),
+      clusterUnregister(context),
+      clusterFinalize(context),
+    ]),
+    noun("quorum", "Inspect and manage the controller quorum.", [
+      quorumStatus(context),
+      quorumAdd(context),
+      quorumRemove(context),
+      quorumRecover(context),
+    ]),
+    noun("log", "Inspect and repair log files on disk.", [logDump(context), logRepair(context)]),
+  ];
 }
 
 function noun(name: string, summary: string, verbs: readonly Command[]): Command {

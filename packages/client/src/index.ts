@@ -19,4 +19,5 @@ export type * from "./types/group-admin.ts";
 export type * from "./types/producer.ts";
 export type * from "./types/topic.ts";
 export type * from "./types/transaction.ts";
+export type * from "./types/transaction-admin.ts";
 export type * from "./types/waiting.ts";

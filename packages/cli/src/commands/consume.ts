@@ -1,6 +1,13 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { ConsumedBatch, Consumer, StartPosition } from "@sordini/client";
-import { collected, duration, keySeparator, startPosition, wholeNumber } from "../arguments.ts";
+import {
+  collected,
+  duration,
+  keySeparator,
+  oneOf,
+  startPosition,
+  wholeNumber,
+} from "../arguments.ts";
 import { clusterCommand, connect } from "../command.ts";
 import { findRange, type Range, type RangeOptions, rangeStart } from "../consume-range.ts";
 import type { Context } from "../context.ts";
@@ -43,7 +50,7 @@ export function consume(context: Context): Command {
   const summary = "Print the records of one or more topics, and wait for new ones.";
   const command = clusterCommand("consume", { summary, examples });
   const fromHelp =
-    "Where to start: start, end, an offset, -N for the last N records of each partition, " +
+    "Where to start: start, end, an offset, -N for the last N offsets of each partition, " +
     "or @TIME (ISO 8601, Unix seconds or milliseconds, or relative such as -1h)";
   return command
     .argument("<topics...>")
@@ -53,6 +60,7 @@ export function consume(context: Context): Command {
         .default("earliest" satisfies StartPosition, "start"),
     )
     .addOption(groupOption())
+    .addOption(isolationOption())
     .option("--until <position>", "Stop before this offset or @TIME", pastPosition(context))
     .option("-p, --partition <number>", "Read only this partition; repeatable", partitions)
     .option("-n, --count <number>", "Exit after this many records", wholeNumber(1))
@@ -81,6 +89,7 @@ export function consume(context: Context): Command {
       await using consumer = client.consumer({
         group: options.group,
         from: range.from,
+        isolation: options.isolation,
         stopAtEnd: options.exitAtEnd === true || options.until !== undefined,
         onWaiting: waitingUntil(context, { timeoutMs, givenUp }),
       });
@@ -98,6 +107,17 @@ function groupOption(): Option {
     "Join this consumer group and commit the printed records; " +
     "--from then applies only to partitions without a committed offset";
   return new Option("-g, --group <id>", help).conflicts(["partition", "until"]);
+}
+
+/** Accepts Kafka's names too, such as `read_committed`. */
+function isolationOption(): Option {
+  const help =
+    "Which records of transactions to print: committed, or uncommitted to include " +
+    "open and aborted transactions";
+  const level = oneOf(["committed", "uncommitted"]);
+  return new Option("--isolation <level>", help)
+    .argParser((text) => `read_${level(text.replace(/^read[_-]/i, ""))}`)
+    .default("read_committed", "committed");
 }
 
 function pastPosition({ now }: Context) {

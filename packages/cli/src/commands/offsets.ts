@@ -10,7 +10,9 @@ interface PartitionOffsets {
   readonly partition: number;
   readonly start: number | null;
   readonly end: number | null;
-  /** An upper bound, because compaction may have removed records. */
+  /** The last stable offset. Consumers that read committed stop here. */
+  readonly stable: number | null;
+  /** An upper bound, because of compaction, transaction markers and aborted records. */
   readonly records: number | null;
 }
 
@@ -21,10 +23,18 @@ const columns: readonly Column<PartitionOffsets>[] = [
   { title: "RECORDS", value: ({ records }) => records, align: "right" },
 ];
 
+const stableColumn: Column<PartitionOffsets> = {
+  title: "STABLE",
+  value: ({ stable }) => stable,
+  align: "right",
+};
+
 /** `sordini offsets TOPIC` */
 export function offsets(context: Context): Command {
   return watchableCommand("offsets", {
-    summary: "Show the start and end offset of each partition of a topic.",
+    summary:
+      "Show the start and end offset of each partition of a topic.\n" +
+      "While a transaction is open, STABLE shows where consumers that read committed wait.",
     examples: [
       "sordini offsets flights",
       "sordini offsets flights -o json | jq 'map(.records) | add'",
@@ -38,19 +48,26 @@ export function offsets(context: Context): Command {
           admin.listOffsets([topic], "earliest"),
           admin.listOffsets([topic], "latest"),
         ]);
+        // This comes last, so that only an open transaction can put it below the end offset.
+        const stables = await admin.listOffsets([topic], "latest", { isolation: "read_committed" });
         const items = ends
           .toSorted((a, b) => a.partition - b.partition)
-          .map((end) => partitionOffsets(end, starts));
-        await printListing(context, options.output, { items, columns });
+          .map((end) => partitionOffsets(end, { starts, stables }));
+        const isHeldBack = items.some(({ stable, end }) => stable !== end);
+        const shown = isHeldBack ? [...columns, stableColumn] : columns;
+        await printListing(context, options.output, { items, columns: shown });
       });
     });
 }
 
 function partitionOffsets(
   { topic, partition, offset: end }: ListedOffset,
-  starts: readonly ListedOffset[],
+  { starts, stables }: Readonly<Record<"starts" | "stables", readonly ListedOffset[]>>,
 ): PartitionOffsets {
-  const start = starts.find((listed) => listed.partition === partition)?.offset ?? null;
+  const offsetIn = (listed: readonly ListedOffset[]): number | null =>
+    listed.find((each) => each.partition === partition)?.offset ?? null;
+  const start = offsetIn(starts);
+  const stable = end === null ? null : Math.min(offsetIn(stables) ?? end, end);
   const records = start === null || end === null ? null : end - start;
-  return { topic, partition, start, end, records };
+  return { topic, partition, start, end, stable, records };
 }

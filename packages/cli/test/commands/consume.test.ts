@@ -22,7 +22,11 @@ describe("sordini consume", () => {
   test("prints one value per line from the start by default", async () => {
     const { stdout, stderr, exitCode, consumerOptions, sources } = await consume([]);
     expect([stdout, stderr, exitCode]).toEqual(["a\nb\nc\n", "", 0]);
-    expect(consumerOptions).toEqual({ from: "earliest", stopAtEnd: false });
+    expect(consumerOptions).toEqual({
+      from: "earliest",
+      isolation: "read_committed",
+      stopAtEnd: false,
+    });
     expect(sources).toEqual(["flights"]);
   });
 
@@ -47,7 +51,11 @@ describe("sordini consume", () => {
     const options = ["--from", "@-1h", "--exit-at-end", "-p", "1", "-p", "0"];
     const { consumerOptions, sources } = await consume(options);
     const timestampMs = Date.parse("2026-11-01T11:00:00Z");
-    expect(consumerOptions).toEqual({ from: { timestampMs }, stopAtEnd: true });
+    expect(consumerOptions).toEqual({
+      from: { timestampMs },
+      isolation: "read_committed",
+      stopAtEnd: true,
+    });
     expect(sources).toEqual([
       { topic: "flights", partition: 1 },
       { topic: "flights", partition: 0 },

@@ -32,6 +32,7 @@ import type {
   DescribedConfig,
   ElectionResult,
   ListedOffset,
+  ListOffsetsOptions,
   NewTopic,
   NewQuorumVoter,
   QuorumDescription,
@@ -49,6 +50,7 @@ import type {
   GroupReset,
   ResetOffset,
 } from "../types/group-admin.ts";
+import type { TransactionDescription, TransactionFilter } from "../types/transaction-admin.ts";
 import type { OnWaiting } from "../types/waiting.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
@@ -63,6 +65,7 @@ import { deleteGroup, describeGroup, eachGroup, listGroups } from "./groups.ts";
 import { sendInChunks, type Outcome, throwIfFailed, valuesOf } from "./items.ts";
 import { expandPartitions, toTopicPartition } from "../cluster/topic-partitions.ts";
 import { resetOffsets } from "./reset-offsets.ts";
+import { abortTransaction, describeTransaction, listTransactions } from "./transactions.ts";
 import {
   brokerIn,
   isValidateOnly,
@@ -288,7 +291,11 @@ export class ClusterAdmin implements Admin {
   async listOffsets(
     sources: readonly (string | TopicPartition)[],
     at: StartPosition | "maxTimestamp",
+    options: ListOffsetsOptions = {},
   ): Promise<ListedOffset[]> {
+    checkOptionNames(options, { subject: "listOffsets", known: ["isolation"] });
+    checkTypes(options, { isolation: ["read_committed", "read_uncommitted"] });
+    const readsCommitted = options.isolation === "read_committed";
     const timestampMs = timestampOf(at);
     if (timestampMs === undefined) {
       throw new SordiniError(
@@ -301,7 +308,7 @@ export class ClusterAdmin implements Admin {
         ...topicPartition,
         timestampMs,
       }));
-      return listOffsets(context, requested);
+      return listOffsets({ ...context, readsCommitted }, requested);
     });
     return found.map(({ topic, partition, offset, timestampMs: time, leaderEpoch }) => ({
       topic,
@@ -361,6 +368,18 @@ export class ClusterAdmin implements Admin {
 
   async deleteGroups(groups: readonly string[]): Promise<void> {
     await this.#withRequestContext((context) => eachGroup(context, groups, deleteGroup));
+  }
+
+  listTransactions(filter: TransactionFilter = {}): Promise<TransactionDescription[]> {
+    return this.#withRequestContext((context) => listTransactions(context, filter));
+  }
+
+  describeTransaction(transactionalId: string): Promise<TransactionDescription> {
+    return this.#withRequestContext((context) => describeTransaction(context, transactionalId));
+  }
+
+  abortTransaction(transactionalId: string): Promise<{ readonly wasOpen: boolean }> {
+    return this.#withRequestContext((context) => abortTransaction(context, transactionalId));
   }
 
   /** Does nothing, because the connections belong to the client. */

@@ -1,9 +1,9 @@
-import { adminService, clientService } from "@sordini/rpc";
+import { adminService } from "@sordini/rpc";
 import { inChunks } from "../cluster/chunks.ts";
 import { callCoordinator } from "../cluster/coordinators.ts";
 import { callLeaders, type LeadersContext } from "../cluster/leader-calls.ts";
 import { SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax, coordinatorCallMs, concurrentGroupsMax } from "../limits.ts";
+import { coordinatorCallMs, concurrentGroupsMax } from "../limits.ts";
 import { checkArray, checkTypes, checkOptionNames, formatValue } from "../options.ts";
 import type {
   GroupDescription,
@@ -13,6 +13,7 @@ import type {
   GroupType,
 } from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
+import { internalPartitions } from "./internal-topics.ts";
 import { settled, valuesOf } from "./items.ts";
 import { sortPartitions } from "../cluster/topic-partitions.ts";
 
@@ -35,7 +36,7 @@ export async function listGroups(
   filter: GroupFilter,
 ): Promise<GroupListing[]> {
   const isWanted = matcherOf(filter);
-  const listed = await callLeaders(context, await offsetsPartitions(context), {
+  const listed = await callLeaders(context, await internalPartitions(context, offsetsTopic), {
     send: async (address, routed) => {
       const request = { partitions: routed.map(({ query }) => query.partition) };
       const call = { method: adminService.listGroups, request, ms: coordinatorCallMs };
@@ -64,14 +65,6 @@ function matcherOf(filter: GroupFilter) {
   for (const type of types) checkTypes({ type }, { type: groupTypes });
   return ({ state, type }: GroupListing): boolean =>
     (states.length === 0 || states.includes(state)) && (types.length === 0 || types.includes(type));
-}
-
-/** Returns the partitions of `__consumer_offsets`, or none if that topic does not exist yet. */
-async function offsetsPartitions({ brokers, wait }: LeadersContext): Promise<TopicPartition[]> {
-  const options = { attemptMs: attemptTimeoutMsMax, onFailed: wait?.failed.bind(wait) };
-  const request = { topics: [offsetsTopic] };
-  const [topic] = (await brokers.call(clientService.getMetadata, request, options)).topics;
-  return (topic?.partitions ?? []).map(({ partition }) => ({ topic: offsetsTopic, partition }));
 }
 
 function toListing(

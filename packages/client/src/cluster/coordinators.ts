@@ -1,4 +1,10 @@
-import { groupService, type Method, type ReceivedResponseOf, type RequestOf } from "@sordini/rpc";
+import {
+  groupService,
+  type Method,
+  type ReceivedResponseOf,
+  type RequestOf,
+  transactionService,
+} from "@sordini/rpc";
 import { errorOf, SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax, coordinatorCallMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
@@ -7,6 +13,10 @@ import type { Brokers } from "./brokers.ts";
 import type { LeadersContext } from "./leader-calls.ts";
 
 export type CoordinatorContext = Pick<LeadersContext, "runtime" | "brokers" | "signal" | "wait">;
+
+type RetryingContext = CoordinatorContext & { readonly onRetry?: (error: SordiniError) => void };
+
+const lookupTimes = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax };
 
 /** The error fields of a coordinator's response. */
 export interface Outcome {
@@ -36,8 +46,7 @@ export async function findCoordinator(
 }
 
 async function searchCoordinator(brokers: Brokers, groupId: string): Promise<Address> {
-  const times = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax };
-  const pending = brokers.call(groupService.findCoordinator, { groupId }, times);
+  const pending = brokers.call(groupService.findCoordinator, { groupId }, lookupTimes);
   const { host, port } = throwIfError(await pending);
   return { host, port };
 }
@@ -46,17 +55,43 @@ async function searchCoordinator(brokers: Brokers, groupId: string): Promise<Add
  * Sends a request to the group's coordinator, and retries if the coordinator moves. Rejects with a
  * non-retriable error immediately, and with the last retriable error after requestTimeoutMs.
  */
-export async function callCoordinator<M extends CoordinatorMethod>(
-  context: CoordinatorContext & { readonly onRetry?: (error: SordiniError) => void },
+export function callCoordinator<M extends CoordinatorMethod>(
+  context: RetryingContext,
   method: M,
   request: RequestOf<M> & { readonly groupId: string },
+): Promise<ReceivedResponseOf<M>> {
+  const locate = () => findCoordinator(context, request.groupId);
+  return callWithRetries<M>(context, locate, { method, request });
+}
+
+/** Like `callCoordinator`, for the coordinator of a transactional id. */
+export function callTransactionCoordinator<M extends CoordinatorMethod>(
+  context: RetryingContext,
+  method: M,
+  request: RequestOf<M> & { readonly transactionalId: string },
+): Promise<ReceivedResponseOf<M>> {
+  const { transactionalId } = request;
+  const locate = async (): Promise<Address> => {
+    const { findCoordinator: find } = transactionService;
+    const { host, port } = throwIfError(
+      await context.brokers.call(find, { transactionalId }, lookupTimes),
+    );
+    return { host, port };
+  };
+  return callWithRetries<M>(context, locate, { method, request });
+}
+
+async function callWithRetries<M extends CoordinatorMethod>(
+  context: RetryingContext,
+  locate: () => Promise<Address>,
+  { method, request }: { readonly method: M; readonly request: RequestOf<M> },
 ): Promise<ReceivedResponseOf<M>> {
   const { runtime, brokers, signal, wait } = context;
   const deadlineMs = runtime.clock.monotonicMs() + brokers.requestTimeoutMs;
   const ms = Math.min(coordinatorCallMs, brokers.requestTimeoutMs);
   for (let attempt = 1; ; attempt++) {
     try {
-      const address = await findCoordinator(context, request.groupId);
+      const address = await locate();
       const pending = brokers.callAtLeader<M>(address, { method, request, ms });
       return throwIfError((await abortable(pending, signal)) as ReceivedResponseOf<M> & Outcome);
     } catch (error) {

@@ -10,6 +10,7 @@ import type {
   GroupReset,
   ResetOffset,
 } from "./group-admin.ts";
+import type { TransactionDescription, TransactionFilter } from "./transaction-admin.ts";
 
 /**
  * A topic to create. You can spread a typed topic into it: `{ ...orders, partitions: 3 }`. Its
@@ -184,6 +185,15 @@ export interface QuorumReplica {
   readonly lastCaughtUpMs: number | null;
 }
 
+/** Options for `listOffsets`. */
+export interface ListOffsetsOptions {
+  /**
+   * With "read_uncommitted" (the default), a partition ends at its high watermark. With
+   * "read_committed", it ends at its last stable offset, where its oldest open transaction begins.
+   */
+  readonly isolation?: "read_committed" | "read_uncommitted" | undefined;
+}
+
 /** A result of `listOffsets`. */
 export interface ListedOffset extends TopicPartition {
   /** The offset, or null if no record is as recent as the requested time. */
@@ -315,6 +325,7 @@ export interface Admin extends AsyncDisposable {
   listOffsets(
     sources: readonly (string | TopicPartition)[],
     at: StartPosition | "maxTimestamp",
+    options?: ListOffsetsOptions,
   ): Promise<ListedOffset[]>;
   /**
    * Permanently deletes the records before an offset, on all replicas. Each partition's result has
@@ -355,6 +366,21 @@ export interface Admin extends AsyncDisposable {
   ): Promise<TopicPartition[]>;
   /** Deletes groups and their offsets. Rejects with `NON_EMPTY_GROUP` if a group has members. */
   deleteGroups(groups: readonly string[]): Promise<void>;
+
+  /** Lists the transactional ids in sorted order. Rejects instead of returning a partial list. */
+  listTransactions(filter?: TransactionFilter): Promise<TransactionDescription[]>;
+  /**
+   * Describes an id's latest transaction. Rejects with `TRANSACTIONAL_ID_NOT_FOUND` if no producer
+   * has used the id, or if it has expired.
+   */
+  describeTransaction(transactionalId: string): Promise<TransactionDescription>;
+  /**
+   * Aborts the id's open transaction, so that its producer can neither add to it nor commit it.
+   * `wasOpen` is false if none was open, which includes the case that an earlier attempt aborted it
+   * and its response was lost. Rejects with `TRANSACTIONAL_ID_NOT_FOUND` for an unknown id.
+   */
+  abortTransaction(transactionalId: string): Promise<{ readonly wasOpen: boolean }>;
+
   /** Does nothing, because the client owns the connections. It exists for `await using`. */
   close(): Promise<void>;
 }

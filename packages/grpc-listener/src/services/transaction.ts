@@ -46,10 +46,13 @@ export function transactionHandlers(
       } as const;
       return identityResponse(await broker.endTransaction(request, contextOf(origin)));
     },
-    async listTransactions({ partitions }, origin) {
+    async listTransactions({ partitions, states }, origin) {
       requireDistinct(partitions.map((index) => `partition ${index}`));
       const listed = await broker.listTransactions({ partitions }, contextOf(origin));
-      return isFailure(listed) ? outcome(listed) : { transactions: listed.map(toMessage) };
+      if (isFailure(listed)) return outcome(listed);
+      const wanted = new Set(states);
+      const selected = listed.filter(({ state }) => wanted.size === 0 || wanted.has(state));
+      return { transactions: selected.map(toMessage) };
     },
     async describeTransaction({ transactionalId }, origin) {
       const results = await broker.describeTransactions([transactionalId], contextOf(origin));

@@ -4571,6 +4571,9 @@ export namespace sordini {
                 /** ListTransactionsRequest partitions. */
                 partitions: number[];
 
+                /** ListTransactionsRequest states. */
+                states: string[];
+
                 /**
                  * Creates a new ListTransactionsRequest instance using the specified properties.
                  * @param [properties] Properties to set
@@ -4605,6 +4608,9 @@ export namespace sordini {
 
                     /** ListTransactionsRequest partitions */
                     partitions?: (number[]|null);
+
+                    /** ListTransactionsRequest states */
+                    states?: (string[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

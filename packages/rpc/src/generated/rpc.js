@@ -6618,6 +6618,7 @@ export const sordini = $root.sordini = (() => {
 
                 const ListTransactionsRequest = function (properties) {
                     this.partitions = [];
+                    this.states = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -6625,6 +6626,7 @@ export const sordini = $root.sordini = (() => {
                 };
 
                 ListTransactionsRequest.prototype.partitions = $util.emptyArray;
+                ListTransactionsRequest.prototype.states = $util.emptyArray;
 
                 ListTransactionsRequest.create = function(properties) {
                     return new ListTransactionsRequest(properties);
@@ -6639,6 +6641,9 @@ export const sordini = $root.sordini = (() => {
                         throw $Error("max depth exceeded");
                     if (message.partitions != null && message.partitions.length)
                         writer.uint32(10).int32s(message.partitions);
+                    if (message.states != null && message.states.length)
+                        for (let i = 0; i < message.states.length; ++i)
+                            writer.uint32(18).string(message.states[i]);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -6684,6 +6689,14 @@ export const sordini = $root.sordini = (() => {
                                 if (!(message.partitions && message.partitions.length))
                                     message.partitions = [];
                                 message.partitions.push(reader.int32());
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.states && message.states.length))
+                                    message.states = [];
+                                message.states.push(reader.stringVerify());
                                 continue;
                             }
                         }

@@ -1,0 +1,33 @@
+import type { TransactionDescription } from "@sordini/client";
+import type { Terminal } from "../context.ts";
+import { oneLine } from "../errors.ts";
+import { inTime } from "./amounts.ts";
+import { partitionColumns } from "./partition-columns.ts";
+import { formatTable } from "./table.ts";
+
+export interface AgedTransaction extends TransactionDescription {
+  /** How long the transaction has been holding back consumers, or null if it is not. */
+  readonly ageMs: number | null;
+}
+
+/** Adds the age of an unfinished transaction. The coordinator's clock may be ahead of `nowMs`. */
+export function withAge(transaction: TransactionDescription, nowMs: number): AgedTransaction {
+  const { state, startedAtMs } = transaction;
+  const isUnfinished = state === "Ongoing" || state.startsWith("Prepare");
+  const ageMs = isUnfinished && startedAtMs !== null ? Math.max(0, nowMs - startedAtMs) : null;
+  return { ...transaction, ageMs };
+}
+
+/** Formats a summary line, followed by a table of the transaction's partitions if it has any. */
+export function formatTransaction(transaction: AgedTransaction, stdout: Terminal): string {
+  const { transactionalId, state, ageMs, producerId, producerEpoch, partitions } = transaction;
+  const summary = [
+    ageMs === null ? state : `${state}, began ${inTime(ageMs)} ago`,
+    `timeout ${inTime(transaction.transactionTimeoutMs)}`,
+    `producer id ${producerId}`,
+    `epoch ${producerEpoch}`,
+  ];
+  const heading = `${oneLine(`transactional id ${transactionalId}: ${summary.join(", ")}`)}\n`;
+  if (partitions.length === 0) return heading;
+  return `${heading}\n${formatTable(partitionColumns, partitions, stdout)}`;
+}

@@ -1,0 +1,38 @@
+import type { TopicPartition } from "./topic.ts";
+
+// The types for the transaction methods of `Admin`.
+
+/**
+ * The state of a transactional id's latest transaction. "Empty" means that none has begun, and
+ * "Ongoing" that one is open. In the two "Prepare" states the outcome is decided, and the markers
+ * are being written.
+ */
+export type TransactionState =
+  | "Empty"
+  | "Ongoing"
+  | "PrepareCommit"
+  | "PrepareAbort"
+  | "CompleteCommit"
+  | "CompleteAbort";
+
+/** A filter for `listTransactions`. A missing or empty list matches everything. */
+export interface TransactionFilter {
+  readonly states?: readonly TransactionState[] | undefined;
+}
+
+/** A result of `listTransactions` and `describeTransaction`. */
+export interface TransactionDescription {
+  readonly transactionalId: string;
+  readonly state: TransactionState;
+  readonly producerId: number;
+  readonly producerEpoch: number;
+  /** The coordinator aborts a transaction that stays open for longer than this. */
+  readonly transactionTimeoutMs: number;
+  /** When the latest transaction began, in milliseconds since 1970. Null if none has. */
+  readonly startedAtMs: number | null;
+  /**
+   * The partitions in which the transaction holds back consumers that read committed, in sorted
+   * order. Offsets appear as a partition of `__consumer_offsets`. Empty once it is complete.
+   */
+  readonly partitions: readonly TopicPartition[];
+}
