@@ -191,6 +191,13 @@ async function abortInPartition(
   { topic, partition, ...producer }: AbortRequest,
   timeoutMs: Millis,
 ): Promise<Failure | null> {
+  const { producerId, producerEpoch } = producer;
+  if (producerId < 0 || producerEpoch < 0) {
+    return failure(
+      "INVALID_REQUEST",
+      `The producer id (${producerId}) and epoch (${producerEpoch}) must not be negative`,
+    );
+  }
   const state = view.topicState(topic);
   if (isFailure<TopicState>(state)) return state;
   const target = { topicId: state.topicId, partition };

@@ -8,7 +8,7 @@ import {
   type TransactionState,
 } from "./image.ts";
 import { listPartitions } from "./partition-set.ts";
-import { markerIdentityOf, type ProducerIdentity } from "./producers.ts";
+import { checkTransactionalId, markerIdentityOf, type ProducerIdentity } from "./producers.ts";
 import { idNotFound } from "./replies.ts";
 
 /** An id as DescribeTransactions and ListTransactions report it. */
@@ -36,7 +36,8 @@ export function describeTransaction(
   transactionalId: string,
 ): TransactionDescription | Failure {
   const metadata = ids.get(transactionalId);
-  return metadata === undefined ? idNotFound(transactionalId) : describe(transactionalId, metadata);
+  if (metadata !== undefined) return describe(transactionalId, metadata);
+  return checkTransactionalId(transactionalId) ?? idNotFound(transactionalId);
 }
 
 /** Describes all ids of the image, in no particular order. */

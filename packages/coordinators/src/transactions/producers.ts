@@ -104,6 +104,8 @@ export function notCurrent(
   if (metadata !== undefined && producerId >= 0 && ownIds.includes(producerId)) {
     return fenced(metadata, producer);
   }
+  const invalid = checkTransactionalId(transactionalId);
+  if (invalid !== null) return invalid;
   return failure(
     "INVALID_PRODUCER_ID_MAPPING",
     `Producer id ${producerId} does not belong to transactional id ${quoted(transactionalId)}, ` +
