@@ -66,9 +66,9 @@ async def produce(topic, records, codec, acks):
         await asyncio.gather(*deliveries)
 
 
-async def read(topic, partition, count, **start):
+async def read(topic, partition, count, isolation="read_uncommitted", **start):
     topic_partition = TopicPartition(topic, partition)
-    async with AIOKafkaConsumer(**bootstrap) as consumer:
+    async with AIOKafkaConsumer(**bootstrap, isolation_level=isolation) as consumer:
         consumer.assign([topic_partition])
         offset = start["from"].get("offset")
         if offset is None:
@@ -126,6 +126,44 @@ async def commit(group, topic, offset):
     ) as consumer:
         await consumer.getone()
         await consumer.commit({TopicPartition(topic, 0): offset})
+
+
+transactional = None
+
+
+async def begin_transaction(transactionalId):
+    global transactional
+    if transactional is None:
+        transactional = AIOKafkaProducer(**bootstrap, transactional_id=transactionalId)
+        await transactional.start()
+    await transactional.begin_transaction()
+
+
+async def send_in_transaction(topic, records):
+    for record in records:
+        await transactional.send_and_wait(topic, encoded(record["value"]), encoded(record["key"]))
+
+
+async def end_transaction(result):
+    await getattr(transactional, f"{result}_transaction")()
+
+
+async def transform(transactionalId, group, input, count, topic, result):
+    async with AIOKafkaConsumer(
+        input,
+        **bootstrap,
+        group_id=group,
+        enable_auto_commit=False,
+        auto_offset_reset="earliest",
+        isolation_level="read_committed",
+    ) as consumer:
+        await begin_transaction(transactionalId)
+        for _ in range(count):
+            message = await consumer.getone()
+            await transactional.send(topic, message.value, message.key)
+        positions = {TopicPartition(input, 0): message.offset + 1}
+        await transactional.send_offsets_to_transaction(positions, group)
+        await end_transaction(result)
 
 
 async def lag(group, topic):
@@ -201,6 +239,10 @@ serve(
         "join": blocking(join),
         "commit": blocking(commit),
         "lag": blocking(lag),
+        "beginTransaction": blocking(begin_transaction),
+        "sendInTransaction": blocking(send_in_transaction),
+        "endTransaction": blocking(end_transaction),
+        "transform": blocking(transform),
         "progress": Member.progress,
         "listBrokers": blocking(list_brokers),
     }

@@ -48,6 +48,7 @@ def produce(topic, records, codec, acks):
 
 
 def read(topic, partition, count, **start):
+    """librdkafka reads committed records by default."""
     consumer = Consumer({**bootstrap, "group.id": "none", "enable.auto.commit": False})
     offset = start["from"].get("offset")
     if offset is None:
@@ -95,6 +96,40 @@ def commit(group, topic, offset):
     consumer.subscribe([topic])
     consumer.poll()
     consumer.commit(offsets=[TopicPartition(topic, 0, offset)], asynchronous=False)
+    consumer.close()
+
+
+transactional = None
+
+
+def begin_transaction(transactionalId):
+    global transactional
+    if transactional is None:
+        transactional = Producer({**bootstrap, "transactional.id": transactionalId})
+        transactional.init_transactions()
+    transactional.begin_transaction()
+
+
+def send_in_transaction(topic, records):
+    for record in records:
+        transactional.produce(topic, **record)
+    transactional.flush()
+
+
+def end_transaction(result):
+    getattr(transactional, f"{result}_transaction")()
+
+
+def transform(transactionalId, group, input, count, topic, result):
+    manual = {"enable.auto.commit": False, "auto.offset.reset": "earliest"}
+    consumer = Consumer({**bootstrap, "group.id": group, **manual})
+    consumer.subscribe([input])
+    messages = consumer.consume(count)
+    begin_transaction(transactionalId)
+    send_in_transaction(topic, [{"key": each.key(), "value": each.value()} for each in messages])
+    positions = consumer.position(consumer.assignment())
+    transactional.send_offsets_to_transaction(positions, consumer.consumer_group_metadata())
+    end_transaction(result)
     consumer.close()
 
 
@@ -146,6 +181,10 @@ serve(
         "join": join,
         "commit": commit,
         "lag": lag,
+        "beginTransaction": begin_transaction,
+        "sendInTransaction": send_in_transaction,
+        "endTransaction": end_transaction,
+        "transform": transform,
         "progress": Member.progress,
         "listBrokers": lambda: list(admin.list_topics(timeout=30).brokers),
     }

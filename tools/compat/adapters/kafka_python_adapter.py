@@ -1,7 +1,8 @@
 """The adapter for kafka-python. It implements the operations of src/adapter.ts.
 
 It also runs with version 2.0.2 of 2020, which is still widely installed. That version has no
-idempotence, static membership, cooperative rebalancing or DeleteRecords, and it does not retry.
+idempotence, transactions, static membership, cooperative rebalancing or DeleteRecords, and it does
+not retry.
 """
 
 import sys
@@ -47,8 +48,11 @@ def produce(topic, records, codec, acks):
     producer.close()
 
 
-def read(topic, partition, count, **start):
-    consumer = KafkaConsumer(**bootstrap, consumer_timeout_ms=30_000)
+def read(topic, partition, count, isolation=None, **start):
+    if IS_LEGACY and isolation is not None:
+        raise Unsupported("transactions")
+    isolation_level = {} if isolation is None else {"isolation_level": isolation}
+    consumer = KafkaConsumer(**bootstrap, **isolation_level, consumer_timeout_ms=30_000)
     topic_partition = TopicPartition(topic, partition)
     offset = start["from"].get("offset")
     if offset is None:
@@ -107,6 +111,51 @@ def commit(group, topic, offset):
     next(consumer)
     position = OffsetAndMetadata(offset, "") if IS_LEGACY else OffsetAndMetadata(offset, "", -1)
     consumer.commit({TopicPartition(topic, 0): position})
+    consumer.close()
+
+
+transactional = None
+
+
+def begin_transaction(transactionalId):
+    global transactional
+    if IS_LEGACY:
+        raise Unsupported("transactions")
+    if transactional is None:
+        transactional = KafkaProducer(**bootstrap, transactional_id=transactionalId)
+        transactional.init_transactions()
+    transactional.begin_transaction()
+
+
+def send_in_transaction(topic, records):
+    sent = [
+        transactional.send(topic, key=encoded(record["key"]), value=encoded(record["value"]))
+        for record in records
+    ]
+    for future in sent:
+        future.get(60)
+
+
+def end_transaction(result):
+    getattr(transactional, f"{result}_transaction")()
+
+
+def transform(transactionalId, group, input, count, topic, result):
+    begin_transaction(transactionalId)
+    consumer = KafkaConsumer(
+        input,
+        **bootstrap,
+        group_id=group,
+        enable_auto_commit=False,
+        auto_offset_reset="earliest",
+        isolation_level="read_committed",
+    )
+    for _ in range(count):
+        message = next(consumer)
+        transactional.send(topic, key=message.key, value=message.value)
+    positions = {TopicPartition(input, 0): OffsetAndMetadata(message.offset + 1, "", -1)}
+    transactional.send_offsets_to_transaction(positions, consumer.group_metadata())
+    end_transaction(result)
     consumer.close()
 
 
@@ -175,6 +224,10 @@ serve(
         "join": join,
         "commit": commit,
         "lag": lag,
+        "beginTransaction": begin_transaction,
+        "sendInTransaction": send_in_transaction,
+        "endTransaction": end_transaction,
+        "transform": transform,
         "progress": Member.progress,
         "listBrokers": list_brokers,
     }

@@ -1,6 +1,8 @@
 // The operations that the checks perform with a client. Each client has an adapter that translates
 // them into calls of its own API. Adapters in other languages read them as JSON lines on stdin.
 
+import type { TransactionResult } from "@sordini/base";
+
 /** A record whose key, value and headers are text. A null key or value is Kafka's null. */
 export interface SentRecord {
   readonly key: string | null;
@@ -37,6 +39,8 @@ export interface Operations {
       readonly partition: number;
       readonly from: { readonly offset: number } | { readonly timeMs: number };
       readonly count: number;
+      /** Without it, the client uses its default isolation level. */
+      readonly isolation?: "read_committed";
     };
     readonly response: readonly ReadRecord[];
   };
@@ -115,6 +119,39 @@ export interface Operations {
   readonly lag: {
     readonly request: { readonly group: string; readonly topic: string };
     readonly response: number;
+  };
+  /** Begins a transaction. The first call creates the adapter's only transactional producer. */
+  readonly beginTransaction: {
+    readonly request: { readonly transactionalId: string };
+    readonly response: null;
+  };
+  /** Sends records with a key and a value, and responds once all are acknowledged. */
+  readonly sendInTransaction: {
+    readonly request: {
+      readonly topic: string;
+      readonly records: readonly { readonly key: string; readonly value: string }[];
+    };
+    readonly response: null;
+  };
+  readonly endTransaction: {
+    readonly request: { readonly result: TransactionResult };
+    readonly response: null;
+  };
+  /**
+   * Joins a group and consumes the `count` remaining records of `input`, which has one partition.
+   * Then it copies them to `topic` and adds the next offset in one transaction, ends that
+   * transaction with `result`, and leaves the group.
+   */
+  readonly transform: {
+    readonly request: {
+      readonly transactionalId: string;
+      readonly group: string;
+      readonly input: string;
+      readonly count: number;
+      readonly topic: string;
+      readonly result: TransactionResult;
+    };
+    readonly response: null;
   };
   /** Returns the broker ids. */
   readonly listBrokers: { readonly request: object; readonly response: readonly number[] };

@@ -1,5 +1,6 @@
 import { kafkaVersion } from "./clients/java.ts";
 import type { Result } from "./checks/run-checks.ts";
+import { runFrameworks } from "./frameworks.ts";
 import { runTools } from "./tools.ts";
 import { runTutorials } from "./tutorials.ts";
 
@@ -15,4 +16,5 @@ export interface ProgramSuite {
 export const programs: readonly ProgramSuite[] = [
   { name: "tutorials", version: "", run: runTutorials },
   { name: "kafka-tools", version: kafkaVersion, run: runTools },
+  { name: "frameworks", version: kafkaVersion, run: runFrameworks },
 ];

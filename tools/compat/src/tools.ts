@@ -38,6 +38,7 @@ const classes: Readonly<Record<string, string>> = {
   "kafka-leader-election.sh": "org.apache.kafka.tools.LeaderElectionCommand",
   "kafka-metadata-quorum.sh": "org.apache.kafka.tools.MetadataQuorumCommand",
   "kafka-features.sh": "org.apache.kafka.tools.FeatureCommand",
+  "kafka-transactions.sh": "org.apache.kafka.tools.TransactionsCommand",
   "kafka-log-dirs.sh": "org.apache.kafka.tools.LogDirsCommand",
   "kafka-cluster.sh": "org.apache.kafka.tools.ClusterTool",
 };
@@ -45,6 +46,8 @@ const classes: Readonly<Record<string, string>> = {
 const deleteRecordsSpec = { partitions: [{ topic: "shop", partition: 0, offset: 1 }], version: 1 };
 
 const groupsTool = "kafka-consumer-groups.sh";
+const featuresTool = "kafka-features.sh --bootstrap-server SERVER";
+const transactionsTool = "kafka-transactions.sh --bootstrap-server SERVER";
 const reset = `${groupsTool} --reset-offsets --group us`;
 
 /** The groups that have an active member, which consumes the topic "till" while the tools run. */
@@ -52,6 +55,9 @@ const activeGroups = [
   { group: "old", client: kafkajs, protocol: "classic" },
   { group: "new", client: platformatic, protocol: "consumer" },
 ] as const;
+
+/** Each of these ids has an open transaction with one record in the topic of the same name. */
+const openTransactions = ["payments", "refunds"];
 
 /** The order matters, because later calls depend on the effects of earlier ones. */
 const calls: readonly ToolCall[] = [
@@ -140,7 +146,35 @@ const calls: readonly ToolCall[] = [
     line: "kafka-metadata-quorum.sh --bootstrap-server SERVER describe --status",
     prints: /CurrentVoters:.*"id": 3/s,
   },
-  { line: "kafka-features.sh --bootstrap-server SERVER describe", prints: /FinalizedVersionLevel/ },
+  { line: `${transactionsTool} list`, prints: /payments\s+\d\s+\d+\s+Ongoing/ },
+  {
+    line: `${transactionsTool} describe --transactional-id payments`,
+    prints: /Ongoing\s+900000\s.*payments-0/,
+  },
+  {
+    line: `${transactionsTool} describe-producers --topic payments --partition 0`,
+    prints: /StartOffset\s+\d+\s+0\s+-1\s+0\s+\d+\s+0$/,
+  },
+  {
+    line: `${transactionsTool} find-hanging --topic payments --max-transaction-timeout 0`,
+    prints: /Duration\(min\)$/,
+  },
+  {
+    line: `${transactionsTool} abort --topic payments --partition 0 --start-offset 0`,
+    prints: /^$/,
+  },
+  {
+    line: `${transactionsTool} describe-producers --topic payments --partition 0 --broker-id 2`,
+    prints: /None$/,
+  },
+  { line: `${transactionsTool} forceTerminateTransaction --transactionalId refunds`, prints: /^$/ },
+  {
+    line: `${transactionsTool} describe-producers --topic refunds --partition 0`,
+    prints: /None$/,
+  },
+  { line: `${featuresTool} describe`, prints: /transaction\.version.*FinalizedVersionLevel: 2/ },
+  { line: `${featuresTool} downgrade --feature transaction.version=1`, prints: /downgraded to 1/ },
+  { line: `${featuresTool} upgrade --feature transaction.version=2`, prints: /upgraded to 2/ },
   { line: "kafka-cluster.sh cluster-id", prints: /Cluster ID:/ },
   { line: "kafka-topics.sh --delete --topic shop", prints: /^$/ },
 ];
@@ -158,6 +192,13 @@ export async function runTools(
     const topic = { topic: "till", partitions: 2, replicationFactor: 3 };
     if (index === 0) await invoke({ adapter }, "createTopic", topic);
     await invoke({ adapter }, "join", { group, topic: topic.topic, protocol, instance: null });
+  }
+  for (const topic of openTransactions) {
+    const adapter = await (await kafkajs.prepare()).open(bootstrap);
+    members.defer(() => adapter.close());
+    await invoke({ adapter }, "createTopic", { topic, partitions: 1, replicationFactor: 3 });
+    await invoke({ adapter }, "beginTransaction", { transactionalId: topic });
+    await invoke({ adapter }, "sendInTransaction", { topic, records: [{ key: "k", value: "v" }] });
   }
   const results: Result[] = [];
   for (const call of calls) {

@@ -9,7 +9,7 @@ import { run } from "./clients/install.ts";
 import { confluentKafka, kafkaPython } from "./clients/python.ts";
 import { outcomeOf, type Result } from "./checks/run-checks.ts";
 import { assertEqual } from "./checks/context.ts";
-import { until } from "./checks/until.ts";
+import { until } from "./until.ts";
 
 /** The values that producer.py sends. */
 const messages = Array.from({ length: 30 }, (_, number) => `message ${number}`);

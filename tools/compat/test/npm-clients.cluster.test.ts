@@ -5,12 +5,16 @@ import { platformatic } from "../src/clients/platformatic.ts";
 import { failoverChecks } from "../src/checks/failover.ts";
 import { groupChecks } from "../src/checks/groups.ts";
 import { brokerSettings, checks, runChecks } from "../src/checks/run-checks.ts";
+import { transactionChecks, transactionFailoverChecks } from "../src/checks/transactions.ts";
 
 // Checks that wait for a rebalance or a failover take seconds each. The quick tier leaves them to
 // the cluster tests of the Kafka listener and of the chaos package. `npm run compat` runs them all.
 const basicGroupChecks = ["Consumer group rebalance", "Resume from committed offsets"];
+const slowChecks = [...groupChecks, ...failoverChecks, ...transactionChecks];
 const selected = checks.filter((check) => {
-  if (inject("tier") === "quick") return ![...groupChecks, ...failoverChecks].includes(check);
+  if (transactionFailoverChecks.includes(check)) return false;
+  if (check.name === "Transaction commit and abort") return true;
+  if (inject("tier") === "quick") return !slowChecks.includes(check);
   return !groupChecks.includes(check) || basicGroupChecks.includes(check.name);
 });
 

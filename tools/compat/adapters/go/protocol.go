@@ -51,6 +51,10 @@ type Request struct {
 	Group             string   `json:"group"`
 	Protocol          string   `json:"protocol"`
 	Instance          *string  `json:"instance"`
+	Isolation         string   `json:"isolation"`
+	TransactionalID   string   `json:"transactionalId"`
+	Input             string   `json:"input"`
+	Result            string   `json:"result"`
 }
 
 // The timing of classic group members. It must match src/adapter.ts.

@@ -37,6 +37,7 @@ public class KafkaClients {
     private static String bootstrap;
     private static Admin admin;
     private static Member member;
+    private static KafkaProducer<String, String> transactional;
 
     public static void main(String[] arguments) throws Exception {
         bootstrap = arguments[0];
@@ -46,6 +47,7 @@ public class KafkaClients {
             System.out.println(handle(line));
         }
         if (member != null) member.leave();
+        if (transactional != null) transactional.close(Duration.ZERO);
         admin.close(Duration.ZERO);
     }
 
@@ -104,6 +106,10 @@ public class KafkaClients {
             case "progress" -> member.progress();
             case "commit" -> commit(partition, request);
             case "lag" -> lag(partition, request);
+            case "beginTransaction" -> beginTransaction(request);
+            case "sendInTransaction" -> send(transactional, topic, request);
+            case "endTransaction" -> endTransaction(request);
+            case "transform" -> transform(topic, request);
             case "listBrokers" -> admin.describeCluster().nodes().get().stream().map(Node::id).toList();
             default -> throw new IllegalArgumentException("Unknown operation: " + request);
         };
@@ -116,17 +122,55 @@ public class KafkaClients {
         properties.put("compression.type", request.get("codec").asText());
         var text = new StringSerializer();
         try (var producer = new KafkaProducer<>(properties, text, text)) {
-            var sent = new ArrayList<Future<RecordMetadata>>();
-            for (var each : request.get("records")) {
-                var key = each.get("key").textValue();
-                var sending = new ProducerRecord<>(topic, key, each.get("value").textValue());
-                each.path("headers").fields().forEachRemaining(header -> sending.headers()
-                        .add(header.getKey(), header.getValue().asText().getBytes(StandardCharsets.UTF_8)));
-                sent.add(producer.send(sending));
-            }
-            for (var each : sent) each.get();
+            return send(producer, topic, request);
         }
+    }
+
+    private static Object send(KafkaProducer<String, String> producer, String topic, JsonNode request)
+            throws Exception {
+        var sent = new ArrayList<Future<RecordMetadata>>();
+        for (var each : request.get("records")) {
+            var key = each.get("key").textValue();
+            var sending = new ProducerRecord<>(topic, key, each.get("value").textValue());
+            each.path("headers").fields().forEachRemaining(header -> sending.headers()
+                    .add(header.getKey(), header.getValue().asText().getBytes(StandardCharsets.UTF_8)));
+            sent.add(producer.send(sending));
+        }
+        for (var each : sent) each.get();
         return null;
+    }
+
+    private static Object beginTransaction(JsonNode request) {
+        if (transactional == null) {
+            var properties = common();
+            properties.put("transactional.id", request.get("transactionalId").asText());
+            transactional = new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer());
+            transactional.initTransactions();
+        }
+        transactional.beginTransaction();
+        return null;
+    }
+
+    private static Object endTransaction(JsonNode request) {
+        if (request.get("result").asText().equals("commit")) transactional.commitTransaction();
+        else transactional.abortTransaction();
+        return null;
+    }
+
+    private static Object transform(String topic, JsonNode request) {
+        try (var consumer = manualConsumer(request)) {
+            consumer.subscribe(List.of(request.get("input").asText()));
+            beginTransaction(request);
+            for (var remaining = request.get("count").asInt(); remaining > 0; ) {
+                var records = consumer.poll(Duration.ofSeconds(60));
+                if (records.isEmpty()) throw new IllegalStateException(remaining + " records are missing");
+                records.forEach(each -> transactional.send(new ProducerRecord<>(topic, each.key(), each.value())));
+                transactional.sendOffsetsToTransaction(records.nextOffsets(), consumer.groupMetadata());
+                remaining -= records.count();
+            }
+            transactional.flush();
+            return endTransaction(request);
+        }
     }
 
     private static KafkaConsumer<String, String> consumer() {
@@ -224,7 +268,8 @@ public class KafkaClients {
     }
 
     private static Object read(TopicPartition partition, JsonNode request) {
-        try (var consumer = consumer()) {
+        var isolation = request.path("isolation").asText("read_uncommitted");
+        try (var consumer = consumer(Map.of("isolation.level", isolation))) {
             consumer.assign(List.of(partition));
             var from = request.get("from");
             var offset = from.has("offset")

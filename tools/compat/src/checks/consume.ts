@@ -9,7 +9,7 @@ import {
   assertSameRecords,
   type CheckContext,
 } from "./context.ts";
-import { until } from "./until.ts";
+import { until } from "../until.ts";
 
 /** Creates a topic with one partition and fills it through Sordini's SDK. */
 async function fill(context: CheckContext, count: number): Promise<void> {

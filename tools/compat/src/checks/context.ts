@@ -16,16 +16,21 @@ export interface CheckContext {
   readonly client: ClientUnderTest;
   readonly adapter: Adapter;
   /**
-   * Opens another adapter in its own process, by default for the client under test. It is closed
-   * after the check.
+   * Opens another adapter in its own process, by default for the client under test and for
+   * `cluster`. It is closed after the check.
    */
-  readonly openAnother: (library?: PreparedClient) => Promise<Adapter>;
+  readonly openAnother: (options?: OpenOptions) => Promise<Adapter>;
   readonly cluster: Cluster;
   /** Sordini's SDK, with which checks prepare data and verify what the client did. */
   readonly sordini: Client;
   readonly admin: Admin;
   /** A topic name that is unique to this check. The topic does not exist yet. */
   readonly topic: string;
+}
+
+export interface OpenOptions {
+  readonly library?: PreparedClient | undefined;
+  readonly bootstrap?: string;
 }
 
 /** A test of one feature. `run` rejects if the feature does not work. */
@@ -51,6 +56,18 @@ export async function createTopic(
   partitions: number,
 ): Promise<void> {
   await admin.createTopics([{ name, partitions, replicationFactor: 3 }]);
+}
+
+/** Returns the coordinator of a group or transactional id, or -1 if it has none. */
+export async function coordinatorOf(
+  { admin }: CheckContext,
+  internalTopic: "__consumer_offsets" | "__transaction_state",
+  id: string,
+): Promise<number> {
+  const [described] = await admin.describeTopics([internalTopic]);
+  const all = described?.partitions ?? [];
+  const hash = Buffer.from(id).reduce((sum, byte) => (Math.imul(sum, 31) + byte) | 0, 0);
+  return all.find(({ partition }) => partition === Math.abs(hash) % all.length)?.leader ?? -1;
 }
 
 /** Returns `count` records with the same key and numbered values. */

@@ -5,8 +5,15 @@ import {
   type PreparedClient,
 } from "../adapter.ts";
 import { kafkajs } from "../clients/kafkajs.ts";
-import { invoke, type Check, createTopic, assertEqual, type CheckContext } from "./context.ts";
-import { until } from "./until.ts";
+import {
+  invoke,
+  type Check,
+  coordinatorOf,
+  createTopic,
+  assertEqual,
+  type CheckContext,
+} from "./context.ts";
+import { until } from "../until.ts";
 
 const partitions = [0, 1, 2, 3];
 
@@ -40,7 +47,7 @@ async function join(
   { openAnother, topic }: CheckContext,
   { protocol, instance, library, group = groupOf(topic) }: Membership,
 ): Promise<Member> {
-  const adapter = await openAnother(library);
+  const adapter = await openAnother({ library });
   await invoke({ adapter }, "join", { group, topic, protocol, instance: instance ?? null });
   return new Member(adapter);
 }
@@ -82,7 +89,8 @@ function checksOf(protocol: GroupProtocol, suffix: string): readonly Check[] {
         await createTopic(context, partitions.length);
         const members = [await addMember(context), await addMember(context)];
         await untilBalanced(members);
-        const coordinator = context.cluster.node(await coordinatorOf(context));
+        const nodeId = await coordinatorOf(context, "__consumer_offsets", groupOf(context.topic));
+        const coordinator = context.cluster.node(nodeId);
         await coordinator.kill();
         try {
           await untilConsumed(members, await send(context, "a"));
@@ -239,14 +247,4 @@ function untilConsumed(members: readonly Member[], values: readonly string[]): P
       return values.every((value) => found.has(value));
     },
   );
-}
-
-/** Returns the group's coordinator: the leader of the offsets partition that its id hashes to. */
-async function coordinatorOf({ admin, topic }: CheckContext): Promise<number> {
-  const [described] = await admin.describeTopics(["__consumer_offsets"]);
-  const all = described?.partitions ?? [];
-  const hash = Buffer.from(groupOf(topic)).reduce((sum, byte) => {
-    return (Math.imul(sum, 31) + byte) | 0;
-  }, 0);
-  return all.find(({ partition }) => partition === Math.abs(hash) % all.length)?.leader ?? -1;
 }

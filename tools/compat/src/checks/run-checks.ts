@@ -13,16 +13,19 @@ import { adminChecks } from "./admin.ts";
 import { produceChecks } from "./produce.ts";
 import { consumeChecks } from "./consume.ts";
 import { groupChecks } from "./groups.ts";
-import type { Check } from "./context.ts";
+import type { Check, OpenOptions } from "./context.ts";
 import { failoverChecks } from "./failover.ts";
+import { transactionChecks, transactionFailoverChecks } from "./transactions.ts";
 
 /** All checks, in the order of the rows in docs/compatibility.md. */
 export const checks: readonly Check[] = [
   ...produceChecks,
   ...consumeChecks,
   ...groupChecks,
+  ...transactionChecks,
   ...adminChecks,
   ...failoverChecks,
+  ...transactionFailoverChecks,
 ];
 
 /** Broker settings that shorten the waits for compaction and for a dead group member. */
@@ -66,8 +69,9 @@ export async function runChecks(options: RunChecksOptions): Promise<readonly Res
     const bootstrap = `${deadAddress},${cluster.bootstrap}`;
     const adapter = await prepared.open(bootstrap);
     const others: Adapter[] = [];
-    const openAnother = async (library = prepared): Promise<Adapter> => {
-      const other = await (library.openInSubprocess?.(bootstrap) ?? library.open(bootstrap));
+    const openAnother = async (choice: OpenOptions = {}): Promise<Adapter> => {
+      const { library = prepared, bootstrap: servers = bootstrap } = choice;
+      const other = await (library.openInSubprocess?.(servers) ?? library.open(servers));
       others.push(other);
       return other;
     };

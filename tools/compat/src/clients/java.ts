@@ -7,25 +7,22 @@ import { openStdioAdapter } from "./stdio-adapter.ts";
 /** The Kafka version. It must match `adapters/java/pom.xml`. */
 export const kafkaVersion = "4.3.1";
 
-const options = [
-  "-Xmx512m",
-  "-XX:TieredStopAtLevel=1",
-  "-Dorg.slf4j.simpleLogger.defaultLogLevel=off",
-];
+const options = ["-Xmx512m", "-XX:TieredStopAtLevel=1"];
 
 /** Returns the `java` command for Kafka's classes, with JIT settings for short-lived programs. */
-export async function javaCommand(): Promise<readonly string[]> {
-  return ["java", ...options, "-cp", await kafkaClassPath()];
+export async function javaCommand({ logLevel = "off" } = {}): Promise<readonly string[]> {
+  const logging = `-Dorg.slf4j.simpleLogger.defaultLogLevel=${logLevel}`;
+  return ["java", ...options, logging, "-cp", await kafkaClassPath()];
 }
 
 /**
- * Returns the class path of Kafka's broker, clients and tools, and downloads them on first use.
- * Throws MissingRuntimeError if Java or Maven is not installed.
+ * Returns the class path of Kafka's broker, clients, tools, Streams and Connect, and downloads them
+ * on first use. Throws MissingRuntimeError if Java or Maven is not installed.
  */
 export async function kafkaClassPath(): Promise<string> {
   const libraries = installDirectory(`kafka-${kafkaVersion}`);
   await run("java", ["-version"]);
-  if (!existsSync(join(libraries, `kafka-clients-${kafkaVersion}.jar`))) {
+  if (!existsSync(join(libraries, `kafka-streams-${kafkaVersion}.jar`))) {
     const pom = join(adaptersDirectory, "java", "pom.xml");
     const goal = ["dependency:copy-dependencies", `-DoutputDirectory=${libraries}`];
     await run("mvn", ["-q", "-B", "-f", pom, ...goal]);

@@ -7,6 +7,8 @@ import library, {
   type KafkaConfig,
   logLevel,
   Partitioners,
+  type Producer,
+  type Transaction,
 } from "kafkajs";
 import {
   type Adapter,
@@ -43,6 +45,7 @@ async function open(bootstrap: string): Promise<Adapter> {
   const kafka = new Kafka({ ...options, retry: { retries: 20 } });
   const admin = kafka.admin({ retry: { retries: 5 } });
   await admin.connect();
+  const transactions = transactionOperations(kafka);
   let leave = async (): Promise<void> => undefined;
   let progress = (): Operations["progress"]["response"] => ({ partitions: [], values: [] });
   return {
@@ -61,12 +64,14 @@ async function open(bootstrap: string): Promise<Adapter> {
     },
     ...topicOperations(admin),
     ...configOperations(admin),
+    ...transactions,
     listBrokers: async () => {
       const { brokers } = await admin.describeCluster();
       return brokers.map(({ nodeId }) => nodeId);
     },
     close: async () => {
       await leave();
+      await transactions.close();
       await admin.disconnect();
     },
   };
@@ -112,7 +117,7 @@ async function commit(kafka: Kafka, { group, topic, offset }: Operations["commit
   }
 }
 
-/** Reads with `consumer.seek`, as the only member of a new group. */
+/** Reads with `consumer.seek`, as the only member of a new group. It reads committed by default. */
 async function read(kafka: Kafka, admin: Admin, request: Operations["read"]["request"]) {
   const { topic, partition, count } = request;
   const offset = await startOffset(admin, request);
@@ -204,6 +209,70 @@ async function produce(
 }
 
 const messagesPerSend = 100;
+
+function transactionOperations(kafka: Kafka): Adapter {
+  let producer: Producer | undefined;
+  let transaction: Transaction;
+  const begin = async (transactionalId: string): Promise<Transaction> => {
+    producer ??= kafka.producer({
+      createPartitioner: Partitioners.DefaultPartitioner,
+      transactionalId,
+      idempotent: true,
+      maxInFlightRequests: 1,
+      // The suite of shell tools keeps a transaction open for several minutes.
+      transactionTimeout: 900_000,
+    });
+    await producer.connect();
+    return producer.transaction();
+  };
+  return {
+    beginTransaction: async ({ transactionalId }) => {
+      transaction = await begin(transactionalId);
+      return null;
+    },
+    sendInTransaction: async ({ topic, records }) => {
+      await transaction.send({ topic, messages: [...records] });
+      return null;
+    },
+    endTransaction: async ({ result }) => {
+      await transaction[result]();
+      return null;
+    },
+    transform: async (request) => transform(kafka, await begin(request.transactionalId), request),
+    close: async () => producer?.disconnect(),
+  };
+}
+
+async function transform(
+  kafka: Kafka,
+  transaction: Transaction,
+  { group, input, count, topic, result }: Operations["transform"]["request"],
+) {
+  const consumer = kafka.consumer({ groupId: group, maxWaitTimeInMs: 100 });
+  const consumed: library.KafkaMessage[] = [];
+  const done = Promise.withResolvers<void>();
+  await consumer.connect();
+  try {
+    await consumer.subscribe({ topics: [input], fromBeginning: true });
+    await consumer.run({
+      autoCommit: false,
+      eachMessage: async ({ message }) => {
+        if (consumed.push(message) === count) done.resolve();
+      },
+    });
+    await done.promise;
+    await transaction.send({ topic, messages: consumed.map(({ key, value }) => ({ key, value })) });
+    const partitions = [{ partition: 0, offset: String(Number(consumed.at(-1)?.offset) + 1) }];
+    await transaction.sendOffsets({
+      consumerGroupId: group,
+      topics: [{ topic: input, partitions }],
+    });
+    await transaction[result]();
+    return null;
+  } finally {
+    await consumer.disconnect();
+  }
+}
 
 function topicOperations(admin: Admin): Partial<Adapter> {
   return {

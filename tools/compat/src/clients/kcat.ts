@@ -11,6 +11,7 @@ import {
   sessionTimeoutMs,
   UnsupportedError,
 } from "../adapter.ts";
+import { until } from "../until.ts";
 import { run } from "./install.ts";
 
 /** The kcat command-line client, as installed on the system. */
@@ -34,6 +35,7 @@ function open(bootstrap: string): Adapter {
   const kcatOutput = (...args: readonly string[]) => run("kcat", ["-b", bootstrap, ...args]);
   const list = async (...args: readonly string[]) =>
     JSON.parse(await kcatOutput("-L", "-J", ...args)) as Listing;
+  const transactions = transactionOperations(bootstrap);
   let member: KcatMember | null = null;
   return {
     join: async (request) => {
@@ -45,6 +47,8 @@ function open(bootstrap: string): Adapter {
     produce: (request) => produce(bootstrap, request),
     commit: () => Promise.reject(new UnsupportedError("manual offset commits")),
     createTopic: () => Promise.reject(new UnsupportedError("admin commands")),
+    ...transactions,
+    // librdkafka reads committed records by default.
     read: async ({ topic, partition, from, count }) => {
       const start = "offset" in from ? String(from.offset) : `s@${from.timeMs}`;
       const args = ["-C", "-J", "-t", topic, "-p", String(partition), "-o", start];
@@ -62,8 +66,51 @@ function open(bootstrap: string): Adapter {
       (await list("-t", topic)).topics[0]?.partitions.length ?? 0,
     listBrokers: async () => (await list()).brokers.map(({ id }) => id),
     close: async () => {
+      await transactions.close();
       if (member?.child.kill("SIGTERM") === true) await once(member.child, "close");
     },
+  };
+}
+
+/** One kcat process is one transaction. It commits when its input ends, and aborts on SIGINT. */
+function transactionOperations(bootstrap: string): Adapter {
+  let id = "";
+  let child: ChildProcess | undefined;
+  let stderr = "";
+  return {
+    beginTransaction: async ({ transactionalId }) => {
+      id = transactionalId;
+      return null;
+    },
+    sendInTransaction: async ({ topic, records }) => {
+      const args = ["-b", bootstrap, "-t", topic];
+      // Without -E, kcat exits when it has lost all of its connections.
+      const transactional = ["-X", `transactional.id=${id}`, "-m", "60", "-E"];
+      child = spawn("kcat", ["-P", ...args, ...transactional, "-K", delimiter]);
+      child.stderr?.on("data", (chunk: Buffer) => (stderr += chunk.toString()));
+      for (const { key, value } of records) child.stdin?.write(`${key}${delimiter}${value}\n`);
+      // kcat reads its input in blocks, and skips empty lines.
+      child.stdin?.write("\n".repeat(4096));
+      await until(
+        () => `kcat has sent the records. ${stderr}`,
+        async () => {
+          const uncommitted = ["-X", "isolation.level=read_uncommitted"];
+          const stored = await run("kcat", ["-C", ...args, ...uncommitted, "-e"]);
+          return records.every(({ value }) => stored.includes(value));
+        },
+      );
+      return null;
+    },
+    endTransaction: async ({ result }) => {
+      if (child === undefined) throw new Error("No transaction is open");
+      if (result === "abort") child.kill("SIGINT");
+      child.stdin?.end();
+      const [code] = (await once(child, "close")) as [number];
+      if (code !== 0) throw new Error(stderr);
+      return null;
+    },
+    transform: () => Promise.reject(new UnsupportedError("offsets in transactions")),
+    close: async () => void child?.kill("SIGKILL"),
   };
 }
 

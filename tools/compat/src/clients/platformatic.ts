@@ -8,8 +8,10 @@ import {
   consumerFetchesChannel,
   type FetchOptions,
   Producer,
+  stringDeserializers,
   stringSerializers,
 } from "@platformatic/kafka";
+import { controlBit } from "@sordini/records";
 import {
   type Adapter,
   type ClientUnderTest,
@@ -48,6 +50,7 @@ async function open(bootstrap: string): Promise<Adapter> {
   // The library also retries permanent errors, which some checks provoke.
   const admin = new Admin({ ...options, retries: 3 });
   const consumer = new Consumer({ ...options, groupId: "none" });
+  const transactions = transactionOperations(options);
   let leave = async (): Promise<void> => undefined;
   let progress = (): Operations["progress"]["response"] => ({ partitions: [], values: [] });
   return {
@@ -71,8 +74,10 @@ async function open(bootstrap: string): Promise<Adapter> {
       }),
     ...topicOperations(admin),
     ...configOperations(admin),
+    ...transactions,
     close: async () => {
       await leave();
+      await transactions.close();
       await consumer.close();
       await admin.close();
     },
@@ -183,6 +188,67 @@ async function produce(options: Options, request: Operations["produce"]["request
 
 const messagesPerSend = 100;
 
+type TextProducer = Producer<string, string, string, string>;
+type Transaction = NonNullable<TextProducer["transaction"]>;
+
+function transactionOperations(options: Options): Adapter {
+  let producer: TextProducer | undefined;
+  let transaction: Transaction;
+  const begin = (transactionalId: string): Promise<Transaction> => {
+    producer ??= new Producer({
+      ...options,
+      serializers: stringSerializers,
+      idempotent: true,
+      transactionalId,
+      // The library also uses this as the transaction timeout.
+      timeout: 60_000,
+    });
+    // By default the library claims producer id 0, which is fenced if the id has been used before.
+    return producer.beginTransaction({ producerId: -1n, producerEpoch: -1 });
+  };
+  return {
+    beginTransaction: async ({ transactionalId }) => {
+      transaction = await begin(transactionalId);
+      return null;
+    },
+    sendInTransaction: async ({ topic, records }) => {
+      await transaction.send({ messages: records.map((record) => ({ topic, ...record })) });
+      return null;
+    },
+    endTransaction: async ({ result }) => {
+      await (result === "commit" ? transaction.commit() : transaction.abort());
+      return null;
+    },
+    transform: async (request) => transform(options, await begin(request.transactionalId), request),
+    close: async () => producer?.close(),
+  };
+}
+
+async function transform(
+  options: Options,
+  transaction: Transaction,
+  { group: groupId, input, count, topic, result }: Operations["transform"]["request"],
+): Promise<null> {
+  const manual = { groupId, autocommit: false, maxWaitTime: 100 };
+  const member = new Consumer({ ...options, ...manual, deserializers: stringDeserializers });
+  try {
+    const from = { mode: "committed", fallbackMode: "earliest" } as const;
+    const stream = await member.consume({ topics: [input], ...from });
+    await transaction.addConsumer(member);
+    let remaining = count;
+    for await (const message of stream) {
+      await transaction.send({ messages: [{ topic, key: message.key, value: message.value }] });
+      if (--remaining > 0) continue;
+      await transaction.addOffset(message);
+      break;
+    }
+    await (result === "commit" ? transaction.commit() : transaction.abort());
+    return null;
+  } finally {
+    await member.close(true);
+  }
+}
+
 async function read(
   consumer: Consumer,
   admin: Admin,
@@ -202,7 +268,9 @@ async function read(
       topics: [{ topicId, partitions: [{ ...position, partitionMaxBytes: 1 << 20 }] }],
     });
     for (const batch of responses[0]?.partitions[0]?.records ?? []) {
-      for (const { offsetDelta, key, value, headers } of batch.records) {
+      // The library drops aborted batches by default, but only its streams drop markers.
+      const records = (batch.attributes & controlBit) === 0 ? batch.records : [];
+      for (const { offsetDelta, key, value, headers } of records) {
         const offset = Number(batch.firstOffset) + offsetDelta;
         const pairs = headers.map(([name, text]) => [String(name), String(text)]);
         const record = { offset, key: textOf(key), value: textOf(value) };

@@ -82,4 +82,8 @@ const allOperations: Readonly<Record<OperationName, true>> = {
   progress: true,
   commit: true,
   lag: true,
+  beginTransaction: true,
+  sendInTransaction: true,
+  endTransaction: true,
+  transform: true,
 };

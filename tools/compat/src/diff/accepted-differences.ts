@@ -12,11 +12,11 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     request: "ApiVersions",
     kafka: "Lists all of Kafka's APIs and features",
     sordini:
-      "Omits transactions, SASL, ACLs, delegation tokens, quotas, reassignment, share and " +
-      "streams groups, eligible leader replicas, and Fetch v18",
-    reason: "These features are missing. Fetch v18 only adds a field for Kafka's followers.",
+      "Omits SASL, ACLs, delegation tokens, quotas, reassignment, share and streams groups, " +
+      "eligible leader replicas, Fetch v18, and AddPartitionsToTxn v4 and v5",
+    reason: "These features are missing. Only Kafka's brokers send the omitted versions.",
     patterns: [
-      "ApiVersions v* | valid | apiKeys.{24,25,26,27,28,65,66}: * -> absent",
+      "ApiVersions v* | valid | apiKeys.24.maxVersion: 5 -> 3",
       "ApiVersions v* | valid | apiKeys.{17,29,30,31,36,38,39,40,41,50,51}: * -> absent",
       "ApiVersions v* | valid | apiKeys.{34,45,46,48,49}: * -> absent",
       "ApiVersions v* | valid | apiKeys.{76,77,78,79,83,84,85,86,87,88,89,90,91,92}: * -> absent",
@@ -41,13 +41,98 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     ],
   },
   {
-    request: "InitProducerId with a transactional id; Produce with a transactional batch",
-    kafka: "Continues with the transaction protocol",
-    sordini: "`INVALID_REQUEST`",
-    reason: "Transactions are missing.",
+    request: "A delayed copy of an EndTxn before v5, on a connection that its client has abandoned",
+    kafka: "Ends the producer's next transaction halfway",
+    sordini: "`CONCURRENT_TRANSACTIONS`, and ends the transaction only if the request is repeated",
+    reason: "Kafka exposes aborted records or loses committed ones (KAFKA-17754).",
     patterns: [
-      "InitProducerId v* | transactionalId = unknown | errorCode: * -> INVALID_REQUEST",
-      "Produce v13 | transactional bit | *.errorCode: error 53 -> INVALID_REQUEST",
+      "EndTxn v4 | delayed {commit,abort} | errorCode: NONE -> CONCURRENT_TRANSACTIONS",
+      "Fetch v17 | delayed *, firstHalf | *.{records,abortedTransactions.-}: *",
+    ],
+  },
+  {
+    request: "EndTxn v5 that commits a transaction which has timed out or been aborted",
+    kafka: "`INVALID_TXN_STATE`",
+    sordini: "`PRODUCER_FENCED`",
+    reason: "Kafka Streams cannot recover from Kafka's error (KAFKA-20785).",
+    patterns: [
+      "EndTxn v5 | {timed out,commit in CompleteAbort* previous epoch," +
+        "commit in timed out* previous epoch} | errorCode: INVALID_TXN_STATE -> PRODUCER_FENCED",
+    ],
+  },
+  {
+    request: "InitProducerId while the id has an open transaction",
+    kafka: "Starts the abort and returns `CONCURRENT_TRANSACTIONS`",
+    sordini: "Waits for the abort and returns the new epoch",
+    reason: "A restarted producer continues one retry earlier.",
+    patterns: [
+      "InitProducerId v5 | {new instance,current epoch} in Ongoing | " +
+        "errorCode: CONCURRENT_TRANSACTIONS -> NONE",
+      "InitProducerId v5 | new instance in Ongoing, retry | producerEpoch: 3 -> 4",
+    ],
+  },
+  {
+    request: "InitProducerId from a fenced producer while its successor has an open transaction",
+    kafka: "Aborts that transaction",
+    sordini: "`PRODUCER_FENCED`, and the transaction continues",
+    reason: "A fenced producer must not affect its successor.",
+    patterns: [
+      "InitProducerId v5 | previous epoch in Ongoing | " +
+        "errorCode: CONCURRENT_TRANSACTIONS -> PRODUCER_FENCED",
+    ],
+  },
+  {
+    request:
+      "Fetch with `read_committed` from an offset after an aborted transaction's last record",
+    kafka: "Lists that transaction if the response has its marker",
+    sordini: "Omits it",
+    reason: "The response has no record that the consumer must drop.",
+    patterns: [
+      "Fetch v17 | {offset 2,offset 5,start deleted,deleted and aborted} | " +
+        "*.abortedTransactions.-: * -> absent",
+    ],
+  },
+  {
+    request: "ListOffsets with `read_committed` for the largest timestamp",
+    kafka: "Finds nothing if that record is beyond the last stable offset",
+    sordini: "Finds the largest timestamp below that offset",
+    reason: "The result depends only on records that the consumer can read.",
+    patterns: [
+      "ListOffsets v11 | {both open,second committed}, committed, max timestamp | *: absent -> *",
+    ],
+  },
+  {
+    request: "OffsetFetch with `requireStable`",
+    kafka:
+      "Omits a partition that has only a pending offset from the list of all offsets, and " +
+      "reports an offset as unstable even after a later plain commit",
+    sordini: "`UNSTABLE_OFFSET_COMMIT` exactly if a transaction can still change the offset",
+    reason: "The later plain commit wins, however the transaction ends.",
+    patterns: [
+      "OffsetFetch v10 | only pending, all, requireStable true | *: absent -> *UNSTABLE_OFFSET*",
+      "OffsetFetch v10 | later plain commit, *, requireStable true | " +
+        "*.errorCode: UNSTABLE_OFFSET_COMMIT -> NONE",
+    ],
+  },
+  {
+    request: "WriteTxnMarkers",
+    kafka: "Writes any marker, and checks its epoch according to `transactionVersion`",
+    sordini: "Refuses commit markers and negative producer ids, and ignores `transactionVersion`",
+    reason: "Only `kafka-transactions.sh abort` sends it. Brokers exchange markers over gRPC.",
+    patterns: [
+      "WriteTxnMarkers v* | {commit*,*transactionResult = true} | *: NONE -> INVALID_REQUEST",
+      "WriteTxnMarkers v2 | {protocol 2* same epoch*,*transactionVersion = *} | *: * -> NONE",
+      "WriteTxnMarkers v* | markers.producerId = -2 | *: NONE -> INVALID_REQUEST",
+      "Fetch v17 | after {commit,protocol 2* same epoch} | *",
+    ],
+  },
+  {
+    request: "DescribeTransactions after an abort of a transaction that wrote nothing",
+    kafka: "Returns the time of the abort as the start time",
+    sordini: "Returns -1",
+    reason: "No transaction has begun.",
+    patterns: [
+      "DescribeTransactions v0 | after abort in Empty, current epoch | *StartTimeMs: <now> -> -1",
     ],
   },
   {
@@ -149,6 +234,8 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
         "last offset delta too high,cleanup.policy compact,message.timestamp.*.max.ms 1000,gap," +
         "retry of the sixth last batch,new epoch that *,old epoch,negative sequence} | " +
         "*.logStartOffset: 0 -> absent",
+      "Produce v* | {gap,plain batch,next transaction continues the sequence} | " +
+        "*.logStartOffset: 0 -> absent",
     ],
   },
   {
@@ -156,7 +243,9 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     kafka: "Returns the batch's timestamp as the log append time",
     sordini: "Returns -1, as for the first attempt",
     reason: "A retry should get the same response as the original.",
-    patterns: ["Produce v13 | retry* | *.logAppendTimeMs: <t+0> -> absent"],
+    patterns: [
+      "Produce v* | {retry*,* restarts the sequence} | *.logAppendTimeMs: <t+0> -> absent",
+    ],
   },
   {
     request: "ListOffsets for the largest timestamp after DeleteRecords",
@@ -248,7 +337,8 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     reason: "Clients look up results by topic and partition.",
     patterns: [
       "{ListOffsets,DeleteRecords} v* | topics{,.partitions} twice | * #2: absent -> *",
-      "{OffsetCommit,OffsetFetch,OffsetDelete} v* | *topics twice | * #2: *",
+      "{OffsetCommit,TxnOffsetCommit,OffsetFetch,OffsetDelete} v* | *topics twice | * #2: *",
+      "WriteTxnMarkers v* | markers{ twice,.topics = [],.topics.* = []} | markers*: absent -> *",
       "ElectLeaders v* | topicPartitions twice | * #2: *",
       "DeleteTopics v6 | one topic by name and by id | responses.{null,topic.topicId}: *",
       "{Produce,ListOffsets,DeleteRecords} v* | topic*.partition* = [] | *: absent -> {*:{}}",
@@ -265,6 +355,7 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
       "Fetch v* | {maxBytes = -*,*.partitionMaxBytes = -*,isolationLevel = *,sessionId = max} | " +
         "*errorCode: UNKNOWN_SERVER_ERROR -> NONE",
       "ListOffsets v* | isolationLevel = * | *.errorCode: UNKNOWN_SERVER_ERROR -> NONE",
+      "WriteTxnMarkers v* | markers.producer* = -* | *: UNKNOWN_SERVER_ERROR -> INVALID_REQUEST",
       "JoinGroup v* | protocols twice | errorCode: UNKNOWN_SERVER_ERROR -> NONE",
       "Produce v13 | unknown codec | *: UNKNOWN_SERVER_ERROR -> UNSUPPORTED_COMPRESSION_TYPE",
       "Produce v13 | gzip bit without gzip | *: UNKNOWN_SERVER_ERROR -> INVALID_RECORD",
@@ -289,13 +380,16 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   {
     request:
       "The topic `__cluster_metadata`, an unknown record format, a negative producer epoch, " +
-      "2^31 - 1 partitions, configs of an unknown broker, changing a read-only config",
+      "a transactional batch without a transactional id, 2^31 - 1 partitions, configs of an " +
+      "unknown broker, changing a read-only config",
     kafka: "Refuses the request",
     sordini: "Refuses it with another error code",
     reason: "Sordini's code names the cause, and it is never one that clients retry.",
     patterns: [
       "{CreateTopics,Metadata,DescribeTopicPartitions,DescribeConfigs} v* | metadata topic | " +
         "*.errorCode: * -> INVALID_TOPIC_EXCEPTION",
+      "Produce v* | {transactional bit,no id} | " +
+        "*.errorCode: TRANSACTIONAL_ID_AUTHORIZATION_FAILED -> INVALID_RECORD",
       "Produce v13 | magic 3 | *.errorCode: CORRUPT_MESSAGE -> INVALID_RECORD",
       "Produce v13 | negative epoch | *.errorCode: INVALID_PRODUCER_EPOCH -> INVALID_RECORD",
       "CreatePartitions v* | *.count = max | *: INVALID_REPLICA_ASSIGNMENT -> POLICY_VIOLATION",

@@ -4,6 +4,7 @@ import {
   attributesAtByte,
   BatchBuilder,
   type CompressionCodec,
+  controlTypeOf,
   crcAtByte,
   iterateBatches,
   iterateRecords,
@@ -58,11 +59,14 @@ export function describeBatches(bytes: Uint8Array): string[] {
     const { header } = located;
     const limits = { compression: nodeCompression, bytesMax: 4 << 20 };
     const records = iterateRecords(recordBytesOf(complete, located, limits), header);
-    const contents = Array.from(records, ({ key, value, timestamp }) => {
+    const contents = Array.from(records, (record) => {
+      const { key, value, timestamp } = record;
+      if (header.isControl) return `${controlTypeOf(record)} marker@${describeTime(timestamp)}`;
       return `${describeBytes(key)}=${describeBytes(value)}@${describeTime(timestamp)}`;
     });
     const parts = [`${header.baseOffset}-${header.lastOffset}`, `epoch ${header.leaderEpoch}`];
     if (header.attributes !== 0) parts.push(`attributes ${header.attributes}`);
+    if (header.isTransactional) parts.push(`producer epoch ${header.producerEpoch}`);
     if (header.producerId >= 0) parts.push(`sequence ${header.baseSequence}`);
     return [...parts, ...contents].join(" ");
   });

@@ -43,6 +43,7 @@ const keyFields = [
   "topic",
   "topicName",
   "groupId",
+  "transactionalId",
   "key",
   "feature",
   "index",
@@ -63,6 +64,7 @@ const keyFields = [
 const listings: Readonly<Record<string, string>> = {
   "Metadata.topics": "name",
   "ListGroups.groups": "groupId",
+  "ListTransactions.transactionStates": "transactionalId",
   "DescribeLogDirs.topics": "name",
   "ElectLeaders.replicaElectionResults": "topic",
   "ListConfigResources.configResources": "resourceName",

@@ -3,6 +3,7 @@ import { apis } from "@sordini/wire";
 import type { Address } from "../kafka-connection.ts";
 import { awaitCoordinator } from "./fixtures.ts";
 import { type Observation, type Scenario, Session } from "./session.ts";
+import { awaitTransactionCoordinator } from "./transaction-fixtures.ts";
 
 /** The settings of both nodes. */
 export const sharedSettings = {
@@ -10,6 +11,9 @@ export const sharedSettings = {
   "offsets.topic.replication.factor": "1",
   "offsets.topic.num.partitions": "2",
   "group.initial.rebalance.delay.ms": "0",
+  "transaction.state.log.replication.factor": "1",
+  "transaction.state.log.min.isr": "1",
+  "transaction.state.log.num.partitions": "2",
 };
 
 /** Additional settings of the Kafka node, which remove delays that would make responses vary. */
@@ -17,6 +21,7 @@ export const kafkaSettings = {
   "controller.quorum.append.linger.ms": "0",
   "group.consumer.assignment.interval.ms": "0",
   "group.consumer.assignor.offload.enable": "false",
+  "transaction.abort.timed.out.transaction.cleanup.interval.ms": "50",
 };
 
 /**
@@ -40,6 +45,7 @@ export function startSordini(): Promise<Cluster> {
 export async function runScenario(scenario: Scenario, address: Address): Promise<Observation[]> {
   using session = new Session(address);
   await awaitCoordinator(session);
+  await awaitTransactionCoordinator(session);
   try {
     await scenario.run(session);
   } catch (cause) {

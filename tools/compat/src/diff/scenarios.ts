@@ -3,6 +3,7 @@ import { groupVariations } from "./variations/groups.ts";
 import { randomWalk } from "./variations/random-walk.ts";
 import { recordVariations } from "./variations/records.ts";
 import { topicVariations } from "./variations/topics.ts";
+import { transactionVariations } from "./variations/transactions.ts";
 import { otherConfigs, topicConfigs } from "./scenarios/configs.ts";
 import { fetchSessions, offsetLookup } from "./scenarios/consume.ts";
 import {
@@ -15,7 +16,17 @@ import {
 import { mixedGroups, staticConsumers } from "./scenarios/group-protocols.ts";
 import { acksZero, batches, idempotence } from "./scenarios/produce.ts";
 import { pipelining, topicIds, topicLifecycle, topicNames } from "./scenarios/topics.ts";
+import { delayedEndTxn } from "./scenarios/delayed-end-txn.ts";
+import { transactionOffsets } from "./scenarios/transaction-offsets.ts";
+import {
+  transactionEnds,
+  transactionFencing,
+  transactionMarkers,
+  transactionReads,
+  transactionWrites,
+} from "./scenarios/transactions.ts";
 import type { Scenario } from "./session.ts";
+import { protocols } from "./transaction-fixtures.ts";
 
 /** Every scenario of the differential test. The package's README explains how to add one. */
 export const scenarios: readonly Scenario[] = [
@@ -37,10 +48,18 @@ export const scenarios: readonly Scenario[] = [
   mixedGroups,
   staticConsumers,
   offsets,
+  ...protocols.map(transactionReads),
+  ...protocols.map(transactionWrites),
+  ...protocols.map(transactionEnds),
+  ...protocols.map(transactionFencing),
+  ...protocols.map(transactionOffsets),
+  transactionMarkers,
+  delayedEndTxn,
   randomWalk(1),
   randomWalk(2),
   ...recordVariations,
   ...topicVariations,
   ...groupVariations,
+  ...transactionVariations,
   ...clusterVariations,
 ];

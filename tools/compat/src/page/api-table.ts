@@ -6,11 +6,6 @@ import { table } from "./markdown.ts";
 /** The names of the client-facing APIs that have no schema in `wire`, by API key. */
 const unsupportedApis: Readonly<Record<number, string>> = {
   17: "SaslHandshake",
-  24: "AddPartitionsToTxn",
-  25: "AddOffsetsToTxn",
-  26: "EndTxn",
-  27: "WriteTxnMarkers",
-  28: "TxnOffsetCommit",
   29: "DescribeAcls",
   30: "CreateAcls",
   31: "DeleteAcls",
@@ -26,8 +21,6 @@ const unsupportedApis: Readonly<Record<number, string>> = {
   49: "AlterClientQuotas",
   50: "DescribeUserScramCredentials",
   51: "AlterUserScramCredentials",
-  65: "DescribeTransactions",
-  66: "ListTransactions",
   71: "GetTelemetrySubscriptions",
   72: "PushTelemetry",
   76: "ShareGroupHeartbeat",

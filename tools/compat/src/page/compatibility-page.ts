@@ -1,4 +1,5 @@
 import { checks, type Result } from "../checks/run-checks.ts";
+import { knownFailures } from "../known-failures.ts";
 import type { ClientReport } from "../results.ts";
 import { apiTable } from "./api-table.ts";
 import { featureTable } from "./features.ts";
@@ -26,11 +27,13 @@ export function compatibilityPage(reports: readonly ClientReport[]): string {
   const clientSections = Object.entries(clientTables).map(([title, names]) => {
     return clientSection(title, names.map(reportOf));
   });
+  const frameworks = reportOf("frameworks");
   const tools = reportOf("kafka-tools");
   return `# Compatibility
 
-This page lists the Kafka [features](#features), [clients](#clients), [tools](#kafkas-shell-tools)
-and [API versions](#api-keys-and-versions) that work with Sordini.
+This page lists the Kafka [features](#features), [clients](#clients),
+[frameworks](#kafka-streams-and-kafka-connect), [tools](#kafkas-shell-tools) and
+[API versions](#api-keys-and-versions) that work with Sordini.
 [Protocol differences](./migrate/protocol-differences.md) lists the responses that differ from
 Kafka's.
 
@@ -40,7 +43,7 @@ Kafka's.
 
 ${featureTable()}
 
-Kafka Connect, Kafka Streams and MirrorMaker have not been tested.
+MirrorMaker has not been tested.
 
 ## Clients
 
@@ -61,6 +64,14 @@ ${clientSections.join("\n\n")}
 These are short beginner's programs with default settings and no error handling.
 
 ${programTable("Program", reportOf("tutorials").results)}
+
+## Kafka Streams and Kafka Connect
+
+Each program is killed with SIGKILL while it has an open transaction, and is then restarted. Its
+committed output must be exact: no record is missing, and none is repeated. The programs use Apache
+Kafka ${frameworks.version}, and Connect runs as a distributed worker.
+
+${programTable("Program", frameworks.results)}
 
 ## Kafka's shell tools
 
@@ -97,7 +108,9 @@ function notesOf({ name, results }: ClientReport): string[] {
   const notes = features.size === 0 ? [] : [`- ${name} lacks ${list}.`];
   for (const { check, outcome, reason } of results) {
     if (outcome === "untested") notes.push(`- ${name}, "${check}": ${reason}`);
-    if (outcome === "failed") notes.push(`- ${name} fails "${check}": ${reason}`);
+    if (outcome !== "failed") continue;
+    const known = knownFailures.find((each) => each.client === name && each.check === check);
+    notes.push(`- ${name} fails "${check}": ${known?.reason ?? reason}`);
   }
   return notes;
 }

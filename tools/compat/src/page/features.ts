@@ -4,6 +4,7 @@ const supported: Readonly<Record<string, string>> = {
   "Produce and fetch": "With `acks` 0, 1 and `all`, and with incremental fetch sessions",
   Compression: "gzip, Snappy, LZ4 and zstd",
   "Idempotent producers": "",
+  "Transactions and exactly-once processing": "With both versions of the protocol (KIP-890)",
   "Consumer groups, classic protocol": "With static membership and cooperative rebalancing",
   "Consumer groups, KIP-848 protocol": "With online upgrades of classic groups",
   "Retention and log compaction": "",
@@ -13,7 +14,7 @@ const supported: Readonly<Record<string, string>> = {
 };
 
 const missing: Readonly<Record<string, string>> = {
-  "Transactions and exactly-once processing": "A producer with a `transactional.id` fails",
+  "Two-phase commit (KIP-939)": "",
   TLS: "Use a private network",
   "SASL authentication": "",
   "Delegation tokens": "",

@@ -38,6 +38,10 @@ func produce(request compat.Request) (any, error) {
 	}
 	client := open(options...)
 	defer client.Close()
+	return nil, send(client, request)
+}
+
+func send(client *kgo.Client, request compat.Request) error {
 	var records []*kgo.Record
 	for _, each := range request.Records {
 		record := &kgo.Record{Topic: request.Topic, Key: bytes(each.Key), Value: bytes(each.Value)}
@@ -47,7 +51,7 @@ func produce(request compat.Request) (any, error) {
 		}
 		records = append(records, record)
 	}
-	return nil, client.ProduceSync(context.Background(), records...).FirstErr()
+	return client.ProduceSync(context.Background(), records...).FirstErr()
 }
 
 func read(request compat.Request) (any, error) {
@@ -55,7 +59,11 @@ func read(request compat.Request) (any, error) {
 	if request.From.Offset != nil {
 		from = kgo.NewOffset().At(*request.From.Offset)
 	}
-	client := open(kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{request.Topic: {request.Partition: from}}))
+	options := []kgo.Opt{kgo.ConsumePartitions(map[string]map[int32]kgo.Offset{request.Topic: {request.Partition: from}})}
+	if request.Isolation == "read_committed" {
+		options = append(options, kgo.FetchIsolationLevel(kgo.ReadCommitted()))
+	}
+	client := open(options...)
 	defer client.Close()
 	ctx, cancel := context.WithTimeout(context.Background(), 30*time.Second)
 	defer cancel()
@@ -144,6 +152,54 @@ func commit(request compat.Request) (any, error) {
 	return nil, client.CommitRecords(ctx, &kgo.Record{Topic: request.Topic, Offset: request.Offset - 1, LeaderEpoch: -1})
 }
 
+var transactional *kgo.Client
+
+func beginTransaction(request compat.Request) (any, error) {
+	if transactional == nil {
+		transactional = open(kgo.TransactionalID(request.TransactionalID))
+	}
+	return nil, transactional.BeginTransaction()
+}
+
+func sendInTransaction(request compat.Request) (any, error) {
+	return nil, send(transactional, request)
+}
+
+func endTransaction(request compat.Request) (any, error) {
+	return nil, transactional.EndTransaction(context.Background(), request.Result == "commit")
+}
+
+func transform(request compat.Request) (any, error) {
+	session, err := kgo.NewGroupTransactSession(
+		kgo.SeedBrokers(compat.Bootstrap()...), kgo.TransactionalID(request.TransactionalID),
+		kgo.ConsumerGroup(request.Group), kgo.ConsumeTopics(request.Input),
+		kgo.FetchIsolationLevel(kgo.ReadCommitted()),
+	)
+	if err != nil {
+		return nil, err
+	}
+	defer session.Close()
+	ctx := context.Background()
+	var copies []*kgo.Record
+	for len(copies) < request.Count {
+		fetches := session.PollFetches(ctx)
+		if err := fetches.Err(); err != nil {
+			return nil, err
+		}
+		fetches.EachRecord(func(record *kgo.Record) {
+			copies = append(copies, &kgo.Record{Topic: request.Topic, Key: record.Key, Value: record.Value})
+		})
+	}
+	if err := session.Begin(); err != nil {
+		return nil, err
+	}
+	if err := session.ProduceSync(ctx, copies...).FirstErr(); err != nil {
+		return nil, err
+	}
+	_, err = session.End(ctx, request.Result == "commit")
+	return nil, err
+}
+
 func bytes(value *string) []byte {
 	if value == nil {
 		return nil
@@ -171,12 +227,16 @@ func main() {
 		return compat.Offsets{Earliest: start.Offset, Latest: end.Offset}, errors.Join(err, lastErr, start.Err, end.Err)
 	}
 	compat.Serve(compat.Operations{
-		"produce":  produce,
-		"read":     read,
-		"join":     join,
-		"progress": progress.Report,
-		"offsets":  offsets,
-		"commit":   commit,
+		"produce":           produce,
+		"read":              read,
+		"join":              join,
+		"progress":          progress.Report,
+		"offsets":           offsets,
+		"commit":            commit,
+		"beginTransaction":  beginTransaction,
+		"sendInTransaction": sendInTransaction,
+		"endTransaction":    endTransaction,
+		"transform":         transform,
 		"lag": func(request compat.Request) (any, error) {
 			lags, err := admin.Lag(ctx, request.Group)
 			return lags[request.Group].Lag.Total(), errors.Join(err, lags.Error())

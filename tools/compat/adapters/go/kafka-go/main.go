@@ -47,7 +47,16 @@ func produce(request compat.Request) (any, error) {
 	return nil, errors.Join(writer.WriteMessages(ctx, messages...), writer.Close())
 }
 
+// withoutTransactions reports that kafka-go has only the raw requests of transactions. Its Writer
+// cannot join one, and its Reader returns aborted records at either isolation level.
+func withoutTransactions(compat.Request) (any, error) {
+	return nil, compat.Unsupported("transactions")
+}
+
 func read(request compat.Request) (any, error) {
+	if request.Isolation != "" {
+		return withoutTransactions(request)
+	}
 	reader := kafka.NewReader(kafka.ReaderConfig{
 		Brokers:   compat.Bootstrap(),
 		Topic:     request.Topic,
@@ -285,19 +294,21 @@ func textOf(bytes []byte) *string {
 
 func main() {
 	compat.Serve(compat.Operations{
-		"produce":         produce,
-		"read":            read,
-		"join":            join,
-		"progress":        reportProgress,
-		"commit":          commit,
-		"lag":             lag,
-		"createTopic":     createTopic,
-		"deleteTopic":     deleteTopic,
-		"addPartitions":   addPartitions,
-		"countPartitions": countPartitions,
-		"setConfig":       setConfig,
-		"getConfig":       getConfig,
-		"listBrokers":     listBrokers,
+		"produce":          produce,
+		"read":             read,
+		"join":             join,
+		"progress":         reportProgress,
+		"commit":           commit,
+		"lag":              lag,
+		"createTopic":      createTopic,
+		"deleteTopic":      deleteTopic,
+		"addPartitions":    addPartitions,
+		"countPartitions":  countPartitions,
+		"setConfig":        setConfig,
+		"getConfig":        getConfig,
+		"listBrokers":      listBrokers,
+		"beginTransaction": withoutTransactions,
+		"transform":        withoutTransactions,
 		"deleteRecords": func(compat.Request) (any, error) {
 			return nil, compat.Unsupported("DeleteRecords")
 		},

@@ -42,6 +42,10 @@ func produce(request compat.Request) (any, error) {
 	if err != nil {
 		return nil, err
 	}
+	return nil, errors.Join(send(producer, request), producer.Close())
+}
+
+func send(producer sarama.SyncProducer, request compat.Request) error {
 	var messages []*sarama.ProducerMessage
 	for _, each := range request.Records {
 		message := &sarama.ProducerMessage{Topic: request.Topic}
@@ -57,11 +61,15 @@ func produce(request compat.Request) (any, error) {
 		}
 		messages = append(messages, message)
 	}
-	return nil, errors.Join(producer.SendMessages(messages), producer.Close())
+	return producer.SendMessages(messages)
 }
 
 func read(request compat.Request) (any, error) {
-	client, err := sarama.NewClient(compat.Bootstrap(), config())
+	config := config()
+	if request.Isolation == "read_committed" {
+		config.Consumer.IsolationLevel = sarama.ReadCommitted
+	}
+	client, err := sarama.NewClient(compat.Bootstrap(), config)
 	if err != nil {
 		return nil, err
 	}
@@ -182,6 +190,70 @@ func commit(request compat.Request) (any, error) {
 	return nil, errors.Join(err, group.Close())
 }
 
+var transactional sarama.SyncProducer
+
+func beginTransaction(request compat.Request) (_ any, err error) {
+	if transactional == nil {
+		config := config()
+		config.Producer.Transaction.ID = request.TransactionalID
+		config.Producer.RequiredAcks = sarama.WaitForAll
+		config.Producer.Idempotent = true
+		config.Net.MaxOpenRequests = 1
+		if transactional, err = sarama.NewSyncProducer(compat.Bootstrap(), config); err != nil {
+			return nil, err
+		}
+	}
+	return nil, transactional.BeginTxn()
+}
+
+func sendInTransaction(request compat.Request) (any, error) {
+	return nil, send(transactional, request)
+}
+
+func endTransaction(request compat.Request) (any, error) {
+	if request.Result == "commit" {
+		return nil, transactional.CommitTxn()
+	}
+	return nil, transactional.AbortTxn()
+}
+
+// transformer copies the requested records in one transaction, which ends its session.
+type transformer struct {
+	member
+	request compat.Request
+	err     error
+}
+
+func (transformer *transformer) ConsumeClaim(session sarama.ConsumerGroupSession, claim sarama.ConsumerGroupClaim) error {
+	request := transformer.request
+	var last *sarama.ConsumerMessage
+	for range request.Count {
+		last = <-claim.Messages()
+		request.Records = append(request.Records, compat.Record{Key: text(last.Key), Value: text(last.Value)})
+	}
+	metadata := sarama.NewConsumerGroupMetadataFromSession(session, request.Group, nil)
+	_, beginErr := beginTransaction(request)
+	sendErr := send(transactional, request)
+	offsetErr := transactional.AddMessageToTxnWithGroupMetadata(last, metadata, nil)
+	_, endErr := endTransaction(request)
+	transformer.err = errors.Join(beginErr, sendErr, offsetErr, endErr)
+	return nil
+}
+
+func transform(request compat.Request) (any, error) {
+	config := config()
+	config.Consumer.Offsets.Initial = sarama.OffsetOldest
+	config.Consumer.Offsets.AutoCommit.Enable = false
+	config.Consumer.IsolationLevel = sarama.ReadCommitted
+	group, err := sarama.NewConsumerGroup(compat.Bootstrap(), request.Group, config)
+	if err != nil {
+		return nil, err
+	}
+	handler := &transformer{member: member{request.Input}, request: request}
+	err = group.Consume(context.Background(), []string{request.Input}, handler)
+	return nil, errors.Join(err, handler.err, group.Close())
+}
+
 func text(value []byte) *string {
 	if value == nil {
 		return nil
@@ -200,11 +272,15 @@ func main() {
 		panic(err)
 	}
 	compat.Serve(compat.Operations{
-		"produce":  produce,
-		"read":     read,
-		"join":     join,
-		"progress": progress.Report,
-		"commit":   commit,
+		"produce":           produce,
+		"read":              read,
+		"join":              join,
+		"progress":          progress.Report,
+		"commit":            commit,
+		"beginTransaction":  beginTransaction,
+		"sendInTransaction": sendInTransaction,
+		"endTransaction":    endTransaction,
+		"transform":         transform,
 		"lag": func(request compat.Request) (any, error) {
 			committed, err := admin.ListConsumerGroupOffsets(request.Group, map[string][]int32{request.Topic: {0}})
 			if err != nil {

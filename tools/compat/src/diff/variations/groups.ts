@@ -19,8 +19,6 @@ import { type Case, type Template, variationsOf } from "./variations.ts";
 /** Field variations of the group coordinator's APIs. */
 export const groupVariations = [
   variationsOf(apis.findCoordinator, {
-    // Kafka creates its transaction log on the first such request, so the response varies.
-    except: ["keyType = 1"],
     prepare: async () => () => ({ request: { key: "group", coordinatorKeys: ["group"] } }),
   }),
   variationsOf(apis.offsetCommit, {
