@@ -5,6 +5,7 @@ import { expect, test } from "vitest";
 import { handlers } from "../src/handlers/handlers.ts";
 import { Conversation } from "./conversation.ts";
 import { OddRequests } from "./odd-requests.ts";
+import { initProducer } from "./transactions.ts";
 
 const requestsPerVersion = 10;
 
@@ -21,7 +22,9 @@ test("every request that matches its schema gets a response, in every version", 
   const { topics } = await broker.send(apis.metadata, 12, {
     topics: names.map((name) => ({ name })),
   });
-  await broker.send(apis.findCoordinator, 1, { key: "a" });
+  for (const keyType of [0, 1]) await broker.send(apis.findCoordinator, 1, { key: "a", keyType });
+  // These get producer ids 0 and 1, which the generated requests often use.
+  for (const name of names) await initProducer(broker, name);
   const odd = new OddRequests(new Prng(1), { names, ids: topics.map(({ topicId }) => topicId) });
   // DeleteTopics comes last, because the other APIs need the topics.
   const inOrder = [...handlers.values()].sort(

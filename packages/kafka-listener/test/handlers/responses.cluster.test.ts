@@ -222,27 +222,26 @@ test("records are deleted below an offset", async () => {
   expect(await below(-1)).toEqual(["NONE", 3]);
 });
 
-test("InitProducerId always assigns a new id, whatever id the producer sends", async () => {
+test("an idempotent producer always gets a new id, whatever id it sends", async () => {
   const name = { transactionalId: null, transactionTimeoutMs: 0, producerId: 0, producerEpoch: 0 };
   const first = await broker.send(apis.initProducerId, 5, name);
   const second = await broker.send(apis.initProducerId, 5, name);
   expect([first, second]).toMatchObject([{ producerEpoch: 0 }, { producerEpoch: 0 }]);
   expect(second.producerId).not.toBe(first.producerId);
-  const transactional = { ...name, transactionalId: "mine" };
-  const refused = await broker.send(apis.initProducerId, 5, transactional);
+  const refused = await broker.send(apis.initProducerId, 5, { ...name, producerEpoch: -1 });
   expect(errorName(refused.errorCode)).toBe("INVALID_REQUEST");
 });
 
-test("all brokers agree on a group coordinator, and a transaction has none", async () => {
+test("all brokers agree on the coordinator of a group and of a transaction", async () => {
   const find = async (keyType: number, by: Conversation) => {
     const query = { keyType, coordinatorKeys: ["a"] };
     return (await by.send(apis.findCoordinator, 5, query)).coordinators[0];
   };
-  const found = await Promise.all(all.map((each) => find(0, each)));
-  expect(found[0]).toMatchObject({ key: "a", errorCode: 0, host: "127.0.0.1" });
-  expect(found).toEqual(found.map(() => found[0]));
-  const ofTransaction = await find(1, broker);
-  expect(errorName(ofTransaction?.errorCode ?? 0)).toBe("CLUSTER_AUTHORIZATION_FAILED");
+  for (const keyType of [0, 1]) {
+    const found = await Promise.all(all.map((each) => find(keyType, each)));
+    expect(found[0]).toMatchObject({ key: "a", errorCode: 0, host: "127.0.0.1" });
+    expect(found).toEqual(found.map(() => found[0]));
+  }
   expect(errorName((await find(2, broker))?.errorCode ?? 0)).toBe("INVALID_REQUEST");
 });
 

@@ -1,9 +1,11 @@
+import { randomUUID } from "node:crypto";
 import { errorCode } from "@sordini/base";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { type Api, apis, zeroUuid } from "@sordini/wire";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { handlers } from "../../src/handlers/handlers.ts";
 import { Conversation } from "../conversation.ts";
+import { addPartitionsRequest, initProducer } from "../transactions.ts";
 
 // Sends a simple request to every API in each of its versions.
 
@@ -13,7 +15,10 @@ let topicId = zeroUuid;
 const soon = { timeout: 60_000 };
 
 beforeAll(async () => {
-  cluster = await startCluster({ brokers: 1 });
+  cluster = await startCluster({
+    brokers: 1,
+    settings: { "transaction.state.log.num.partitions": "2" },
+  });
   broker = await Conversation.open(cluster.bootstrap);
   const topic = { name: "plain", numPartitions: 1, replicationFactor: 1 };
   const { topics } = await broker.send(apis.createTopics, 7, {
@@ -25,6 +30,9 @@ beforeAll(async () => {
   // The first FindCoordinator request creates the offsets topic.
   await vi.waitUntil(async () => (await errorsOf(apis.findCoordinator, 5)).length === 0, soon);
   await vi.waitUntil(async () => (await errorsOf(apis.offsetFetch, 9)).length === 0, soon);
+  const findTransactions = () => broker.send(apis.findCoordinator, 3, { key: "any", keyType: 1 });
+  await vi.waitUntil(async () => (await findTransactions()).errorCode === 0, soon);
+  await vi.waitUntil(async () => (await errorsOf(apis.listTransactions, 0)).length === 0, soon);
 });
 afterAll(async () => {
   broker.close();
@@ -38,7 +46,7 @@ const settings = { resourceType: 2, resourceName: "plain" };
 const group = { groupId: "group", memberId: "unknown", generationId: 1 };
 const voter = { clusterId: "other-cluster", voterId: 7, voterDirectoryId: zeroUuid };
 
-type Requests = Readonly<Record<number, () => object>>;
+type Requests = Readonly<Record<number, () => object | Promise<object>>>;
 
 const groupRequests: Requests = {
   8: () => ({
@@ -68,11 +76,6 @@ const groupRequests: Requests = {
   14: () => ({ ...group, protocolType: "consumer", protocolName: "range", assignments: [] }),
   15: () => ({ groups: ["group"] }),
   16: () => ({ statesFilter: [], typesFilter: [] }),
-  28: () => ({
-    transactionalId: "unknown",
-    groupId: "group",
-    topics: [{ ...inTopic, partitions: [{ ...offset, committedMetadata: null }] }],
-  }),
   42: () => ({ groupsNames: ["missing"] }),
   47: () => ({ groupId: "group", topics: [{ ...inTopic, partitions: [offset] }] }),
   68: () => ({
@@ -86,9 +89,38 @@ const groupRequests: Requests = {
   69: () => ({ groupIds: ["assigned"], includeAuthorizedOperations: true }),
 };
 
+const newProducer = () => initProducer(broker, randomUUID());
+
+/** Begins a version 1 transaction that may commit the offsets of a group. */
+async function newTransaction() {
+  const transaction = { ...(await newProducer()), groupId: "transactional" };
+  expect(await broker.send(apis.addOffsetsToTxn, 3, transaction)).toMatchObject({ errorCode: 0 });
+  return transaction;
+}
+
+const transactionRequests: Requests = {
+  24: async () => addPartitionsRequest(await newProducer(), [{ name: "plain", partitions: [0] }]),
+  25: async () => ({ ...(await newProducer()), groupId: "transactional" }),
+  26: async () => ({ ...(await newTransaction()), committed: true }),
+  27: async () => {
+    const topics = [{ name: "plain", partitionIndexes: [0] }];
+    const abort = { transactionResult: false, coordinatorEpoch: 0, topics };
+    return { markers: [{ ...(await newProducer()), ...abort }] };
+  },
+  28: async () => ({
+    ...(await newTransaction()),
+    topics: [
+      { ...inTopic, partitions: [{ ...offset, committedOffset: 0, committedMetadata: null }] },
+    ],
+  }),
+  65: async () => ({ transactionalIds: [(await newTransaction()).transactionalId] }),
+  66: () => ({ stateFilters: [], producerIdFilters: [] }),
+};
+
 /** A request for each API key. */
 const requests: Requests = {
   ...groupRequests,
+  ...transactionRequests,
   0: () => ({
     acks: -1,
     timeoutMs: 1000,
@@ -160,7 +192,6 @@ const expected: Readonly<Record<number, number>> = {
   13: errorCode("UNKNOWN_MEMBER_ID"),
   14: errorCode("UNKNOWN_MEMBER_ID"),
   20: errorCode("UNKNOWN_TOPIC_OR_PARTITION"),
-  28: errorCode("INVALID_PRODUCER_ID_MAPPING"),
   42: errorCode("GROUP_ID_NOT_FOUND"),
   43: errorCode("ELECTION_NOT_NEEDED"),
   64: errorCode("BROKER_ID_NOT_REGISTERED"),
@@ -178,14 +209,14 @@ test.each(served)("%s v%i is served", async (_, version, api: Api) => {
 });
 
 async function errorsOf(api: Api, version: number): Promise<readonly number[]> {
-  const response = await broker.send(api, version, requests[api.key]?.() as never);
+  const response = await broker.send(api, version, (await requests[api.key]?.()) as never);
   return [...errorCodesIn(response)].filter((code) => code !== 0);
 }
 
 function* errorCodesIn(value: unknown): Generator<number> {
   if (value === null || typeof value !== "object" || value instanceof Uint8Array) return;
   for (const [name, inner] of Object.entries(value)) {
-    if (name === "errorCode") yield inner as number;
+    if (name === "errorCode" || name === "partitionErrorCode") yield inner as number;
     else yield* errorCodesIn(inner);
   }
 }

@@ -7,6 +7,7 @@ import {
   quorumHandlers,
   Health,
   nodeHandlers,
+  transactionHandlers,
 } from "@sordini/grpc-listener";
 import { topicByName } from "@sordini/metadata";
 import { type LocatedBatch, readBatchHeader } from "@sordini/records";
@@ -21,6 +22,7 @@ import {
   type Method,
   nodeService,
   sendable,
+  transactionService,
   type UnaryHandler,
 } from "@sordini/rpc";
 import * as fc from "fast-check";
@@ -29,6 +31,7 @@ import { listenerName } from "../../src/cluster/sim-node.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 import { baseTimeMs, fuzzedRecords } from "./fuzzed-batches.ts";
+import { openTransaction } from "./open-transaction.ts";
 
 interface LeaderReplica {
   append(bytes: Uint8Array, batches: readonly LocatedBatch[]): void;
@@ -380,6 +383,36 @@ describe("a node responds to any request", () => {
     await fuzz(() => ({ node: 1, service: healthService, handlers }), {
       check: fc.record({ service: text }),
     });
+  });
+});
+
+test("a coordinator responds to any request about transactions", async () => {
+  const open = await openTransaction(small);
+  const transactionalId = realOrForged(() => open.transactionalId, text);
+  const forged = fc.option(fc.record({ producerId: int64, producerEpoch: int32 }));
+  const producer = realOrForged(() => open.producer, forged);
+  const offset = fc.record({ ...partitionFields, offset: int64, metadata: text });
+  const target = () => {
+    const { node } = open;
+    const handlers = transactionHandlers(small.cluster.brokerAt(node)?.api as never, listenerName);
+    return { node, service: transactionService, handlers };
+  };
+  // The calls that end the transaction or fence its producer come last.
+  await fuzz(target, {
+    findCoordinator: fc.record({ transactionalId }),
+    listTransactions: fc.record({ partitions: few(int32) }),
+    describeTransaction: fc.record({ transactionalId }),
+    commitOffsets: fc.record({
+      transactionalId,
+      producer,
+      groupId: name,
+      memberId: realOrForged(() => "", text),
+      memberEpoch: realOrForged(() => -1, int32),
+      offsets: few(offset),
+    }),
+    endTransaction: fc.record({ transactionalId, producer, commit: fc.boolean() }),
+    abortTransaction: fc.record({ transactionalId }),
+    initTransactions: fc.record({ transactionalId, transactionTimeoutMs: int32, known: producer }),
   });
 });
 

@@ -7,6 +7,7 @@ import {
   groupHandlers,
   raftHandlers,
   replicationHandlers,
+  transactionHandlers,
 } from "@sordini/grpc-listener";
 import { topicByName } from "@sordini/metadata";
 import {
@@ -18,6 +19,7 @@ import {
   raftService,
   replicationService,
   type ServerStream,
+  transactionService,
 } from "@sordini/rpc";
 import * as fc from "fast-check";
 import { afterEach, beforeAll, describe, expect, test } from "vitest";
@@ -25,6 +27,7 @@ import { listenerName } from "../../src/cluster/sim-node.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 import { fuzzedBatch, fuzzedRecords } from "./fuzzed-batches.ts";
+import { openTransaction } from "./open-transaction.ts";
 
 // Fuzzes every streaming RPC of the production code with random bytes and with messages that have
 // invalid values. The stream may be closed, but the node and the cluster must keep running.
@@ -257,6 +260,7 @@ describe("no stream input crashes a node", () => {
     const partition = fc.oneof(anywhere, existing, existing);
     const message = fc.record({
       requestId: fc.nat(9),
+      transactionalId: fc.constantFrom("", "", "", "fuzzed", "x".repeat(40_000)),
       acks: fc.oneof(fc.constantFrom(-1, 0, 1), small32),
       timeoutMs: fc.nat(2 ** 31),
       partitions: fc.array(partition, { maxLength: 3 }),
@@ -328,6 +332,24 @@ test("no sequence of group session messages crashes a node", async () => {
   });
   await fc.assert(property, { numRuns: 200 });
   expect(node.isRunning).toBe(true);
+});
+
+test("no sequence of producer session messages crashes a node", async () => {
+  const open = await openTransaction(small);
+  const forged = fc.option(fc.record({ producerId: number, producerEpoch: small32 }));
+  const message = fc.record({
+    transactionalId: realOrForged(() => open.transactionalId, uuid),
+    producer: realOrForged(() => open.producer, forged),
+  });
+  const { node } = open;
+  const handlers = transactionHandlers(small.cluster.brokerAt(node)?.api as never, listenerName);
+  const target = { node, service: transactionService, handlers };
+  const sent = streams(transactionService.session, message);
+  await fc.assert(
+    fc.asyncProperty(sent, (messages) => serve(target, "session", messages)),
+    { numRuns: 200 },
+  );
+  expect(small.cluster.node(node).isRunning).toBe(true);
 });
 
 function client() {
