@@ -68,8 +68,8 @@ class Scenario {
   }
 
   /** Commits an offset in the producer's transaction, and returns the name of the error. */
-  async commit(offset: number, fields: Partial<OffsetsTransaction> = {}) {
-    const reply = await this.client.at(this.leader, {
+  async commit(offset: number, fields: Partial<OffsetsTransaction> = {}, client = this.client) {
+    const reply = await client.at(this.leader, {
       ...commitOf(groupId, { memberId: "", generation: -1 }),
       offsets: [{ topic: "flights", partition: 0, offset, leaderEpoch: -1, metadata: "" }],
       transaction: {
@@ -175,6 +175,22 @@ test.each([
     expect(await s.run(s.stable())).toBe(1);
   },
 );
+
+test("I34: a delayed copy of version 1 offsets does not join the next transaction", async () => {
+  const s = await Scenario.start();
+  const abandoned = new GroupClient(s.cluster, groupId, "abandoned");
+  const commit = (offset: number, client = s.client) =>
+    s.run(s.commit(offset, { version: 1 }, client));
+  const mark = () => s.run(s.mark({ version: 1, producerEpoch: 0 }));
+  expect(await commit(5)).toBe("NONE");
+  await mark();
+  expect(await commit(9)).toBe("NONE");
+  expect(await commit(5, abandoned)).toBe("COORDINATOR_LOAD_IN_PROGRESS");
+  await mark();
+  expect(await s.run(s.stable())).toBe(9);
+  // A live producer confirms its offsets by repeating them.
+  expect([await commit(12), await commit(12)]).toEqual(["COORDINATOR_LOAD_IN_PROGRESS", "NONE"]);
+});
 
 test("the marker of the previous transaction does not refuse version 2 offsets", async () => {
   const s = await Scenario.start();

@@ -125,21 +125,17 @@ export class Groups implements GroupsApi, MarkerWriter {
     const call = this.#runtime.newCall(timeoutMs);
     const clientHost = `/${caller.address.replace(/:\d+$/, "")}`;
     const client = { call: call.id, clientId: caller.clientId, clientHost };
-    void this.#submit({ ...client, ...request }, call, timeoutMs);
+    void this.#submit({ ...client, ...request }, call, { caller, timeoutMs });
     // Each kind of command has its own kind of reply, which the state machine's types do not show.
     const reply = call.reply as Promise<ReplyOf<C> | Failure>;
     return { reply, cancel: () => call.cancel() };
   }
 
-  async #submit(
-    command: GroupCommand,
-    call: PendingCall<GroupReply>,
-    timeoutMs: Millis,
-  ): Promise<void> {
+  async #submit(command: GroupCommand, call: PendingCall<GroupReply>, from: Call): Promise<void> {
     if (command.kind === "commitOffsets" && command.transaction !== undefined) {
       const shard = await this.#runtime.shardOf(command.groupId);
       if (isFailure<typeof shard>(shard)) return call.respond(shard);
-      return shard.handler.transactions.commit(command, command.transaction, { call, timeoutMs });
+      return shard.handler.transactions.commit(command, command.transaction, { ...from, call });
     }
     const compiling = this.#compilePattern(command, call);
     if (compiling !== null) await compiling;

@@ -7,6 +7,7 @@ import {
 } from "@sordini/coordinators";
 import type { TopicPartition } from "@sordini/metadata";
 import { checkMarker, type ProducerTransactionState } from "@sordini/replication";
+import type { Call } from "../admission/caller.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { Conditions } from "../coordinator/conditions.ts";
 import type { PendingCall } from "../coordinator/pending-call.ts";
@@ -14,6 +15,7 @@ import type { Shard } from "../coordinator/shard.ts";
 import type { Verification } from "../replicas/verifications.ts";
 import type { MarkerRequest, TransactionVerifier } from "../transaction-ports.ts";
 import type { GroupTypes } from "./group-state-machine.ts";
+import { OffsetConnections } from "./offset-connections.ts";
 
 export interface OffsetTransactionsOptions {
   readonly verifier: TransactionVerifier;
@@ -33,6 +35,7 @@ export class OffsetTransactions {
   readonly #options: OffsetTransactionsOptions;
   /** The fetches that are waiting for a marker. */
   readonly #fetches: Conditions;
+  readonly #connections = new OffsetConnections();
 
   constructor(shard: Shard<GroupTypes>, options: OffsetTransactionsOptions) {
     this.#shard = shard;
@@ -44,7 +47,7 @@ export class OffsetTransactions {
   async commit(
     command: CommitOffsets,
     transaction: OffsetsTransaction,
-    { call, timeoutMs }: { readonly call: PendingCall<GroupReply>; readonly timeoutMs: Millis },
+    { call, caller, timeoutMs }: Call & { readonly call: PendingCall<GroupReply> },
   ): Promise<void> {
     const { leader } = this.#shard;
     const request = { ...transaction, partition: leader.ref };
@@ -54,7 +57,10 @@ export class OffsetTransactions {
     verification.release();
     if (call.isFinished) return;
     const state = leader.transactionStateOf(transaction.producerId);
-    const refused = this.#shard.checkActive() ?? checkWrite(transaction, verification, state);
+    const refused =
+      this.#shard.checkActive() ??
+      checkWrite(transaction, verification, state) ??
+      this.#connections.check(transaction, caller.address, state);
     if (refused !== null) return call.respond(refused);
     await this.#shard.submit(command, call);
     this.#onWritten();
