@@ -150,6 +150,37 @@ import topicChangeAnsweredBeforeReplay from "./planted/topic-change-answered-bef
 import truncatesToHighWatermark from "./planted/truncates-to-high-watermark.ts";
 import truncationNotClosed from "./planted/truncation-not-closed.ts";
 import uncleanLeaderElected from "./planted/unclean-leader-elected.ts";
+import txnDecisionNotResumed from "./planted/txn-decision-not-resumed.ts";
+import txnTimeoutNeverFires from "./planted/txn-timeout-never-fires.ts";
+import txnSuccessorCommits from "./planted/txn-successor-commits.ts";
+import txnZombieNotFenced from "./planted/txn-zombie-not-fenced.ts";
+import txnTimeoutReportedAsCommit from "./planted/txn-timeout-reported-as-commit.ts";
+import txnLastMarkersUseNewId from "./planted/txn-last-markers-use-new-id.ts";
+import txnCompletesBeforeItsMarkers from "./planted/txn-completes-before-its-markers.ts";
+import txnDeadSessionNotAborted from "./planted/txn-dead-session-not-aborted.ts";
+import txnDelayedEndAccepted from "./planted/txn-delayed-end-accepted.ts";
+import txnDelayedMarkerAccepted from "./planted/txn-delayed-marker-accepted.ts";
+import txnDelayedOffsetsAccepted from "./planted/txn-delayed-offsets-accepted.ts";
+import txnBatchNotVerified from "./planted/txn-batch-not-verified.ts";
+import txnVerificationOutlivesMarker from "./planted/txn-verification-outlives-marker.ts";
+import txnOpenLostOnRestart from "./planted/txn-open-lost-on-restart.ts";
+import txnAbortedLostOnRestart from "./planted/txn-aborted-lost-on-restart.ts";
+import txnAbortedForgottenEarly from "./planted/txn-aborted-forgotten-early.ts";
+import txnFetchPassesLastStable from "./planted/txn-fetch-passes-last-stable.ts";
+import txnFetchOmitsEarlierAbort from "./planted/txn-fetch-omits-earlier-abort.ts";
+import txnCleanerPassesLastStable from "./planted/txn-cleaner-passes-last-stable.ts";
+import txnCleanerMapsAbortedKeys from "./planted/txn-cleaner-maps-aborted-keys.ts";
+import txnCleanerDropsMarkers from "./planted/txn-cleaner-drops-markers.ts";
+import txnCleanerDropsLastBatch from "./planted/txn-cleaner-drops-last-batch.ts";
+import txnCleanerForgetsEarlierSegments from "./planted/txn-cleaner-forgets-earlier-segments.ts";
+import txnCleanerForgetsRemainder from "./planted/txn-cleaner-forgets-remainder.ts";
+import txnReaderMixesGenerations from "./planted/txn-reader-mixes-generations.ts";
+import txnAbortedOffsetsApply from "./planted/txn-aborted-offsets-apply.ts";
+import txnUnstableOffsetsServed from "./planted/txn-unstable-offsets-served.ts";
+import txnStaleMemberCommits from "./planted/txn-stale-member-commits.ts";
+import txnSdkDoesNotRewind from "./planted/txn-sdk-does-not-rewind.ts";
+import txnSdkReadsAborted from "./planted/txn-sdk-reads-aborted.ts";
+import txnSdkReportsRefusalAsCommit from "./planted/txn-sdk-reports-refusal-as-commit.ts";
 
 /** All planted bugs, grouped by area: Raft, controller, replication, broker, storage and SDK. */
 export const mutants: readonly Mutant[] = [
@@ -304,4 +335,35 @@ export const mutants: readonly Mutant[] = [
   groupStaticMemberNotFenced,
   groupLiveOffsetsExpire,
   readPositionKeptAcrossATruncation,
+  txnDecisionNotResumed,
+  txnTimeoutNeverFires,
+  txnSuccessorCommits,
+  txnZombieNotFenced,
+  txnTimeoutReportedAsCommit,
+  txnLastMarkersUseNewId,
+  txnCompletesBeforeItsMarkers,
+  txnDeadSessionNotAborted,
+  txnDelayedEndAccepted,
+  txnDelayedMarkerAccepted,
+  txnDelayedOffsetsAccepted,
+  txnBatchNotVerified,
+  txnVerificationOutlivesMarker,
+  txnOpenLostOnRestart,
+  txnAbortedLostOnRestart,
+  txnAbortedForgottenEarly,
+  txnFetchPassesLastStable,
+  txnFetchOmitsEarlierAbort,
+  txnCleanerPassesLastStable,
+  txnCleanerMapsAbortedKeys,
+  txnCleanerDropsMarkers,
+  txnCleanerDropsLastBatch,
+  txnCleanerForgetsEarlierSegments,
+  txnCleanerForgetsRemainder,
+  txnReaderMixesGenerations,
+  txnAbortedOffsetsApply,
+  txnUnstableOffsetsServed,
+  txnStaleMemberCommits,
+  txnSdkDoesNotRewind,
+  txnSdkReadsAborted,
+  txnSdkReportsRefusalAsCommit,
 ];

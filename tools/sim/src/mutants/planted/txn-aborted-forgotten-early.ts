@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "txn-aborted-forgotten-early",
+  what: "An aborted transaction leaves the index as soon as the log has lost any older record.",
+  breaks: ["I31", "I38"],
+  edits: [
+    {
+      file: "packages/broker/src/replicas/producer-state-manager.ts",
+      fragment: "removeBelow(Math.max(logStart, cleanedEnd))",
+      replacement: "removeBelow(Math.max(logStart, cleanedEnd) * 2)",
+    },
+  ],
+} satisfies Mutant;

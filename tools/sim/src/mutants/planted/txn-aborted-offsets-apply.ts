@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "txn-aborted-offsets-apply",
+  what: "The offsets of an aborted transaction take effect.",
+  breaks: ["I31", "I36"],
+  edits: [
+    {
+      file: "packages/coordinators/src/pending-offsets.ts",
+      fragment: 'effective: result === "commit" ? own : []',
+      replacement: "effective: own",
+    },
+  ],
+} satisfies Mutant;

@@ -1,0 +1,22 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "txn-cleaner-forgets-remainder",
+  what:
+    "A pass that stops at a full key map forgets the aborted transactions in the rest of its " +
+    "range.",
+  breaks: ["I31", "I38"],
+  edits: [
+    {
+      file: "packages/broker/src/maintenance/log-cleaner.ts",
+      fragment: "producers.forgetRemovedTransactions();",
+      replacement: "producers.table.transactions.aborted.removeBelow(part.to);",
+    },
+    // No run has enough keys to fill a map of the smallest size that can be configured.
+    {
+      file: "packages/broker/src/maintenance/log-cleaner.ts",
+      fragment: 'view.setting("log.cleaner.dedupe.buffer.size")',
+      replacement: "140",
+    },
+  ],
+} satisfies Mutant;

@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "txn-cleaner-maps-aborted-keys",
+  what: "The keys of aborted records enter the key map, and displace the committed values.",
+  breaks: ["I31", "I44"],
+  edits: [
+    {
+      file: "packages/storage/src/cleaning/cleaning-pass.ts",
+      fragment: " || this.#isAborted(header)) continue;",
+      replacement: ") continue;",
+    },
+  ],
+} satisfies Mutant;

@@ -1,0 +1,21 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "txn-cleaner-passes-last-stable",
+  what:
+    "The cleaner works up to the high watermark, and takes an open transaction for a " +
+    "committed one.",
+  breaks: ["I31", "I44"],
+  edits: [
+    {
+      file: "packages/broker/src/maintenance/log-cleaner.ts",
+      fragment: "Math.min(lastStable, retained.end)",
+      replacement: "retained.end",
+    },
+    {
+      file: "packages/broker/src/maintenance/log-cleaner.ts",
+      fragment: "log.dirtyPart(lastStable)",
+      replacement: "log.dirtyPart(log.logEnd)",
+    },
+  ],
+} satisfies Mutant;

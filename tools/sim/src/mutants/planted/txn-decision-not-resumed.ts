@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "txn-decision-not-resumed",
+  what: "A new coordinator does not write the markers of the decisions that it has loaded.",
+  breaks: ["I32", "L6", "B52"],
+  edits: [
+    {
+      file: "packages/broker/src/transactions/transaction-shard.ts",
+      fragment: "if (!isPrepared(metadata)) continue;",
+      replacement: "continue;",
+    },
+  ],
+} satisfies Mutant;

@@ -1,0 +1,16 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "txn-delayed-end-accepted",
+  what:
+    "A version 1 EndTxn is accepted from any connection, so a delayed copy ends the next " +
+    "transaction.",
+  breaks: ["I34", "B48"],
+  edits: [
+    {
+      file: "packages/coordinators/src/transactions/end-transaction.ts",
+      fragment: "if (!isTrusted(draft.trust, command.connection))",
+      replacement: "if (false)",
+    },
+  ],
+} satisfies Mutant;

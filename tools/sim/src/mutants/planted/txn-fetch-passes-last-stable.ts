@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "txn-fetch-passes-last-stable",
+  what: "A consumer that reads committed is served up to the high watermark.",
+  breaks: ["I33", "B50"],
+  edits: [
+    {
+      file: "packages/broker/src/fetch/fetch-reader.ts",
+      fragment: "const end = readableEnd(bounds, limit.isolation);",
+      replacement: "const end = bounds.highWatermark;",
+    },
+  ],
+} satisfies Mutant;

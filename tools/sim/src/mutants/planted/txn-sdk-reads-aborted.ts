@@ -1,0 +1,14 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "txn-sdk-reads-aborted",
+  what: "The SDK's consumer returns the records of aborted transactions.",
+  breaks: ["I31"],
+  edits: [
+    {
+      file: "packages/client/src/consumer/chunk.ts",
+      fragment: "this.#aborted?.check(header) ?? false",
+      replacement: "false",
+    },
+  ],
+} satisfies Mutant;
