@@ -84,7 +84,7 @@ export async function commit(group: BenchGroup, committedOffset: number): Promis
 }
 
 /** Returns false for a retriable error, and throws for any other error. */
-function isSuccess({ errorCode }: { readonly errorCode: number }): boolean {
+export function isSuccess({ errorCode }: { readonly errorCode: number }): boolean {
   if (errorCode === 0) return true;
   if (isRetriable(errorName(errorCode))) return false;
   throw new Error(`The broker returned ${errorName(errorCode)}`);

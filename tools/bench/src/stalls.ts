@@ -2,13 +2,16 @@ import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 
-const probe = fileURLToPath(new URL("./stall-probe.js", import.meta.url));
+export const stallProbe = fileURLToPath(new URL("./stall-probe.js", import.meta.url));
 
 /** A cluster `launcher` that makes each node report its event-loop stalls. */
-export const stallProbeLauncher: readonly string[] = [
-  "env",
-  `NODE_OPTIONS=${process.env.NODE_OPTIONS ?? ""} --import=${probe}`,
-];
+export const stallProbeLauncher = launcherWith([stallProbe]);
+
+/** Returns a cluster `launcher` that makes each node import the given files first. */
+export function launcherWith(probes: readonly string[]): readonly string[] {
+  const imports = probes.map((probe) => `--import=${probe}`).join(" ");
+  return ["env", `NODE_OPTIONS=${process.env.NODE_OPTIONS ?? ""} ${imports}`];
+}
 
 /** Tracks the longest stall that the probes of one or more processes have reported. */
 export class LongestStall {
@@ -31,9 +34,13 @@ export class LongestStall {
 /** An idle process with the probe. Its stalls show how much noise the machine itself causes. */
 export class IdleProcess implements Disposable {
   readonly stalls = new LongestStall();
-  readonly #child = spawn(process.execPath, ["--import", probe, "-e", "process.stdin.resume()"], {
-    stdio: ["pipe", "ignore", "pipe"],
-  });
+  readonly #child = spawn(
+    process.execPath,
+    ["--import", stallProbe, "-e", "process.stdin.resume()"],
+    {
+      stdio: ["pipe", "ignore", "pipe"],
+    },
+  );
 
   constructor() {
     createInterface({ input: this.#child.stderr }).on("line", (line) => this.stalls.onLine(line));

@@ -1,5 +1,5 @@
 import { rounded } from "./latency.ts";
-import { isMet, type Row } from "./row.ts";
+import { type Detail, isMet, type Row } from "./row.ts";
 
 interface Column {
   readonly title: string;
@@ -42,12 +42,25 @@ export function targetsOf(rows: readonly Row[]): string {
 /** Formats the rows' additional metrics. Returns "" if there are none. */
 export function detailsOf(rows: readonly Row[]): string {
   const lines = rows.flatMap(({ name, details = [] }) =>
-    details.map(({ what, measured, unit }) => [
-      `${name}: ${what}`,
-      measured === null ? "-" : `${rounded(measured)} ${unit}`,
-    ]),
+    details.map((detail) => [`${name}: ${detail.what}`, formatDetail(detail)]),
   );
   return lines.length === 0 ? "" : inColumns([["detail", "measured"], ...lines]);
+}
+
+/** Formats rows that have the same additional metrics side by side, with a column for each row. */
+export function comparisonOf(
+  title: string,
+  rows: readonly Pick<Row, "name" | "details">[],
+): string {
+  const lines = (rows[0]?.details ?? []).map(({ what }, index) => [
+    what,
+    ...rows.map(({ details }) => formatDetail(details?.[index] as Detail)),
+  ]);
+  return inColumns([[title, ...rows.map(({ name }) => name)], ...lines]);
+}
+
+function formatDetail({ measured, unit }: Detail): string {
+  return measured === null ? "-" : `${rounded(measured)} ${unit}`;
 }
 
 function inColumns(cells: readonly (readonly string[])[]): string {

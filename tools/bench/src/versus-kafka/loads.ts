@@ -1,9 +1,7 @@
-import { randomUUID } from "node:crypto";
-import { errorName } from "@sordini/base";
-import { apis } from "@sordini/wire";
-import { type Address, KafkaConnection } from "@sordini/compat/kafka-connection";
+import type { Address } from "@sordini/compat/kafka-connection";
 import { CpuMeter, exitedChildrenSeconds } from "../processes.ts";
 import type { Metrics } from "../row.ts";
+import { createTemporaryTopic } from "../temporary-topic.ts";
 import { consume, type PerfResult, produce, type ProducerSettings } from "./perf-tools.ts";
 
 /** A workload for Kafka's perf tools, on a new topic with three partitions. */
@@ -46,7 +44,7 @@ export interface Run {
 
 /** Runs a load once on a temporary topic. The client CPU time is that of the perf tool. */
 export async function measure(load: Load, { classPath, contender, scale }: Run): Promise<Metrics> {
-  await using topic = await createTopic(contender, load);
+  await using topic = await createTemporaryTopic({ ...contender, ...load });
   const { address, pids } = contender;
   const test = { classPath, address, topic: topic.name, count: Math.ceil(load.count * scale) };
   if (load.isRead === true) await produce(test, load);
@@ -64,29 +62,4 @@ export async function measure(load: Load, { classPath, contender, scale }: Run):
         ? null
         : ((toolsAfter - toolsBefore) * 1e9) / bytes,
   };
-}
-
-async function createTopic({ address, topicConfig }: Contender, { replicationFactor }: Load) {
-  const name = `perf-${randomUUID()}`;
-  const timeoutMs = 60_000;
-  const configs = Object.entries(topicConfig).map(([key, value]) => ({ name: key, value }));
-  const topics = [{ name, numPartitions: 3, replicationFactor, assignments: [], configs }];
-  using connection = new KafkaConnection(address);
-  const created = await connection.request(apis.createTopics, 7, { topics, timeoutMs });
-  throwOnError(name, created.topics);
-  const remove = async (): Promise<void> => {
-    using cleanupConnection = new KafkaConnection(address);
-    const deleted = await cleanupConnection.request(apis.deleteTopics, 5, {
-      topicNames: [name],
-      timeoutMs,
-    });
-    throwOnError(name, deleted.responses);
-  };
-  return { name, [Symbol.asyncDispose]: remove };
-}
-
-function throwOnError(topic: string, responses: readonly { readonly errorCode: number }[]): void {
-  const failed = responses.find(({ errorCode }) => errorCode !== 0);
-  if (failed === undefined) return;
-  throw new Error(`The request for topic ${topic} failed: ${errorName(failed.errorCode)}`);
 }
