@@ -9,6 +9,7 @@ import { type ChaosCommand, help, parseChaosCommand } from "./options.ts";
 import { describeReport } from "./report.ts";
 import { describeTimedReport } from "./timed/timed-report.ts";
 import { runTimed } from "./timed/timed-run.ts";
+import { describeTransactionsReport, runTransactions } from "./transactions/transactions-run.ts";
 import { describeUpgradeReport, runUpgrade } from "./upgrade/upgrade-run.ts";
 
 process.exitCode = await main(process.argv.slice(2));
@@ -40,6 +41,8 @@ async function run({ mode, options }: ChaosCommand, view: LiveView) {
       return described(await runTimed(options, view), describeTimedReport);
     case "groups":
       return described(await runGroups(options, view), describeGroupsReport);
+    case "transactions":
+      return described(await runTransactions(options, view), describeTransactionsReport);
     case "upgrade":
       return described(await runUpgrade(options, view), describeUpgradeReport);
   }

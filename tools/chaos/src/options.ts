@@ -51,6 +51,7 @@ export type ChaosCommand = (
   | { readonly mode: "upgrade"; readonly options: UpgradeOptions }
   | { readonly mode: "kills"; readonly options: ChaosOptions }
   | { readonly mode: "timed"; readonly options: TimedOptions }
+  | { readonly mode: "transactions"; readonly options: TimedOptions }
 ) & { readonly json: boolean; readonly help: boolean };
 
 const faultLines = faultKinds.map(
@@ -62,6 +63,7 @@ export const help = `Injects faults into a real cluster under load, and checks f
 Usage: npm run chaos -- --minutes M [--faults LIST] [options]
        npm run chaos -- --kills N [--target ROLE] [options]
        npm run chaos -- --workload groups [--minutes M] [--members LIST] [options]
+       npm run chaos -- --workload transactions [--minutes M] [--faults LIST] [options]
        npm run chaos -- --upgrade-from REF [options]
 
 Timed run with overlapping faults:
@@ -85,6 +87,10 @@ Consumer group of 6 processes on 12 partitions, with member, coordinator and bro
                     Clients: ${memberClients.join(", ")}
                     Default: ${defaultMembers}
 
+Timed run with transactional producers and read_committed readers:
+  --workload transactions
+  --minutes M       Duration in minutes (default: 5). --faults and --report apply too.
+
 Rolling upgrade to this checkout:
   --upgrade-from REF  The commit, tag or branch that the cluster starts with
 
@@ -107,6 +113,7 @@ Examples:
   npm run chaos -- --kills 50 --target random --rate 2000
   npm run chaos -- --kills 50 --client kafkajs
   npm run chaos -- --workload groups --minutes 2 --members sordini,sordini+kafkajs
+  npm run chaos -- --workload transactions --minutes 2
   npm run chaos -- --upgrade-from HEAD~20
 `;
 
@@ -122,10 +129,18 @@ export function parseChaosCommand(args: readonly string[]): ChaosCommand {
     historyPath: values.history ?? null,
   };
   const flags = { json: values.json ?? false, help: values.help ?? false };
-  if (values.workload !== undefined) {
+  if (values.workload === "groups") {
     return { mode: "groups", options: { ...common, ...groupsOptions(values) }, ...flags };
   }
   refuse(values, { names: ["members"], reason: "requires --workload groups" });
+  if (values.workload === "transactions") {
+    const names = ["kills", "target", "upgrade-from"] as const;
+    refuse(values, { names, reason: "cannot be combined with --workload transactions" });
+    return { mode: "transactions", options: { ...common, ...timedOptions(values) }, ...flags };
+  }
+  if (values.workload !== undefined) {
+    throw new UsageError(`--workload ${values.workload}: expected groups or transactions`);
+  }
   if (values["upgrade-from"] !== undefined) {
     const names = [...faultOptions, "minutes"] as const;
     refuse(values, { names, reason: "cannot be combined with --upgrade-from" });
@@ -136,12 +151,7 @@ export function parseChaosCommand(args: readonly string[]): ChaosCommand {
     return { mode: "kills", options: { ...common, ...killOptions(values) }, ...flags };
   }
   refuse(values, { names: ["kills", "target"], reason: "cannot be combined with --minutes" });
-  const options = {
-    minutes: parseMinutes(values.minutes),
-    faults: parseFaults(values.faults ?? "kill,pause,partition"),
-    reportPath: values.report ?? null,
-  };
-  return { mode: "timed", options: { ...common, ...options }, ...flags };
+  return { mode: "timed", options: { ...common, ...timedOptions(values) }, ...flags };
 }
 
 const faultOptions = ["kills", "target", "faults", "report"] as const;
@@ -176,6 +186,14 @@ function parse(args: readonly string[]) {
   }
 }
 
+function timedOptions(values: Values): Pick<TimedOptions, "minutes" | "faults" | "reportPath"> {
+  return {
+    minutes: parseMinutes(values.minutes ?? "5"),
+    faults: parseFaults(values.faults ?? "kill,pause,partition"),
+    reportPath: values.report ?? null,
+  };
+}
+
 function killOptions(values: Values): Pick<ChaosOptions, "kills" | "target"> {
   const target = values.target ?? "random";
   if (!isTarget(target)) {
@@ -186,8 +204,7 @@ function killOptions(values: Values): Pick<ChaosOptions, "kills" | "target"> {
 }
 
 function groupsOptions(values: Values): Pick<GroupsOptions, "minutes" | "lineups"> {
-  const { workload, minutes = "10", members = defaultMembers } = values;
-  if (workload !== "groups") throw new UsageError(`--workload ${workload}: expected groups`);
+  const { minutes = "10", members = defaultMembers } = values;
   const names = [...faultOptions, "upgrade-from"] as const;
   refuse(values, { names, reason: "cannot be combined with --workload groups" });
   const lineups = members.split(",").map((lineup) => lineup.split("+").map(parseMemberClient));

@@ -75,6 +75,13 @@ test("--members is parsed into lineups", () => {
   });
 });
 
+test("--workload transactions takes the options of a timed run", () => {
+  expect(parse("--workload transactions --faults kill")).toMatchObject({
+    mode: "transactions",
+    options: { minutes: 5, faults: ["kill"] },
+  });
+});
+
 test("--help names every fault", () => {
   for (const name of faultNames) expect(help).toContain(` ${name} `);
 });
@@ -93,7 +100,8 @@ test.each([
   ["--minutes 1 --faults kil", '--faults kil: unknown fault "kil"; expected kill, kill-all, pause'],
   ["--minutes 1 --kills 3", "--kills cannot be combined with --minutes"],
   ["--faults kill", "--faults requires --minutes"],
-  ["--workload group", "--workload group: expected groups"],
+  ["--workload group", "--workload group: expected groups or transactions"],
+  ["--workload transactions --kills 3", "--kills cannot be combined with --workload transactions"],
   ["--workload groups --kills 3", "--kills cannot be combined with --workload groups"],
   ["--workload groups --members sordini+", 'unknown client ""; expected sordini, kafkajs'],
   ["--workload groups --members kafkajs,confluent-kafka", "have no assignor in common"],

@@ -29,6 +29,8 @@ export interface TimedOutcome extends LoadOutcome {
   readonly seconds: readonly RateSecond[];
   /** The comparison of the replicas, or null if the run ended before it. */
   readonly convergence: Convergence | null;
+  /** The violations of the additional workload, if the run had one. */
+  readonly workloadViolations: readonly string[];
   readonly reportPath: string;
 }
 
@@ -103,7 +105,11 @@ export function timedReportOf(outcome: TimedOutcome, verdict: Verdict): TimedRep
     durationMs: outcome.durationMs,
     historyPath: outcome.historyPath,
     reportPath: outcome.reportPath,
-    violations: [...violationsOfRun(outcome), ...violationsOfHistory(verdict)],
+    violations: [
+      ...violationsOfRun(outcome),
+      ...violationsOfHistory(verdict),
+      ...outcome.workloadViolations,
+    ],
   };
 }
 
@@ -165,9 +171,14 @@ function violationsOfRun(outcome: TimedOutcome): string[] {
 
 /** Formats the report for the terminal. */
 export function describeTimedReport(report: TimedReport): string {
+  return describeRun(report, rowsOfTimedReport(report));
+}
+
+/** Returns the report rows that every timed run prints. */
+export function rowsOfTimedReport(report: TimedReport): readonly Row[] {
   const faults = Object.entries(report.faults).map(([name, count]) => `${count} ${name}`);
   const calm = `${report.falseFailovers} false failovers in ${Math.round(report.calmMs / 1000)} s`;
-  return describeRun(report, [
+  return [
     ["faults", faults.length === 0 ? "none" : faults.join(", ")],
     ...report.skipped.map(({ fault, reason }): Row => ["SKIPPED", `${fault}: ${reason}`]),
     [
@@ -181,7 +192,7 @@ export function describeTimedReport(report: TimedReport): string {
     ),
     ["history", report.historyPath],
     ["report", report.reportPath],
-  ]);
+  ];
 }
 
 function describeRecovery(label: string, metrics: RecoveryMetrics): string {

@@ -27,6 +27,7 @@ import { OffsetWatch } from "./offset-watch.ts";
 import { supportedFaults } from "./requirements.ts";
 import { Environment } from "./environment.ts";
 import { type TimedOutcome, type TimedReport, timedReportOf } from "./timed-report.ts";
+import type { Workload } from "./workload.ts";
 
 const partitions = 6;
 const topic = "chaos";
@@ -40,8 +41,14 @@ const settleMs = 1000;
  * cluster, reads all records back, compares the replicas and checks the history. The nodes' files
  * are kept if there are violations. Throws if the cluster does not start, or if this machine
  * supports none of the requested faults.
+ *
+ * @param workload Further clients to run under the same faults. Their violations fail the run.
  */
-export async function runTimed(options: TimedOptions, view: LiveView): Promise<TimedReport> {
+export async function runTimed(
+  options: TimedOptions,
+  view: LiveView,
+  workload?: Workload,
+): Promise<TimedReport> {
   const directory = mkdtempSync(join(tmpdir(), "sordini-chaos-"));
   const historyPath = options.historyPath ?? join(directory, "history.jsonl");
   const reportPath = options.reportPath ?? join(directory, "report.html");
@@ -57,7 +64,8 @@ export async function runTimed(options: TimedOptions, view: LiveView): Promise<T
   const environment = await Environment.create({ directory, kinds, durability });
   using _interruption = closeOnInterrupt(environment);
   try {
-    const results = await new TimedRun({ options, kinds, environment, history, view }).run();
+    const parts = { options, kinds, environment, history, view, workload, directory };
+    const results = await new TimedRun(parts).run();
     history.close();
     const outcome = { ...results, options, skipped, historyPath, reportPath };
     const report = timedReportOf(outcome, await checkHistoryFile(historyPath));
@@ -77,6 +85,8 @@ interface TimedRunParts {
   readonly environment: Environment;
   readonly history: HistoryFile;
   readonly view: LiveView;
+  readonly workload: Workload | undefined;
+  readonly directory: string;
 }
 
 type RunResults = Omit<TimedOutcome, "options" | "skipped" | "historyPath" | "reportPath">;
@@ -94,7 +104,7 @@ class TimedRun {
   }
 
   async run(): Promise<RunResults> {
-    const { options, environment, history, view } = this.#parts;
+    const { options, environment, history, view, workload } = this.#parts;
     const { cluster } = environment;
     await Promise.all(cluster.nodes.map((node) => node.start()));
     await using client = new Client({ bootstrap: cluster.bootstrap, clientId: "chaos-nemesis" });
@@ -159,12 +169,13 @@ class TimedRun {
       seconds: this.#rate.secondsUntil(durationMs),
       abortError,
       readError,
+      workloadViolations: (await workload?.close()) ?? [],
     };
   }
 
-  /** Reads the whole topic once through each bootstrap broker. */
+  /** Reads the whole topic once through each bootstrap broker, and finishes the workload. */
   async #readBack(load: ClusterLoad): Promise<void> {
-    const { environment, history, view } = this.#parts;
+    const { environment, history, view, workload } = this.#parts;
     const where = { topic, partitions, history, clock: this.#clock };
     view.log(`Reading back ${load.acknowledged} acknowledged records`);
     for (const [index, bootstrap] of rotations(
@@ -173,13 +184,15 @@ class TimedRun {
     ).entries()) {
       await readEverything({ ...where, bootstrap, name: `reader-${index + 1}` });
     }
+    await workload?.finish();
   }
 
   async #injectFaults(context: InjectionContext): Promise<void> {
-    const { options, kinds, environment, history, view } = this.#parts;
+    const { options, kinds, environment, history, view, workload, directory } = this.#parts;
     const { load, clusterView } = context;
     const clock = this.#clock;
     const { cluster, network, disks } = environment;
+    await workload?.start({ bootstrap: cluster.bootstrap, clock, directory });
     const endMs = clock.now() + options.minutes * 60_000;
     await clusterView.untilInSync(inSyncMsMax);
     if (kinds.length === 0) return this.#calm(context, endMs - clock.now());
@@ -200,6 +213,7 @@ class TimedRun {
       const outcome = await runner.run(episode);
       this.#episodes.push(outcome);
       view.log(describeEpisode(this.#episodes.length, outcome));
+      await workload?.untilRecovered();
     }
   }
 

@@ -66,6 +66,7 @@ export function timedOutcome(changes: Partial<TimedOutcome> = {}): TimedOutcome 
     reportPath: "r.html",
     abortError: null,
     readError: null,
+    workloadViolations: [],
     ...changes,
   };
 }
