@@ -17,7 +17,7 @@ export class PersistentMap<K extends string | number, V> implements Iterable<Ent
   }
 
   get(key: K): V | undefined {
-    return find(this.root, key, hashOf(key))?.[1];
+    return find(this.root, key, hashOf(key))?.value;
   }
 
   has(key: K): boolean {
@@ -27,8 +27,8 @@ export class PersistentMap<K extends string | number, V> implements Iterable<Ent
   set(key: K, value: V): PersistentMap<K, V> {
     const hash = hashOf(key);
     const before = find(this.root, key, hash);
-    if (before !== undefined && before[1] === value) return this;
-    const root = insert(this.root, { hash, depth: 0, leaf: [[key, value]] });
+    if (before !== undefined && before.value === value) return this;
+    const root = insert(this.root, { hash, depth: 0, leaf: { key, value, next: undefined } });
     return new PersistentMap<K, V>(before === undefined ? this.size + 1 : this.size, root);
   }
 
@@ -42,7 +42,9 @@ export class PersistentMap<K extends string | number, V> implements Iterable<Ent
     }
     const { root } = this;
     const count = { added: 0 };
-    const items = entries.map((entry) => ({ hash: hashOf(entry[0]), entry }));
+    const items = entries.map(([key, value]) => {
+      return { hash: hashOf(key), leaf: { key, value, next: undefined } };
+    });
     const after = insertAll(root, { items, depth: 0 }, count);
     return new PersistentMap<K, V>(this.size + count.added, after);
   }
@@ -56,28 +58,32 @@ export class PersistentMap<K extends string | number, V> implements Iterable<Ent
 
   /** Iterates in hash order. Sort the entries before they go into a record or a message. */
   [Symbol.iterator](): IterableIterator<Entry<K, V>> {
-    return this.#entries().values();
+    return this.#map(({ key, value }): Entry<K, V> => [key, value]).values();
   }
 
   values(): readonly V[] {
-    return this.#entries().map((entry) => entry[1]);
+    return this.#map(({ value }) => value);
   }
 
   keys(): readonly K[] {
-    return this.#entries().map((entry) => entry[0]);
+    return this.#map(({ key }) => key);
   }
 
   /** Collects into an array, because nested generators are five times slower. */
-  #entries(): Entry<K, V>[] {
-    const entries: Entry<K, V>[] = [];
-    collect(this.root, entries);
-    return entries;
+  #map<T>(convert: (leaf: Leaf<K, V>) => T): T[] {
+    const converted: T[] = [];
+    visit(this.root, (leaf) => converted.push(convert(leaf)));
+    return converted;
   }
 }
 
 type Entry<K, V> = readonly [K, V];
-/** The entries that share one hash. There is almost always exactly one. */
-type Leaf<K, V> = readonly Entry<K, V>[];
+/** A list of the entries that share one hash. There is almost always exactly one. */
+interface Leaf<K, V> {
+  readonly key: K;
+  readonly value: V;
+  readonly next: Leaf<K, V> | undefined;
+}
 type Slot<K, V> = Node<K, V> | Leaf<K, V>;
 interface Node<K, V> {
   readonly bitmap: number;
@@ -98,13 +104,19 @@ function find<K extends string | number, V>(
   root: Node<K, V>,
   key: K,
   hash: number,
-): Entry<K, V> | undefined {
+): Leaf<K, V> | undefined {
   let node: Slot<K, V> | undefined = root;
   for (let left = hash; node !== undefined && "bitmap" in node; left >>>= bitsPerLevel) {
     const bit = bitOf(left);
     node = node.bitmap & bit ? node.slots[indexOf(node, bit)] : undefined;
   }
-  return node?.find((entry) => entry[0] === key);
+  return findInLeaf(node, key);
+}
+
+function findInLeaf<K, V>(leaf: Leaf<K, V> | undefined, key: K): Leaf<K, V> | undefined {
+  let found = leaf;
+  while (found !== undefined && found.key !== key) found = found.next;
+  return found;
 }
 
 function insert<K extends string | number, V>(
@@ -127,22 +139,29 @@ function merge<K extends string | number, V>(
   inserted: Insertion<K, V>,
 ): Slot<K, V> {
   if ("bitmap" in present) return insert(present, inserted);
-  if (hashOfLeaf(present) === inserted.hash) return addToLeaf(present, inserted.leaf);
+  if (hashOf(present.key) === inserted.hash) return addToLeaf(present, inserted.leaf);
   return insert(wrap(present, inserted.depth), inserted);
 }
 
 /** Adds an entry to a leaf, replacing any entry with the same key. */
-function addToLeaf<K extends string | number, V>(
-  present: Leaf<K, V>,
-  [entry]: Leaf<K, V>,
-): Leaf<K, V> {
-  const { 0: key } = entry as Entry<K, V>;
-  return [...present.filter((each) => each[0] !== key), entry as Entry<K, V>];
+function addToLeaf<K, V>(present: Leaf<K, V> | undefined, { key, value }: Leaf<K, V>): Leaf<K, V> {
+  return { key, value, next: removeFromLeaf(present, key) };
+}
+
+/** This does not recurse, because a client can choose any number of keys with one hash. */
+function removeFromLeaf<K, V>(leaf: Leaf<K, V> | undefined, key: K): Leaf<K, V> | undefined {
+  const removed = findInLeaf(leaf, key);
+  if (removed === undefined) return leaf;
+  let left = removed.next;
+  for (let kept = leaf; kept !== undefined && kept !== removed; kept = kept.next) {
+    left = { key: kept.key, value: kept.value, next: left };
+  }
+  return left;
 }
 
 /** Entries with their hashes, which agree in their lowest `depth` bits. */
 interface Insertions<K, V> {
-  readonly items: readonly { readonly hash: number; readonly entry: Entry<K, V> }[];
+  readonly items: readonly { readonly hash: number; readonly leaf: Leaf<K, V> }[];
   readonly depth: number;
 }
 
@@ -169,7 +188,8 @@ function insertAll<K extends string | number, V>(
     if (inserted === undefined) slots.push(present as Slot<K, V>);
     else slots.push(mergeAll(present, { items: inserted, depth: depth + bitsPerLevel }, count));
   }
-  return { bitmap, slots };
+  // An array that has grown by `push` has spare capacity, which its copy does not.
+  return { bitmap, slots: slots.slice() };
 }
 
 /** Returns the new content of one slot: a leaf if all hashes are equal, otherwise a node. */
@@ -183,20 +203,18 @@ function mergeAll<K extends string | number, V>(
   const [first] = items;
   if (present === undefined && items.length === 1 && first !== undefined) {
     count.added += 1;
-    return [first.entry];
+    return first.leaf;
   }
-  const hash = present === undefined ? first?.hash : hashOfLeaf(present);
+  const hash = present === undefined ? first?.hash : hashOf(present.key);
   if (items.some((item) => item.hash !== hash)) {
     return insertAll(wrap(present, depth), insertions, count);
   }
-  let leaf: Leaf<K, V> = present ?? [];
-  for (const { entry } of items) leaf = addToLeaf(leaf, [entry]);
-  count.added += leaf.length - (present?.length ?? 0);
-  return leaf;
-}
-
-function hashOfLeaf<K extends string | number, V>(leaf: Leaf<K, V>): number {
-  return hashOf((leaf[0] as Entry<K, V>)[0]);
+  let merged = present;
+  for (const { leaf } of items) {
+    if (findInLeaf(merged, leaf.key) === undefined) count.added += 1;
+    merged = addToLeaf(merged, leaf);
+  }
+  return merged as Leaf<K, V>;
 }
 
 function wrap<K extends string | number, V>(
@@ -204,7 +222,7 @@ function wrap<K extends string | number, V>(
   depth: number,
 ): Node<K, V> {
   if (leaf === undefined) return { bitmap: 0, slots: [] };
-  return { bitmap: bitOf(hashOfLeaf(leaf) >>> depth), slots: [leaf] };
+  return { bitmap: bitOf(hashOf(leaf.key) >>> depth), slots: [leaf] };
 }
 
 /** Returns `slot` without the key. A node that is left with one leaf collapses into that leaf. */
@@ -212,10 +230,7 @@ function remove<K extends string | number, V>(
   slot: Slot<K, V>,
   { hash, key }: { hash: number; key: K },
 ): Slot<K, V> | undefined {
-  if (!("bitmap" in slot)) {
-    const left = slot.filter((entry) => entry[0] !== key);
-    return left.length === 0 ? undefined : left;
-  }
+  if (!("bitmap" in slot)) return removeFromLeaf(slot, key);
   const bit = bitOf(hash);
   const index = indexOf(slot, bit);
   const left = remove(slot.slots[index] as Slot<K, V>, { hash: hash >>> bitsPerLevel, key });
@@ -226,9 +241,12 @@ function remove<K extends string | number, V>(
   return { bitmap: left === undefined ? slot.bitmap & ~bit : slot.bitmap, slots };
 }
 
-function collect<K, V>(slot: Slot<K, V>, into: Entry<K, V>[]): void {
-  if ("bitmap" in slot) for (const child of slot.slots) collect(child, into);
-  else into.push(...slot);
+function visit<K, V>(slot: Slot<K, V>, onEntry: (leaf: Leaf<K, V>) => void): void {
+  if ("bitmap" in slot) {
+    for (const child of slot.slots) visit(child, onEntry);
+    return;
+  }
+  for (let leaf: Leaf<K, V> | undefined = slot; leaf !== undefined; leaf = leaf.next) onEntry(leaf);
 }
 
 function bitOf(hash: number): number {

@@ -91,6 +91,17 @@ describe("PersistentMap", () => {
     expect(map.delete(2 ** 33)).toBe(map);
   });
 
+  test("replaces and deletes any one of several keys with equal hashes", () => {
+    const entries = [0, 1, 2, 3].map((n) => [n * 2 ** 32, n] as const);
+    const map = PersistentMap.empty<number, number>().setAll(entries);
+    for (const [key] of entries) {
+      const others = entries.filter(([other]) => other !== key);
+      expect(new Map(map.delete(key))).toEqual(new Map(others));
+      expect([...map.set(key, -1)]).toHaveLength(entries.length);
+      expect(new Map(map.set(key, -1))).toEqual(new Map([...others, [key, -1]]));
+    }
+  });
+
   test("returns the same map for a change without effect", () => {
     const map = PersistentMap.empty<string, number>().set("a", 1);
     expect(map.set("a", 1)).toBe(map);
