@@ -178,6 +178,15 @@ export class RecordProducer implements Producer {
     await abortable(this.#sender.flush(waiting), signal);
   }
 
+  /**
+   * Like `flush`, for a caller that sends nothing more until it resolves. The last batches cannot
+   * grow, so they are pipelined like full ones, which saves a round trip.
+   */
+  drain(): Promise<void> {
+    this.#sender.closeBatches();
+    return this.flush();
+  }
+
   /** Fails every record that is not yet acknowledged. The producer stays open. */
   discard(error: SordiniError): void {
     for (const entry of this.#waitingTopics) failWaiting(entry, error);

@@ -110,6 +110,14 @@ export class Sender {
     this.#flushCount--;
   }
 
+  /** Closes the open batches, so that they need not wait for the responses to earlier ones. */
+  closeBatches(): void {
+    for (const queue of this.#busy) {
+      queue.close();
+      this.#reschedule(queue);
+    }
+  }
+
   /** Fails all unsettled batches, and ignores any late responses for them. */
   discard(error: SordiniError): void {
     for (const queue of this.#busy) {

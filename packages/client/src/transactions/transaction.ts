@@ -149,7 +149,7 @@ export class ProducerTransaction implements Transaction {
   async #end(): Promise<void> {
     const { records, manager, producer } = this.#context;
     // Lingering would only delay the commit. The count below also covers the offsets.
-    if (this.#failure === null && this.#pendingWrites > 0) void records.flush();
+    if (this.#failure === null && this.#pendingWrites > 0) void records.drain();
     await this.#changes.until(() => this.#failure !== null || this.#pendingWrites === 0);
     if (this.#hasWritten || this.#pendingWrites > 0) {
       this.#ending = manager.end(producer, this.#failure === null ? "commit" : "abort");

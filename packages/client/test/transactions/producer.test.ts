@@ -119,6 +119,21 @@ describe("a transaction", () => {
     expect(coordinator.requests).toEqual(["init", "abort 7/0", "commit 7/1"]);
   });
 
+  test("sends its last batch at the commit, without waiting for the one in flight", async () => {
+    const tx = await transactionWith("a");
+    const held = Promise.withResolvers<void>();
+    cluster.onProduce = () => held.promise.then(() => "append" as const);
+    void tx.send("t", { value: "b" });
+    await expect.poll(() => cluster.broker(0).requestCount).toBe(2);
+    void tx.send("t", { value: "c" });
+    const committed = tx.commit();
+    await expect.poll(() => cluster.broker(0).requestCount).toBe(3);
+    expect(coordinator.requests).toEqual(["init"]);
+    held.resolve();
+    await committed;
+    expect(cluster.log("t").values()).toEqual(["a", "b", "c"]);
+  });
+
   test("does not carry a record that is in flight into the next transaction", async () => {
     const tx = await transactionWith();
     const seen = Promise.withResolvers<void>();
