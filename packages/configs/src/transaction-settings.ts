@@ -27,7 +27,7 @@ export const transactionSettings = {
     type: integer("long", { min: 1024 * 1024 }),
     doc:
       "The maximum memory that a broker uses for the transactional ids that it coordinates, at " +
-      "about 800 bytes each. Once three quarters of it are in use, new ids are refused with " +
+      "about 1 kB each. Once three quarters of it are in use, new ids are refused with " +
       "POLICY_VIOLATION. The rest is for the partitions of open transactions.",
   }),
   "transaction.state.log.num.partitions": clusterWide("50", {

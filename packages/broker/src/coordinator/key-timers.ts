@@ -41,7 +41,7 @@ export class KeyTimers {
   }
 
   #schedule(key: string, times: TimerTimes): void {
-    const { clock, wheel, onDue } = this.#options;
+    const { clock, wheel } = this.#options;
     const now = clock.monotonicMs();
     const { notBeforeMs } = times;
     const atMs = Math.max(times.atMs, notBeforeMs);
@@ -53,13 +53,16 @@ export class KeyTimers {
       this.#timers.delete(key);
     }
     if (atMs === Number.POSITIVE_INFINITY) return;
-    const timer = new KeyTimer({ atMs, notBeforeMs }, () => {
-      this.#timers.delete(key);
-      onDue(key);
-    });
+    const timer = new KeyTimer(key, { atMs, notBeforeMs }, this.#fire);
     this.#timers.set(key, timer);
     wheel.add(timer, Math.max(0, atMs - now));
   }
+
+  /** All timers share this function, because a closure for each would double their memory. */
+  readonly #fire = (key: string): void => {
+    this.#timers.delete(key);
+    this.#options.onDue(key);
+  };
 }
 
 interface TimerTimes {
@@ -70,16 +73,18 @@ interface TimerTimes {
 class KeyTimer extends Deadline {
   readonly atMs: Millis;
   readonly notBeforeMs: Millis;
-  readonly #fire: () => void;
+  readonly #key: string;
+  readonly #fire: (key: string) => void;
 
-  constructor({ atMs, notBeforeMs }: TimerTimes, fire: () => void) {
+  constructor(key: string, { atMs, notBeforeMs }: TimerTimes, fire: (key: string) => void) {
     super();
     this.atMs = atMs;
     this.notBeforeMs = notBeforeMs;
+    this.#key = key;
     this.#fire = fire;
   }
 
   override onDue(): void {
-    this.#fire();
+    this.#fire(this.#key);
   }
 }

@@ -74,8 +74,11 @@ export function resultOf({ state }: TransactionMetadata): TransactionResult | nu
   return null;
 }
 
-/** The memory of an id without its text: its metadata, its map entries and its timer. */
-const bytesPerId = 700;
+/**
+ * The memory of an id without its text, as `npm run bench:transactions` measures it: its timer, and
+ * its entries in the planned and the committed image.
+ */
+const bytesPerId = 950;
 const bytesPerTopic = 100;
 const bytesPerPartition = 8;
 

@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/coordinator/key-timers.ts",
-      fragment: "onDue(key);",
-      replacement: "void onDue;",
+      fragment: "this.#options.onDue(key);",
+      replacement: "void key;",
     },
   ],
 } satisfies Mutant;
