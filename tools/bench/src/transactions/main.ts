@@ -2,7 +2,8 @@
 
 import { type ApacheKafka, startApacheKafka } from "@sordini/compat/apache-kafka";
 import { kafkaClassPath, kafkaVersion } from "@sordini/compat/java";
-import type { Address } from "@sordini/compat/kafka-connection";
+import { type Address, KafkaConnection } from "@sordini/compat/kafka-connection";
+import { apis } from "@sordini/wire";
 import { withCluster } from "../bench-cluster.ts";
 import { calibrate, describeCalibration } from "../calibration.ts";
 import { chooseByName, parseFlags, scaleOf, UsageError } from "../options.ts";
@@ -117,6 +118,7 @@ function withContenders(
       const address = (await client.admin().describeCluster()).brokers[0] as Address;
       const sdk = { name: "Sordini, SDK", driver: new SdkDriver(client), address, pids };
       if (kafka === null) return measure([sdk], scale);
+      await Promise.all([kafka.address, address].map(requireVersion2));
       using onKafka = new JavaDriver(kafka.classPath, kafka.address);
       using onSordini = new JavaDriver(kafka.classPath, address);
       const theirs = { ...kafka, name: "Kafka, Java", driver: onKafka };
@@ -125,6 +127,16 @@ function withContenders(
     },
     { brokers, settings },
   );
+}
+
+/** The Java client silently uses version 1 of the protocol unless the cluster enables version 2. */
+async function requireVersion2(address: Address): Promise<void> {
+  using connection = new KafkaConnection(address);
+  const request = { clientSoftwareName: "bench", clientSoftwareVersion: "1" };
+  const { finalizedFeatures } = await connection.request(apis.apiVersions, 3, request);
+  const level = finalizedFeatures.find(({ name }) => name === "transaction.version");
+  if (level?.maxVersionLevel === 2) return;
+  throw new Error(`The cluster at port ${address.port} does not have transaction.version 2`);
 }
 
 async function measureIds({ kafka, brokers, settings, scale }: Setup): Promise<readonly Result[]> {
