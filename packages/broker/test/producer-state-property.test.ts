@@ -58,6 +58,7 @@ class LogUnderTest {
   /** The batches in the log, each with one record. */
   #written: Written[] = [];
   snapshots = 0;
+  readonly tombstoneRemovalEnd = 0;
 
   constructor(seed: number) {
     this.#rng = new Prng(seed);

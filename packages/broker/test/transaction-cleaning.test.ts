@@ -136,6 +136,35 @@ test("a replica that copies a compacted log has the same view and producer state
   expect(checkSequences(topic.leader.producers, retry)).toMatchObject(duplicate);
 });
 
+test("a replica that copies from two leaders hides what only the first has cleaned", async () => {
+  const topic = await start([1, 2, 3]);
+  const { cluster } = topic;
+  cluster.killAndFence(3);
+  cluster.disks.delete(3);
+  topic.logOn(2).clean = () => Promise.resolve(null);
+  await topic.write(null, "deleted=1");
+  await cluster.time.advance(removalMs);
+  await topic.write(7, "a=aborted");
+  await topic.end(7, "abort");
+  await settle(topic);
+  // The next pass stores a snapshot from which the cleaned transaction may be missing.
+  await topic.write(null, "b=1");
+  await settle(topic);
+  for (const id of [1, 2]) void topic.partitionOn(id).raiseLogStart(1);
+  await cluster.time.advance(50);
+
+  // Broker 3 gets the producer snapshot from broker 1, and all batches from broker 2.
+  topic.logOn(1).read = () => new Promise(() => {});
+  await cluster.startBroker(3);
+  await cluster.time.advance(200);
+  expect(topic.logOn(3)).toMatchObject({ logStart: 1, logEnd: 1 });
+  cluster.killAndFence(1);
+  await cluster.time.until(() => cluster.state(topic.ref).isr.includes(3));
+  await cluster.time.advance(removalMs);
+  expect(await topic.readCommitted(3)).toEqual(await topic.readCommitted(2));
+  expect(await topic.readCommitted(3)).not.toContain("a=aborted");
+});
+
 test("a read of files that are being replaced still lists their aborted transactions", async () => {
   const topic = await start([1]);
   await topic.write(7, "a=aborted");

@@ -2,7 +2,6 @@ import {
   type Clock,
   type LogSink,
   type Millis,
-  type Offset,
   quickRetryMs,
   type Rng,
   type Timer,
@@ -132,14 +131,13 @@ export class LogCleaner {
         lastStable: Math.min(lastStable, retained.end),
         isAborted: (header) => aborted?.transactionOf(header) !== undefined,
         producers: retained,
-        tombstoneRemovalEnd: tombstoneRemovalEndOf(partition),
+        tombstoneRemovalEnd: partition.tombstoneRemovalEnd,
         isForced: part.dirtyBytes === 0,
         mapBytesMax: view.setting("log.cleaner.dedupe.buffer.size"),
         secret: [rng.uint32(), rng.uint32(), rng.uint32(), rng.uint32()],
         pace: (bytes) => this.#throttler.take(bytes),
       });
       if (report === null) return false;
-      producers.forgetRemovedTransactions();
       this.#tombstones.onCleaned(log);
       this.#logReport(partition, report, clock.monotonicMs() - startedMs);
       return report.end > part.from;
@@ -166,10 +164,6 @@ function partWorthCleaning({ log, isBusy, producers }: Partition): DirtyPart | n
   const part = log.dirtyPart(lastStable);
   if (part === null) return null;
   return part.isOverdue || dirtyRatioOf(part) > compaction.dirtyRatioMin ? part : null;
-}
-
-function tombstoneRemovalEndOf({ replica }: Partition): Offset {
-  return replica.role === "offline" ? 0 : replica.tombstoneBounds.removalEnd;
 }
 
 /** A log that has exceeded `max.compaction.lag.ms` ranks above all others. */

@@ -52,6 +52,7 @@ export class TombstoneScheduler {
       leader.followers.advanceTombstoneBounds(partition.cleaningProgress);
       this.#logLag(leader, { partition, state, retentionMs });
     }
+    partition.producers?.forgetRemovedTransactions();
 
     const { tombstones } = log;
     const pauseMs =

@@ -97,6 +97,11 @@ export class Partition implements ReplicaView {
     return this.role.state;
   }
 
+  /** Every replica has cleaned its log below this offset (docs/adr/0029). */
+  get tombstoneRemovalEnd(): Offset {
+    return this.replica.role === "offline" ? 0 : this.replica.tombstoneBounds.removalEnd;
+  }
+
   /** How far the log is compacted. Records below the log start offset count as compacted. */
   get cleaningProgress(): CleaningProgress {
     const { log } = this;

@@ -42,6 +42,8 @@ export interface ProducerStateContext {
 /** The replica that owns the log. Its role and high watermark are read when they are needed. */
 export interface ProducerStateOwner {
   readonly replica: Pick<Replica, "role" | "highWatermark">;
+  /** Every replica has cleaned its log below this offset (docs/adr/0029). */
+  readonly tombstoneRemovalEnd: Offset;
   /** Called when a load has finished, so that the last stable offset is known. */
   onProducersLoaded(): void;
 }
@@ -111,11 +113,16 @@ export class ProducerStateManager {
     return aborted.size === 0 ? null : new AbortedBatches(aborted);
   }
 
-  /** Forgets the aborted transactions whose records retention or the cleaner has removed. */
+  /**
+   * Forgets the aborted transactions whose records retention has removed, or the cleaners of all
+   * replicas. This replica's cleaner is not enough: a follower that starts from our snapshot may
+   * copy the batches from the next leader, which may still have them.
+   */
   forgetRemovedTransactions(): void {
     const { logStart, cleanedEnd } = this.#log;
+    const cleanedByAll = Math.min(cleanedEnd, this.#owner.tombstoneRemovalEnd);
     const aborted = this.#table?.transactions.aborted;
-    if (aborted?.removeBelow(Math.max(logStart, cleanedEnd)) === true) this.#updateBudget();
+    if (aborted?.removeBelow(Math.max(logStart, cleanedByAll)) === true) this.#updateBudget();
   }
 
   /** True if the state is not loaded and a follower could load it now. */
