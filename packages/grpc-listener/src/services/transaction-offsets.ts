@@ -1,4 +1,4 @@
-import { isFailure } from "@sordini/base";
+import { failure, isFailure } from "@sordini/base";
 import type { BrokerApi, RequestContext } from "@sordini/broker";
 import type { ReceivedRequestOf, ResponseOf, transactionService } from "@sordini/rpc";
 import { commitOutcome, toNewOffsets } from "../translate/offset-commits.ts";
@@ -14,6 +14,9 @@ export async function commitOffsets(
   const { transactionalId, producer, groupId, memberId, memberEpoch } = request;
   const offsets = toNewOffsets(broker, request.offsets);
   if (isFailure<typeof offsets>(offsets)) return outcome(offsets);
+  // A member got its topics from this coordinator, so an unknown one has been deleted. Any other
+  // producer may know a topic before this broker does, and must not commit without its offsets.
+  if (memberId === "" && offsets.length < request.offsets.length) return outcome(unknownTopic);
   const command = {
     kind: "commitOffsets",
     groupId,
@@ -26,3 +29,8 @@ export async function commitOffsets(
   } as const;
   return commitOutcome(await broker.commitOffsets(command, context));
 }
+
+const unknownTopic = failure(
+  "UNKNOWN_TOPIC_ID",
+  "The group coordinator does not know the topic of an offset. It is new or has been deleted.",
+);
