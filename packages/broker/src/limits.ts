@@ -148,8 +148,8 @@ export const maintenanceDelayMsMax = 3_600_000;
 
 // Coordinators
 
-/** How often one request may repeat a group or partition. Kafka allows repetitions. */
-export const groupRepeatsMax = 4;
+/** How often a request may repeat a group, partition or transactional id. Kafka has no limit. */
+export const entryRepeatsMax = 4;
 /** The bytes that a coordinator replays in one event-loop tick: about a thousand records. */
 export const coordinatorReplayBytesPerTick = 128 * 1024;
 /** The largest batch of a coordinator: enough for a group of 10,000 members of 1 kB each. */

@@ -33,9 +33,10 @@ import type { Call } from "../admission/caller.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { PendingCall } from "../coordinator/pending-call.ts";
+import { checkRepeats } from "../coordinator/repeats.ts";
 import { type CoordinatorPorts, CoordinatorRuntime } from "../coordinator/runtime.ts";
 import { SettingsCache } from "../coordinator/settings-cache.ts";
-import { groupRepeatsMax, costPerTickMax, stableOffsetsWaitMsMax } from "../limits.ts";
+import { costPerTickMax, stableOffsetsWaitMsMax } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { MarkerRequest, MarkerWriter, TransactionVerifier } from "../transaction-ports.ts";
 import type {
@@ -268,16 +269,6 @@ export class Groups implements GroupsApi, MarkerWriter {
     });
     return Promise.all(described);
   }
-}
-
-/**
- * Rejects a request that repeats an entry too often, because a few request bytes can produce
- * megabytes of response.
- */
-function checkRepeats(what: string, entries: readonly unknown[]): Failure | null {
-  const repeats = [...Map.groupBy(entries, (each) => each).values()];
-  if (repeats.every(({ length }) => length <= groupRepeatsMax)) return null;
-  return failure("INVALID_REQUEST", `The request names one ${what} many times; name each once`);
 }
 
 /** Groups care only about created, deleted and expanded topics, not about leader or ISR changes. */

@@ -18,6 +18,7 @@ import {
   transactionalIdResource,
 } from "@sordini/metadata";
 import type { ProducerIdentity, TopicState } from "../api.ts";
+import { checkRepeats } from "../coordinator/repeats.ts";
 import { internalTimeoutMs } from "../limits.ts";
 import type { TransactionalProducer } from "../transaction-ports.ts";
 import type {
@@ -146,6 +147,8 @@ export const describeTransactions = operation<
   },
   cost: (ids) => ids.length,
   async handle(ids, { core, context, releaseSlot }) {
+    const refused = checkRepeats("transactional id", ids);
+    if (refused !== null) return refused;
     releaseSlot();
     return Promise.all(ids.map((id) => core.transactions.describe(id, context)));
   },

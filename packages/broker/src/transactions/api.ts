@@ -38,8 +38,8 @@ export interface TransactionsApi {
   /** Describes one id, or fails with TRANSACTIONAL_ID_NOT_FOUND. */
   describe(transactionalId: string, call: Call): Promise<TransactionDescription | Failure>;
   /**
-   * Describes the ids in these partitions of `__transaction_state`, sorted by id. By default it
-   * describes all ids that this broker coordinates.
+   * Describes the ids in these partitions of `__transaction_state`, in no particular order. By
+   * default it describes all ids that this broker coordinates.
    */
   list(
     call: Call,

@@ -21,7 +21,8 @@ import {
   type TransactionTypes,
   type TransactionUsage,
 } from "@sordini/coordinators/transactions";
-import { checkTransactionsEnabled, compareText, type TopicPartition } from "@sordini/metadata";
+import { checkTransactionsEnabled, type TopicPartition } from "@sordini/metadata";
+import { yieldToEventLoop } from "@sordini/storage";
 import type { Call } from "../admission/caller.ts";
 import type { ProducerIdentity } from "../api.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
@@ -184,8 +185,9 @@ export class TransactionCoordinator implements TransactionsApi {
     for (const state of await Promise.all(reads)) {
       if (isFailure<TransactionCoordinatorState>(state)) return state;
       for (const description of listTransactions(state.image)) listed.push(description);
+      await yieldToEventLoop(this.#options.timers);
     }
-    return listed.sort((a, b) => compareText(a.transactionalId, b.transactionalId));
+    return listed;
   }
 
   /** The error is final, so it must not come from metadata that is merely out of date. */

@@ -153,6 +153,16 @@ test("an open transaction shows in DescribeTransactions and DescribeProducers", 
     .toMatchObject([{ ...next, currentTxnStartOffset: -1, coordinatorEpoch: 0 }]);
 });
 
+test("DescribeTransactions refuses many repetitions of an id, whose reply can be large", async () => {
+  const { transactionalId } = await initProducer(broker, "repeated");
+  const errorsOf = async (length: number) => {
+    const described = await describeIds(...Array.from({ length }, () => transactionalId));
+    return [...new Set(described.map(({ errorCode }) => errorName(errorCode)))];
+  };
+  expect(await errorsOf(2)).toEqual(["NONE"]);
+  expect(await errorsOf(100)).toEqual(["INVALID_REQUEST"]);
+});
+
 test("ListTransactions filters by state, producer id, duration and pattern", async () => {
   const open = await producerWithTopic("listed-open");
   const idle = await initProducer(broker, "listed-idle");
@@ -162,7 +172,7 @@ test("ListTransactions filters by state, producer id, duration and pattern", asy
     return broker.send(apis.listTransactions, 2, { ...all, ...filters });
   };
   const list = async (filters: Parameters<typeof send>[0]) =>
-    (await send(filters)).transactionStates.map(({ transactionalId }) => transactionalId);
+    (await send(filters)).transactionStates.map(({ transactionalId }) => transactionalId).sort();
 
   await expect.poll(() => list({}), soon).toEqual(["listed-idle", "listed-open"]);
   expect(await list({ producerIdFilters: [idle.producerId] })).toEqual(["listed-idle"]);
