@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/broker/src/replicas/producer-state-manager.ts",
-      fragment: "removeBelow(Math.max(logStart, cleanedEnd))",
-      replacement: "removeBelow(Math.max(logStart, cleanedEnd) * 2)",
+      fragment: "removeBelow(Math.max(logStart, cleanedByAll))",
+      replacement: "removeBelow(Math.max(logStart, cleanedByAll) * 2)",
     },
   ],
 } satisfies Mutant;

@@ -9,8 +9,10 @@ export default {
   edits: [
     {
       file: "packages/broker/src/maintenance/log-cleaner.ts",
-      fragment: "producers.forgetRemovedTransactions();",
-      replacement: "producers.table.transactions.aborted.removeBelow(part.to);",
+      fragment: "this.#tombstones.onCleaned(log);",
+      replacement:
+        "producers.table.transactions.aborted.removeBelow(part.to); " +
+        "this.#tombstones.onCleaned(log);",
     },
     // No run has enough keys to fill a map of the smallest size that can be configured.
     {
