@@ -153,7 +153,7 @@ test("an open transaction shows in DescribeTransactions and DescribeProducers", 
     .toMatchObject([{ ...next, currentTxnStartOffset: -1, coordinatorEpoch: 0 }]);
 });
 
-test("DescribeTransactions refuses many repetitions of an id, whose reply can be large", async () => {
+test("DescribeTransactions refuses a request that repeats an id many times", async () => {
   const { transactionalId } = await initProducer(broker, "repeated");
   const errorsOf = async (length: number) => {
     const described = await describeIds(...Array.from({ length }, () => transactionalId));
