@@ -17,5 +17,5 @@ export * from "./producers.ts";
 export * from "./quoted.ts";
 export * from "./rate-limited-logger.ts";
 export * from "./steps.ts";
+export * from "./transactions.ts";
 export * from "./types.ts";
-export type * from "./transactions.ts";

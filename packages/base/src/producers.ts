@@ -1,5 +1,14 @@
 // The rules for idempotent producers that the SDK and the broker share.
 
+/**
+ * Identifies an idempotent producer. The first batch of an epoch must have sequence 0, and after it
+ * the partition refuses batches of earlier epochs (I27).
+ */
+export interface ProducerIdentity {
+  readonly producerId: number;
+  readonly producerEpoch: number;
+}
+
 /** The largest producer epoch. A producer that reaches it is given a new producer id (I29). */
 export const producerEpochMax = 0x7fff;
 

@@ -1,3 +1,4 @@
+import type { ProducerIdentity } from "./producers.ts";
 import type { Offset } from "./types.ts";
 
 /**
@@ -7,13 +8,33 @@ import type { Offset } from "./types.ts";
  */
 export type TransactionVersion = 1 | 2;
 
+/** Identifies a transactional producer in one epoch. */
+export interface TransactionalIdentity extends ProducerIdentity {
+  readonly transactionalId: string;
+}
+
+/** A producer's current transaction, as one of its requests names it. */
+export interface TransactionRef extends TransactionalIdentity {
+  readonly version: TransactionVersion;
+}
+
+/** The states of a transactional id, with Kafka's names. */
+export const transactionStates = [
+  "Empty",
+  "Ongoing",
+  "PrepareCommit",
+  "PrepareAbort",
+  "CompleteCommit",
+  "CompleteAbort",
+] as const;
+
+export type TransactionState = (typeof transactionStates)[number];
+
 /** How a transaction ends. */
 export type TransactionResult = "commit" | "abort";
 
 /** The content of the control batch that ends a producer's transaction in one partition. */
-export interface TransactionMarker {
-  readonly producerId: number;
-  readonly producerEpoch: number;
+export interface TransactionMarker extends ProducerIdentity {
   readonly result: TransactionResult;
   /** The leader epoch of the coordinator's `__transaction_state` partition (I37). */
   readonly coordinatorEpoch: number;

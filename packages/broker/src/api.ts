@@ -1,17 +1,5 @@
 import type { Call, Caller } from "./admission/caller.ts";
-import type {
-  AbortedTransaction,
-  Endpoint,
-  Epoch,
-  EpochEnd,
-  Failure,
-  Millis,
-  NodeId,
-  Offset,
-  TopicId,
-  TransactionVersion,
-  Uuid,
-} from "@sordini/base";
+import type { AbortedTransaction, Endpoint, Epoch, EpochEnd, Failure, Millis, NodeId, Offset, ProducerIdentity, TopicId, TransactionVersion, Uuid } from "@sordini/base";
 import type {
   ConfigResource,
   DescribedConfig,
@@ -153,15 +141,6 @@ export interface ProducePartition extends PartitionRef {
    * Whole record batches. The broker keeps these bytes and writes the offset and epoch into them.
    */
   readonly batches: Uint8Array;
-}
-
-/**
- * Identifies an idempotent producer. The first batch of an epoch must have sequence 0, and after it
- * the partition refuses batches of earlier epochs (I27).
- */
-export interface ProducerIdentity {
-  readonly producerId: number;
-  readonly producerEpoch: number;
 }
 
 export interface ActiveProducer extends ProducerIdentity {

@@ -8,6 +8,7 @@ export type * from "./ports.ts";
 export * from "./limits.ts";
 export type * from "./groups/api.ts";
 export type * from "./transactions/api.ts";
+export type { TransactionDescription } from "@sordini/coordinators/transactions";
 export type * from "./transaction-ports.ts";
 export type * from "./transaction-stream.ts";
 export { transactionStateTopic } from "./transactions/state-topic.ts";

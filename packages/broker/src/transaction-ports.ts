@@ -1,18 +1,19 @@
-import type { Failure, Millis, TransactionMarker, TransactionVersion } from "@sordini/base";
+import type {
+  Failure,
+  Millis,
+  TransactionMarker,
+  TransactionRef,
+  TransactionVersion,
+} from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
-import type { ProducerIdentity } from "./api.ts";
 
 // The two directions in which the transaction coordinator and the partitions call each other.
 
-/** A transactional producer in one epoch. */
-export interface TransactionalProducer extends ProducerIdentity {
-  readonly transactionalId: string;
-}
-
-/** A partition leader's check of a producer's first transactional write. */
-export interface VerifyRequest extends TransactionalProducer {
-  /** Version 1 only checks that the partition was added. Version 2 adds it. */
-  readonly version: TransactionVersion;
+/**
+ * A partition leader's check of a producer's first transactional write. In version 1 the
+ * coordinator only checks that the partition was added. In version 2 it adds the partition.
+ */
+export interface VerifyRequest extends TransactionRef {
   readonly partition: PartitionRef;
 }
 

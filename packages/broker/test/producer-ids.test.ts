@@ -1,7 +1,6 @@
-import { failure, isFailure } from "@sordini/base";
+import { failure, isFailure, type ProducerIdentity } from "@sordini/base";
 import { producerIdsPerBlock } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
-import type { ProducerIdentity } from "../src/api.ts";
 import { ProducerIds } from "../src/produce/producer-ids.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";

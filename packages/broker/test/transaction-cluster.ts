@@ -3,13 +3,13 @@ import {
   isFailure,
   isRetriable,
   type NodeId,
+  type TransactionalIdentity,
   type TransactionResult,
   type TransactionVersion,
 } from "@sordini/base";
 import { type PartitionRef, transactionsLevel } from "@sordini/metadata";
 import { iterateBatches, readMarker } from "@sordini/records";
 import type { PartitionFailure, ProduceSuccess } from "../src/api.ts";
-import type { TransactionalProducer } from "../src/transaction-ports.ts";
 import type { TransactionsApi } from "../src/transactions/api.ts";
 import { transactionStateTopic } from "../src/transactions/state-topic.ts";
 import { batchOf, callFrom, valuesOf } from "./client.ts";
@@ -107,7 +107,7 @@ export class TransactionCluster extends TestCluster {
 
 /** A transactional producer that speaks one version of the protocol. */
 export class TestProducer {
-  identity: TransactionalProducer;
+  identity: TransactionalIdentity;
   readonly #cluster: TransactionCluster;
   readonly #version: TransactionVersion;
   /** The next sequence, by epoch and topic id. */
@@ -115,7 +115,7 @@ export class TestProducer {
 
   constructor(
     cluster: TransactionCluster,
-    identity: TransactionalProducer,
+    identity: TransactionalIdentity,
     version: TransactionVersion,
   ) {
     this.#cluster = cluster;

@@ -1,5 +1,4 @@
-import { assert, type Failure, failure, isFailure } from "@sordini/base";
-import type { OffsetsTransaction } from "@sordini/coordinators";
+import { assert, type Failure, failure, isFailure, type TransactionRef } from "@sordini/base";
 import {
   type ConfigResource,
   type PartitionRef,
@@ -68,7 +67,7 @@ class Scenario {
   }
 
   /** Commits an offset in the producer's transaction, and returns the name of the error. */
-  async commit(offset: number, fields: Partial<OffsetsTransaction> = {}, client = this.client) {
+  async commit(offset: number, fields: Partial<TransactionRef> = {}, client = this.client) {
     const reply = await client.at(this.leader, {
       ...commitOf(groupId, { memberId: "", generation: -1 }),
       offsets: [{ topic: "flights", partition: 0, offset, leaderEpoch: -1, metadata: "" }],

@@ -1,4 +1,4 @@
-import type { Epoch, Failure, Millis, Offset, TopicId, TransactionVersion } from "@sordini/base";
+import type { Epoch, Failure, Millis, Offset, TopicId, TransactionRef } from "@sordini/base";
 import type { TopicPartitions } from "./assignment.ts";
 
 // The commands of the group coordinator and their replies. Each command concerns one group.
@@ -200,15 +200,7 @@ export interface CommitOffsets extends Identity {
   readonly retentionMs: Millis;
   readonly offsets: readonly NewOffset[];
   /** If set, the offsets take effect only when this transaction commits (KIP-447). */
-  readonly transaction?: OffsetsTransaction | undefined;
-}
-
-/** The open transaction of a producer that commits offsets. */
-export interface OffsetsTransaction {
-  readonly transactionalId: string;
-  readonly producerId: number;
-  readonly producerEpoch: number;
-  readonly version: TransactionVersion;
+  readonly transaction?: TransactionRef | undefined;
 }
 
 export interface NewOffset {

@@ -1,6 +1,6 @@
-import { assert, type Failure, type Millis, type Rng } from "@sordini/base";
+import { assert, type Failure, type Millis, type Rng, type TransactionRef } from "@sordini/base";
 import type { Image as ClusterImage } from "@sordini/metadata";
-import type { CallId, GroupReply, OffsetsTransaction } from "./commands.ts";
+import type { CallId, GroupReply } from "./commands.ts";
 import type { ConsumerGroup } from "./consumer/group.ts";
 import { type ClassicGroup, classicGroupOf, consumerGroupOf, type Image } from "./image.ts";
 import type { CoordinatorRecord } from "./log/records.ts";
@@ -22,7 +22,7 @@ export interface Plan {
   /** The records to append as one batch. */
   readonly records: readonly CoordinatorRecord[];
   /** The transaction to which the batch belongs, if any. */
-  readonly transaction: OffsetsTransaction | undefined;
+  readonly transaction: TransactionRef | undefined;
   /** The reply, or null if it is deferred until a later plan lists it in `deferredReplies`. */
   readonly reply: GroupReply | null;
   /** The replies to earlier requests that this command completes. */
@@ -80,7 +80,7 @@ export class Draft {
   readonly #initialGeneration: number;
   #image: Image;
   #live: LiveGroup;
-  #transaction: OffsetsTransaction | undefined;
+  #transaction: TransactionRef | undefined;
 
   constructor(state: CoordinatorState, groupId: string, context: PlanContext) {
     this.groupId = groupId;
@@ -144,7 +144,7 @@ export class Draft {
   }
 
   /** Makes the plan's batch part of a transaction. */
-  joinTransaction(transaction: OffsetsTransaction): void {
+  joinTransaction(transaction: TransactionRef): void {
     assert(this.#records.length === 0, "a batch must be transactional as a whole");
     this.#transaction = transaction;
   }

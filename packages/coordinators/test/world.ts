@@ -1,4 +1,4 @@
-import { assert, isFailure, utf8Decode, utf8Encode } from "@sordini/base";
+import { assert, isFailure, type TransactionRef, utf8Decode, utf8Encode } from "@sordini/base";
 import {
   consumerAssignment,
   consumerSubscription,
@@ -13,7 +13,6 @@ import {
   groupsSubscribedTo,
   listGroups,
   offsetsOfDeletedTopics,
-  type OffsetsTransaction,
   type Plan,
   type Protocol,
 } from "../src/index.ts";
@@ -282,7 +281,7 @@ const verbs: Readonly<Record<string, Verb>> = {
   },
 };
 
-function transactionOf(producerId: string | undefined): OffsetsTransaction | undefined {
+function transactionOf(producerId: string | undefined): TransactionRef | undefined {
   if (producerId === undefined) return undefined;
   return {
     transactionalId: `worker-${producerId}`,

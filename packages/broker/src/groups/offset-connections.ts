@@ -1,5 +1,4 @@
-import { type Failure, failure, quoted } from "@sordini/base";
-import type { OffsetsTransaction } from "@sordini/coordinators";
+import { type Failure, failure, quoted, type TransactionRef } from "@sordini/base";
 import type { ProducerTransactionState } from "@sordini/replication";
 import type { CallerId } from "../admission/caller.ts";
 import { pendingEntriesMax } from "../limits.ts";
@@ -16,7 +15,7 @@ export class OffsetConnections {
 
   /** Returns null if the request cannot have been overtaken by another of its producer. */
   check(
-    { transactionalId, producerId, producerEpoch, version }: OffsetsTransaction,
+    { transactionalId, producerId, producerEpoch, version }: TransactionRef,
     connection: CallerId,
     state: ProducerTransactionState | undefined,
   ): Failure | null {

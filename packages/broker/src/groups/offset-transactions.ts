@@ -1,10 +1,5 @@
-import { type Failure, failure, type Millis, quoted } from "@sordini/base";
-import {
-  type CommitOffsets,
-  type GroupReply,
-  isPending,
-  type OffsetsTransaction,
-} from "@sordini/coordinators";
+import { type Failure, failure, type Millis, quoted, type TransactionRef } from "@sordini/base";
+import { type CommitOffsets, type GroupReply, isPending } from "@sordini/coordinators";
 import type { TopicPartition } from "@sordini/metadata";
 import { checkMarker, type ProducerTransactionState } from "@sordini/replication";
 import type { Call } from "../admission/caller.ts";
@@ -46,7 +41,7 @@ export class OffsetTransactions {
   /** Verifies the transaction with its coordinator, appends the offsets and replies to `call`. */
   async commit(
     command: CommitOffsets,
-    transaction: OffsetsTransaction,
+    transaction: TransactionRef,
     { call, caller, timeoutMs }: Call & { readonly call: PendingCall<GroupReply> },
   ): Promise<void> {
     const { leader } = this.#shard;
@@ -96,7 +91,7 @@ export class OffsetTransactions {
 
 /** Returns null if the offsets belong to a transaction whose marker is still to come. */
 function checkWrite(
-  { transactionalId, producerId, producerEpoch }: OffsetsTransaction,
+  { transactionalId, producerId, producerEpoch }: TransactionRef,
   { outcome }: Verification,
   state: ProducerTransactionState | undefined,
 ): Failure | null {

@@ -1,6 +1,5 @@
-import { type Failure, failure, isFailure, producerEpochMax } from "@sordini/base";
+import { type Failure, failure, isFailure, producerEpochMax, type ProducerIdentity } from "@sordini/base";
 import { type AllocateProducerIdsReply, producerIdsPerBlock } from "@sordini/metadata";
-import type { ProducerIdentity } from "../api.ts";
 
 export interface ProducerIdsOptions {
   /** Requests a new block of ids from the active controller. */

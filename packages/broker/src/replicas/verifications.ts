@@ -1,10 +1,5 @@
-import type { Failure, TransactionVersion } from "@sordini/base";
-import type { MarkerRequest, TransactionalProducer } from "../transaction-ports.ts";
-
-/** A producer's transaction, as a produce request names it. */
-export interface ClaimedTransaction extends TransactionalProducer {
-  readonly version: TransactionVersion;
-}
+import type { Failure, TransactionRef } from "@sordini/base";
+import type { MarkerRequest } from "../transaction-ports.ts";
 
 /** The coordinator's check of one transaction, as the batches that wait for it see it. */
 export interface Verification {
@@ -19,7 +14,7 @@ export interface Verification {
 }
 
 interface Entry extends Verification {
-  readonly transaction: ClaimedTransaction;
+  readonly transaction: TransactionRef;
   outcome: Verification["outcome"];
   holders: number;
 }
@@ -37,7 +32,7 @@ export class Verifications {
   readonly #byProducer = new Map<number, Set<Entry>>();
 
   /** Joins the transaction's verification if that can still succeed, or else calls `verify`. */
-  hold(transaction: ClaimedTransaction, verify: () => Promise<Failure | null>): Verification {
+  hold(transaction: TransactionRef, verify: () => Promise<Failure | null>): Verification {
     const entries = this.#byProducer.get(transaction.producerId) ?? new Set();
     this.#byProducer.set(transaction.producerId, entries);
     const entry =
@@ -59,7 +54,7 @@ export class Verifications {
     }
   }
 
-  #start(transaction: ClaimedTransaction, verify: () => Promise<Failure | null>): Entry {
+  #start(transaction: TransactionRef, verify: () => Promise<Failure | null>): Entry {
     const entry: Entry = {
       transaction,
       outcome: "pending",
@@ -82,7 +77,7 @@ export class Verifications {
   }
 }
 
-function canShare({ transaction, outcome }: Entry, other: ClaimedTransaction): boolean {
+function canShare({ transaction, outcome }: Entry, other: TransactionRef): boolean {
   return (
     (outcome === "pending" || outcome === "verified") &&
     transaction.transactionalId === other.transactionalId &&

@@ -1,4 +1,4 @@
-import { type EpochEnd, isFailure } from "@sordini/base";
+import { type EpochEnd, isFailure, type ProducerIdentity } from "@sordini/base";
 import { clusterResource, type PartitionRef } from "@sordini/metadata";
 import type {
   ActiveProducer,
@@ -14,7 +14,6 @@ import type {
   PartitionFailure,
   ProduceDone,
   ProduceRequest,
-  ProducerIdentity,
 } from "../api.ts";
 import { isByTime } from "../fetch/list-offsets.ts";
 import { entriesPerStepMax } from "../limits.ts";

@@ -1,12 +1,5 @@
-import {
-  entriesPerRequestMax,
-  type Failure,
-  failure,
-  isFailure,
-  type Millis,
-  quoted,
-  type TransactionMarker,
-} from "@sordini/base";
+import { entriesPerRequestMax, type Failure, failure, isFailure, type Millis, type ProducerIdentity, quoted, type TransactionalIdentity, type TransactionMarker } from "@sordini/base";
+import type { TransactionDescription } from "@sordini/coordinators/transactions";
 import {
   clusterResource,
   groupResource,
@@ -17,19 +10,10 @@ import {
   topicResource,
   transactionalIdResource,
 } from "@sordini/metadata";
-import type { ProducerIdentity, TopicState } from "../api.ts";
+import type { TopicState } from "../api.ts";
 import { checkRepeats } from "../coordinator/repeats.ts";
 import { internalTimeoutMs } from "../limits.ts";
-import type { TransactionalProducer } from "../transaction-ports.ts";
-import type {
-  AddOffsetsRequest,
-  AddPartitionsRequest,
-  EndTransactionRequest,
-  InitTransactionsRequest,
-  ProducerSession,
-  ProducerSessionEvents,
-  TransactionDescription,
-} from "../transactions/api.ts";
+import type { AddOffsetsRequest, AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest, ProducerSession, ProducerSessionEvents } from "../transactions/api.ts";
 import type { Permissions } from "./authorizer.ts";
 import type { BrokerCore } from "./core.ts";
 import { mapInSlices, operation } from "./operation.ts";
@@ -97,7 +81,7 @@ export const abortTransaction = operation<
 
 /** Binds a producer to a stream (`TransactionsApi.openSession`). */
 export const openProducerSession = operation<
-  TransactionalProducer & { readonly events: ProducerSessionEvents },
+  TransactionalIdentity & { readonly events: ProducerSessionEvents },
   ProducerSession
 >({
   authorize: onTransactionalId("write"),

@@ -1,8 +1,7 @@
-import type { Failure, Millis, NodeId, TransactionResult, TransactionVersion } from "@sordini/base";
+import type { Failure, Millis, NodeId, ProducerIdentity, TransactionalIdentity, TransactionRef, TransactionResult } from "@sordini/base";
+import type { TransactionDescription } from "@sordini/coordinators/transactions";
 import type { TopicPartition } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
-import type { ProducerIdentity } from "../api.ts";
-import type { TransactionalProducer } from "../transaction-ports.ts";
 
 /**
  * The transaction coordinator, as the operation table calls it. Errors are returned and never
@@ -31,7 +30,7 @@ export interface TransactionsApi {
   abort(transactionalId: string, call: Call): Promise<{ readonly wasOpen: boolean } | Failure>;
   /** Attaches the stream of a producer that was initialized with `hasSession`. */
   openSession(
-    producer: TransactionalProducer,
+    producer: TransactionalIdentity,
     events: ProducerSessionEvents,
     call: Call,
   ): Promise<ProducerSession | Failure>;
@@ -57,17 +56,16 @@ export interface InitTransactionsRequest {
   readonly hasSession: boolean;
 }
 
-export interface AddPartitionsRequest extends TransactionalProducer {
+export interface AddPartitionsRequest extends TransactionalIdentity {
   readonly partitions: readonly TopicPartition[];
 }
 
-export interface AddOffsetsRequest extends TransactionalProducer {
+export interface AddOffsetsRequest extends TransactionalIdentity {
   readonly groupId: string;
 }
 
-export interface EndTransactionRequest extends TransactionalProducer {
+export interface EndTransactionRequest extends TransactionRef {
   readonly result: TransactionResult;
-  readonly version: TransactionVersion;
 }
 
 export interface ProducerSessionEvents {
@@ -80,22 +78,4 @@ export interface ProducerSession {
   readonly graceMs: Millis;
   /** Reports that the stream closed. */
   close(): void;
-}
-
-/** The states of a transactional id, as Kafka names them. */
-export type TransactionStateName =
-  | "Empty"
-  | "Ongoing"
-  | "PrepareCommit"
-  | "PrepareAbort"
-  | "CompleteCommit"
-  | "CompleteAbort";
-
-export interface TransactionDescription extends TransactionalProducer {
-  readonly state: TransactionStateName;
-  readonly transactionTimeoutMs: Millis;
-  /** When the latest transaction began, in milliseconds since 1970, or -1 if none has. */
-  readonly startedAtMs: Millis;
-  /** The partitions of the transaction. It is empty once the transaction is complete. */
-  readonly partitions: readonly TopicPartition[];
 }

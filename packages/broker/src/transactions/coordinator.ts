@@ -1,30 +1,8 @@
-import {
-  type Failure,
-  failure,
-  isFailure,
-  type Millis,
-  type NodeId,
-  quoted,
-  RateLimitedLogger,
-} from "@sordini/base";
-import {
-  checkOwner,
-  checkTransactionalId,
-  describeTransaction,
-  listTransactions,
-  type ReplyTo,
-  type TransactionCommand,
-  type TransactionContext,
-  type TransactionCoordinatorState,
-  type TransactionSettings,
-  transactionStateMachine,
-  type TransactionTypes,
-  type TransactionUsage,
-} from "@sordini/coordinators/transactions";
+import { type Failure, isFailure, type Millis, type NodeId, type ProducerIdentity, RateLimitedLogger, type TransactionalIdentity } from "@sordini/base";
+import { checkOwner, checkTransactionalId, describeTransaction, listTransactions, type ReplyTo, stillCompleting, type TransactionCommand, type TransactionContext, type TransactionCoordinatorState, type TransactionDescription, type TransactionSettings, transactionStateMachine, type TransactionTypes, type TransactionUsage } from "@sordini/coordinators/transactions";
 import { checkTransactionsEnabled, type TopicPartition } from "@sordini/metadata";
 import { yieldToEventLoop } from "@sordini/storage";
 import type { Call } from "../admission/caller.ts";
-import type { ProducerIdentity } from "../api.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { type CoordinatorPorts, CoordinatorRuntime } from "../coordinator/runtime.ts";
 import { SettingsCache } from "../coordinator/settings-cache.ts";
@@ -36,7 +14,7 @@ import {
   pendingEntriesMax,
 } from "../limits.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
-import type { TransactionalProducer, VerifyRequest } from "../transaction-ports.ts";
+import type { VerifyRequest } from "../transaction-ports.ts";
 import type {
   AddOffsetsRequest,
   AddPartitionsRequest,
@@ -44,7 +22,6 @@ import type {
   InitTransactionsRequest,
   ProducerSession,
   ProducerSessionEvents,
-  TransactionDescription,
   TransactionsApi,
 } from "./api.ts";
 import { notTransactional } from "./marker-router.ts";
@@ -153,7 +130,7 @@ export class TransactionCoordinator implements TransactionsApi {
   }
 
   async openSession(
-    producer: TransactionalProducer,
+    producer: TransactionalIdentity,
     events: ProducerSessionEvents,
     { timeoutMs }: Call,
   ): Promise<ProducerSession | Failure> {
@@ -267,11 +244,6 @@ export class TransactionCoordinator implements TransactionsApi {
 function beginsTransaction(command: TransactionCommand): boolean {
   if (command.kind === "verifyPartition") return command.version === 2;
   return command.kind === "addPartitions" || command.kind === "initProducer";
-}
-
-function stillCompleting(transactionalId: string): Failure {
-  const message = `The previous transaction of ${quoted(transactionalId)} is completing; retry`;
-  return failure("CONCURRENT_TRANSACTIONS", message);
 }
 
 function identityOf(reply: ProducerIdentity | Failure): ProducerIdentity | Failure {

@@ -1,4 +1,4 @@
-import { assert } from "@sordini/base";
+import { assert, transactionStates } from "@sordini/base";
 import { type ReceivedResponseOf, transactionService } from "@sordini/rpc";
 import { callTransactionCoordinator } from "../cluster/coordinators.ts";
 import { callLeaders, type LeadersContext } from "../cluster/leader-calls.ts";
@@ -13,14 +13,6 @@ import type {
 import { internalPartitions } from "./internal-topics.ts";
 
 const stateTopic = "__transaction_state";
-const transactionStates: readonly TransactionState[] = [
-  "Empty",
-  "Ongoing",
-  "PrepareCommit",
-  "PrepareAbort",
-  "CompleteCommit",
-  "CompleteAbort",
-];
 
 /**
  * Lists transactional ids by querying the leader of each `__transaction_state` partition. Each

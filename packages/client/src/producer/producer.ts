@@ -1,4 +1,4 @@
-import { assert, type Clock, Fifo, itemsPerTickMax, type Millis } from "@sordini/base";
+import { assert, type Clock, Fifo, itemsPerTickMax, type Millis, type ProducerIdentity } from "@sordini/base";
 import type { Brokers } from "../cluster/brokers.ts";
 import type { Connections } from "../cluster/connections.ts";
 import type { Metadata, TopicInfo } from "../cluster/metadata.ts";
@@ -32,7 +32,7 @@ import type { QueueContext } from "./partition-queue.ts";
 import { ProducerIdManager } from "./producer-id-manager.ts";
 import { moveToRecreated } from "./recreated.ts";
 import { Sender } from "./sender.ts";
-import { type ProducerIdentity, Sequence, TransactionSequence } from "./sequence.ts";
+import { Sequence, TransactionSequence } from "./sequence.ts";
 import type { TopicEntry, Waiter, WaitingSend } from "./topic-entry.ts";
 import { TopicWriter } from "./topic-writer.ts";
 

@@ -1,13 +1,8 @@
-import { assert, producerEpochMax, sequenceAfter } from "@sordini/base";
+import { assert, producerEpochMax, type ProducerIdentity, sequenceAfter } from "@sordini/base";
 import { noProducer, type ProducerStamp } from "@sordini/records";
 import type { ProducerIdManager } from "./producer-id-manager.ts";
 
 type ProducerIds = Pick<ProducerIdManager, "id" | "discard">;
-
-export interface ProducerIdentity {
-  readonly producerId: number;
-  readonly producerEpoch: number;
-}
 
 /**
  * Assigns sequence numbers for one partition, so that the leader stores each record once and in

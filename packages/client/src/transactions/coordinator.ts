@@ -1,4 +1,4 @@
-import { formatEndpoint, type Millis } from "@sordini/base";
+import { formatEndpoint, type Millis, type ProducerIdentity } from "@sordini/base";
 import { type ReceivedResponseOf, type RequestOf, transactionService } from "@sordini/rpc";
 import type { Brokers } from "../cluster/brokers.ts";
 import type { Connections } from "../cluster/connections.ts";
@@ -6,7 +6,6 @@ import { type CoordinatorMethod, type Outcome, throwIfError } from "../cluster/c
 import { openStream } from "../cluster/stream.ts";
 import { ConnectionError, SordiniError, TimeoutError } from "../errors.ts";
 import { attemptTimeoutMsMax, coordinatorCallMs, silentBrokerMs } from "../limits.ts";
-import type { ProducerIdentity } from "../producer/sequence.ts";
 import type { Address } from "../runtime/address.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";

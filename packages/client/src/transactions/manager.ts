@@ -1,9 +1,8 @@
-import { assert, type Timer, type TransactionResult, unreachable } from "@sordini/base";
+import { assert, type ProducerIdentity, type Timer, type TransactionResult, unreachable } from "@sordini/base";
 import { transactionService } from "@sordini/rpc";
 import { type SordiniError, TimeoutError } from "../errors.ts";
 import { silentBrokerMs } from "../limits.ts";
 import { Notifier } from "../notifier.ts";
-import type { ProducerIdentity } from "../producer/sequence.ts";
 import { faultOf } from "../runtime/guard.ts";
 import { Wait, type WaitReporter } from "../wait-reporter.ts";
 import { abortable, inSeconds, pause, retryDelayMs, within } from "../waiting.ts";

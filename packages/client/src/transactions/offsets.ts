@@ -1,11 +1,10 @@
-import { groupTextLengthMax } from "@sordini/base";
+import { groupTextLengthMax, type ProducerIdentity } from "@sordini/base";
 import { transactionService } from "@sordini/rpc";
 import { callCoordinator } from "../cluster/coordinators.ts";
 import { type LeadersContext, noPartition } from "../cluster/leader-calls.ts";
 import { inCommitRequests, checkOffsetToCommit } from "../cluster/offset-commits.ts";
 import { ConnectionError, SordiniError, TimeoutError } from "../errors.ts";
 import { checkArray, checkWellFormed, formatValue, invalid } from "../options.ts";
-import type { ProducerIdentity } from "../producer/sequence.ts";
 import type { MemberIdentity, OffsetToCommit } from "../types/group.ts";
 
 /** Offsets for a transaction, with the member that owned their partitions when they were taken. */

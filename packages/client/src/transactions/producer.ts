@@ -1,8 +1,7 @@
-import { assert } from "@sordini/base";
+import { assert, type ProducerIdentity } from "@sordini/base";
 import { SordiniError } from "../errors.ts";
 import { checkOptionNames, checkTypes, closeTimeoutMs } from "../options.ts";
 import { type ProducerContext, RecordProducer } from "../producer/producer.ts";
-import type { ProducerIdentity } from "../producer/sequence.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { CloseOptions, SendOptions } from "../types/producer.ts";

@@ -1,3 +1,4 @@
+import type { ProducerIdentity } from "@sordini/base";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import {
   ProducerFencedError,
@@ -7,7 +8,6 @@ import {
 } from "../errors.ts";
 import { Notifier } from "../notifier.ts";
 import type { RecordProducer } from "../producer/producer.ts";
-import type { ProducerIdentity } from "../producer/sequence.ts";
 import type { Consumer } from "../types/consumer.ts";
 import type { OffsetToCommit } from "../types/group.ts";
 import type { OnDelivery, RecordFor, RecordMetadata, SendOptions } from "../types/producer.ts";

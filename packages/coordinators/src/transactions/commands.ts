@@ -1,6 +1,5 @@
-import type { Failure, Millis, TransactionResult, TransactionVersion } from "@sordini/base";
+import type { Failure, Millis, ProducerIdentity, TransactionalIdentity, TransactionRef, TransactionResult } from "@sordini/base";
 import type { TopicPartition } from "@sordini/metadata";
-import type { ProducerIdentity } from "./producers.ts";
 
 /** A command of the transaction coordinator. Each concerns one transactional id. */
 export type TransactionCommand =
@@ -42,9 +41,8 @@ export interface InitProducer {
 }
 
 /** AddPartitionsToTxn or AddOffsetsToTxn (version 1). It begins a transaction if none is open. */
-export interface AddPartitions extends ProducerIdentity {
+export interface AddPartitions extends TransactionalIdentity {
   readonly kind: "addPartitions";
-  readonly transactionalId: string;
   readonly partitions: readonly TopicPartition[];
   /** Identifies the connection that carried the request (docs/adr/0037). */
   readonly connection: string;
@@ -55,10 +53,8 @@ export interface AddPartitions extends ProducerIdentity {
  * partition is in the open transaction. Version 2 adds it, and begins a transaction if none is
  * open. A fenced producer gets INVALID_PRODUCER_EPOCH, because the error ends up in Produce.
  */
-export interface VerifyPartition extends ProducerIdentity {
+export interface VerifyPartition extends TransactionRef {
   readonly kind: "verifyPartition";
-  readonly transactionalId: string;
-  readonly version: TransactionVersion;
   readonly partition: TopicPartition;
 }
 
@@ -69,11 +65,9 @@ export interface VerifyPartition extends ProducerIdentity {
  * CONCURRENT_TRANSACTIONS. The broker must pass that error on and never repeat such a command
  * itself, because only the client's own retry proves that the request is current (docs/adr/0037).
  */
-export interface EndTransaction extends ProducerIdentity {
+export interface EndTransaction extends TransactionRef {
   readonly kind: "endTransaction";
-  readonly transactionalId: string;
   readonly result: TransactionResult;
-  readonly version: TransactionVersion;
   /** Identifies the connection that carried the request. */
   readonly connection: string;
 }

@@ -1,23 +1,17 @@
-import type { Failure, Millis, TransactionResult, TransactionVersion } from "@sordini/base";
+import type { Failure, Millis, ProducerIdentity, TransactionalIdentity, TransactionResult, TransactionState, TransactionVersion } from "@sordini/base";
 import type { TopicPartition } from "@sordini/metadata";
-import {
-  isPrepared,
-  resultOf,
-  type TransactionImage,
-  type TransactionMetadata,
-  type TransactionState,
-} from "./image.ts";
+import { isPrepared, resultOf, type TransactionImage, type TransactionMetadata } from "./image.ts";
 import { listPartitions } from "./partition-set.ts";
-import { checkTransactionalId, markerIdentityOf, type ProducerIdentity } from "./producers.ts";
+import { checkTransactionalId, markerIdentityOf } from "./producers.ts";
 import { idNotFound } from "./replies.ts";
 
 /** An id as DescribeTransactions and ListTransactions report it. */
-export interface TransactionDescription extends ProducerIdentity {
-  readonly transactionalId: string;
+export interface TransactionDescription extends TransactionalIdentity {
   readonly state: TransactionState;
   readonly transactionTimeoutMs: Millis;
   /** The wall-clock time at which the latest transaction began, or -1 if none has. */
   readonly startedAtMs: Millis;
+  /** The partitions of the transaction. It is empty once the transaction is complete. */
   readonly partitions: readonly TopicPartition[];
 }
 

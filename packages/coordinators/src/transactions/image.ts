@@ -1,4 +1,9 @@
-import type { Millis, TransactionResult, TransactionVersion } from "@sordini/base";
+import type {
+  Millis,
+  TransactionResult,
+  TransactionState,
+  TransactionVersion,
+} from "@sordini/base";
 import { PersistentMap } from "@sordini/metadata";
 import { countPartitions, type PartitionSet } from "./partition-set.ts";
 
@@ -18,15 +23,6 @@ export interface TransactionUsage {
   /** The estimated memory of the ids and their partitions. */
   readonly bytes: number;
 }
-
-/** The states of a transactional id, with Kafka's names. */
-export type TransactionState =
-  | "Empty"
-  | "Ongoing"
-  | "PrepareCommit"
-  | "PrepareAbort"
-  | "CompleteCommit"
-  | "CompleteAbort";
 
 /** What the log stores about one transactional id: its producer and its latest transaction. */
 export interface TransactionMetadata {

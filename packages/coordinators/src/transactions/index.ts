@@ -4,6 +4,7 @@ export * from "./describe.ts";
 export * from "./image.ts";
 export * from "./limits.ts";
 export * from "./machine.ts";
-export { checkOwner, checkTransactionalId, type ProducerIdentity } from "./producers.ts";
+export { checkOwner, checkTransactionalId } from "./producers.ts";
 export type { TransactionRecord } from "./records.ts";
+export { stillCompleting } from "./replies.ts";
 export type { TransactionCoordinatorState, TransactionPlan } from "./state.ts";

@@ -1,18 +1,9 @@
-import { type Failure, failure, producerEpochMax, quoted } from "@sordini/base";
+import { type Failure, failure, producerEpochMax, type ProducerIdentity, quoted, type TransactionalIdentity } from "@sordini/base";
 import type { TransactionContext } from "./context.ts";
 import { isPrepared, type TransactionImage, type TransactionMetadata } from "./image.ts";
 import { transactionalIdLengthMax } from "./limits.ts";
 
 // Which producer owns a transactional id, and how its epoch advances (I35).
-
-export interface ProducerIdentity {
-  readonly producerId: number;
-  readonly producerEpoch: number;
-}
-
-interface TransactionalProducer extends ProducerIdentity {
-  readonly transactionalId: string;
-}
 
 /** The last epoch that a producer gets. The one above it is reserved for markers that fence it. */
 const lastUsableEpoch = producerEpochMax - 1;
@@ -33,7 +24,7 @@ export function checkTransactionalId(transactionalId: string): Failure | null {
  */
 export function checkOwner(
   { ids }: TransactionImage,
-  producer: TransactionalProducer,
+  producer: TransactionalIdentity,
 ): Failure | null {
   const metadata = ids.get(producer.transactionalId);
   if (metadata !== undefined && isOwner(metadata, producer)) return null;
@@ -97,7 +88,7 @@ export function markerIdentityOf(metadata: TransactionMetadata): ProducerIdentit
 /** Returns the error for a producer that does not have the id's current identity. */
 export function notCurrent(
   metadata: TransactionMetadata | undefined,
-  producer: TransactionalProducer,
+  producer: TransactionalIdentity,
 ): Failure {
   const { transactionalId, producerId } = producer;
   const ownIds = [metadata?.producerId, metadata?.previousProducerId];
@@ -114,7 +105,7 @@ export function notCurrent(
 }
 
 /** Returns PRODUCER_FENCED, with a message that says whether the producer can recover. */
-export function fenced(metadata: TransactionMetadata, producer: TransactionalProducer): Failure {
+export function fenced(metadata: TransactionMetadata, producer: TransactionalIdentity): Failure {
   const id = quoted(producer.transactionalId);
   if (isOneEpochBehind(metadata, producer)) {
     return failure(

@@ -1,6 +1,6 @@
-import { MalformedError } from "@sordini/base";
+import { MalformedError, type TransactionState } from "@sordini/base";
 import { array, bool, data, int8, int16, int32, int64, string } from "@sordini/wire/data";
-import type { TransactionMetadata, TransactionState } from "./image.ts";
+import type { TransactionMetadata } from "./image.ts";
 import { noPartitions } from "./partition-set.ts";
 import { markerIdentityOf } from "./producers.ts";
 

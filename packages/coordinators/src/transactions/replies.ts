@@ -1,7 +1,6 @@
-import { type Failure, failure, quoted } from "@sordini/base";
+import { type Failure, failure, type ProducerIdentity, quoted } from "@sordini/base";
 import type { DoneReply, ProducerReply } from "./commands.ts";
 import type { TransactionContext } from "./context.ts";
-import type { ProducerIdentity } from "./producers.ts";
 
 // Replies that several commands return.
 

@@ -1,10 +1,9 @@
 import { deepStrictEqual } from "node:assert";
-import { isFailure, Prng, randomBelow, type TransactionVersion } from "@sordini/base";
+import { isFailure, Prng, type ProducerIdentity, randomBelow, type TransactionVersion } from "@sordini/base";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   pendingMarkersOf,
-  type ProducerIdentity,
   type ReplyTo,
   type TransactionCommand,
   type TransactionMetadata,

@@ -1,8 +1,7 @@
-import { isFailure } from "@sordini/base";
+import { isFailure, type ProducerIdentity } from "@sordini/base";
 import type { TopicPartition } from "@sordini/metadata";
 import {
   pendingMarkersOf,
-  type ProducerIdentity,
   type ReplyTo,
   type TransactionCommand,
   type TransactionRecord,

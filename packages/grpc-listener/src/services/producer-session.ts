@@ -1,5 +1,5 @@
-import { type Failure, failure, isFailure } from "@sordini/base";
-import type { BrokerApi, ProducerIdentity, ProducerSession, RequestContext } from "@sordini/broker";
+import { type Failure, failure, isFailure, type ProducerIdentity } from "@sordini/base";
+import type { BrokerApi, ProducerSession, RequestContext } from "@sordini/broker";
 import type { ReceivedRequestOf, ServerStream, transactionService } from "@sordini/rpc";
 import { toProducer } from "../translate/producer.ts";
 import { refuseWith } from "../translate/refuse.ts";

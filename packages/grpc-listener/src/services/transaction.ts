@@ -1,10 +1,5 @@
-import { type Failure, isFailure } from "@sordini/base";
-import {
-  type BrokerApi,
-  internalTimeoutMs,
-  type ProducerIdentity,
-  type TransactionDescription,
-} from "@sordini/broker";
+import { type Failure, isFailure, type ProducerIdentity } from "@sordini/base";
+import { type BrokerApi, internalTimeoutMs, type TransactionDescription } from "@sordini/broker";
 import type { Handlers, Origin, transactionService } from "@sordini/rpc";
 import { requireProducer } from "../translate/producer.ts";
 import { orThrow, requireDistinct } from "../translate/refuse.ts";

@@ -1,5 +1,4 @@
-import { type Failure, failure, producerEpochMax } from "@sordini/base";
-import type { ProducerIdentity } from "@sordini/broker";
+import { type Failure, failure, producerEpochMax, type ProducerIdentity } from "@sordini/base";
 import { orThrow } from "./refuse.ts";
 
 /** Validates a request's `producer` field, whose types are wider than those of a batch header. */

@@ -1,5 +1,4 @@
-import { type Failure, failure, isFailure } from "@sordini/base";
-import type { ProducerIdentity } from "@sordini/broker";
+import { type Failure, failure, isFailure, type ProducerIdentity } from "@sordini/base";
 import { apis, type RequestOf } from "@sordini/wire";
 import { transactionErrorCode } from "../translate/transaction-errors.ts";
 import { type Context, handler } from "./handler.ts";

@@ -1,5 +1,4 @@
-import { isFailure } from "@sordini/base";
-import type { ProducerIdentity } from "@sordini/broker";
+import { isFailure, type ProducerIdentity } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { transactionErrorCode } from "../translate/transaction-errors.ts";
 import { handler } from "./handler.ts";

@@ -1,4 +1,4 @@
-import { errorCode, isFailure } from "@sordini/base";
+import { errorCode, isFailure, transactionStates } from "@sordini/base";
 import type { TransactionDescription } from "@sordini/broker";
 import { apis } from "@sordini/wire";
 import { handler } from "./handler.ts";
@@ -38,12 +38,7 @@ export const listTransactions = handler({
 
 /** The last two are valid filters, although they never match anything here. */
 const kafkaStates: ReadonlySet<string> = new Set([
-  "Empty",
-  "Ongoing",
-  "PrepareCommit",
-  "PrepareAbort",
-  "CompleteCommit",
-  "CompleteAbort",
+  ...transactionStates,
   "PrepareEpochFence",
   "Dead",
 ]);

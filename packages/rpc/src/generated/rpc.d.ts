@@ -1,3 +1,5 @@
+import type { ProducerIdentity } from "@sordini/base";
+
 // Generated from proto/ by `npm run gen`; not edited by hand.
 import * as $protobuf from "protobufjs/minimal.js";
 import Long = require("long");

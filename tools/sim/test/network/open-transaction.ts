@@ -1,5 +1,5 @@
-import { type Failure, isFailure, type NodeId } from "@sordini/base";
-import { anonymousPrincipal, type BrokerApi, type ProducerIdentity } from "@sordini/broker";
+import { type Failure, isFailure, type NodeId, type ProducerIdentity } from "@sordini/base";
+import { anonymousPrincipal, type BrokerApi } from "@sordini/broker";
 import { listenerName } from "../../src/cluster/sim-node.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";
 import type { SmallCluster } from "../cluster/small-cluster.ts";
