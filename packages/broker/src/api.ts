@@ -1,5 +1,18 @@
 import type { Call, Caller } from "./admission/caller.ts";
-import type { AbortedTransaction, Endpoint, Epoch, EpochEnd, Failure, Millis, NodeId, Offset, ProducerIdentity, TopicId, TransactionVersion, Uuid } from "@sordini/base";
+import type {
+  AbortedTransaction,
+  Endpoint,
+  Epoch,
+  EpochEnd,
+  Failure,
+  Millis,
+  NodeId,
+  Offset,
+  ProducerIdentity,
+  TopicId,
+  TransactionVersion,
+  Uuid,
+} from "@sordini/base";
 import type {
   ConfigResource,
   DescribedConfig,

@@ -176,7 +176,7 @@ export const memberTakeOverGraceMs = 2_000;
 
 // Transactions
 
-/** The calls or results in one message between brokers. A call may have 30 kB. */
+/** The most calls or results in one message between brokers. */
 export const peerCallsPerMessageMax = 128;
 /** How long a producer whose stream broke has to open a new one before its transaction aborts. */
 export const producerGraceMs = 500;

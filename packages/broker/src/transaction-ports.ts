@@ -7,7 +7,7 @@ import type {
 } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 
-// The two directions in which the transaction coordinator and the partitions call each other.
+// The interfaces through which the transaction coordinator and the partitions call each other.
 
 /**
  * A partition leader's check of a producer's first transactional write. In version 1 the
@@ -17,7 +17,7 @@ export interface VerifyRequest extends TransactionRef {
   readonly partition: PartitionRef;
 }
 
-/** The transaction coordinator, local or remote, as a partition leader calls it. */
+/** Lets a partition leader call the transaction coordinator, which may be on another broker. */
 export interface TransactionVerifier {
   /**
    * Resolves to null once the coordinator has durably recorded the partition in the producer's open
@@ -38,7 +38,7 @@ export interface MarkerRequest extends TransactionMarker {
   readonly partition: PartitionRef;
 }
 
-/** The partitions that this broker leads, as a transaction coordinator calls them. */
+/** Lets a transaction coordinator write to the partitions that this broker leads. */
 export interface MarkerWriter {
   /**
    * Appends the marker and resolves to null once it has committed. Repeating a marker is harmless.

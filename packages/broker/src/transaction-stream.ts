@@ -7,7 +7,7 @@ import type { MarkerRequest, VerifyRequest } from "./transaction-ports.ts";
 // other (docs/adr/0038).
 
 export interface TransactionHello extends BrokerHello {
-  /** Increases with each stream that the caller opens. A stream ends all that precede it. */
+  /** Increases with each stream that the caller opens. A new stream replaces earlier ones. */
   readonly streamId: number;
 }
 
@@ -37,7 +37,7 @@ export interface PeerResult {
 /** The calling broker's end of the stream. */
 export interface CallerStream {
   send(calls: readonly PeerCall[]): void;
-  /** No event follows. */
+  /** Closes the stream. No event is delivered afterwards. */
   close(): void;
 }
 

@@ -16,10 +16,11 @@ export interface PendingOffset extends OffsetKey {
 }
 
 /**
- * The offsets of open transactions that can still take effect. Of two records for one key the later
- * one wins, whenever the markers come, because compaction keeps that one. A pending offset is
- * therefore dropped as soon as a later record for its key takes effect. The result does not depend
- * on whether the cleaner has already turned a committed transaction into plain records.
+ * The offsets of open transactions that can still take effect. If two records have the same key,
+ * the later one wins regardless of the order of their markers, because compaction keeps that one. A
+ * pending offset is therefore dropped as soon as a later record for its key takes effect. The
+ * result does not depend on whether the cleaner has already turned a committed transaction into
+ * plain records.
  */
 export interface PendingOffsets {
   /** By group id and key, in log order, with at most one offset for each producer. */
@@ -40,7 +41,7 @@ export const noPendingOffsets: PendingOffsets = {
 
 /** Returns the pending offsets of one key, in log order. */
 export function pendingAt({ byGroup }: PendingOffsets, key: OffsetKey): readonly PendingOffset[] {
-  return byGroup.get(key.group)?.get(textOf(key)) ?? [];
+  return byGroup.get(key.group)?.get(encodeKey(key)) ?? [];
 }
 
 /** Returns the last pending offset of each of the group's partitions, in no particular order. */
@@ -52,10 +53,14 @@ export function lastPendingOf({ byGroup }: PendingOffsets, groupId: string): Pen
 export function addPending(before: PendingOffsets, offset: PendingOffset): PendingOffsets {
   const { producerId } = offset;
   const pending = remove(before, offset, (each) => each.producerId === producerId);
-  const text = textOf(offset);
+  const encodedKey = encodeKey(offset);
   return {
-    byGroup: update(pending.byGroup, [offset.group, text], [...pendingAt(pending, offset), offset]),
-    byProducer: update(pending.byProducer, [producerId, text], offset),
+    byGroup: update(
+      pending.byGroup,
+      [offset.group, encodedKey],
+      [...pendingAt(pending, offset), offset],
+    ),
+    byProducer: update(pending.byProducer, [producerId, encodedKey], offset),
     bytes: pending.bytes + footprintOf(offset),
   };
 }
@@ -85,16 +90,22 @@ function remove(
   key: OffsetKey,
   isRemoved: (offset: PendingOffset, index: number) => boolean,
 ): PendingOffsets {
-  const text = textOf(key);
+  const encodedKey = encodeKey(key);
   const kept: PendingOffset[] = [];
   let { byProducer, bytes } = pending;
   for (const [index, offset] of pendingAt(pending, key).entries()) {
     if (isRemoved(offset, index)) {
-      byProducer = update(byProducer, [offset.producerId, text], undefined);
+      byProducer = update(byProducer, [offset.producerId, encodedKey], undefined);
       bytes -= footprintOf(offset);
-    } else kept.push(offset);
+    } else {
+      kept.push(offset);
+    }
   }
-  const byGroup = update(pending.byGroup, [key.group, text], kept.length > 0 ? kept : undefined);
+  const byGroup = update(
+    pending.byGroup,
+    [key.group, encodedKey],
+    kept.length > 0 ? kept : undefined,
+  );
   return { byGroup, byProducer, bytes };
 }
 
@@ -110,6 +121,6 @@ function update<K extends string | number, V>(
 }
 
 /** The result is unambiguous, because a topic name cannot contain a space. */
-function textOf({ group, topic, partition }: OffsetKey): string {
+function encodeKey({ group, topic, partition }: OffsetKey): string {
   return `${partition} ${topic} ${group}`;
 }

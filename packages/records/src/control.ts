@@ -40,8 +40,8 @@ export function buildMarkerBatch(
 }
 
 /**
- * Returns the marker in a batch. Returns null for a data batch, for a control batch of another
- * type, and for one that compaction has emptied. Throws MalformedError if the marker is malformed.
+ * Returns the marker in a batch. Returns null for a data batch, and for a control batch that is
+ * empty or has another type. Throws MalformedError if the marker is malformed.
  */
 export function readMarker(bytes: Uint8Array, batch: LocatedBatch): TransactionMarker | null {
   const { header } = batch;

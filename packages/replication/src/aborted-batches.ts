@@ -11,8 +11,9 @@ const windowOffsets = 1024;
  */
 export class AbortedBatches {
   readonly #index: AbortedIndex;
-  /** Batches are looked up in offset order, so the transactions of one span are kept at hand. */
+  /** Batches are looked up in offset order, so the transactions of one span are cached. */
   #window: OffsetSpan = { from: 0, to: 0 };
+  /** The aborted transactions that overlap `#window`, by producer id. */
   #byProducer = new Map<number, AbortedTransaction[]>();
 
   /** This takes constant time, because the rows are shared. */
@@ -38,10 +39,9 @@ export class AbortedBatches {
         (each) => each.producerId,
       );
     }
-    return this.#byProducer
-      .get(producerId)
-      ?.find(
-        ({ firstOffset, markerOffset }) => firstOffset <= baseOffset && baseOffset < markerOffset,
-      );
+    const candidates = this.#byProducer.get(producerId) ?? [];
+    return candidates.find(
+      ({ firstOffset, markerOffset }) => firstOffset <= baseOffset && baseOffset < markerOffset,
+    );
   }
 }

@@ -6,7 +6,9 @@ export interface OffsetSpan {
   readonly to: Offset;
 }
 
-/** A row has these columns: producer id, first offset, marker offset and `oldestOpen`. */
+/** The position of each field within a row. `AbortedIndex.add` explains `oldestOpen`. */
+const column = { producerId: 0, firstOffset: 1, markerOffset: 2, oldestOpen: 3 } as const;
+/** The number of cells in a row. */
 export const abortedColumns = 4;
 
 const noRows = new Float64Array(0);
@@ -52,12 +54,13 @@ export class AbortedIndex {
     const cells = this.#cells;
     const found: AbortedTransaction[] = [];
     for (let row = this.#firstRowFrom(from); row < this.#end; row += abortedColumns) {
-      const oldestOpen = cells[row + 3] as number;
+      const oldestOpen = cells[row + column.oldestOpen] as number;
       if (oldestOpen >= to) break;
-      const firstOffset = cells[row + 1] as number;
+      const firstOffset = cells[row + column.firstOffset] as number;
       if (firstOffset >= to) continue;
-      const producerId = cells[row] as number;
-      found.push({ producerId, firstOffset, markerOffset: cells[row + 2] as number });
+      const producerId = cells[row + column.producerId] as number;
+      const markerOffset = cells[row + column.markerOffset] as number;
+      found.push({ producerId, firstOffset, markerOffset });
     }
     return found;
   }
@@ -77,14 +80,15 @@ export class AbortedIndex {
     let high = this.size;
     while (low < high) {
       const middle = (low + high) >>> 1;
-      const markerOffset = this.#cells[this.#start + middle * abortedColumns + 2] as number;
+      const row = this.#start + middle * abortedColumns;
+      const markerOffset = this.#cells[row + column.markerOffset] as number;
       if (markerOffset < offset) low = middle + 1;
       else high = middle;
     }
     return this.#start + low * abortedColumns;
   }
 
-  /** Moves the rows to a new array with capacity for half as many again. */
+  /** Moves the rows to a new array that has 50% spare capacity. */
   #reallocate(): void {
     const { rows, size } = this;
     this.#cells = new Float64Array((Math.floor(size * 1.5) + 1) * abortedColumns);

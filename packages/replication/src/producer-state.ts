@@ -40,7 +40,10 @@ export interface LoggedBatch extends ProducerBatch {
   readonly transaction?: TransactionEffect | undefined;
 }
 
-/** A batch adds records to a transaction, or ends it. Compaction can leave a marker empty. */
+/**
+ * A batch adds records to a transaction, or ends it. `marker` is null for a control batch without a
+ * marker record, which Sordini never writes.
+ */
 export type TransactionEffect =
   | { readonly kind: "records" }
   | {

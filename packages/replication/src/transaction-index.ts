@@ -9,7 +9,7 @@ export interface TransactionSnapshot {
   readonly abortedRows: Float64Array;
 }
 
-/** A marker that ended what was then the oldest open transaction. */
+/** The marker of a transaction that was the oldest open one, and so held back the stable offset. */
 interface Release {
   readonly firstOffset: Offset;
   readonly markerOffset: Offset;
@@ -48,10 +48,7 @@ export class TransactionIndex {
     if (!this.#open.has(producerId)) this.#open.set(producerId, baseOffset);
   }
 
-  /**
-   * Applies a marker. `result` is null if compaction has emptied it, which it does only after it
-   * has removed the aborted records.
-   */
+  /** Applies a marker. With a null `result`, the transaction ends and nothing is aborted. */
   end(producerId: number, markerOffset: Offset, result: TransactionResult | null): void {
     const firstOffset = this.#open.get(producerId);
     if (firstOffset === undefined) return;

@@ -14,6 +14,7 @@ import {
   type ReplyTo,
 } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
+import { delay } from "../delay.ts";
 import { metadataCatchUpMsMax, reconnectDelayMsMin } from "../limits.ts";
 import type { ControllerClient } from "./controller-client.ts";
 
@@ -119,7 +120,7 @@ export class MetadataSync {
       const waiters = [...this.#queued];
       const quorum = await client.describeQuorum(metadataCatchUpMsMax);
       if (isFailure<QuorumDescription>(quorum)) {
-        await new Promise<void>((resolve) => timers.after(reconnectDelayMsMin, resolve));
+        await delay(timers, reconnectDelayMsMin);
         continue;
       }
       for (const waiter of waiters) {

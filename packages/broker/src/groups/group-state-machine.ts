@@ -55,10 +55,11 @@ function replay(before: Image, batches: Iterable<LogBatch<CoordinatorRecord>>): 
       continue;
     }
     image = replayAll(image, plain.splice(0));
-    if (batch.kind === "marker") image = replayMarker(image, batch);
-    else
-      for (const { record } of batch.records)
-        image = replayPending(image, record, batch.producerId);
+    if (batch.kind === "marker") {
+      image = replayMarker(image, batch);
+      continue;
+    }
+    for (const { record } of batch.records) image = replayPending(image, record, batch.producerId);
   }
   return replayAll(image, plain);
 }

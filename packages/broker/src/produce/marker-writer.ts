@@ -15,11 +15,11 @@ export interface PartitionMarkerWriterOptions extends ReplicaLookup {
 const markersCaller = "markers";
 
 /**
- * Appends markers to the partitions of ordinary topics. No budget can refuse a marker, because it
- * lets readers continue and its producer expire.
+ * Appends markers to the partitions of ordinary topics. No budget can refuse a marker, because
+ * consumers are waiting for it, and its producer cannot expire without it.
  *
- * A marker is appended or refused before `writeMarker` returns. Markers therefore reach the log in
- * the order of the calls, and one that its sender has given up cannot be appended after its retry,
+ * A marker is appended or refused before `writeMarker` returns, so markers reach the log in the
+ * order of the calls. A marker that has timed out therefore cannot be appended after its own retry,
  * where it would end the producer's next transaction (B48).
  */
 export class PartitionMarkerWriter implements MarkerWriter {

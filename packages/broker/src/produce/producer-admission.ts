@@ -56,9 +56,8 @@ export class ProducerAdmission {
   #awaitedBefore(key: string, { baseSequence }: FirstBatch): number | null {
     const earlier = this.#recent.get(key) ?? this.#older.get(key);
     if (earlier === undefined || !isAfter(baseSequence, earlier.sequence)) return null;
-    return this.#clock.monotonicMs() - earlier.atMs < refusedProducerMsMax
-      ? earlier.sequence
-      : null;
+    const isRecent = this.#clock.monotonicMs() - earlier.atMs < refusedProducerMsMax;
+    return isRecent ? earlier.sequence : null;
   }
 }
 

@@ -1,4 +1,10 @@
-import { type Failure, failure, isFailure, producerEpochMax, type ProducerIdentity } from "@sordini/base";
+import {
+  type Failure,
+  failure,
+  isFailure,
+  producerEpochMax,
+  type ProducerIdentity,
+} from "@sordini/base";
 import { type AllocateProducerIdsReply, producerIdsPerBlock } from "@sordini/metadata";
 
 export interface ProducerIdsOptions {

@@ -7,7 +7,7 @@ import type { Verification } from "../replicas/verifications.ts";
 // The rules that keep every transactional record inside a transaction that its coordinator knows,
 // and every other record outside (KIP-890).
 
-/** Checks that the batches are transactional exactly if their request is (B56). */
+/** Checks that the batches are transactional if and only if their request is (B56). */
 export function checkTransactionalFlags(
   batches: readonly LocatedBatch[],
   transaction: ProduceTransaction | undefined,
@@ -49,20 +49,20 @@ export function verificationFailure(verification: Verification | null): Failure 
 }
 
 /** What a leader knows about a batch's transaction at the moment of the append. */
-export interface TransactionContext {
+export interface AppendContext {
   readonly producers: ProducerView;
   readonly transaction: ProduceTransaction | undefined;
-  /** Null if the batch needed none when it arrived. */
+  /** Null if the batch needed no verification when it arrived. */
   readonly verification: Verification | null;
 }
 
 /** Returns null if an idempotent batch with the right sequence fits its producer's transaction. */
 export function checkTransaction(
   batch: BatchHeader,
-  { producers, transaction, verification }: TransactionContext,
+  { producers, transaction, verification }: AppendContext,
 ): Failure | null {
   const isOpen = producers.hasOpenTransaction(batch.producerId);
-  if (transaction === undefined) return isOpen ? notTransactional(batch) : null;
+  if (transaction === undefined) return isOpen ? plainBatchInTransaction(batch) : null;
   if (verification?.outcome === "ended") return transactionEnded(batch);
   if (isOpen) return continuesTransaction(batch, producers) ? null : earlierStillOpen(batch);
   // Without a verification, the transaction was open when the batch arrived.
@@ -72,7 +72,7 @@ export function checkTransaction(
   return mustStartAtZero && batch.baseSequence !== 0 ? notFirstSequence(batch) : null;
 }
 
-function notTransactional({ producerId }: BatchHeader): Failure {
+function plainBatchInTransaction({ producerId }: BatchHeader): Failure {
   return failure(
     "INVALID_TXN_STATE",
     `Producer ${producerId} has an open transaction in this partition, so its batches must be ` +

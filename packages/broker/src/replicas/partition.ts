@@ -9,6 +9,7 @@ import {
 } from "@sordini/replication";
 import { LogClosedError, type PartitionLog, asStorageError } from "@sordini/storage";
 import type { PartitionFailure } from "../api.ts";
+import { delay } from "../delay.ts";
 import { slowRetryMs } from "../limits.ts";
 import { type ProducerStateContext, ProducerStateManager } from "./producer-state-manager.ts";
 
@@ -209,7 +210,7 @@ export class Partition implements ReplicaView {
         this.failed(error);
         if (this.log?.online !== true) return;
         const { timers } = this.#host.producerState;
-        await new Promise<void>((resolve) => timers.after(slowRetryMs, resolve));
+        await delay(timers, slowRetryMs);
       }
     });
   }

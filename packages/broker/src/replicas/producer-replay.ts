@@ -111,8 +111,8 @@ function transactionEffectOf(
 ): TransactionEffect | undefined {
   const { isControl, isTransactional, recordCount } = batch.header;
   if (isControl) return { kind: "marker", marker: readMarker(bytes, batch) };
-  // Compaction keeps an empty batch for its sequence numbers, possibly for longer than its marker.
-  // A transaction that such a batch opened would never end.
+  // An empty batch has no records to hold back, and may have outlived its marker. A transaction
+  // that it opened would then never end.
   return isTransactional && recordCount > 0 ? transactionalRecords : undefined;
 }
 

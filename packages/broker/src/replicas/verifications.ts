@@ -1,13 +1,11 @@
 import type { Failure, TransactionRef } from "@sordini/base";
 import type { MarkerRequest } from "../transaction-ports.ts";
 
-/** The coordinator's check of one transaction, as the batches that wait for it see it. */
+/** A request to the coordinator to verify a transaction. Its waiting batches share it. */
 export interface Verification {
   /** Resolves when `outcome` is no longer "pending". */
   readonly settled: Promise<void>;
-  /**
-   * It is "ended" after the transaction's marker, whatever the coordinator has said or will say.
-   */
+  /** Becomes "ended" when the transaction's marker is appended, whatever the coordinator says. */
   readonly outcome: "pending" | "verified" | "ended" | Failure;
   /** Must be called once by each holder, when its batches have been appended or refused. */
   release(): void;

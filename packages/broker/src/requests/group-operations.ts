@@ -25,7 +25,7 @@ import type {
 } from "../groups/api.ts";
 import type { Permissions } from "./authorizer.ts";
 import { mapInSlices, type Operation, operation } from "./operation.ts";
-import { eachItem, onGroup, type Rule } from "./rules.ts";
+import { eachItem, onGroup, onTransactionalId, type Rule } from "./rules.ts";
 
 // The operations on consumer groups. `GroupsApi` documents their results and errors.
 
@@ -73,7 +73,7 @@ export const consumerHeartbeat = groupCommand<"consumerHeartbeat">(
 /** Commits offsets, either immediately or as part of a transaction. */
 export const commitOffsets = groupCommand<"commitOffsets">(
   (command, permissions) =>
-    checkTransactionalId(command, permissions) ??
+    authorizeTransaction(command, permissions) ??
     permissions.check("read", groupResource(command.groupId)) ??
     readableOffsets(command, permissions),
 );
@@ -199,12 +199,12 @@ function groupCommand<Kind extends GroupRequest["kind"]>(
   };
 }
 
-function checkTransactionalId(
+function authorizeTransaction(
   { transaction }: CommandOf<"commitOffsets">,
   permissions: Permissions,
 ): Failure | null {
   if (transaction === undefined) return null;
-  return permissions.check("write", transactionalIdResource(transaction.transactionalId));
+  return onTransactionalId("write")(transaction, permissions);
 }
 
 type RequestedOffset = Omit<OffsetResult, "failure"> & { readonly topicId?: string | undefined };

@@ -56,7 +56,8 @@ export class TopicCreator {
     if (name === offsetsTopic || name === transactionStateTopic) {
       // Looking up the coordinator of any key creates the internal topic with its own settings.
       const { groups, transactions } = this.#options;
-      await (name === offsetsTopic ? groups : transactions).coordinatorOf(name, call);
+      const coordinator = name === offsetsTopic ? groups : transactions;
+      await coordinator.coordinatorOf(name, call);
       return;
     }
     const topic = { name, partitions: -1, replicationFactor: -1, assignments: [], configs: [] };

@@ -1,4 +1,14 @@
-import { entriesPerRequestMax, type Failure, failure, isFailure, type Millis, type ProducerIdentity, quoted, type TransactionalIdentity, type TransactionMarker } from "@sordini/base";
+import {
+  entriesPerRequestMax,
+  type Failure,
+  failure,
+  isFailure,
+  type Millis,
+  type ProducerIdentity,
+  quoted,
+  type TransactionalIdentity,
+  type TransactionMarker,
+} from "@sordini/base";
 import type { TransactionDescription } from "@sordini/coordinators/transactions";
 import {
   clusterResource,
@@ -13,7 +23,14 @@ import {
 import type { TopicState } from "../api.ts";
 import { checkRepeats } from "../coordinator/repeats.ts";
 import { internalTimeoutMs } from "../limits.ts";
-import type { AddOffsetsRequest, AddPartitionsRequest, EndTransactionRequest, InitTransactionsRequest, ProducerSession, ProducerSessionEvents } from "../transactions/api.ts";
+import type {
+  AddOffsetsRequest,
+  AddPartitionsRequest,
+  EndTransactionRequest,
+  InitTransactionsRequest,
+  ProducerSession,
+  ProducerSessionEvents,
+} from "../transactions/api.ts";
 import type { Permissions } from "./authorizer.ts";
 import type { BrokerCore } from "./core.ts";
 import { mapInSlices, operation } from "./operation.ts";

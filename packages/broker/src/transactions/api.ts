@@ -1,11 +1,19 @@
-import type { Failure, Millis, NodeId, ProducerIdentity, TransactionalIdentity, TransactionRef, TransactionResult } from "@sordini/base";
+import type {
+  Failure,
+  Millis,
+  NodeId,
+  ProducerIdentity,
+  TransactionalIdentity,
+  TransactionRef,
+  TransactionResult,
+} from "@sordini/base";
 import type { TransactionDescription } from "@sordini/coordinators/transactions";
 import type { TopicPartition } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
 
 /**
- * The transaction coordinator, as the operation table calls it. Errors are returned and never
- * thrown. Any call may fail with NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS,
+ * The interface through which the operation table calls the transaction coordinator. Errors are
+ * returned and never thrown. Any call may fail with NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS,
  * CONCURRENT_TRANSACTIONS or COORDINATOR_NOT_AVAILABLE. After the last of these the outcome is
  * unknown. A fenced producer gets PRODUCER_FENCED.
  */

@@ -1,5 +1,28 @@
-import { type Failure, isFailure, type Millis, type NodeId, type ProducerIdentity, RateLimitedLogger, type TransactionalIdentity } from "@sordini/base";
-import { checkOwner, checkTransactionalId, describeTransaction, listTransactions, type ReplyTo, stillCompleting, type TransactionCommand, type TransactionContext, type TransactionCoordinatorState, type TransactionDescription, type TransactionSettings, transactionStateMachine, type TransactionTypes, type TransactionUsage } from "@sordini/coordinators/transactions";
+import {
+  type Failure,
+  isFailure,
+  type Millis,
+  type NodeId,
+  type ProducerIdentity,
+  RateLimitedLogger,
+  type TransactionalIdentity,
+} from "@sordini/base";
+import {
+  checkOwner,
+  checkTransactionalId,
+  describeTransaction,
+  listTransactions,
+  type ReplyTo,
+  stillCompleting,
+  type TransactionCommand,
+  type TransactionContext,
+  type TransactionCoordinatorState,
+  type TransactionDescription,
+  type TransactionSettings,
+  transactionStateMachine,
+  type TransactionTypes,
+  type TransactionUsage,
+} from "@sordini/coordinators/transactions";
 import { checkTransactionsEnabled, type TopicPartition } from "@sordini/metadata";
 import { yieldToEventLoop } from "@sordini/storage";
 import type { Call } from "../admission/caller.ts";
@@ -24,10 +47,13 @@ import type {
   ProducerSessionEvents,
   TransactionsApi,
 } from "./api.ts";
-import { notTransactional } from "./marker-router.ts";
 import type { MarkerSender } from "./marker-sender.ts";
 import { transactionSettingsOf } from "./settings.ts";
-import { transactionStateTopic, transactionStateTopicSpec } from "./state-topic.ts";
+import {
+  stateTopicInTransaction,
+  transactionStateTopic,
+  transactionStateTopicSpec,
+} from "./state-topic.ts";
 import { TransactionShard } from "./transaction-shard.ts";
 
 export interface TransactionCoordinatorOptions extends CoordinatorPorts {
@@ -47,7 +73,7 @@ export class TransactionCoordinator implements TransactionsApi {
   readonly #runtime: CoordinatorRuntime<TransactionTypes, TransactionShard>;
   readonly #settings: SettingsCache<TransactionSettings>;
   /** The number of requests that wait for a transaction to complete. */
-  #heldCount = 0;
+  #waitingCount = 0;
 
   constructor(options: TransactionCoordinatorOptions) {
     const now = () => options.clock.monotonicMs();
@@ -95,24 +121,27 @@ export class TransactionCoordinator implements TransactionsApi {
 
   async addPartitions(request: AddPartitionsRequest, call: Call): Promise<Failure | null> {
     const isInvalid = request.partitions.some(({ topic }) => topic === transactionStateTopic);
-    if (isInvalid) return notTransactional();
+    if (isInvalid) return stateTopicInTransaction();
     const command = { ...request, kind: "addPartitions", connection: call.caller.address } as const;
     return errorOf(await this.#submit(command, call.timeoutMs));
   }
 
-  async addOffsets({ groupId, ...producer }: AddOffsetsRequest, call: Call) {
+  async addOffsets(
+    { groupId, ...producer }: AddOffsetsRequest,
+    call: Call,
+  ): Promise<Failure | null> {
     const partition = await this.#options.partitionOfGroup(groupId, call);
     if (isFailure<TopicPartition>(partition)) return partition;
     return this.addPartitions({ ...producer, partitions: [partition] }, call);
   }
 
-  /** Makes one attempt at a partition leader's check. See `TransactionVerifier`. */
+  /** Verifies a partition leader's transactional write. `Verifier` retries temporary errors. */
   async verify(request: VerifyRequest, timeoutMs: Millis): Promise<Failure | null> {
     const shard = await this.#runtime.shardOf(request.transactionalId);
     if (isFailure<Shard>(shard)) return shard;
     const partition = shard.handler.checkPartition(request.partition);
     if (isFailure<TopicPartition>(partition)) return partition;
-    if (partition.topic === transactionStateTopic) return notTransactional();
+    if (partition.topic === transactionStateTopic) return stateTopicInTransaction();
     const command = { ...request, kind: "verifyPartition", partition } as const;
     return errorOf(await this.#submitTo(shard, command, timeoutMs));
   }
@@ -167,15 +196,17 @@ export class TransactionCoordinator implements TransactionsApi {
     return listed;
   }
 
-  /** The error is final, so it must not come from metadata that is merely out of date. */
+  /**
+   * Returns null if the cluster has enabled transactions. UNSUPPORTED_VERSION is fatal to clients,
+   * so it is returned only if this broker's metadata is up to date.
+   */
   async #checkEnabled(): Promise<Failure | null> {
     const { view, sync } = this.#options;
     if (checkTransactionsEnabled(view.image) === null) return null;
     const isCurrent = await sync.barrier(metadataCatchUpMsMax);
     const refused = checkTransactionsEnabled(view.image);
-    return refused === null || isCurrent
-      ? refused
-      : { ...refused, error: "COORDINATOR_NOT_AVAILABLE" };
+    if (refused === null || isCurrent) return refused;
+    return { ...refused, error: "COORDINATOR_NOT_AVAILABLE" };
   }
 
   async #submit<C extends TransactionCommand>(command: C, timeoutMs: Millis): Promise<ReplyTo<C>> {
@@ -195,10 +226,10 @@ export class TransactionCoordinator implements TransactionsApi {
     const { clock } = this.#options;
     const { transactionalId } = command;
     const deadlineMs = clock.monotonicMs() + timeoutMs;
-    let mustWait = beginsTransaction(command);
+    let mustWait = needsCompletion(command);
     for (;;) {
       if (mustWait && shard.handler.isCompleting(transactionalId)) {
-        await this.#hold(shard, transactionalId, deadlineMs - clock.monotonicMs());
+        await this.#waitForCompletion(shard, transactionalId, deadlineMs - clock.monotonicMs());
         if (shard.handler.isCompleting(transactionalId)) return stillCompleting(transactionalId);
       }
       const call = this.#runtime.newCall(deadlineMs - clock.monotonicMs());
@@ -206,16 +237,22 @@ export class TransactionCoordinator implements TransactionsApi {
       // Each kind of command has its own kind of reply, which the runtime's types do not show.
       const reply = (await call.reply) as ReplyTo<C>;
       mustWait = isFailure(reply) && reply.error === "CONCURRENT_TRANSACTIONS";
+      if (!mustWait) return reply;
       // In version 1, only the client's own retry may confirm an EndTxn (docs/adr/0037).
-      if (!mustWait || (command.kind === "endTransaction" && command.version === 1)) return reply;
+      if (command.kind === "endTransaction" && command.version === 1) return reply;
     }
   }
 
-  async #hold(shard: Shard, transactionalId: string, timeoutMs: Millis): Promise<void> {
-    if (this.#heldCount >= pendingEntriesMax) return;
-    this.#heldCount += 1;
+  /** Returns at once if too many requests are waiting already. */
+  async #waitForCompletion(
+    shard: Shard,
+    transactionalId: string,
+    timeoutMs: Millis,
+  ): Promise<void> {
+    if (this.#waitingCount >= pendingEntriesMax) return;
+    this.#waitingCount += 1;
     await shard.handler.untilComplete(transactionalId, Math.min(timeoutMs, internalTimeoutMs));
-    this.#heldCount -= 1;
+    this.#waitingCount -= 1;
   }
 
   #context(): TransactionContext {
@@ -241,7 +278,7 @@ export class TransactionCoordinator implements TransactionsApi {
 }
 
 /** Returns whether the command can succeed only after the previous transaction has completed. */
-function beginsTransaction(command: TransactionCommand): boolean {
+function needsCompletion(command: TransactionCommand): boolean {
   if (command.kind === "verifyPartition") return command.version === 2;
   return command.kind === "addPartitions" || command.kind === "initProducer";
 }

@@ -1,8 +1,8 @@
-import { type Epoch, type Failure, failure, isFailure, type Millis } from "@sordini/base";
+import { type Epoch, type Failure, isFailure, type Millis } from "@sordini/base";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { MarkerRequest, MarkerWriter } from "../transaction-ports.ts";
-import { transactionStateTopic } from "./state-topic.ts";
+import { stateTopicInTransaction, transactionStateTopic } from "./state-topic.ts";
 
 export interface MarkerRouterOptions extends ReplicaLookup {
   /** Writes to the partitions of ordinary topics. */
@@ -31,17 +31,11 @@ export class MarkerRouter implements MarkerWriter {
     const { view, data, offsets } = this.#options;
     const { partition, leaderEpoch = -1 } = request;
     const topic = view.topicName(partition.topicId);
-    if (topic === transactionStateTopic) return notTransactional();
+    if (topic === transactionStateTopic) return stateTopicInTransaction();
     const leader = findLeaderReplica(this.#options, { ...partition, leaderEpoch });
     if (isFailure<LeaderReplica>(leader)) return leader;
     // Without the topic's name, the marker could bypass the coordinator that owns the partition.
     if (topic === undefined) return view.notLeaderError(partition);
     return (topic === offsets.topic ? offsets.writer : data).writeMarker(request, timeoutMs);
   }
-}
-
-/** The error for an attempt to make `__transaction_state` part of a transaction. */
-export function notTransactional(): Failure {
-  const message = `The internal topic ${transactionStateTopic} cannot be part of a transaction`;
-  return failure("INVALID_TOPIC_EXCEPTION", message);
 }

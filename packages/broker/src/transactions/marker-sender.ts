@@ -13,6 +13,7 @@ import {
 import { topicByName, type TopicPartition } from "@sordini/metadata";
 import { Backoff } from "../controller/backoff.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
+import { delay } from "../delay.ts";
 import {
   entriesPerStepMax,
   internalTimeoutMs,
@@ -76,7 +77,7 @@ export class MarkerSender {
       if (clock.monotonicMs() - startedAtMs >= internalTimeoutMs) {
         this.#logStuck(transaction, target, failed);
       }
-      await new Promise<void>((resolve) => timers.after(backoff.next(), resolve));
+      await delay(timers, backoff.next());
     }
   }
 

@@ -11,7 +11,7 @@ import type {
   PeerResult,
   TransactionHello,
 } from "../transaction-stream.ts";
-import { Outbox } from "./outbox.ts";
+import { MessageBatcher } from "./message-batcher.ts";
 
 /** Runs a request on this broker. It resolves within `timeoutMs` and never rejects. */
 export type ServeRequest = (request: PeerRequest, timeoutMs: Millis) => Promise<Failure | null>;
@@ -61,7 +61,8 @@ export class PeerClient {
 
   stop(): void {
     this.#isStopped = true;
-    for (const connection of this.#connections.values()) connection.close("this broker stops");
+    for (const connection of this.#connections.values())
+      connection.close("this broker is shutting down");
   }
 
   #isAvailable(brokerId: NodeId): boolean {
@@ -94,13 +95,13 @@ interface ConnectionOptions extends Pick<PeerClientOptions, "peers" | "timers" |
 class Connection {
   readonly #options: ConnectionOptions;
   readonly #stream: CallerStream;
-  readonly #outbox: Outbox<PeerCall>;
+  readonly #calls: MessageBatcher<PeerCall>;
   readonly #inFlight = new Map<number, CallInFlight>();
   #lastCallId = 0;
 
   constructor(options: ConnectionOptions) {
     this.#options = options;
-    this.#outbox = new Outbox(options.timers, (calls) => this.#stream.send(calls));
+    this.#calls = new MessageBatcher(options.timers, (calls) => this.#stream.send(calls));
     this.#stream = options.peers.openTransactionStream(options.target, options.hello, {
       onResults: (results) => results.forEach((result) => this.#settle(result)),
       onClosed: (reason) => this.close(reason),
@@ -118,14 +119,14 @@ class Connection {
     this.#inFlight.set(this.#lastCallId, call);
     // A healthy broker responds within its timeout, so a longer silence means a broken stream.
     wheel.add(call, internalTimeoutMs + slowRetryMs);
-    this.#outbox.add({ callId: this.#lastCallId, timeoutMs, request });
+    this.#calls.add({ callId: this.#lastCallId, timeoutMs, request });
     return call.result.promise;
   }
 
   close(reason: string): void {
     const { hello, onClosed } = this.#options;
     onClosed();
-    this.#outbox.clear();
+    this.#calls.clear();
     this.#stream.close();
     const message = `The stream to broker ${hello.toBrokerId} closed: ${reason}`;
     const closed = failure("NETWORK_EXCEPTION", message);

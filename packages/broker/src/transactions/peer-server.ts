@@ -8,7 +8,7 @@ import type {
   PeerResult,
   TransactionHello,
 } from "../transaction-stream.ts";
-import { Outbox } from "./outbox.ts";
+import { MessageBatcher } from "./message-batcher.ts";
 import type { ServeRequest } from "./peer-client.ts";
 
 export interface PeerServerOptions extends HelloRecipient {
@@ -19,7 +19,7 @@ export interface PeerServerOptions extends HelloRecipient {
 interface AcceptedStream {
   readonly hello: TransactionHello;
   readonly stream: CalleeStream;
-  readonly results: Outbox<PeerResult>;
+  readonly results: MessageBatcher<PeerResult>;
   isOpen: boolean;
 }
 
@@ -48,7 +48,9 @@ export class PeerServer {
       if (brokerEpoch === hello.brokerEpoch && streamId >= hello.streamId) return replaced;
       close(previous, replaced);
     }
-    const results = new Outbox<PeerResult>(this.#options.timers, (items) => stream.send(items));
+    const results = new MessageBatcher<PeerResult>(this.#options.timers, (items) =>
+      stream.send(items),
+    );
     const accepted = { hello, stream, results, isOpen: true };
     this.#latest.set(hello.brokerId, accepted);
     return {
@@ -96,9 +98,12 @@ export class PeerServer {
 }
 
 const replaced = failure("NETWORK_EXCEPTION", "The broker has opened a later stream");
-const overloaded = failure("BROKER_NOT_AVAILABLE", "Too many calls of other brokers are in flight");
+const overloaded = failure(
+  "BROKER_NOT_AVAILABLE",
+  "Too many calls from other brokers are in flight",
+);
 
-/** `reason` is null if the stream itself has already ended. */
+/** Stops serving a stream. `reason` is null if the stream itself has already ended. */
 function close(accepted: AcceptedStream, reason: Failure | null): void {
   if (!accepted.isOpen) return;
   accepted.isOpen = false;

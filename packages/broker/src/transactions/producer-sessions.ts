@@ -20,9 +20,9 @@ export interface ProducerSessionsHost {
 }
 
 /**
- * Tracks the streams of one shard's producers. A transaction is abandoned while it is open, its
- * producer has promised a stream, and there is none. It is aborted once it has been abandoned for
- * the grace period, no matter whether the stream closed or the transaction began first.
+ * Tracks the streams of one shard's producers. An open transaction is abandoned if its producer was
+ * initialized with `hasSession` and has no stream. It is aborted once it has been abandoned for the
+ * grace period, whether the stream closed before or after the transaction began.
  */
 export class ProducerSessions {
   readonly #host: ProducerSessionsHost;
@@ -45,29 +45,32 @@ export class ProducerSessions {
   open(transactionalId: string, events: ProducerSessionEvents): ProducerSession {
     const previous = this.#streams.get(transactionalId);
     this.#streams.set(transactionalId, events);
-    this.review(transactionalId);
+    this.updateGracePeriod(transactionalId);
     previous?.onEnded(replaced);
     return {
       graceMs: producerGraceMs,
       close: () => {
         if (this.#streams.get(transactionalId) !== events) return;
         this.#streams.delete(transactionalId);
-        this.review(transactionalId);
+        this.updateGracePeriod(transactionalId);
       },
     };
   }
 
-  /** Ends the stream of a producer that has lost the id, so that it cannot vouch for another. */
+  /**
+   * Ends the stream of a producer that has lost the id. Otherwise that stream would keep the
+   * transactions of the id's next producer open.
+   */
   end(transactionalId: string, reason: Failure): void {
     const events = this.#streams.get(transactionalId);
     if (events === undefined) return;
     this.#streams.delete(transactionalId);
-    this.review(transactionalId);
+    this.updateGracePeriod(transactionalId);
     events.onEnded(reason);
   }
 
   /** Starts or cancels the id's grace period. Call it whenever the id's state may have changed. */
-  review(transactionalId: string): void {
+  updateGracePeriod(transactionalId: string): void {
     const { clock, timers, image, onAbandoned } = this.#host;
     const metadata = image().ids.get(transactionalId);
     const needsStream = metadata?.state === "Ongoing" && metadata.hasSession;

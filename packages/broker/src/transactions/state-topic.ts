@@ -1,3 +1,4 @@
+import { type Failure, failure } from "@sordini/base";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { InternalTopicSpec } from "../coordinator/internal-topic.ts";
 
@@ -16,4 +17,10 @@ export function transactionStateTopicSpec(view: ClusterView): InternalTopicSpec 
       segmentBytes: view.setting("transaction.state.log.segment.bytes"),
     }),
   };
+}
+
+/** The error for an attempt to make `__transaction_state` part of a transaction. */
+export function stateTopicInTransaction(): Failure {
+  const message = `The internal topic ${transactionStateTopic} cannot be part of a transaction`;
+  return failure("INVALID_TOPIC_EXCEPTION", message);
 }

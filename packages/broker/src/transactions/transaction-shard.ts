@@ -23,6 +23,7 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import { Conditions } from "../coordinator/conditions.ts";
 import type { Shard } from "../coordinator/shard.ts";
 import type { CoordinatorPlan, ShardHandler, StateChange } from "../coordinator/state-machine.ts";
+import { delay } from "../delay.ts";
 import type { MarkerSender } from "./marker-sender.ts";
 import { ProducerSessions } from "./producer-sessions.ts";
 
@@ -69,14 +70,14 @@ export class TransactionShard implements ShardHandler<TransactionTypes> {
     this.sessions.takeOver();
     if (image.usage.openTransactions === 0) return;
     for (const [transactionalId, metadata] of image.ids) {
-      if (metadata.state === "Ongoing") this.sessions.review(transactionalId);
+      if (metadata.state === "Ongoing") this.sessions.updateGracePeriod(transactionalId);
       if (!isPrepared(metadata)) continue;
       void this.#complete(transactionalId, pendingMarkersOf(image, transactionalId));
     }
   }
 
   onChanged({ key: transactionalId }: StateChange<TransactionTypes>): void {
-    this.sessions.review(transactionalId);
+    this.sessions.updateGracePeriod(transactionalId);
     // The next transaction is planned on top of the completion, so the two share one commit.
     if (this.isCompleting(transactionalId)) return;
     this.#waiting.get(transactionalId)?.recheck();
@@ -125,11 +126,11 @@ export class TransactionShard implements ShardHandler<TransactionTypes> {
   }
 
   /**
-   * Returns the name under which the log stores a partition that a producer is about to write to.
+   * Returns the topic name and index of a partition that a producer is about to write to.
    *
-   * The same metadata image must contain the partition and name this broker as the coordinator. The
-   * election of every later coordinator then follows the partition's creation in the metadata log.
-   * So no coordinator can take the partition for deleted, or for an earlier one of the same name.
+   * One metadata image must both contain the partition and name this broker as the coordinator.
+   * Every later coordinator is then elected after the partition's creation in the metadata log, so
+   * it cannot mistake the partition for a deleted one, or for an earlier one of the same name.
    */
   checkPartition(ref: PartitionRef): TopicPartition | Failure {
     const { image } = this.#options.view;
@@ -138,8 +139,9 @@ export class TransactionShard implements ShardHandler<TransactionTypes> {
       return failure("NOT_COORDINATOR", `The leader of ${leader.name} is changing`);
     }
     const topic = image.topics.get(ref.topicId);
-    if (topic?.partitions.has(ref.partition))
+    if (topic?.partitions.has(ref.partition)) {
       return { topic: topic.name, partition: ref.partition };
+    }
     return failure("UNKNOWN_TOPIC_ID", "The transaction coordinator does not know the partition");
   }
 
@@ -156,7 +158,7 @@ export class TransactionShard implements ShardHandler<TransactionTypes> {
     while (!this.#isStopped) {
       const reply = await this.#shard.execute(command);
       if (reply === null || !isFailure(reply)) return;
-      await new Promise<void>((resolve) => timers.after(retryBackoffMs, resolve));
+      await delay(timers, retryBackoffMs);
     }
   }
 }

@@ -12,6 +12,7 @@ import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { Backoff } from "../controller/backoff.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { PendingCall } from "../coordinator/pending-call.ts";
+import { delay } from "../delay.ts";
 import { reconnectDelayMsMax, reconnectDelayMsMin } from "../limits.ts";
 import type { TransactionVerifier, VerifyRequest } from "../transaction-ports.ts";
 import type { TransactionCoordinator } from "./coordinator.ts";
@@ -27,7 +28,7 @@ export interface VerifierOptions {
   readonly rng: Rng;
 }
 
-/** Finds the coordinator of a transactional write, and retries until it has given a verdict. */
+/** Sends a verification to the transaction's coordinator, and retries temporary errors. */
 export class Verifier implements TransactionVerifier {
   readonly #options: VerifierOptions;
 
@@ -48,7 +49,7 @@ export class Verifier implements TransactionVerifier {
       const result = await this.#attempt(request, call.dueMs - clock.monotonicMs());
       if (result === null || !isTransient(result)) return call.respond(result);
       if (partitionOf(view.image, request.partition) === undefined) return call.respond(deleted);
-      await new Promise<void>((resolve) => timers.after(backoff.next(), resolve));
+      await delay(timers, backoff.next());
     }
   }
 

@@ -1,4 +1,11 @@
-import { assert, type Clock, Fifo, itemsPerTickMax, type Millis, type ProducerIdentity } from "@sordini/base";
+import {
+  assert,
+  type Clock,
+  Fifo,
+  itemsPerTickMax,
+  type Millis,
+  type ProducerIdentity,
+} from "@sordini/base";
 import type { Brokers } from "../cluster/brokers.ts";
 import type { Connections } from "../cluster/connections.ts";
 import type { Metadata, TopicInfo } from "../cluster/metadata.ts";

@@ -1,4 +1,10 @@
-import { assert, type ProducerIdentity, type Timer, type TransactionResult, unreachable } from "@sordini/base";
+import {
+  assert,
+  type ProducerIdentity,
+  type Timer,
+  type TransactionResult,
+  unreachable,
+} from "@sordini/base";
 import { transactionService } from "@sordini/rpc";
 import { type SordiniError, TimeoutError } from "../errors.ts";
 import { silentBrokerMs } from "../limits.ts";

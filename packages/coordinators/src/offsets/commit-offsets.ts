@@ -33,7 +33,7 @@ export function planCommitOffsets(
 
 function expiryCheckDelayMs(draft: Draft, command: CommitOffsets): Millis {
   const { offsetsRetentionMs, offsetsRetentionCheckIntervalMs } = draft.context.settings;
-  // A marker wakes no group, and an abort may leave nothing that is worth keeping.
+  // An abort may leave the group empty, and markers do not wake groups, so it is checked soon.
   if (command.transaction !== undefined) return offsetsRetentionCheckIntervalMs;
   const retentionMs = command.retentionMs < 0 ? offsetsRetentionMs : command.retentionMs;
   // A wake visits every member, so a group with members must not be woken after every commit.
@@ -80,7 +80,7 @@ function checkCommitter(draft: Draft, command: CommitOffsets): Failure | null {
 /**
  * Fences a producer whose consumer has lost its partitions (KIP-447, I36). A producer that names no
  * member is accepted even if the group has members, because older clients cannot name one.
- * Producers treat the errors that only consumers know as fatal, so those are never returned.
+ * Producers treat the errors that are meant for consumers as fatal, so those are replaced.
  */
 function checkTransactionalCommitter(draft: Draft, command: CommitOffsets): Failure | null {
   const refused = isNonMember(command) ? null : checkCommitter(draft, command);

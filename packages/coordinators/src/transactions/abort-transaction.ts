@@ -22,7 +22,7 @@ export function abortTransaction(
   return metadata.hasSession ? abort(draft, metadata, "keepProducer") : nothingAborted;
 }
 
-/** Plans what is due: the abort of a transaction that has timed out (I33), or the id's expiry. */
+/** Aborts a transaction that has timed out (I33), or deletes an id that has expired. */
 export function wakeTransaction(draft: Draft): ReplyTo<WakeTransaction> {
   const { metadata } = draft;
   if (metadata === undefined || !draft.isDue) return nothingAborted;

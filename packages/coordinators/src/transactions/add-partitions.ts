@@ -5,14 +5,15 @@ import type { Draft } from "./draft.ts";
 import { isPrepared, type TransactionMetadata, usageOf } from "./image.ts";
 import { partitionsPerTransactionMax } from "./limits.ts";
 import { countPartitions, hasPartition, withPartitions } from "./partition-set.ts";
-import { isCurrent, notCurrent } from "./producers.ts";
+import { isCurrent, identityError } from "./producers.ts";
 import { done, outOfMemory, stillCompleting } from "./replies.ts";
 import { withAdd } from "./trust.ts";
 
 /** Plans AddPartitionsToTxn and AddOffsetsToTxn. Either all partitions are added or none. */
 export function addPartitions(draft: Draft, command: AddPartitions): ReplyTo<AddPartitions> {
   const { metadata } = draft;
-  if (metadata === undefined || !isCurrent(metadata, command)) return notCurrent(metadata, command);
+  if (metadata === undefined || !isCurrent(metadata, command))
+    return identityError(metadata, command);
   const refused = add(draft, metadata, { partitions: command.partitions, version: 1 });
   if (refused !== null) return refused;
   draft.setTrust(withAdd(draft.trust, command.connection));
@@ -24,7 +25,7 @@ export function verifyPartition(draft: Draft, command: VerifyPartition): ReplyTo
   const { metadata } = draft;
   const { transactionalId, partition, version } = command;
   if (metadata === undefined || !isCurrent(metadata, command)) {
-    const { error, message } = notCurrent(metadata, command);
+    const { error, message } = identityError(metadata, command);
     return failure(error === "PRODUCER_FENCED" ? "INVALID_PRODUCER_EPOCH" : error, message);
   }
   if (metadata.state === "Ongoing" && hasPartition(metadata.partitions, partition)) return done;

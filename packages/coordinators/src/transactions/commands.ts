@@ -1,4 +1,11 @@
-import type { Failure, Millis, ProducerIdentity, TransactionalIdentity, TransactionRef, TransactionResult } from "@sordini/base";
+import type {
+  Failure,
+  Millis,
+  ProducerIdentity,
+  TransactionalIdentity,
+  TransactionRef,
+  TransactionResult,
+} from "@sordini/base";
 import type { TopicPartition } from "@sordini/metadata";
 
 /** A command of the transaction coordinator. Each concerns one transactional id. */

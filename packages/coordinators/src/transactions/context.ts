@@ -9,10 +9,10 @@ export interface TransactionContext {
   readonly wallMs: Millis;
   readonly settings: TransactionSettings;
   /**
-   * Returns a producer id that has never been used, or null if the broker has none at hand. A plan
-   * calls it only for a new transactional id and when the epochs are exhausted. After null, the
-   * broker should request more ids: the command changes nothing and fails with
-   * COORDINATOR_LOAD_IN_PROGRESS, and a timeout is tried again after a backoff.
+   * Returns a producer id that has never been used, or null if the broker has none left. A plan
+   * calls it only for a new transactional id, and when an id's epochs are exhausted. After null,
+   * the command changes nothing and fails with COORDINATOR_LOAD_IN_PROGRESS, and the broker should
+   * request more ids. The abort of a transaction that has timed out is retried after a backoff.
    */
   takeProducerId(): number | null;
   /**

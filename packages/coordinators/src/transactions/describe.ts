@@ -1,11 +1,19 @@
-import type { Failure, Millis, ProducerIdentity, TransactionalIdentity, TransactionResult, TransactionState, TransactionVersion } from "@sordini/base";
+import type {
+  Failure,
+  Millis,
+  ProducerIdentity,
+  TransactionalIdentity,
+  TransactionResult,
+  TransactionState,
+  TransactionVersion,
+} from "@sordini/base";
 import type { TopicPartition } from "@sordini/metadata";
 import { isPrepared, resultOf, type TransactionImage, type TransactionMetadata } from "./image.ts";
 import { listPartitions } from "./partition-set.ts";
 import { checkTransactionalId, markerIdentityOf } from "./producers.ts";
 import { idNotFound } from "./replies.ts";
 
-/** An id as DescribeTransactions and ListTransactions report it. */
+/** The state of one id, as DescribeTransactions and ListTransactions report it. */
 export interface TransactionDescription extends TransactionalIdentity {
   readonly state: TransactionState;
   readonly transactionTimeoutMs: Millis;

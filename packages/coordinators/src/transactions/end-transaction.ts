@@ -3,7 +3,7 @@ import type { EndTransaction, ReplyTo } from "./commands.ts";
 import { decide, decideWithNewEpoch } from "./decide.ts";
 import type { Draft } from "./draft.ts";
 import { isPrepared, resultOf, type TransactionMetadata } from "./image.ts";
-import { fenced, isCurrent, isOneEpochBehind, notCurrent } from "./producers.ts";
+import { fenced, isCurrent, isOneEpochBehind, identityError } from "./producers.ts";
 import { producerReply, stillCompleting } from "./replies.ts";
 import { isTrusted, withChallenge } from "./trust.ts";
 
@@ -15,7 +15,7 @@ type Reply = ReplyTo<EndTransaction>;
  */
 export function endTransaction(draft: Draft, command: EndTransaction): Reply {
   const { metadata } = draft;
-  if (metadata === undefined) return notCurrent(metadata, command);
+  if (metadata === undefined) return identityError(metadata, command);
   if (isCurrent(metadata, command)) {
     const end = command.version === 1 ? endInSameEpoch : endWithNewEpoch;
     return end(draft, metadata, command);
@@ -23,7 +23,7 @@ export function endTransaction(draft: Draft, command: EndTransaction): Reply {
   if (command.version === 2 && isOneEpochBehind(metadata, command)) {
     return repeatDecision(metadata, command);
   }
-  return notCurrent(metadata, command);
+  return identityError(metadata, command);
 }
 
 /** Version 1: the epoch does not say which transaction the request means. */

@@ -13,7 +13,7 @@ import { countPartitions, type PartitionSet } from "./partition-set.ts";
  */
 export interface TransactionImage {
   readonly ids: PersistentMap<string, TransactionMetadata>;
-  /** Index: the totals over all ids. */
+  /** The totals over all ids. They are derived from `ids`. */
   readonly usage: TransactionUsage;
 }
 
@@ -26,7 +26,7 @@ export interface TransactionUsage {
 
 /** What the log stores about one transactional id: its producer and its latest transaction. */
 export interface TransactionMetadata {
-  /** The identity that may write. Once a transaction is decided, it is that of the next one. */
+  /** The identity that may write. After a decision, it is the identity for the next transaction. */
   readonly producerId: number;
   readonly producerEpoch: number;
   /** The producer id whose epochs were exhausted last, or -1. */

@@ -15,7 +15,7 @@ import {
 } from "./producers.ts";
 import { outOfMemory, producerReply, stillCompleting } from "./replies.ts";
 
-/** Plans InitProducerId (KIP-98, KIP-360). It completes the predecessor's transaction (I35). */
+/** Plans InitProducerId (KIP-98, KIP-360). An unfinished transaction must end first (I35). */
 export function initProducer(draft: Draft, command: InitProducer): ReplyTo<InitProducer> {
   const { metadata, context } = draft;
   const { transactionalId, known } = command;

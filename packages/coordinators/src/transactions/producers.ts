@@ -1,4 +1,11 @@
-import { type Failure, failure, producerEpochMax, type ProducerIdentity, quoted, type TransactionalIdentity } from "@sordini/base";
+import {
+  type Failure,
+  failure,
+  producerEpochMax,
+  type ProducerIdentity,
+  quoted,
+  type TransactionalIdentity,
+} from "@sordini/base";
 import type { TransactionContext } from "./context.ts";
 import { isPrepared, type TransactionImage, type TransactionMetadata } from "./image.ts";
 import { transactionalIdLengthMax } from "./limits.ts";
@@ -28,13 +35,15 @@ export function checkOwner(
 ): Failure | null {
   const metadata = ids.get(producer.transactionalId);
   if (metadata !== undefined && isOwner(metadata, producer)) return null;
-  return notCurrent(metadata, producer);
+  return identityError(metadata, producer);
 }
 
+/** Returns whether the producer has the id's current epoch, or may still ask for it. */
 export function isOwner(metadata: TransactionMetadata, producer: ProducerIdentity): boolean {
   return isCurrent(metadata, producer) || isOneEpochBehind(metadata, producer);
 }
 
+/** Returns whether the producer has the id's current producer id and epoch. */
 export function isCurrent(metadata: TransactionMetadata, producer: ProducerIdentity): boolean {
   const { producerId, producerEpoch } = producer;
   return producerId === metadata.producerId && producerEpoch === metadata.producerEpoch;
@@ -76,7 +85,8 @@ export function bumpEpoch(
 
 /**
  * Returns the identity under which the transaction is logged and its markers are written. It is the
- * current one, unless the decision has changed the producer id: the partitions know only the old.
+ * current one, unless the decision has exhausted the epochs and changed the producer id. The
+ * partitions then know the transaction only by the old id.
  */
 export function markerIdentityOf(metadata: TransactionMetadata): ProducerIdentity {
   const { producerId, producerEpoch, previousProducerId, version } = metadata;
@@ -86,7 +96,7 @@ export function markerIdentityOf(metadata: TransactionMetadata): ProducerIdentit
 }
 
 /** Returns the error for a producer that does not have the id's current identity. */
-export function notCurrent(
+export function identityError(
   metadata: TransactionMetadata | undefined,
   producer: TransactionalIdentity,
 ): Failure {
@@ -123,6 +133,7 @@ export function fenced(metadata: TransactionMetadata, producer: TransactionalIde
   );
 }
 
+/** Returns the retriable error for a command that needs a producer id while the broker has none. */
 export function noProducerId(): Failure {
   const message = "The coordinator is waiting for producer ids from the controller; retry";
   return failure("COORDINATOR_LOAD_IN_PROGRESS", message);

@@ -10,6 +10,7 @@ export function producerReply({ producerId, producerEpoch }: ProducerIdentity): 
   return { kind: "producer", producerId, producerEpoch };
 }
 
+/** Returns the error for a request that must wait for the previous transaction's markers. */
 export function stillCompleting(transactionalId: string): Failure {
   const message = `The previous transaction of ${quoted(transactionalId)} is completing; retry`;
   return failure("CONCURRENT_TRANSACTIONS", message);
@@ -20,6 +21,7 @@ export function idNotFound(transactionalId: string): Failure {
   return failure("TRANSACTIONAL_ID_NOT_FOUND", message);
 }
 
+/** Returns `error` with the message for a coordinator at its memory limit. */
 export function outOfMemory(error: Failure["error"], { settings }: TransactionContext): Failure {
   return failure(
     error,

@@ -1,5 +1,11 @@
 import { deepStrictEqual } from "node:assert";
-import { isFailure, Prng, type ProducerIdentity, randomBelow, type TransactionVersion } from "@sordini/base";
+import {
+  isFailure,
+  Prng,
+  type ProducerIdentity,
+  randomBelow,
+  type TransactionVersion,
+} from "@sordini/base";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {

@@ -6,7 +6,7 @@ import { refuseWith } from "../translate/refuse.ts";
 
 type SessionMethod = typeof transactionService.session;
 
-/** Serves the stream that shows a transactional producer to be alive. It carries one request. */
+/** Serves the stream that tells the coordinator that a producer is alive. It has one request. */
 export function serveProducerSession(
   broker: Pick<BrokerApi, "openProducerSession">,
   stream: ServerStream<SessionMethod>,

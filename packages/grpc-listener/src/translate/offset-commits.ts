@@ -3,7 +3,7 @@ import type { ListenerSupport } from "@sordini/broker";
 import type { CommitOffsetsReply, NewOffset } from "@sordini/coordinators";
 import { outcome } from "./results.ts";
 
-// The SDK names topics by id. An offset of a deleted topic need not be stored, so it is no error.
+// The SDK names topics by id. An offset of a deleted topic is dropped without an error.
 
 type RequestedOffset = Omit<NewOffset, "topic" | "topicId"> & { readonly topicId: string };
 

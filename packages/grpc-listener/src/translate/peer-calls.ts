@@ -1,4 +1,4 @@
-import { errorCode, errorName, failure, MalformedError } from "@sordini/base";
+import { errorCode, errorName, failure, MalformedError, producerEpochMax } from "@sordini/base";
 import type { PeerCall, PeerRequest, PeerResult } from "@sordini/broker";
 import type {
   ReceivedRequestOf,
@@ -44,7 +44,7 @@ function requestOf(call: ReceivedCall): PeerRequest {
     throw new MalformedError(`transaction_version must be 1 or 2, found ${version}`);
   }
   const partition = { topicId: call.topicId, partition: call.partition };
-  // The producer of a verification comes from a client's batch, so the coordinator judges it.
+  // The producer of a verification comes from a client's batch, so the coordinator checks it.
   if (verify) {
     const { transactionalId } = verify;
     return { kind: "verify", version, partition, transactionalId, producerId, producerEpoch };
@@ -55,7 +55,11 @@ function requestOf(call: ReceivedCall): PeerRequest {
     version,
     partition,
     producerId: quantity(producerId, "producer_id"),
-    producerEpoch: quantityWithin(producerEpoch, { min: 0, max: 0x7fff, field: "producer_epoch" }),
+    producerEpoch: quantityWithin(producerEpoch, {
+      min: 0,
+      max: producerEpochMax,
+      field: "producer_epoch",
+    }),
     result: marker.isCommit ? "commit" : "abort",
     coordinatorEpoch: quantity(marker.coordinatorEpoch, "coordinator_epoch"),
     leaderEpoch: quantity(marker.leaderEpoch, "leader_epoch"),

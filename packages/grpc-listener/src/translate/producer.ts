@@ -11,7 +11,7 @@ export function toProducer(producer: ProducerIdentity | null): ProducerIdentity 
   }
   return failure(
     "INVALID_REQUEST",
-    `Invalid producer id ${producerId} or epoch ${producerEpoch}: use those of InitTransactions`,
+    `Invalid producer id ${producerId} or epoch ${producerEpoch}: use those from InitTransactions`,
   );
 }
 

@@ -4,7 +4,7 @@ import { transactionErrorCode } from "../translate/transaction-errors.ts";
 import { handler } from "./handler.ts";
 
 /**
- * EndTxn v0-5 commits or aborts a transaction. Version 5 ends a version 2 transaction, and returns
+ * EndTxn v0-5 commits or aborts a transaction. Since v5 it speaks protocol version 2, and returns
  * the producer id and epoch for the next one (KIP-890).
  */
 export const endTxn = handler({

@@ -39,7 +39,7 @@ export const txnOffsetCommit = handler({
         transactionalId,
         producerId,
         producerEpoch,
-        version: version >= transactionV2Since ? 2 : 1,
+        version: version >= transactionVersion2Since ? 2 : 1,
       },
     } as const;
     const reply = await broker.commitOffsets(command, context);
@@ -52,7 +52,7 @@ export const txnOffsetCommit = handler({
 });
 
 const loadInProgressSince = 2;
-const transactionV2Since = 5;
+const transactionVersion2Since = 5;
 /** As in Kafka, a fenced producer gets INVALID_PRODUCER_EPOCH in every version. */
 const errorVersions = { fencedSince: Number.POSITIVE_INFINITY, abortableSince: 4 };
 

@@ -21,7 +21,8 @@ export const listTransactions = handler({
     if (isFailure<readonly TransactionDescription[]>(listed)) {
       return { errorCode: errorCode(listed.error), unknownStateFilters: [], transactionStates: [] };
     }
-    const [isInState, isOfProducer] = [oneOf(stateFilters), oneOf(producerIdFilters)];
+    const isInState = oneOf(stateFilters);
+    const isOfProducer = oneOf(producerIdFilters);
     return {
       errorCode: 0,
       unknownStateFilters: stateFilters.filter((name) => !kafkaStates.has(name)),

@@ -90,5 +90,5 @@ function checkTransactionVersion(image: Image, command: UpdateFeatures): Failure
   }
   const finalized = transactionVersionOf(image);
   if (level >= finalized || allowsDowngrade) return null;
-  return invalid(`The current version is ${finalized}, so request a downgrade.`);
+  return invalid(`The current version is ${finalized}. To lower it, request a downgrade.`);
 }

@@ -1,4 +1,14 @@
-import { crc32c, type ErrorName, errorName, isRetriable, type Millis, type Offset, type ProducerIdentity, type TransactionResult, type TransactionVersion } from "@sordini/base";
+import {
+  crc32c,
+  type ErrorName,
+  errorName,
+  isRetriable,
+  type Millis,
+  type Offset,
+  type ProducerIdentity,
+  type TransactionResult,
+  type TransactionVersion,
+} from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import { BatchBuilder } from "@sordini/records";
 import { apis } from "@sordini/wire";

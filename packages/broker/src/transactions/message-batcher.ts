@@ -2,7 +2,7 @@ import type { Timers } from "@sordini/base";
 import { peerCallsPerMessageMax } from "../limits.ts";
 
 /** Collects the items of one event-loop tick, and sends them in as few messages as possible. */
-export class Outbox<Item> {
+export class MessageBatcher<Item> {
   readonly #timers: Pick<Timers, "soon">;
   readonly #send: (items: readonly Item[]) => void;
   #items: Item[] = [];
