@@ -12,6 +12,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     Guide: "sdk/guide",
     "Typed topics": "sdk/typed-topics",
     "Retries and dead letters": "sdk/dead-letters",
+    "Logging and tracing": "sdk/observability",
     "Graceful shutdown": "sdk/shutdown",
     Testing: "sdk/testing",
   },

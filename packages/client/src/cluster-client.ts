@@ -13,6 +13,7 @@ import {
   metadataMaxAgeMsDefault,
   topicTimeoutMsDefault,
 } from "./limits.ts";
+import { guardedLogger, withWaitsLogged } from "./logger.ts";
 import { checkNumbers, closeTimeoutMs, consumerSettings, producerSettings } from "./options.ts";
 import { type ProducerContext, RecordProducer } from "./producer/producer.ts";
 import { RecordConsumer } from "./record-consumer.ts";
@@ -54,7 +55,9 @@ export class ClusterClient implements ClientApi {
    * Throws INVALID_CONFIG if an option is invalid.
    * @internal Keeps `Runtime`, and with it every protobuf message, out of the published types.
    */
-  constructor(options: Omit<ClientOptions, "clientId">, runtime: Runtime) {
+  constructor(options: Omit<ClientOptions, "clientId">, given: Runtime) {
+    const { logger } = options;
+    const runtime = logger === undefined ? given : { ...given, log: guardedLogger(logger) };
     const {
       connectTimeoutMs = connectTimeoutMsDefault,
       requestTimeoutMs = requestTimeoutMsDefault,
@@ -67,7 +70,7 @@ export class ClusterClient implements ClientApi {
     this.#requestTimeoutMs = Math.min(requestTimeoutMs, requestTimeoutMsMax);
     this.#onWaiting = options.onWaiting;
     this.#runtime = runtime;
-    this.#connections = new Connections(runtime.transport);
+    this.#connections = new Connections(runtime);
     const brokers = new Brokers({
       bootstrap,
       connections: this.#connections,
@@ -107,7 +110,8 @@ export class ClusterClient implements ClientApi {
       settings,
       group: groupSettings(options),
       newProducer: (producerOptions) => this.producer(producerOptions),
-      newTransactionalProducer: (producer) => this.#transactionalProducer(producer),
+      newTransactionalProducer: (producer) =>
+        this.#transactionalProducer(producer, { tracesSends: false }),
       onClosed: (closed) => this.#consumers.delete(closed),
     });
     this.#consumers.add(consumer);
@@ -121,7 +125,7 @@ export class ClusterClient implements ClientApi {
       brokers: this.#brokers,
       metadata: this.#metadata,
       leaders: this.#leaders(topicTimeoutMsDefault),
-      onWaiting: this.#onWaiting,
+      onWaiting: withWaitsLogged(this.#runtime.log, this.#onWaiting),
     });
   }
 
@@ -141,9 +145,13 @@ export class ClusterClient implements ClientApi {
     return this.close();
   }
 
-  #transactionalProducer(settings: TransactionalSettings): TransactionProducer {
+  #transactionalProducer(
+    settings: TransactionalSettings,
+    { tracesSends } = { tracesSends: true },
+  ): TransactionProducer {
     const producer: TransactionProducer = new TransactionProducer({
       ...this.#producerContext(),
+      tracesSends,
       settings: this.#withOnWaiting(settings),
       onClosed: () => this.#producers.delete(producer),
     });
@@ -158,11 +166,13 @@ export class ClusterClient implements ClientApi {
       metadata: this.#metadata,
       brokers: this.#brokers,
       requestTimeoutMs: this.#requestTimeoutMs,
+      tracesSends: true,
     };
   }
 
   #withOnWaiting<S extends { readonly onWaiting: OnWaiting | undefined }>(settings: S): S {
-    return { ...settings, onWaiting: settings.onWaiting ?? this.#onWaiting };
+    const onWaiting = withWaitsLogged(this.#runtime.log, settings.onWaiting ?? this.#onWaiting);
+    return { ...settings, onWaiting };
   }
 
   #leaders(topicTimeoutMs: number): LeadersContext {

@@ -136,6 +136,16 @@ export class ProducerFencedError extends SordiniError {
   }
 }
 
+/**
+ * Throw this from a handler of `consumer.run` when another attempt cannot succeed. The record goes
+ * straight to the dead-letter topic. Without one, `run` rejects with this error.
+ *
+ * @example throw new NonRetriableError("The customer does not exist", { cause });
+ */
+export class NonRetriableError extends Error {
+  override readonly name: string = "NonRetriableError";
+}
+
 /** Returns true if the broker reported that the topic or partition does not exist. */
 export function isUnknownTopic({ code }: SordiniError): boolean {
   return code === "UNKNOWN_TOPIC_OR_PARTITION" || code === "UNKNOWN_TOPIC_ID";

@@ -3,6 +3,7 @@ export {
   ConnectionError,
   type ErrorCode,
   type ItemResult,
+  NonRetriableError,
   ProducerFencedError,
   SerializationError,
   SordiniError,
@@ -14,6 +15,7 @@ export * from "./serializers.ts";
 export type * from "./types/admin.ts";
 export type * from "./types/client.ts";
 export type * from "./types/consumer.ts";
+export type * from "./types/diagnostics.ts";
 export type * from "./types/group.ts";
 export type * from "./types/group-admin.ts";
 export type * from "./types/producer.ts";

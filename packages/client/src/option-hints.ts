@@ -25,6 +25,7 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   assignments: ["replicaAssignment"],
   config: ["configEntries"],
   beforeOffset: ["offset"],
+  timestampMs: ["timestamp", "time"],
   validateOnly: ["dryRun"],
 };
 

@@ -30,6 +30,7 @@ const clientOptionNames: readonly (keyof ClientOptions)[] = [
   "requestTimeoutMs",
   "metadataMaxAgeMs",
   "onWaiting",
+  "logger",
 ];
 
 export function checkClientOptions(options: ClientOptions): void {

@@ -132,7 +132,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
     const groupId = group.group;
     const deadLetters = topic === undefined ? null : new DeadLetters({ topic, groupId });
     const member = { group, subscription, signal, isLoop: false };
-    const runner = { ...config, runtime, backlogBytesMax: settings.fetchBytes };
+    const runner = { ...config, runtime, groupId, backlogBytesMax: settings.fetchBytes };
     if (isTransactional(options)) {
       const { commitIntervalMs, producer } = exactlyOnceSettings(options, settings);
       const processor = new ExactlyOnce({

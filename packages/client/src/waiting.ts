@@ -7,12 +7,17 @@ import type { Runtime } from "./runtime/runtime.ts";
 type WithTimers = Pick<Runtime, "timers">;
 
 /**
- * Returns the backoff before retry number `attempt`, counted from 1, with 25% jitter. It grows by a
+ * Returns the backoff before retry number `attempt`, counted from 1, with jitter. It grows by a
  * factor of 1.5, because doubling would overshoot a leader election (50 to 200 ms) by half.
  */
-export function retryDelayMs(rng: Rng, attempt: number): number {
+export function retryDelayMs(rng: Rng, attempt: number, { minMs } = { minMs: 0 }): number {
   const delay = Math.min(quickRetryMs * 1.5 ** Math.min(attempt - 1, 10), retryBackoffMs);
-  return delay * (0.75 + rng.uint32() / 2 ** 34);
+  return withJitter(rng, Math.max(delay, minMs));
+}
+
+/** Shortens a delay by up to 25%, so that clients that failed together do not retry together. */
+export function withJitter(rng: Rng, delayMs: number): number {
+  return delayMs * (0.75 + rng.uint32() / 2 ** 34);
 }
 
 /** Returns the minimum backoff before retrying a request for this many partitions. */

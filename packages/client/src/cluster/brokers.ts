@@ -103,6 +103,7 @@ export class Brokers {
         const error = caught as SordiniError;
         if (!isWorthRetrying(error, { isReadOnly })) throw error;
         const target = formatEndpoint(address);
+        runtime.log?.debug({ address: target, attempt, err: error }, "A request failed");
         // If the deadline shortened this attempt, the address's earlier error is more informative.
         const isShortened = ms < attemptMs && error instanceof TimeoutError;
         if (!isShortened || !tried.has(target)) {
@@ -159,6 +160,9 @@ export class Brokers {
       const response = await Promise.race([pending, closed.promise]);
       connections.reached(address);
       return response;
+    } catch (error) {
+      connections.failed(address, error);
+      throw error;
     } finally {
       this.#inFlight.delete(closed.reject);
       pooled.streamCount -= 1;

@@ -1,7 +1,8 @@
 import { formatEndpoint } from "@sordini/base";
 import { CallError, streamsPerConnectionMax } from "@sordini/rpc";
 import { ConnectionError, SordiniError } from "../errors.ts";
-import type { Connection, Transport } from "../runtime/transport.ts";
+import type { Runtime } from "../runtime/runtime.ts";
+import type { Connection } from "../runtime/transport.ts";
 import type { Address } from "../runtime/address.ts";
 import { fromCallError } from "./call-errors.ts";
 
@@ -22,14 +23,16 @@ export interface PooledConnection {
  * the existing ones reach the stream limit.
  */
 export class Connections {
-  readonly #transport: Transport;
+  readonly #runtime: Runtime;
   readonly #pool = new Map<string, PooledConnection[]>();
   /** Addresses that have responded, with the most recent one last. */
   readonly #reached = new Set<string>();
+  /** Addresses that have been unreachable since their last response. */
+  readonly #unreachable = new Set<string>();
   #isClosed = false;
 
-  constructor(transport: Transport) {
-    this.#transport = transport;
+  constructor(runtime: Runtime) {
+    this.#runtime = runtime;
   }
 
   /** Returns a connection that can take another stream. Throws CLIENT_CLOSED after `close`. */
@@ -39,7 +42,7 @@ export class Connections {
     const pool = this.#pool.get(key) ?? [];
     const known = pool.find(({ streamCount }) => streamCount < streamsPerConnectionMax / 2);
     if (known !== undefined) return known;
-    const pooled = { connection: this.#transport.connect(address), streamCount: 0 };
+    const pooled = { connection: this.#runtime.transport.connect(address), streamCount: 0 };
     this.#pool.set(key, [...pool, pooled]);
     return pooled;
   }
@@ -47,8 +50,19 @@ export class Connections {
   /** Records that a broker responded at this address. */
   reached(address: Address): void {
     const text = formatEndpoint(address);
-    this.#reached.delete(text);
+    const isFirst = !this.#reached.delete(text);
+    const isBack = this.#unreachable.delete(text);
     this.#reached.add(text);
+    if (isFirst || isBack) this.#runtime.log?.info({ address: text }, "Connected to a broker");
+  }
+
+  /** Records that a call or stream failed. An unreachable address is logged once per outage. */
+  failed(address: Address, error: unknown): void {
+    if (this.#isClosed || !(error instanceof CallError) || error.kind !== "unreachable") return;
+    const text = formatEndpoint(address);
+    if (this.#unreachable.has(text)) return;
+    this.#unreachable.add(text);
+    this.#runtime.log?.warn({ address: text, reason: error.message }, "A broker is unreachable");
   }
 
   /**

@@ -97,6 +97,7 @@ async function callWithRetries<M extends CoordinatorMethod>(
     } catch (error) {
       if (!isRetriableError(error) || runtime.clock.monotonicMs() >= deadlineMs) throw error;
       wait?.failed(error);
+      runtime.log?.debug({ attempt, err: error }, "Retrying a request to a coordinator");
       context.onRetry?.(error);
       brokers.rotate();
     }

@@ -73,7 +73,8 @@ export async function callLeaders<Query extends TopicPartition, Result extends L
         break;
       }
       wait?.failed(lastError);
-      const delayMs = Math.max(retryDelayMs(rng, attempt - 1), bulkRetryDelayMs(open.length));
+      runtime.log?.debug({ attempt, err: lastError }, "Retrying a request to partition leaders");
+      const delayMs = retryDelayMs(rng, attempt - 1, { minMs: bulkRetryDelayMs(open.length) });
       await pause(runtime, delayMs, signal);
       lastError = await metadata.tryRefresh();
     }

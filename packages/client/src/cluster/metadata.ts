@@ -208,7 +208,7 @@ export class Metadata {
     if (leader.leaderEpoch <= known.leaderEpoch || leader.host === "") return false;
     const { leaderId, leaderEpoch, host, port } = leader;
     const partitions = topic.partitions.with(partition, { ...known, leaderId, leaderEpoch });
-    this.#topics.set(name, { ...topic, partitions });
+    this.#store({ ...topic, partitions });
     this.#addresses.set(leaderId, { host, port });
     this.#changed();
     return true;
@@ -286,7 +286,7 @@ export class Metadata {
       if (this.#isOutdated({ name, topicId }, metadataOffset)) continue;
       if (errorCode === 0) {
         this.#missing.delete(name);
-        this.#topics.set(name, this.#newest({ name, topicId, partitions }));
+        this.#store(this.#newest({ name, topicId, partitions }));
         this.#reportedMissing.delete(name);
         this.#asOf.set(name, { metadataOffset, atMs: this.#runtime.clock.monotonicMs() });
       } else {
@@ -324,6 +324,20 @@ export class Metadata {
           : copyPartition(partition);
       });
     return { name, topicId, partitions };
+  }
+
+  /** Caches the topic, and logs the partitions whose leader has changed. */
+  #store(info: TopicInfo): void {
+    const { log } = this.#runtime;
+    const before = this.#topics.get(info.name);
+    this.#topics.set(info.name, info);
+    if (log === undefined || before?.topicId !== info.topicId) return;
+    for (const { partition, leaderId, leaderEpoch } of info.partitions) {
+      const previousLeaderId = before.partitions[partition]?.leaderId ?? leaderId;
+      if (previousLeaderId === leaderId) continue;
+      const fields = { topic: info.name, partition, leaderId, leaderEpoch, previousLeaderId };
+      log.debug(fields, "The leader of a partition changed");
+    }
   }
 
   #changed(): void {

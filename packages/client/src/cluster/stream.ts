@@ -46,6 +46,7 @@ export function openStream<M extends Method>(
   const onClosed = guard.wrap((error: unknown) => {
     if (!isOpen) return;
     end();
+    connections.failed(address, error);
     events.onClosed(connections.explain(error, address));
   });
   const open = (): OpenStream<M> => {

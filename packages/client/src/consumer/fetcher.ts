@@ -211,7 +211,10 @@ export class Fetcher {
 
   #backOff(partition: AssignedPartition, error: SordiniError): void {
     partition.failed(error, this.#nowMs);
-    const delayMs = retryDelayMs(this.#options.runtime.rng, partition.failures);
+    const { rng, log } = this.#options.runtime;
+    const { topic, partition: index, failures: attempt } = partition;
+    log?.debug({ topic, partition: index, attempt, err: error }, "Retrying a fetch");
+    const delayMs = retryDelayMs(rng, attempt);
     partition.retryAtMs = this.#nowMs + delayMs;
     this.#options.metadata.refreshSoon();
   }

@@ -73,7 +73,7 @@ export class Membership {
     this.#runtime = { ...options.runtime, timers: guard.timers(options.runtime.timers) };
     this.#waits = new WaitReporter(this.#runtime, settings.onWaiting);
     this.#starts = new Starts({ ...options, groupId: group.group });
-    this.#hooks = new Hooks(group, this.#runtime.clock);
+    this.#hooks = new Hooks(group, this.#runtime);
     this.activeWork = new ActiveWork(this.#runtime.clock);
     this.iteration = new BatchIteration({
       ...options,

@@ -1,4 +1,4 @@
-import type { Millis } from "@sordini/base";
+import { formatEndpoint, type Millis } from "@sordini/base";
 import { Notifier } from "../notifier.ts";
 import {
   type CoordinatorContext,
@@ -86,7 +86,7 @@ export class Session {
 
   /** Joins the group and runs until the member leaves. Rejects with a fatal error. */
   async run(): Promise<void> {
-    const { runtime, signal } = this.#options;
+    const { runtime, signal, group } = this.#options;
     let failureCount = 0;
     while (this.#lastEpoch === null) {
       try {
@@ -94,6 +94,7 @@ export class Session {
         if (this.failures === null) failureCount = 0;
       } catch (error) {
         this.#recover(error);
+        runtime.log?.debug({ group: group.group, err: error }, "Retrying a group request");
         await pause(runtime, retryDelayMs(runtime.rng, ++failureCount), signal);
       }
     }
@@ -153,6 +154,8 @@ export class Session {
     const hello = { groupId, memberId: this.#welcome.memberId, instanceId };
     this.#welcome = present((await this.#stream.send({ hello })).welcome);
     this.#address = address;
+    const fields = { group: groupId, address: formatEndpoint(address) };
+    this.#options.runtime.log?.info(fields, "Connected to the group coordinator");
   }
 
   async #heartbeat(stream: SessionStream): Promise<void> {
@@ -228,7 +231,9 @@ export class Session {
     const error = new SordiniError("FENCED_MEMBER_EPOCH", `${message}: ${cause.message}`, {
       cause,
     });
-    this.#options.onFenced(error);
+    const { runtime, group, onFenced } = this.#options;
+    runtime.log?.warn({ group: group.group, err: cause }, "The consumer must rejoin its group");
+    onFenced(error);
   }
 
   get #nowMs(): Millis {

@@ -1,6 +1,7 @@
 import type { Clock } from "@sordini/base";
 import type { RecordContent, RecordHeader } from "@sordini/records";
 import { SerializationError, SordiniError } from "../errors.ts";
+import { suggestOption } from "../option-hints.ts";
 import { notASerde, formatValue } from "../options.ts";
 import type { OutgoingRecord } from "../types/producer.ts";
 import type { Bytes, Serde, Topic } from "../types/topic.ts";
@@ -18,11 +19,39 @@ export function contentOf(topic: Topic, record: AnyRecord): RecordContent {
     throw new SerializationError(message, { topic: name });
   }
   const { key = null, value, headers } = record;
-  return {
+  const content = {
     key: toBytes(definition?.key, key, { topic: name, side: "key" }),
     value: toBytes(definition?.value, value, { topic: name, side: "value" }),
     headers: headers === undefined ? undefined : toHeaders(headers, name),
   };
+  // For the usual object literal, V8 runs this loop from a cache and allocates nothing.
+  for (const field in record) if (!isRecordField(field)) checkOtherField(record, field, name);
+  return content;
+}
+
+function isRecordField(field: string): boolean {
+  return (
+    field === "value" ||
+    field === "key" ||
+    field === "headers" ||
+    field === "timestampMs" ||
+    field === "partition"
+  );
+}
+
+const recordFields = ["key", "value", "headers", "timestampMs", "partition"];
+
+/** Throws for a field that would be dropped, unless it is the position of a forwarded record. */
+function checkOtherField(record: object, field: string, topic: string): void {
+  const isPosition = field === "topic" || field === "offset";
+  if (isPosition && "topic" in record && "offset" in record) return;
+  if (!Object.hasOwn(record, field)) return;
+  const suggestion = suggestOption(field, recordFields);
+  const hint = suggestion === undefined ? "" : ` (did you mean ${suggestion}?)`;
+  throw new SerializationError(
+    `Unknown record field ${formatValue(field)}${hint}. Valid fields: ${recordFields.join(", ")}`,
+    { topic },
+  );
 }
 
 /** Copies a record that must wait, because the caller may reuse its buffers after `send`. */

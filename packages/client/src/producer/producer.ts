@@ -1,3 +1,4 @@
+import { AsyncResource } from "node:async_hooks";
 import {
   assert,
   type Clock,
@@ -17,6 +18,7 @@ import {
   formatValue,
   type ProducerSettings,
 } from "../options.ts";
+import { sendChannel } from "../runtime/channels.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type {
@@ -38,6 +40,7 @@ import { waitingMany } from "./many-sends.ts";
 import type { QueueContext } from "./partition-queue.ts";
 import { ProducerIdManager } from "./producer-id-manager.ts";
 import { moveToRecreated } from "./recreated.ts";
+import { SendTrace } from "./send-trace.ts";
 import { Sender } from "./sender.ts";
 import { Sequence, TransactionSequence } from "./sequence.ts";
 import type { TopicEntry, Waiter, WaitingSend } from "./topic-entry.ts";
@@ -50,6 +53,8 @@ export interface ProducerContext {
   readonly brokers: Brokers;
   readonly requestTimeoutMs: number;
   readonly settings: ProducerSettings;
+  /** False for the producer of an exactly-once `run`, whose handlers publish their own sends. */
+  readonly tracesSends: boolean;
   /** Set if every record belongs to a transaction. `producer` returns the open one's identity. */
   readonly transactions?: {
     readonly transactionalId: string;
@@ -126,15 +131,19 @@ export class RecordProducer implements Producer {
     record: RecordFor<T>,
     { signal }: SendOptions = {},
   ): Promise<RecordMetadata> {
+    let trace: SendTrace | null = null;
     try {
       const entry = this.#entryOf(topic);
       signal?.throwIfAborted();
       const prepared = this.#prepare(topic, record);
-      const sent = this.#canTake(entry)
+      trace = prepared.trace;
+      const delivered = this.#canTake(entry)
         ? this.#put(entry.writer, prepared).addAwaited()
         : this.#sendLater(entry, prepared, signal);
+      const sent = trace === null ? delivered : trace.endAfter(delivered);
       return signal === undefined ? sent : abortable(sent, signal);
     } catch (error) {
+      trace?.end({ error });
       return rejected(error);
     }
   }
@@ -147,10 +156,12 @@ export class RecordProducer implements Producer {
     checkIterable(records, "records");
     const entry = this.#entryOf(topic);
     if (Array.isArray(records) && records.length === 0) return [];
-    const put = (record: RecordFor<T>, onDelivery: OnDelivery): void => {
+    const append = (record: RecordFor<T>, onDelivery: OnDelivery): void => {
       assert(entry.writer !== null, "Records are appended only after their topic is known");
-      this.#put(entry.writer, this.#prepare(topic, record)).add(onDelivery);
+      this.#append(entry.writer, this.#prepare(topic, record), onDelivery);
     };
+    // Records may be appended later, but their traces belong to the context of this call.
+    const put = sendChannel.hasSubscribers ? AsyncResource.bind(append) : append;
     const many = waitingMany({ records, put, sinceMs: this.#clock.monotonicMs(), signal });
     let isLeft = true;
     while (isLeft && this.#canTake(entry)) isLeft = many.putNext();
@@ -166,7 +177,7 @@ export class RecordProducer implements Producer {
     }
     const entry = this.#entryOf(topic);
     if (!this.#canTake(entry)) return false;
-    this.#put(entry.writer, this.#prepare(topic, record)).add(onDelivery);
+    this.#append(entry.writer, this.#prepare(topic, record), onDelivery);
     return true;
   }
 
@@ -257,10 +268,27 @@ export class RecordProducer implements Producer {
 
   #prepare<T extends Topic>(topic: T, record: RecordFor<T>): PreparedRecord {
     const content = contentOf(topic, record);
-    return { content, timestampMs: timestampOf(record, this.#clock), partition: record.partition };
+    const timestampMs = timestampOf(record, this.#clock);
+    const { partition } = record;
+    if (!sendChannel.hasSubscribers || !this.#context.tracesSends) {
+      return { content, timestampMs, partition, trace: null };
+    }
+    const transactionalId = this.#context.transactions?.transactionalId ?? null;
+    const trace = new SendTrace({ topic: nameOf(topic), record, transactionalId });
+    return { content: trace.withAddedHeaders(content), timestampMs, partition, trace };
   }
 
-  #put(writer: TopicWriter, { content, timestampMs, partition }: PreparedRecord): Batch {
+  #append(writer: TopicWriter, prepared: PreparedRecord, onDelivery: OnDelivery): void {
+    const { trace } = prepared;
+    try {
+      this.#put(writer, prepared).add(trace === null ? onDelivery : trace.endBefore(onDelivery));
+    } catch (error) {
+      trace?.end({ error });
+      throw error;
+    }
+  }
+
+  #put(writer: TopicWriter, { content, timestampMs, partition }: SerializedRecord): Batch {
     const { metadata } = this.#context;
     // The partition may have just been added. Refresh so that the caller's retry can succeed.
     if (partition !== undefined && partition >= writer.queues.length) metadata.refreshSoon();
@@ -273,7 +301,7 @@ export class RecordProducer implements Producer {
 
   #sendLater(
     entry: TopicEntry,
-    { content: given, timestampMs, partition }: PreparedRecord,
+    { content: given, timestampMs, partition }: SerializedRecord,
     signal: AbortSignal | undefined,
   ): Promise<RecordMetadata> {
     const outcome = Promise.withResolvers<RecordMetadata>();
@@ -418,7 +446,8 @@ export class RecordProducer implements Producer {
 
 const newEntry = { isLookupRunning: false, isYielding: false };
 
-type PreparedRecord = Pick<WaitingSend, "content" | "timestampMs" | "partition">;
+type SerializedRecord = Pick<WaitingSend, "content" | "timestampMs" | "partition">;
+type PreparedRecord = SerializedRecord & { readonly trace: SendTrace | null };
 
 function failWaiting(
   { waiting }: TopicEntry,

@@ -346,6 +346,8 @@ export class Sender {
     const { queue } = recordSet;
     if (!queue.isAwaited(recordSet)) return;
     queue.failed(error);
+    const fields = { ...queue.topicPartition, attempt: queue.failures, err: error };
+    this.#options.runtime.log?.debug(fields, "A produce request failed");
     // The topic counts as deleted only if brokers report that without interruption.
     if (!isUnknownTopic(error)) queue.unknownSinceMs = null;
     else queue.unknownSinceMs ??= this.#clock.monotonicMs();

@@ -77,8 +77,8 @@ export class ExactlyOnce implements Processor<Output>, Commits {
   }
 
   async handle(record: FetchedRecord, { attempt, signal }: HandlerContext): Promise<Output> {
-    const { handler, cluster } = this.#options;
-    const tx = new Outbox(cluster.runtime.clock);
+    const { handler, cluster, producer } = this.#options;
+    const tx = new Outbox(cluster.runtime.clock, producer.transactionalId);
     try {
       await handler(record, { attempt, signal, tx });
     } catch (error) {
@@ -89,9 +89,9 @@ export class ExactlyOnce implements Processor<Output>, Commits {
   }
 
   deadLetter(record: FetchedRecord, failure: Failure): Output {
-    const { deadLetters, cluster } = this.#options;
+    const { deadLetters, cluster, producer } = this.#options;
     if (deadLetters === null) throw failure.error;
-    const tx = new Outbox(cluster.runtime.clock);
+    const tx = new Outbox(cluster.runtime.clock, producer.transactionalId);
     tx.send(deadLetters.topic, deadLetters.letterFor(record, failure));
     return Outbox.close(tx);
   }

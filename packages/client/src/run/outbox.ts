@@ -2,6 +2,8 @@ import type { Clock } from "@sordini/base";
 import { heldRecordOverheadBytes } from "../limits.ts";
 import { checkIterable } from "../options.ts";
 import { contentOf, copyOf, nameOf, timestampOf } from "../producer/content.ts";
+import { SendTrace } from "../producer/send-trace.ts";
+import { sendChannel } from "../runtime/channels.ts";
 import { invalidState } from "../transactions/failures.ts";
 import type { HandlerTransaction } from "../types/group.ts";
 import type { OutgoingRecord, RecordFor } from "../types/producer.ts";
@@ -21,11 +23,13 @@ export interface HeldRecord {
  */
 export class Outbox implements HandlerTransaction {
   readonly #clock: Clock;
+  readonly #transactionalId: string;
   readonly #records: HeldRecord[] = [];
   #isClosed = false;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, transactionalId: string) {
     this.#clock = clock;
+    this.#transactionalId = transactionalId;
   }
 
   send<const T extends Topic>(topic: T, record: RecordFor<T>): void {
@@ -47,7 +51,16 @@ export class Outbox implements HandlerTransaction {
   }
 
   #hold<T extends Topic>(topic: T, record: RecordFor<T>): HeldRecord {
-    const { key, value, headers } = copyOf(contentOf(topic, record));
+    let content = contentOf(topic, record);
+    const timestampMs = timestampOf(record, this.#clock);
+    if (sendChannel.hasSubscribers) {
+      // This is the last moment at which the handler's async context is known.
+      const transactionalId = this.#transactionalId;
+      const trace = new SendTrace({ topic: nameOf(topic), record, transactionalId });
+      content = trace.withAddedHeaders(content);
+      trace.end({});
+    }
+    const { key, value, headers } = copyOf(content);
     let sizeBytes = heldRecordOverheadBytes + (key?.length ?? 0) + (value?.length ?? 0);
     for (const header of headers ?? [])
       sizeBytes += header.key.length + (header.value?.length ?? 0);
@@ -55,7 +68,7 @@ export class Outbox implements HandlerTransaction {
       topic: nameOf(topic),
       record: {
         partition: record.partition,
-        timestampMs: timestampOf(record, this.#clock),
+        timestampMs,
         key,
         value,
         // The cast is safe because `contentOf` accepts only strings as header names.

@@ -1,17 +1,20 @@
 import { Notifier } from "../notifier.ts";
-import type { FetchedBatch } from "../consumer/record.ts";
-import { SerializationError } from "../errors.ts";
+import type { FetchedBatch, FetchedRecord } from "../consumer/record.ts";
+import { NonRetriableError, SerializationError } from "../errors.ts";
 import type { Claim } from "../group/claim.ts";
 import type { Membership } from "../group/membership.ts";
 import { backlogShareMax } from "../limits.ts";
+import { processChannel } from "../runtime/channels.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import { pause } from "../waiting.ts";
+import type { HandlerContext } from "../types/group.ts";
+import { pause, withJitter } from "../waiting.ts";
 import { Backlog, type Task } from "./backlog.ts";
 import type { Processor } from "./processor.ts";
 import type { RunSettings } from "./settings.ts";
 
 export interface RunnerOptions<Output> extends RunSettings {
   readonly runtime: Runtime;
+  readonly groupId: string;
   readonly membership: Membership;
   readonly processor: Processor<Output>;
   /** The limit for all backlogs together. */
@@ -136,16 +139,19 @@ export class Runner<Output> {
 
   /** Finishes the record, unless a rebalance, seek or shutdown intervenes. */
   async #process({ record, work, round }: Task): Promise<void> {
-    const { membership, processor, attempts, deadLetter, onError } = this.#options;
+    const { runtime, groupId, membership, processor, attempts, deadLetter, onError } =
+      this.#options;
     const { claim } = work;
     for (let attempt = 1; !claim.isRevoked && claim.round === round; attempt++) {
       membership.activeWork.begin(work);
       try {
         const context = { attempt, signal: claim.released.signal };
-        return processor.finish(work, await processor.handle(record, context));
+        return processor.finish(work, await this.#handle(record, context));
       } catch (error) {
-        const isLast = attempt >= attempts || error instanceof SerializationError;
+        const isLast = attempt >= attempts || !isRetriable(error);
         const { topic, partition, offset } = record;
+        const fields = { group: groupId, topic, partition, offset, attempt, isLast, err: error };
+        runtime.log?.warn(fields, "A handler failed");
         // The work is still active here, so a hanging `onError` is detected like a handler.
         if (onError) await onError(error, { topic, partition, offset, attempt, isLast });
         membership.activeWork.stopTimer(work);
@@ -162,13 +168,27 @@ export class Runner<Output> {
     }
   }
 
+  #handle(record: FetchedRecord, context: HandlerContext): Output | Promise<Output> {
+    const { processor, groupId: group } = this.#options;
+    if (!processChannel.hasSubscribers) return processor.handle(record, context);
+    // The function is async so that `asyncEnd` is published even if the handler throws at once.
+    const handle = async (): Promise<Output> => processor.handle(record, context);
+    return processChannel.tracePromise(handle, { group, record, attempt: context.attempt });
+  }
+
   /** Waits until the next attempt may start or the partition is revoked. */
   async #backOff(claim: Claim, attempt: number): Promise<void> {
     const { runtime, membership, backoffMsFirst, backoffMsMax } = this.#options;
     const delayMs = Math.min(backoffMsFirst * 2 ** Math.min(attempt - 1, 53), backoffMsMax);
-    await pause(runtime, delayMs, claim.revoked.signal).catch((error: unknown) => {
-      if (!claim.isRevoked) throw error;
-    });
+    await pause(runtime, withJitter(runtime.rng, delayMs), claim.revoked.signal).catch(
+      (error: unknown) => {
+        if (!claim.isRevoked) throw error;
+      },
+    );
     await membership.changes.until(() => claim.isRevoked || membership.mayDeliver);
   }
+}
+
+function isRetriable(error: unknown): boolean {
+  return !(error instanceof NonRetriableError || error instanceof SerializationError);
 }

@@ -1,4 +1,5 @@
 import type { Clock, Rng, Timers } from "@sordini/base";
+import type { ClientLogger } from "../types/diagnostics.ts";
 import type { Transport } from "./transport.ts";
 
 /**
@@ -11,4 +12,6 @@ export interface Runtime {
   /** Used for retry jitter and for choosing a sticky partition. */
   readonly rng: Rng;
   readonly transport: Transport;
+  /** The application's logger, if it has passed one. It never throws. */
+  readonly log?: ClientLogger;
 }

@@ -137,6 +137,8 @@ export class TransactionCoordinator {
     if (before?.address.host === host && before.address.port === port) return before;
     const broker = { address: { host, port }, givenUp: new AbortController() };
     this.#broker = broker;
+    const fields = { transactionalId, address: formatEndpoint(broker.address) };
+    this.#options.runtime.log?.info(fields, "Found the transaction coordinator");
     if (before === null) return broker;
     const target = formatEndpoint(before.address);
     before.givenUp.abort(new ConnectionError(`${target} is no longer the transaction coordinator`));

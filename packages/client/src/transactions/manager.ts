@@ -159,7 +159,7 @@ export class TransactionManager {
 
   async #run(): Promise<void> {
     if (this.#isRunning) return;
-    const { runtime } = this.#options;
+    const { runtime, transactionalId } = this.#options;
     this.#isRunning = true;
     try {
       this.#watch();
@@ -170,6 +170,7 @@ export class TransactionManager {
         if (error === null) continue;
         if (isRefusal(error) || error.code.startsWith("CLIENT_")) throw error;
         for (const wait of this.#waiting) wait.failed(error);
+        runtime.log?.debug({ transactionalId, err: error }, "Retrying a transaction request");
         await pause(runtime, retryDelayMs(runtime.rng, failures), this.#closing.signal);
       }
     } catch (error) {

@@ -17,6 +17,7 @@ import { rejected } from "../waiting.ts";
 import { abortedError, invalidState } from "./failures.ts";
 import type { Ending, TransactionManager } from "./manager.ts";
 import { type GroupOffsets, OffsetSender } from "./offsets.ts";
+import { TransactionReporter } from "./reporter.ts";
 
 export interface TransactionContext {
   readonly transactionalId: string;
@@ -30,6 +31,7 @@ export interface TransactionContext {
 /** Implements `Transaction`. It counts its writes, and commits only if all of them succeeded. */
 export class ProducerTransaction implements Transaction {
   readonly #context: TransactionContext;
+  readonly #reporter: TransactionReporter;
   readonly #changes = new Notifier();
   /** Aborted with `#failure`, to stop requests for offsets. */
   readonly #failing = new AbortController();
@@ -49,6 +51,7 @@ export class ProducerTransaction implements Transaction {
 
   constructor(context: TransactionContext) {
     this.#context = context;
+    this.#reporter = new TransactionReporter(context.transactionalId, context.leaders.runtime.log);
     context.manager.begin((cause) => this.fail(cause));
   }
 
@@ -79,6 +82,7 @@ export class ProducerTransaction implements Transaction {
 
   enqueue<const T extends Topic>(topic: T, record: RecordFor<T>, onDelivery?: OnDelivery): boolean {
     this.#throwIfNotWritable();
+    this.#reporter.onWrite();
     try {
       const callback = typeof onDelivery === "function" ? this.#counted(onDelivery) : onDelivery;
       if (!this.#context.records.enqueue(topic, record, callback ?? this.#onDelivery)) return false;
@@ -117,6 +121,7 @@ export class ProducerTransaction implements Transaction {
     await this.#ended;
     if (isRetry && this.#failure === null) await this.#settle();
     const error = this.#outcomeError();
+    this.#reporter.onOutcome(error);
     if (error !== null) throw error;
   }
 
@@ -158,6 +163,7 @@ export class ProducerTransaction implements Transaction {
       manager.release();
     }
     this.#isOver = true;
+    this.#reporter.onOutcome(this.#outcomeError());
   }
 
   async #settle(): Promise<void> {
@@ -187,6 +193,7 @@ export class ProducerTransaction implements Transaction {
   #write<T>(write: () => Promise<T>, hasWritten?: (result: T) => boolean): Promise<T> {
     if (this.#failure !== null) return handled(rejected(this.#failure));
     if (this.#ended !== null) return rejected(hasEnded());
+    this.#reporter.onWrite();
     this.#pendingWrites++;
     const written = write().then(
       (result) => {

@@ -1,5 +1,6 @@
 import type { Admin } from "./admin.ts";
 import type { Consumer, ConsumerOptions } from "./consumer.ts";
+import type { ClientLogger } from "./diagnostics.ts";
 import type { Producer, ProducerOptions, TransactionalProducerOptions } from "./producer.ts";
 import type { TransactionalProducer } from "./transaction.ts";
 import type { OnWaiting } from "./waiting.ts";
@@ -27,6 +28,11 @@ export interface ClientOptions {
    * also the default for the client's producers and consumers.
    */
   readonly onWaiting?: OnWaiting;
+  /**
+   * Receives messages about connections, leaders, rebalances, retries and transactions. Pass a pino
+   * logger, or an object with the same methods. By default, the client logs nothing.
+   */
+  readonly logger?: ClientLogger | undefined;
 }
 
 /** The methods of `Client`. */

@@ -93,7 +93,10 @@ export interface RunOptions {
    * are unordered. Either way, an offset is committed only when all earlier records are finished.
    */
   readonly orderBy?: "partition" | "key";
-  /** How to retry a failed record. Default: no retries. A `SerializationError` is never retried. */
+  /**
+   * How to retry a failed record. Default: no retries. A `NonRetriableError` or a
+   * `SerializationError` is never retried.
+   */
   readonly retry?: RetryOptions;
   /**
    * An existing topic for records that fail their last attempt. Without it, such a record makes
@@ -162,7 +165,7 @@ export interface RetryOptions {
   readonly attempts: number;
   /**
    * The delay between attempts: either a fixed number, or `[initial, max]` for a delay that doubles
-   * after each attempt. Default: [100, 10_000].
+   * after each attempt. Jitter shortens each delay by up to 25%. Default: [100, 10_000].
    */
   readonly backoffMs?: number | readonly [initial: number, max: number];
 }

@@ -8,7 +8,11 @@ export type HeadersInput =
   | Readonly<Record<string, Bytes | null>>
   | Iterable<readonly [name: string, value: Bytes | null]>;
 
-/** A record to send. */
+/**
+ * A record to send. Any other field, such as `timestamp`, is refused with a `SerializationError`.
+ * A consumed record can be sent as it is: its `topic` and `offset` are ignored, and it keeps its
+ * `timestampMs` and its `partition`.
+ */
 export interface OutgoingRecord<Key = Bytes, Value = Bytes> {
   /** The key. Records with the same key go to the same partition. */
   readonly key?: Key | null | undefined;

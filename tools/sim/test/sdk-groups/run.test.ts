@@ -1,4 +1,4 @@
-import { json } from "@sordini/client";
+import { json, NonRetriableError } from "@sordini/client";
 import { describe, expect, test } from "vitest";
 import { type Order, orders, ordersPartition, withCluster } from "./fixture.ts";
 
@@ -100,8 +100,36 @@ describe("consumer.run", () => {
         [{ message: "attempt 3" }, { topic: "orders", offset: 1, attempt: 3, isLast: false }],
         [{ message: "attempt 4" }, { attempt: 4, isLast: true }],
       ]);
-      expect(times.map((ms) => Math.round(ms - (times[0] ?? 0)))).toEqual([0, 100, 300, 600]);
+      const shares = [100, 200, 300].map(
+        (ms, at) => ((times[at + 1] ?? 0) - (times[at] ?? 0)) / ms,
+      );
+      expect(Math.min(...shares)).toBeGreaterThanOrEqual(0.75);
+      expect(Math.max(...shares)).toBeLessThanOrEqual(1.01);
+      expect(new Set(shares.map((share) => share.toFixed(2))).size).toBeGreaterThan(1);
       expect(await fixture.committed()).toEqual([1]);
+    }),
+  );
+
+  test(
+    "does not retry a NonRetriableError, with or without a dead-letter topic",
+    withCluster(1, async (fixture) => {
+      await fixture.send(1);
+      await fixture.create("dead");
+      const { consumer } = fixture.service({ stopAtEnd: true });
+      const error = new NonRetriableError("no such customer");
+      const attempts: number[] = [];
+      const handle = (_: Order, { attempt }: { attempt: number }) => {
+        attempts.push(attempt);
+        throw error;
+      };
+      const retry = { attempts: 3 };
+      await expect(consumer.run(orders, handle, { retry })).rejects.toBe(error);
+      await consumer.run(orders, handle, { retry, deadLetter: "dead" });
+      expect(attempts).toEqual([1, 1]);
+      expect(await fixture.committed()).toEqual([1]);
+      expect(await fixture.sdk.admin().listOffsets(["dead"], "latest")).toMatchObject([
+        { offset: 1 },
+      ]);
     }),
   );
 

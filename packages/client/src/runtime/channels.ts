@@ -1,0 +1,30 @@
+import { type TracingChannel, tracingChannel } from "node:diagnostics_channel";
+import type { ProcessEvent, SendEvent, TransactionEvent } from "../types/diagnostics.ts";
+
+// Callers check `hasSubscribers` before they create an event, so unused channels allocate nothing.
+
+export const sendChannel = tracingChannel<unknown, SendEvent>("sordini:send");
+export const processChannel = tracingChannel<unknown, ProcessEvent>("sordini:process");
+export const transactionChannel = tracingChannel<unknown, TransactionEvent>("sordini:transaction");
+
+/**
+ * Publishes the events of an operation that is not a single function call, in the same order as
+ * `tracePromise`. Call `end` exactly once.
+ */
+export class Trace<Event extends { result?: unknown; error?: unknown }> {
+  readonly event: Event;
+  readonly #channel: TracingChannel<unknown, Event>;
+
+  constructor(channel: TracingChannel<unknown, Event>, event: Event) {
+    this.event = event;
+    this.#channel = channel;
+    channel.start.runStores(event, () => channel.end.publish(event));
+  }
+
+  end(outcome: Pick<Event, "result" | "error">): void {
+    const channel = this.#channel;
+    const event = Object.assign(this.event, outcome);
+    if ("error" in outcome) channel.error.publish(event);
+    channel.asyncStart.runStores(event, () => channel.asyncEnd.publish(event));
+  }
+}
