@@ -15,6 +15,11 @@ export const stringBytesMax = 32_767;
  * fit into `stringBytesMax`: a character takes up to three bytes, and a member id adds a UUID.
  */
 export const groupTextLengthMax = 10_000;
+/**
+ * The longest transactional id, in characters. It bounds the time that ListTransactions needs to
+ * match one id against a pattern, during which the broker cannot do other work.
+ */
+export const transactionalIdLengthMax = 1_000;
 
 // Memory
 

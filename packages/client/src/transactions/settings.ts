@@ -1,4 +1,4 @@
-import { groupTextLengthMax } from "@sordini/base";
+import { transactionalIdLengthMax } from "@sordini/base";
 import { transactionTimeoutMsDefault } from "../limits.ts";
 import {
   checkNumbers,
@@ -29,8 +29,8 @@ export function transactionalSettings(
   checkTypes(options, { transactionalId: "string", transactionTimeoutMs: "int32" });
   checkNumbers({ transactionTimeoutMs }, { transactionTimeoutMs: 1 });
   const { length } = transactionalId;
-  if (length < 1 || length > groupTextLengthMax) {
-    throw invalid(`transactionalId must have 1 to ${groupTextLengthMax} characters, got ${length}`);
+  if (length < 1 || length > transactionalIdLengthMax) {
+    throw invalid(`transactionalId must have 1 to ${transactionalIdLengthMax} characters, got ${length}`);
   }
   const settings = producerSettings(rest);
   if (!settings.idempotent) {

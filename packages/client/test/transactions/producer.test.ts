@@ -293,7 +293,8 @@ describe("bad input changes nothing", () => {
   });
 
   test.each([
-    [{ transactionalId: "" }, "transactionalId must have 1 to 10000 characters"],
+    [{ transactionalId: "" }, "transactionalId must have 1 to 1000 characters"],
+    [{ transactionalId: "x".repeat(1001) }, "characters, got 1001"],
     [{ transactionalId: 7 }, "transactionalId must be a string"],
     [{ transactionalId: "id", transactionTimeoutMs: 0 }, "must be an integer of at least 1"],
     [{ transactionalId: "id", acks: 1 }, 'Transactions require acks: "all"'],

@@ -10,8 +10,3 @@ export const partitionsPerTransactionMax = 10_000;
 export const challengedConnectionsMax = 8;
 /** The share of the memory that new ids may fill. The rest is for open transactions. */
 export const newIdsShareMax = 0.75;
-/**
- * The longest transactional id, in characters. It bounds the time that ListTransactions needs to
- * match one id against a pattern, during which the broker cannot do other work.
- */
-export const transactionalIdLengthMax = 1_000;

@@ -5,10 +5,10 @@ import {
   type ProducerIdentity,
   quoted,
   type TransactionalIdentity,
+  transactionalIdLengthMax,
 } from "@sordini/base";
 import type { TransactionContext } from "./context.ts";
 import { isPrepared, type TransactionImage, type TransactionMetadata } from "./image.ts";
-import { transactionalIdLengthMax } from "./limits.ts";
 
 // Which producer owns a transactional id, and how its epoch advances (I35).
 
