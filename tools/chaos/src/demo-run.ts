@@ -5,6 +5,7 @@ import { type Cluster, createCluster } from "@sordini/testing";
 import { ClusterView } from "./cluster-view.ts";
 import { type DemoGroupReport, runGroupDemo } from "./demo-group.ts";
 import { DemoScreen } from "./demo-screen.ts";
+import { type DemoTransactionsReport, runTransactionsDemo } from "./demo-transactions.ts";
 import { nodeNames } from "./faults/victims.ts";
 import type { Metrics } from "./metrics.ts";
 import { FlightProducer, indexHeader, type Share } from "./flight-producer.ts";
@@ -23,6 +24,7 @@ export interface DemoReport extends Metrics {
   /** The number of records whose key or fields differ from the flight that was sent. */
   readonly different: number;
   readonly group: DemoGroupReport;
+  readonly transactions: DemoTransactionsReport;
   /** One message for each violated guarantee. Empty if the demo passed. */
   readonly violations: readonly string[];
 }
@@ -44,8 +46,8 @@ const senders = [
 /**
  * Runs the demo. It produces 20,000 real flights to a three-node cluster, half with the Sordini SDK
  * and half with kafkajs, and kills a partition leader during each half. It then compares every
- * record with what was sent, and reads the topic again with a consumer group (demo-group.ts).
- * Throws if the cluster does not start or does not recover.
+ * record with what was sent, reads the topic with a consumer group (demo-group.ts), and processes
+ * it in transactions (demo-transactions.ts). Throws if the cluster does not start or recover.
  */
 export async function runDemo(view: LiveView): Promise<DemoReport> {
   const flights = loadFlights();
@@ -88,6 +90,10 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
   const verdict = checkHistory([...producers.flatMap(({ history }) => history), ...reads]);
   const { acknowledged, lost, reordered, duplicated, read } = verdict;
   const group = await runGroupDemo({ cluster, client, view, partitions, total: flights.length });
+  // The topic of the transaction coordinator can only be created with all three brokers.
+  for (const node of cluster.nodes) if (!node.isRunning) await node.start();
+  await clusterView.untilInSync(rejoinMsMax);
+  const transactions = await runTransactionsDemo({ cluster, client, view, flights });
   const times = failovers.map(({ ms }) => ms);
   return {
     acknowledged,
@@ -103,11 +109,13 @@ export async function runDemo(view: LiveView): Promise<DemoReport> {
     flights: flights.length,
     different: different.length,
     group,
+    transactions,
     violations: [
       ...producers.flatMap(({ failures }) => failures),
       ...verdict.violations.map(({ checker, text }) => `${checker}: ${text}`),
       ...different,
       ...group.violations,
+      ...transactions.violations,
     ],
   };
 }

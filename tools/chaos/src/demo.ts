@@ -2,19 +2,21 @@
 
 import { parseArgs } from "node:util";
 import { type DemoReport, runDemo } from "./demo-run.ts";
+import type { DemoTransactionsReport } from "./demo-transactions.ts";
 import { rowsOfVerdict } from "./groups/groups-report.ts";
 import { LiveView } from "./live-view.ts";
 
 const help = `Produces 20,000 flights to a three-node cluster, half with the Sordini SDK and
 half with kafkajs, and kills a partition leader during each half. Then checks every record, and
 reads the topic with a consumer group while a consumer and the group coordinator are killed.
+Finally, adds up the miles of each airport in transactions while a worker is killed.
 
 Usage: npm run demo [-- --json]
 
   --json      Print the results as one JSON object on the last line of stdout
   -h, --help  Print this help
 
-Exits with 0 if every flight was read back unchanged, and with 1 otherwise.
+Exits with 0 if every flight was read back unchanged and the totals are exact, and with 1 otherwise.
 `;
 
 const violationsShownMax = 20;
@@ -50,7 +52,7 @@ function parse(args: readonly string[]) {
 }
 
 function describe(report: DemoReport): string {
-  const { violations } = report;
+  const { violations, transactions } = report;
   const row = (name: string, value: number | string): string => `  ${name.padEnd(14)}${value}`;
   const hasPassed = violations.length === 0;
   return [
@@ -66,6 +68,7 @@ function describe(report: DemoReport): string {
     ...report.failovers.map(({ client, ms }) => row("failover", `${ms} ms with ${client}`)),
     ...rowsOfVerdict(report.group).map(([name, value]) => row(name, value)),
     row("takeover", `${report.group.takeoverMs} ms`),
+    row("totals", describeTotals(transactions)),
     "",
     hasPassed
       ? "Passed: every flight was stored exactly once, unchanged and in order, and was consumed."
@@ -75,4 +78,9 @@ function describe(report: DemoReport): string {
       ? [`  and ${violations.length - violationsShownMax} more`]
       : []),
   ].join("\n");
+}
+
+function describeTotals({ miles, flights, airports, violations }: DemoTransactionsReport): string {
+  const verdict = violations.length === 0 ? "exact" : `wrong for ${violations.length}`;
+  return `${miles} miles in ${flights} flights from ${airports} airports: ${verdict}`;
 }

@@ -20,6 +20,9 @@ export interface Flight {
 /** The topic is keyed by origin, so all flights from one airport share a partition. */
 export const flightsTopic = { name: "flights", key: string, value: json<Flight>() } as const;
 
+/** The output of the demo's workers: the distance of each flight, keyed by its origin. */
+export const milesTopic = { name: "miles", key: string, value: json<number>() } as const;
+
 /** Returns the 20,000 flights of the data set in their original order. */
 export function loadFlights(): readonly Flight[] {
   // The package exports only its code, so the data is located relative to the entry point.
