@@ -5,10 +5,10 @@ import { describe, expect, test } from "vitest";
 // These tests check that the tests named in docs/known-bugs.md exist.
 
 const root = join(import.meta.dirname, "..");
-const bugCount = 47;
+const bugCount = 56;
 
 interface Row {
-  /** For example `B7`. */
+  /** For example `B7`, or `I31` for an invariant. */
   readonly bug: string;
   readonly where: string;
 }
@@ -19,10 +19,11 @@ interface Reference {
   readonly title: string | null;
 }
 
-const rows = rowsOf(readFileSync(join(root, "docs/known-bugs.md"), "utf8"));
+const allRows = rowsOf(readFileSync(join(root, "docs/known-bugs.md"), "utf8"));
+const rows = allRows.filter(({ bug }) => bug.startsWith("B"));
 
 function rowsOf(text: string): Row[] {
-  return [...text.matchAll(/^\| (B\d+) \|[^|]+\|([^|]+)\|$/gm)].map(([, bug, where]) => ({
+  return [...text.matchAll(/^\| ([BI]\d+) \|[^|]+\|([^|]+)\|$/gm)].map(([, bug, where]) => ({
     bug: bug as string,
     where: (where as string).trim(),
   }));
@@ -69,7 +70,7 @@ describe("known bugs", () => {
   });
 
   test("every referenced test exists and mentions the bug", () => {
-    const problems = rows.flatMap((row) =>
+    const problems = allRows.flatMap((row) =>
       referencesOf(row).flatMap((reference) => problemOf(row.bug, reference) ?? []),
     );
     expect(problems).toEqual([]);

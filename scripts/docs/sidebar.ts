@@ -13,6 +13,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Typed topics": "sdk/typed-topics",
     "Retries and dead letters": "sdk/dead-letters",
     "Logging and tracing": "sdk/observability",
+    "Exactly once": "exactly-once",
     "Graceful shutdown": "sdk/shutdown",
     Testing: "sdk/testing",
   },

@@ -30,7 +30,9 @@ export function transactionalSettings(
   checkNumbers({ transactionTimeoutMs }, { transactionTimeoutMs: 1 });
   const { length } = transactionalId;
   if (length < 1 || length > transactionalIdLengthMax) {
-    throw invalid(`transactionalId must have 1 to ${transactionalIdLengthMax} characters, got ${length}`);
+    throw invalid(
+      `transactionalId must have 1 to ${transactionalIdLengthMax} characters, got ${length}`,
+    );
   }
   const settings = producerSettings(rest);
   if (!settings.idempotent) {
