@@ -80,7 +80,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   compat: {
     purity: "edge",
-    imports: ["base", "records", "wire", "compression", "client", "testing"],
+    imports: ["base", "records", "wire", "compression", "client", "testing", "sim"],
   },
   release: { purity: "edge", imports: [] },
   bench: { purity: "edge", imports: "anything" },
