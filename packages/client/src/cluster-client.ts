@@ -18,7 +18,7 @@ import { checkNumbers, closeTimeoutMs, consumerSettings, producerSettings } from
 import { type ProducerContext, RecordProducer } from "./producer/producer.ts";
 import { RecordConsumer } from "./record-consumer.ts";
 import type { Runtime } from "./runtime/runtime.ts";
-import { TransactionProducer } from "./transactions/producer.ts";
+import { TransactionalRecordProducer } from "./transactions/producer.ts";
 import {
   isTransactional,
   type TransactionalSettings,
@@ -85,8 +85,9 @@ export class ClusterClient implements ClientApi {
   producer(options?: ProducerOptions): Producer;
   producer(options: ProducerOptions = {}): Producer | TransactionalProducer {
     this.#throwIfClosed();
-    if (isTransactional(options))
+    if (isTransactional(options)) {
       return this.#transactionalProducer(transactionalSettings(options));
+    }
     const producer = new RecordProducer({
       ...this.#producerContext(),
       settings: this.#withOnWaiting(producerSettings(options)),
@@ -148,8 +149,8 @@ export class ClusterClient implements ClientApi {
   #transactionalProducer(
     settings: TransactionalSettings,
     { tracesSends } = { tracesSends: true },
-  ): TransactionProducer {
-    const producer: TransactionProducer = new TransactionProducer({
+  ): TransactionalRecordProducer {
+    const producer: TransactionalRecordProducer = new TransactionalRecordProducer({
       ...this.#producerContext(),
       tracesSends,
       settings: this.#withOnWaiting(settings),

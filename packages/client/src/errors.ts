@@ -5,7 +5,8 @@ export type ErrorCode = ErrorName | SdkErrorCode;
 
 /**
  * CLIENT_FAULT is an unexpected exception inside the SDK. PROCESSING_TIMED_OUT means that a group
- * member spent more than `maxProcessingMs` on one record. The last two have error classes.
+ * member spent more than `maxProcessingMs` on one record. The last two are the codes of
+ * `TransactionAbortedError` and `TransactionOutcomeUnknownError`.
  */
 type SdkErrorCode =
   | "CLIENT_CLOSED"

@@ -93,5 +93,5 @@ export const transactionTimeoutMsDefault = 60_000;
 export const commitIntervalMsDefault = 100;
 /** Handlers pause while this much of their output is waiting for a transaction. */
 export const heldOutputBytesMax = 8 << 20;
-/** What a waiting record is taken to occupy beyond its key, value and headers. */
+/** The estimated memory of a waiting record, apart from its key, value and headers. */
 export const heldRecordOverheadBytes = 128;

@@ -77,7 +77,7 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
     subject: "a producer",
     known: [...Object.keys(settings), "transactionalId", "transactionTimeoutMs"],
   });
-  checkNoOrphans(options, ["transactionTimeoutMs"]);
+  rejectTransactionOptions(options, ["transactionTimeoutMs"]);
   checkTypes(settings, { idempotent: "boolean", partitioner: "function", onWaiting: "function" });
   if (!compressionCodecs.includes(settings.compression)) {
     const allowed = compressionCodecs.join(", ");
@@ -94,7 +94,7 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
 }
 
 /** Throws if one of these options, which only apply to transactions, is set. */
-export function checkNoOrphans(options: object, names: readonly string[]): void {
+export function rejectTransactionOptions(options: object, names: readonly string[]): void {
   const orphan = names.find((name) => Reflect.get(options, name) !== undefined);
   if (orphan !== undefined) throw invalid(`${orphan} requires a transactionalId`);
 }

@@ -27,7 +27,7 @@ import { AtLeastOnce } from "./run/processor.ts";
 import { Runner } from "./run/runner.ts";
 import { exactlyOnceSettings, runSettings } from "./run/settings.ts";
 import { type GroupOffsets, groupOffsetsOf, type OffsetSource } from "./transactions/offsets.ts";
-import type { TransactionProducer } from "./transactions/producer.ts";
+import type { TransactionalRecordProducer } from "./transactions/producer.ts";
 import { isTransactional, type TransactionalSettings } from "./transactions/settings.ts";
 import type {
   ConsumedBatch,
@@ -55,7 +55,9 @@ export interface ConsumerContext extends Omit<IterationContext, "provider" | "si
   readonly group: GroupSettings | null;
   /** Creates the producer for dead letters. */
   readonly newProducer: (options: ProducerOptions) => Producer;
-  readonly newTransactionalProducer: (settings: TransactionalSettings) => TransactionProducer;
+  readonly newTransactionalProducer: (
+    settings: TransactionalSettings,
+  ) => TransactionalRecordProducer;
   readonly onClosed: (consumer: RecordConsumer) => void;
 }
 
@@ -148,7 +150,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
     }
     const processor = new AtLeastOnce(
       handler as unknown as Handler<FetchedRecord>,
-      deadLetters && { topic: deadLetters, producer: newProducer(deadLetterOptions) },
+      deadLetters && { queue: deadLetters, producer: newProducer(deadLetterOptions) },
     );
     return new Runner({ ...runner, membership: this.#join(member).membership, processor }).run();
   }

@@ -10,7 +10,7 @@ interface PartitionOffsets {
   readonly partition: number;
   readonly start: number | null;
   readonly end: number | null;
-  /** The last stable offset. Consumers that read committed stop here. */
+  /** The last stable offset. `read_committed` consumers stop here. */
   readonly stable: number | null;
   /** An upper bound, because of compaction, transaction markers and aborted records. */
   readonly records: number | null;
@@ -34,7 +34,7 @@ export function offsets(context: Context): Command {
   return watchableCommand("offsets", {
     summary:
       "Show the start and end offset of each partition of a topic.\n" +
-      "While a transaction is open, STABLE shows where consumers that read committed wait.",
+      "While a transaction is open, STABLE shows where read_committed consumers wait.",
     examples: [
       "sordini offsets flights",
       "sordini offsets flights -o json | jq 'map(.records) | add'",

@@ -9,7 +9,7 @@ import { formatTransaction, withAge } from "../output/transactions.ts";
 export function txnAbort(context: Context): Command {
   return adminCommand("abort", {
     summary:
-      "Abort an open transaction, so that consumers that read committed can continue.\n" +
+      "Abort an open transaction, so that read_committed consumers can continue.\n" +
       "Shows the transaction, and changes nothing without --yes.",
     examples: ["sordini txn abort billing-1", "sordini txn abort billing-1 --yes"],
   })

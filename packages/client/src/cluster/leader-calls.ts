@@ -16,7 +16,7 @@ export interface LeadersContext {
   readonly brokers: Brokers;
   readonly metadata: Metadata;
   readonly topicTimeoutMs: number;
-  /** If true, offset lookups take the last stable offset to be the end of a partition. */
+  /** If true, offset lookups treat the last stable offset as the end of a partition. */
   readonly readsCommitted?: boolean;
   readonly signal?: AbortSignal | undefined;
   /** Tracks what the call is waiting for, for `onWaiting`. */

@@ -4,7 +4,7 @@ import { commitMetadataLengthMax, groupOffsetsPerRequestMax } from "../limits.ts
 import { checkNumbers, checkOptionNames, checkTypes } from "../options.ts";
 import type { OffsetToCommit } from "../types/group.ts";
 
-// What plain and transactional offset commits have in common.
+// Helpers that plain and transactional offset commits share.
 
 /** Validates and copies an offset that the application wants to commit. */
 export function checkOffsetToCommit(given: OffsetToCommit): Required<OffsetToCommit> {
@@ -23,7 +23,7 @@ export function checkOffsetToCommit(given: OffsetToCommit): Required<OffsetToCom
 }
 
 /** Splits entries into one or more requests, because brokers limit the size of a request. */
-export function inCommitRequests<Entry extends { readonly metadata?: string }>(
+export function splitIntoRequests<Entry extends { readonly metadata?: string }>(
   all: readonly Entry[],
 ): Entry[][] {
   const requests: Entry[][] = [];

@@ -16,8 +16,8 @@ export interface OffsetQuery {
   readonly partition: number;
   /** Milliseconds since 1970, or one of `offsetKinds`. */
   readonly timestampMs: number;
-  /** If true, the lookup goes up to the high watermark even if the context reads committed. */
-  readonly seesUncommitted?: boolean;
+  /** If true, the lookup goes up to the high watermark even if `readsCommitted` is set. */
+  readonly readsUncommitted?: boolean;
 }
 
 /** The special timestamps of Kafka's ListOffsets. */
@@ -104,7 +104,7 @@ async function sendListOffsets(
   address: Address,
   routed: readonly RoutedQuery<OffsetQuery>[],
 ): Promise<ListedOffset[]> {
-  const levels = Map.groupBy(routed, ({ query }) => readsCommitted && !query.seesUncommitted);
+  const levels = Map.groupBy(routed, ({ query }) => readsCommitted && !query.readsUncommitted);
   const listed = new Map<RoutedQuery<OffsetQuery> | undefined, ListedOffset>();
   for (const [readCommitted, ofLevel] of levels) {
     const partitions = ofLevel.map(({ query: { partition, timestampMs }, ...at }) => ({

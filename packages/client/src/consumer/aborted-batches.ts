@@ -2,7 +2,7 @@ import type { BatchHeader } from "@sordini/records";
 import type { AbortedTransactionMessage } from "@sordini/rpc";
 
 /** Recognizes the aborted batches of one response by their headers alone. */
-export class AbortedBatches {
+export class AbortedBatchFilter {
   readonly #transactions: readonly AbortedTransactionMessage[];
   /** The number of transactions whose first offset has been reached. */
   #reached = 0;

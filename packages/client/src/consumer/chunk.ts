@@ -12,7 +12,7 @@ import type { ConsumedPartitionMessage } from "@sordini/rpc";
 import { systemCrc32c } from "../crc.ts";
 import { SordiniError } from "../errors.ts";
 import { decompressOffLoop, isForOffLoop } from "../off-loop.ts";
-import { AbortedBatches } from "./aborted-batches.ts";
+import { AbortedBatchFilter } from "./aborted-batches.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import type { ConsumeStream } from "./consume-stream.ts";
 import { toCorruptError, FetchedBatch } from "./record.ts";
@@ -31,7 +31,7 @@ export class Chunk {
   readonly #options: ChunkOptions;
   readonly #assignmentId: number;
   /** Null if the response has no aborted batches. */
-  readonly #aborted: AbortedBatches | null;
+  readonly #aborted: AbortedBatchFilter | null;
   #position = 0;
 
   constructor(options: ChunkOptions) {
@@ -39,7 +39,7 @@ export class Chunk {
     this.#options = options;
     this.#assignmentId = options.partition.assignmentId;
     const { aborted } = options.message;
-    this.#aborted = aborted.length === 0 ? null : new AbortedBatches(aborted);
+    this.#aborted = aborted.length === 0 ? null : new AbortedBatchFilter(aborted);
   }
 
   /** Whether the chunk predates a seek or a leader change and must be discarded. */

@@ -192,7 +192,7 @@ function searchOf(
     checkOffset(from as number);
     if (!stopAtEnd) return { start: null, end: null };
     // An offset between the last stable offset and the high watermark is not out of range.
-    const limit = readsCommitted ? { ...latest, seesUncommitted: true } : latest;
+    const limit = readsCommitted ? { ...latest, readsUncommitted: true } : latest;
     return { start: null, end: latest, limit };
   }
   // Reuse one query, because brokers reject duplicates in a request.

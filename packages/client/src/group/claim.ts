@@ -11,7 +11,7 @@ export interface GroupPartition extends TopicPartition {
 export interface Work {
   readonly claim: Claim;
   readonly offset: number;
-  /** Where processing continues after this work. It grows if the next batches are skipped. */
+  /** Where processing continues after this work. It moves past skipped batches that follow. */
   nextOffset: number;
   isFinished: boolean;
   /** Called when the claim's offset moves past this work, which never happens after a seek. */

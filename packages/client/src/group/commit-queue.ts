@@ -1,4 +1,4 @@
-import { inCommitRequests } from "../cluster/offset-commits.ts";
+import { splitIntoRequests } from "../cluster/offset-commits.ts";
 import type { SordiniError } from "../errors.ts";
 import type { Claim, Progress } from "./claim.ts";
 
@@ -42,7 +42,7 @@ export class CommitQueue implements Commits {
 
   async add(all: readonly CommitEntry[]): Promise<void> {
     if (this.#queued.size === 0 && dueOf(all).length === 0) return;
-    const parts = inCommitRequests(all).map((entries) => ({
+    const parts = splitIntoRequests(all).map((entries) => ({
       entries,
       ...Promise.withResolvers<void>(),
     }));

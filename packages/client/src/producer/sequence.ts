@@ -87,7 +87,9 @@ export class TransactionSequence {
     return { id, epoch, baseSequence, isTransactional: true };
   }
 
-  /** Hands out the numbers from `sequence` on again. The leader must have none of them. */
+  /**
+   * Reuses the sequence numbers from `sequence` onwards. The leader must have stored none of them.
+   */
   rewind(sequence: number): void {
     this.#next = sequence;
   }

@@ -10,7 +10,7 @@ export interface DeadLettersOptions {
 }
 
 /** The last error of a record, and how often it was tried. */
-export interface Failure {
+export interface HandlerFailure {
   readonly error: unknown;
   readonly attempts: number;
 }
@@ -41,13 +41,14 @@ export class DeadLetters {
   }
 
   /** Resolves once the dead letter is acknowledged. */
-  async send(producer: Producer, record: FetchedRecord, failure: Failure): Promise<void> {
+  async send(producer: Producer, record: FetchedRecord, failure: HandlerFailure): Promise<void> {
     const { topic, partition, offset } = record;
     const sent = producer.send(this.topic, this.letterFor(record, failure));
     await this.#explained(`did not accept offset ${offset} of ${topic}-${partition}`, sent);
   }
 
-  letterFor(record: FetchedRecord, { error, attempts }: Failure): OutgoingRecord {
+  /** Returns a copy of the record with headers that describe its origin and its failure. */
+  letterFor(record: FetchedRecord, { error, attempts }: HandlerFailure): OutgoingRecord {
     const { groupId: group } = this.#options;
     const { topic, partition, offset, timestampMs: timestamp } = record;
     const { name, message } = error instanceof Error ? error : new Error(inspect(error));

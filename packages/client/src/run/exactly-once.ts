@@ -9,18 +9,18 @@ import { fetchCommitted } from "../group/starts.ts";
 import { attemptTimeoutMsMax, heldOutputBytesMax } from "../limits.ts";
 import { Notifier } from "../notifier.ts";
 import { isTransient } from "../transactions/failures.ts";
-import type { TransactionProducer } from "../transactions/producer.ts";
+import type { TransactionalRecordProducer } from "../transactions/producer.ts";
 import type { ProducerTransaction } from "../transactions/transaction.ts";
 import type { HandlerContext, TransactionalHandler } from "../types/group.ts";
 import { pause, rejected, retryDelayMs } from "../waiting.ts";
-import type { DeadLetters, Failure } from "./dead-letters.ts";
+import type { DeadLetters, HandlerFailure } from "./dead-letters.ts";
 import { type HeldRecord, Outbox } from "./outbox.ts";
 import type { Processor } from "./processor.ts";
 
 export interface ExactlyOnceOptions {
   readonly cluster: LeadersContext;
   readonly groupId: string;
-  readonly producer: TransactionProducer;
+  readonly producer: TransactionalRecordProducer;
   readonly handler: TransactionalHandler<FetchedRecord>;
   readonly deadLetters: DeadLetters | null;
   readonly commitIntervalMs: number;
@@ -88,7 +88,7 @@ export class ExactlyOnce implements Processor<Output>, Commits {
     return Outbox.close(tx);
   }
 
-  deadLetter(record: FetchedRecord, failure: Failure): Output {
+  deadLetter(record: FetchedRecord, failure: HandlerFailure): Output {
     const { deadLetters, cluster, producer } = this.#options;
     if (deadLetters === null) throw failure.error;
     const tx = new Outbox(cluster.runtime.clock, producer.transactionalId);
@@ -153,7 +153,7 @@ export class ExactlyOnce implements Processor<Output>, Commits {
       } catch (error) {
         this.#mustRewind = true;
         await tx?.[Symbol.asyncDispose]();
-        if (!isSurvivable(error)) throw error;
+        if (!isRecoverable(error)) throw error;
         await pause(runtime, retryDelayMs(runtime.rng, ++failures), this.#closing.signal);
       }
     }
@@ -250,7 +250,7 @@ export class ExactlyOnce implements Processor<Output>, Commits {
   }
 }
 
-function isSurvivable(error: unknown): boolean {
+function isRecoverable(error: unknown): boolean {
   if (error instanceof TransactionOutcomeUnknownError) return true;
   return error instanceof SordiniError && isTransient(error);
 }

@@ -62,8 +62,9 @@ export class Outbox implements HandlerTransaction {
     }
     const { key, value, headers } = copyOf(content);
     let sizeBytes = heldRecordOverheadBytes + (key?.length ?? 0) + (value?.length ?? 0);
-    for (const header of headers ?? [])
+    for (const header of headers ?? []) {
       sizeBytes += header.key.length + (header.value?.length ?? 0);
+    }
     return {
       topic: nameOf(topic),
       record: {

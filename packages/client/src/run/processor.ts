@@ -2,19 +2,20 @@ import type { FetchedRecord } from "../consumer/record.ts";
 import type { Work } from "../group/claim.ts";
 import type { Handler, HandlerContext } from "../types/group.ts";
 import type { Producer } from "../types/producer.ts";
-import type { DeadLetters, Failure } from "./dead-letters.ts";
+import type { DeadLetters, HandlerFailure } from "./dead-letters.ts";
 
 /**
- * Decides what becomes of the result of a handler. `Runner` decides which record is handled when.
- * `Output` is what a successful attempt leaves to be committed.
+ * Calls the handler and commits its results, either at least once or exactly once. `Runner` decides
+ * which record is handled when. `Output` is what a successful attempt produces for the commit.
  */
 export interface Processor<Output> {
   /** Runs before the member joins its group, so that `run` fails at once if it cannot work. */
   prepare(signal: AbortSignal | undefined): Promise<void>;
   /** Makes one attempt at the record. */
   handle(record: FetchedRecord, context: HandlerContext): Output | Promise<Output>;
-  /** Passes on a record that has failed its last attempt. */
-  deadLetter(record: FetchedRecord, failure: Failure): Output | Promise<Output>;
+  /** Sends a record that has failed its last attempt to the dead-letter topic. */
+  deadLetter(record: FetchedRecord, failure: HandlerFailure): Output | Promise<Output>;
+  /** Marks the record as processed, so that its offset and its output can be committed. */
   finish(work: Work, output: Output): void;
   /** While this is true, no handler may start. */
   readonly isBlocked: boolean;
@@ -30,23 +31,23 @@ export interface Processor<Output> {
 export class AtLeastOnce implements Processor<unknown> {
   readonly isBlocked = false;
   readonly handle: Handler<FetchedRecord>;
-  readonly #deadLetters: { readonly topic: DeadLetters; readonly producer: Producer } | null;
+  readonly #deadLetters: { readonly queue: DeadLetters; readonly producer: Producer } | null;
 
   constructor(
     handler: Handler<FetchedRecord>,
-    deadLetters: { readonly topic: DeadLetters; readonly producer: Producer } | null,
+    deadLetters: { readonly queue: DeadLetters; readonly producer: Producer } | null,
   ) {
     this.handle = (record, context) => handler(record, context);
     this.#deadLetters = deadLetters;
   }
 
   async prepare(signal: AbortSignal | undefined): Promise<void> {
-    await this.#deadLetters?.topic.check(this.#deadLetters.producer, signal);
+    await this.#deadLetters?.queue.check(this.#deadLetters.producer, signal);
   }
 
-  async deadLetter(record: FetchedRecord, failure: Failure): Promise<void> {
+  async deadLetter(record: FetchedRecord, failure: HandlerFailure): Promise<void> {
     if (this.#deadLetters === null) throw failure.error;
-    await this.#deadLetters.topic.send(this.#deadLetters.producer, record, failure);
+    await this.#deadLetters.queue.send(this.#deadLetters.producer, record, failure);
   }
 
   finish(work: Work): void {

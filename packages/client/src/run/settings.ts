@@ -1,6 +1,6 @@
 import { backoffMsDefault, commitIntervalMsDefault } from "../limits.ts";
 import {
-  checkNoOrphans,
+  rejectTransactionOptions,
   checkNumbers,
   checkTypes,
   checkOptionNames,
@@ -31,7 +31,7 @@ export function runSettings(options: RunOptions): RunSettings {
     subject: "run",
     known: [...known, "transactionalId", ...forTransactions],
   });
-  if (!isTransactional(options)) checkNoOrphans(options, forTransactions);
+  if (!isTransactional(options)) rejectTransactionOptions(options, forTransactions);
   checkTypes(options, { orderBy: ["partition", "key"], onError: "function", signal: "signal" });
   const { deadLetter: topic, onError } = options;
   const deadLetter = typeof topic === "string" ? topic : topic?.name;

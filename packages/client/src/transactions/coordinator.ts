@@ -11,7 +11,7 @@ import type { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { abortable, within } from "../waiting.ts";
 
-export interface CoordinatorOptions {
+export interface CoordinatorClientOptions {
   readonly runtime: Runtime;
   readonly brokers: Brokers;
   readonly connections: Connections;
@@ -21,28 +21,28 @@ export interface CoordinatorOptions {
   readonly onSessionClosed: () => void;
 }
 
-/** A broker that is taken to be the coordinator. */
+/** The broker that the latest lookup named as the coordinator. */
 export interface CoordinatorBroker {
   readonly address: Address;
-  /** Aborted when the broker is given up, which ends its calls and its session. */
+  /** Aborted when the producer stops using this broker, which ends its calls and its session. */
   readonly givenUp: AbortController;
 }
 
 /**
- * Finds the coordinator of one transactional id, sends single requests to it, and holds the session
- * stream that tells it that the producer is alive. It never retries.
+ * Finds the coordinator of one transactional id and sends requests to it. It also holds the session
+ * stream, by which the coordinator knows that the producer is alive. It never retries.
  */
-export class TransactionCoordinator {
-  readonly #options: CoordinatorOptions;
+export class CoordinatorClient {
+  readonly #options: CoordinatorClientOptions;
   readonly #closing = new AbortController();
   #broker: CoordinatorBroker | null = null;
-  /** Whether a failure has cast doubt on `#broker`. */
+  /** Whether a request has failed, so that `#broker` may no longer be the coordinator. */
   #needsLookup = false;
   #heardAtMs: Millis = 0;
   /** Ends the accepted session. It is null while there is none. */
   #cancelSession: (() => void) | null = null;
 
-  constructor(options: CoordinatorOptions) {
+  constructor(options: CoordinatorClientOptions) {
     this.#options = options;
   }
 
@@ -50,7 +50,7 @@ export class TransactionCoordinator {
     return this.#cancelSession !== null;
   }
 
-  /** Returns the coordinator, and looks it up only at first and after a failure. */
+  /** Returns the coordinator. It is looked up on the first call and after a failure. */
   async locate(): Promise<CoordinatorBroker> {
     return this.#broker === null || this.#needsLookup ? this.#lookUp() : this.#broker;
   }
@@ -93,7 +93,7 @@ export class TransactionCoordinator {
     });
     stream.write({ transactionalId, producer });
     try {
-      await this.#awaitResponse(broker, this.#inTime(address, accepted.promise));
+      await this.#awaitResponse(broker, this.#awaitAccepted(address, accepted.promise));
     } catch (error) {
       cancel();
       this.#cancelSession = null;
@@ -107,7 +107,10 @@ export class TransactionCoordinator {
     this.#cancelSession = null;
   }
 
-  /** Looks for a successor of a silent coordinator, since a frozen one cannot report it. */
+  /**
+   * Looks up the coordinator again if it has been silent, because a frozen broker cannot report
+   * that it has been replaced.
+   */
   async checkIfReplaced(): Promise<void> {
     if (this.#broker === null) return;
     if (this.#options.runtime.clock.monotonicMs() - this.#heardAtMs < silentBrokerMs) return;
@@ -163,7 +166,7 @@ export class TransactionCoordinator {
     }
   }
 
-  async #inTime(address: Address, accepted: Promise<void>): Promise<void> {
+  async #awaitAccepted(address: Address, accepted: Promise<void>): Promise<void> {
     if (await within(this.#options.runtime, accepted, coordinatorCallMs)) return;
     const target = formatEndpoint(address);
     throw new TimeoutError(`The transaction coordinator at ${target} is not responding`);

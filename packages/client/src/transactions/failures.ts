@@ -19,8 +19,8 @@ export function mayHaveTakenEffect({ code }: SordiniError): boolean {
 }
 
 /**
- * Whether the producer's epoch is over. Brokers use the same errors whether the coordinator has
- * aborted the transaction or a newer producer has taken over.
+ * Whether the producer's epoch has ended. Brokers return the same errors when the coordinator has
+ * aborted the transaction and when a newer producer has taken over.
  */
 export function isStaleEpoch({ code }: SordiniError): boolean {
   return (
@@ -30,6 +30,7 @@ export function isStaleEpoch({ code }: SordiniError): boolean {
   );
 }
 
+/** Returns the error with which a fenced producer fails permanently. */
 export function fencedError(transactionalId: string, cause: SordiniError): ProducerFencedError {
   const message =
     `The producer has been fenced: a newer producer, or an operator, has taken over ` +
@@ -55,10 +56,10 @@ export function abortedError(cause: unknown): TransactionAbortedError {
   return new TransactionAbortedError(`The transaction was aborted: ${cause.message}`, details);
 }
 
-/** Whether a later transaction with the same content may be spared this error. */
+/** Whether a later transaction with the same content may succeed despite this error. */
 export function isTransient(error: SordiniError): boolean {
   if (error instanceof ProducerFencedError || isUnknownTopic(error)) return false;
-  return error.retriable || isStaleEpoch(error) || errorsOfOneTransaction.has(error.code);
+  return error.retriable || isStaleEpoch(error) || transactionScopedErrors.has(error.code);
 }
 
 /** The error for a call that the state of the transaction does not allow. */
@@ -67,7 +68,7 @@ export function invalidState(message: string): SordiniError {
 }
 
 /** These errors concern the state of one transaction, or the group membership behind it. */
-const errorsOfOneTransaction: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+const transactionScopedErrors: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   "INVALID_TXN_STATE",
   "TRANSACTION_ABORTABLE",
   "OUT_OF_ORDER_SEQUENCE_NUMBER",

@@ -12,15 +12,16 @@ import { Notifier } from "../notifier.ts";
 import { faultOf } from "../runtime/guard.ts";
 import { Wait, type WaitReporter } from "../wait-reporter.ts";
 import { abortable, inSeconds, pause, retryDelayMs, within } from "../waiting.ts";
-import { type CoordinatorOptions, TransactionCoordinator } from "./coordinator.ts";
+import { type CoordinatorClientOptions, CoordinatorClient } from "./coordinator.ts";
 import { fencedError, isRefusal, isStaleEpoch, mayHaveTakenEffect } from "./failures.ts";
 
-export interface TransactionManagerOptions extends Omit<CoordinatorOptions, "onSessionClosed"> {
+export interface TransactionManagerOptions
+  extends Omit<CoordinatorClientOptions, "onSessionClosed"> {
   readonly transactionTimeoutMs: number;
   readonly waits: WaitReporter;
 }
 
-/** A request to end a transaction. It is sent again and again, unchanged, until it is settled. */
+/** A request to end a transaction. It is retried unchanged until its outcome is settled. */
 export interface Ending {
   readonly producer: ProducerIdentity;
   readonly result: TransactionResult;
@@ -42,13 +43,13 @@ type State =
   | { readonly kind: "failed"; readonly error: SordiniError };
 
 /**
- * A producer's side of its conversation with the transaction coordinator (docs/adr/0041). The state
- * determines the next request, and only one is in flight. An abort or a new epoch can therefore
- * never overtake a commit. Requests are retried while a transaction is open or a caller waits.
+ * Sends a producer's requests to the transaction coordinator (docs/adr/0041). The state determines
+ * the next request, and only one is in flight. An abort or a new epoch can therefore never overtake
+ * a commit. Requests are retried while a transaction is open or a caller waits.
  */
 export class TransactionManager {
   readonly #options: TransactionManagerOptions;
-  readonly #coordinator: TransactionCoordinator;
+  readonly #coordinator: CoordinatorClient;
   readonly #changes = new Notifier();
   readonly #closing = new AbortController();
   #state: State = { kind: "initializing", known: null };
@@ -61,7 +62,7 @@ export class TransactionManager {
   constructor(options: TransactionManagerOptions) {
     this.#options = options;
     const onSessionClosed = (): void => void this.#run();
-    this.#coordinator = new TransactionCoordinator({ ...options, onSessionClosed });
+    this.#coordinator = new CoordinatorClient({ ...options, onSessionClosed });
   }
 
   /** The error after which no transaction can begin, or null. */
@@ -87,7 +88,7 @@ export class TransactionManager {
     void this.#run();
   }
 
-  /** Ends a transaction that has written nothing. Its epoch serves the next transaction. */
+  /** Ends a transaction that has written nothing. The next one reuses its epoch. */
   release(): void {
     this.#onLost = null;
   }
@@ -99,7 +100,7 @@ export class TransactionManager {
     if (this.#state.kind === "ready" && this.#state.producer === producer) {
       this.#enter({ kind: "ending", ending });
     } else {
-      ending.outcome = "abort"; // The epoch is over, and no commit was ever sent for it.
+      ending.outcome = "abort"; // The epoch has ended, and no commit was sent for it.
     }
     return ending;
   }
@@ -113,7 +114,7 @@ export class TransactionManager {
     return (await this.#until(isSettled, undefined)) ?? this.failure;
   }
 
-  /** Stops for good, and makes all waiting calls return. */
+  /** Stops permanently, and makes all waiting calls return. */
   fail(error: SordiniError): void {
     if (this.#state.kind === "failed") return;
     this.#enter({ kind: "failed", error });
@@ -219,7 +220,7 @@ export class TransactionManager {
     } catch (caught) {
       const error = faultOf(caught);
       if (!isStaleEpoch(error)) throw error;
-      // If the transaction has begun to end in the meantime, that request finds out the same.
+      // If the transaction has begun to end in the meantime, that request gets the same error.
       if (this.#state !== state) return;
       this.#enter({ kind: "initializing", known: state.producer });
       this.#onLost?.(error);
@@ -254,9 +255,10 @@ export class TransactionManager {
   }
 
   /**
-   * The refusal proves nothing, because the earlier attempt may have committed before the epoch
-   * moved on. The coordinator's state is proof as long as it still shows the very next epoch, which
-   * only the end of this transaction can have begun.
+   * Finds out how a commit that is in doubt has ended. The refusal proves nothing, because an
+   * earlier attempt may have committed before the epoch changed. The coordinator's state is proof
+   * only while it shows the next epoch, because only the end of this transaction can have started
+   * that epoch.
    */
   async #investigate(ending: Ending): Promise<void> {
     const { transactionalId } = this.#options;

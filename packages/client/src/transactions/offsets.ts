@@ -2,7 +2,7 @@ import { groupTextLengthMax, type ProducerIdentity } from "@sordini/base";
 import { transactionService } from "@sordini/rpc";
 import { callCoordinator } from "../cluster/coordinators.ts";
 import { type LeadersContext, noPartition } from "../cluster/leader-calls.ts";
-import { inCommitRequests, checkOffsetToCommit } from "../cluster/offset-commits.ts";
+import { splitIntoRequests, checkOffsetToCommit } from "../cluster/offset-commits.ts";
 import { ConnectionError, SordiniError, TimeoutError } from "../errors.ts";
 import { checkArray, checkWellFormed, formatValue, invalid } from "../options.ts";
 import type { MemberIdentity, OffsetToCommit } from "../types/group.ts";
@@ -20,7 +20,7 @@ export interface GroupOffsets {
   }[];
 }
 
-/** Names the method with which a consumer vouches for offsets. It is not public. */
+/** The key of the internal method with which a consumer confirms that it owns the offsets. */
 export const groupOffsetsOf = Symbol("groupOffsetsOf");
 
 export interface OffsetSource {
@@ -68,7 +68,7 @@ export class OffsetSender {
   async #send({ groupId, member, offsets: all }: GroupOffsets): Promise<void> {
     const { transactionalId, producer } = this.#options;
     if (all.length === 0) return;
-    // The delayed request could arrive after this one, and the older offsets would be committed.
+    // An unanswered request could arrive after this one, and overwrite the newer offsets.
     const unanswered = this.#unanswered.get(groupId);
     if (unanswered !== undefined) throw unanswered;
     const onRetry = (error: SordiniError): void => {
@@ -76,7 +76,7 @@ export class OffsetSender {
       if (isLost) this.#unanswered.set(groupId, error);
     };
     const identity = { memberId: member?.id ?? "", memberEpoch: member?.epoch ?? -1 };
-    for (const offsets of inCommitRequests(all)) {
+    for (const offsets of splitIntoRequests(all)) {
       const request = { transactionalId, producer, groupId, ...identity, offsets };
       await callCoordinator(
         { ...this.#options, onRetry },

@@ -23,7 +23,7 @@ export interface TransactionalProducerContext
  * Implements `TransactionalProducer`. A `RecordProducer` batches and sends the records, and a
  * `TransactionManager` talks to the coordinator.
  */
-export class TransactionProducer implements TransactionalProducer {
+export class TransactionalRecordProducer implements TransactionalProducer {
   readonly transactionalId: string;
   readonly #context: TransactionalProducerContext;
   readonly #runtime: Runtime;
@@ -110,7 +110,7 @@ export class TransactionProducer implements TransactionalProducer {
     return this.close();
   }
 
-  // The public type lacks the next three methods. They explain the mistake to untyped code.
+  // The public type lacks the next three methods. They give JavaScript callers a helpful error.
 
   send(): Promise<never> {
     return rejected(outsideTransaction("send"));

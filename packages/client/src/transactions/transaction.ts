@@ -19,9 +19,9 @@ import type { Ending, TransactionManager } from "./manager.ts";
 import { type GroupOffsets, OffsetSender } from "./offsets.ts";
 import { TransactionReporter } from "./reporter.ts";
 
-export interface TransactionContext {
+export interface ProducerTransactionContext {
   readonly transactionalId: string;
-  /** The epoch of this transaction. Nothing that it writes ever carries another. */
+  /** The epoch of this transaction. All of its writes carry it. */
   readonly producer: ProducerIdentity;
   readonly records: RecordProducer;
   readonly manager: TransactionManager;
@@ -30,7 +30,7 @@ export interface TransactionContext {
 
 /** Implements `Transaction`. It counts its writes, and commits only if all of them succeeded. */
 export class ProducerTransaction implements Transaction {
-  readonly #context: TransactionContext;
+  readonly #context: ProducerTransactionContext;
   readonly #reporter: TransactionReporter;
   readonly #changes = new Notifier();
   /** Aborted with `#failure`, to stop requests for offsets. */
@@ -49,7 +49,7 @@ export class ProducerTransaction implements Transaction {
   /** The error that cut short the latest wait for the coordinator. */
   #interruption: SordiniError | null = null;
 
-  constructor(context: TransactionContext) {
+  constructor(context: ProducerTransactionContext) {
     this.#context = context;
     this.#reporter = new TransactionReporter(context.transactionalId, context.leaders.runtime.log);
     context.manager.begin((cause) => this.fail(cause));
@@ -100,14 +100,9 @@ export class ProducerTransaction implements Transaction {
   }
 
   sendOffsets(group: Consumer | string, offsets: readonly OffsetToCommit[]): Promise<void> {
-    if (Array.isArray(offsets) && offsets.length === 0) {
-      return this.#write(
-        () => Promise.resolve(),
-        () => false,
-      );
-    }
-    const send = () => this.#offsetSender.sendFor(group, offsets);
-    return this.#write(send, () => offsets.length > 0);
+    const isEmpty = Array.isArray(offsets) && offsets.length === 0;
+    const send = () => (isEmpty ? Promise.resolve() : this.#offsetSender.sendFor(group, offsets));
+    return this.#write(send, () => !isEmpty);
   }
 
   /** Like `sendOffsets`, for offsets that are already validated. */
@@ -146,7 +141,7 @@ export class ProducerTransaction implements Transaction {
     this.#failure = failure;
     this.#failing.abort(failure);
     this.#changes.notify();
-    // The caller may be in the middle of an operation on the queue that is to be emptied.
+    // The discard is deferred, because the caller may be iterating over the queue that it empties.
     void Promise.resolve().then(() => this.#context.records.discard(failure));
     return failure;
   }
@@ -167,8 +162,8 @@ export class ProducerTransaction implements Transaction {
   }
 
   async #settle(): Promise<void> {
-    if (this.#ending !== null)
-      this.#interruption = await this.#context.manager.settle(this.#ending);
+    if (this.#ending === null) return;
+    this.#interruption = await this.#context.manager.settle(this.#ending);
   }
 
   /** Returns null if the transaction is committed. */
@@ -179,7 +174,7 @@ export class ProducerTransaction implements Transaction {
     if (this.#failure !== null) return fenced === null ? this.#failure : abortedError(fenced);
     if (ending === null || ending.outcome === "commit") return null;
     const cause = fenced ?? ending.refusal ?? this.#interruption;
-    if (ending.outcome === "abort") return abortedError(cause ?? epochIsOver());
+    if (ending.outcome === "abort") return abortedError(cause ?? epochEndedError());
     const retriable = ending.outcome === null && fatal === null;
     const advice = retriable ? " Call commit again to find out." : "";
     const message = `The transaction may or may not be committed.${advice} ${cause?.message}`;
@@ -192,7 +187,7 @@ export class ProducerTransaction implements Transaction {
    */
   #write<T>(write: () => Promise<T>, hasWritten?: (result: T) => boolean): Promise<T> {
     if (this.#failure !== null) return handled(rejected(this.#failure));
-    if (this.#ended !== null) return rejected(hasEnded());
+    if (this.#ended !== null) return rejected(endedError());
     this.#reporter.onWrite();
     this.#pendingWrites++;
     const written = write().then(
@@ -229,7 +224,7 @@ export class ProducerTransaction implements Transaction {
 
   #throwIfNotWritable(): void {
     if (this.#failure !== null) throw this.#failure;
-    if (this.#ended !== null) throw hasEnded();
+    if (this.#ended !== null) throw endedError();
   }
 
   get #offsetSender(): OffsetSender {
@@ -240,12 +235,12 @@ export class ProducerTransaction implements Transaction {
   }
 }
 
-function hasEnded(): SordiniError {
+function endedError(): SordiniError {
   return invalidState("The transaction has ended. Begin another with producer.transaction().");
 }
 
-function epochIsOver(): SordiniError {
-  return new SordiniError("INVALID_PRODUCER_EPOCH", "The producer's epoch is over");
+function epochEndedError(): SordiniError {
+  return new SordiniError("INVALID_PRODUCER_EPOCH", "The producer's epoch has ended");
 }
 
 /** Keeps a rejection of `promise` from being reported as unhandled. */

@@ -184,7 +184,7 @@ export interface Consumer extends AsyncDisposable {
    * transaction with the offset of its record, and so is a dead letter. Requires a `group`.
    *
    * If a transaction aborts, the consumer rewinds to its committed offsets and calls `handler`
-   * again, so other side effects can happen more than once. `run` outlasts broker failures. It
+   * again, so other side effects can happen more than once. `run` survives broker failures. It
    * rejects with `ProducerFencedError` if another instance takes over the transactional id, and
    * with `TransactionAbortedError` if the output can never be stored, for example because a record
    * is too large.

@@ -31,8 +31,8 @@ export interface TransactionDescription {
   /** When the latest transaction began, in milliseconds since 1970. Null if none has. */
   readonly startedAtMs: number | null;
   /**
-   * The partitions in which the transaction holds back consumers that read committed, in sorted
-   * order. Offsets appear as a partition of `__consumer_offsets`. Empty once it is complete.
+   * The partitions to which the transaction has written, in sorted order. Offsets appear as a
+   * partition of `__consumer_offsets`. The list is empty once the transaction is complete.
    */
   readonly partitions: readonly TopicPartition[];
 }

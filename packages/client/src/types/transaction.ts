@@ -51,7 +51,7 @@ export interface TransactionalProducer extends AsyncDisposable {
  * send. After `commit` or `abort` has been called, sends are refused with `INVALID_TXN_STATE`.
  */
 export interface Transaction extends AsyncDisposable {
-  /** Like `Producer.send`. Consumers that read committed get the record only after the commit. */
+  /** Like `Producer.send`. `read_committed` consumers get the record only after the commit. */
   send<const T extends Topic>(
     topic: T,
     record: RecordFor<T>,

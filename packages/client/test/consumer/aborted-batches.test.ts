@@ -1,6 +1,6 @@
 import type { BatchHeader } from "@sordini/records";
 import { expect, test } from "vitest";
-import { AbortedBatches } from "../../src/consumer/aborted-batches.ts";
+import { AbortedBatchFilter } from "../../src/consumer/aborted-batches.ts";
 
 test("a batch is aborted from its transaction's first offset to its producer's next marker", () => {
   const log = [
@@ -16,7 +16,7 @@ test("a batch is aborted from its transaction's first offset to its producer's n
     ["data", 1, true],
     ["data", 2, true],
   ] as const;
-  const aborted = new AbortedBatches([
+  const aborted = new AbortedBatchFilter([
     { producerId: 1, firstOffset: 4 },
     { producerId: 2, firstOffset: 17 },
     { producerId: 1, firstOffset: 19 },

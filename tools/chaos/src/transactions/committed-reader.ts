@@ -18,7 +18,7 @@ export class CommittedReader {
   readonly #finished: Promise<void>;
   /** For each partition, the offset after the last batch that was read. */
   readonly positions: number[];
-  /** The error that ended the reader. A consumer must outlast every fault. */
+  /** The error that ended the reader. A consumer must survive every fault. */
   failure: Error | null = null;
 
   constructor(options: CommittedReaderOptions) {

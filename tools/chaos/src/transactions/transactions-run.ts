@@ -13,7 +13,7 @@ export interface TransactionsReport extends TimedReport {
   readonly replacedProducers: number;
 }
 
-/** Does a timed run with transactional producers and `read_committed` readers. */
+/** Performs a timed run with transactional producers and `read_committed` readers. */
 export async function runTransactions(
   options: TimedOptions,
   view: LiveView,

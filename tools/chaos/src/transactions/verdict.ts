@@ -3,11 +3,11 @@ import { checkTransactions, type TransactionHistory, type TransactionOutcome } f
 export interface TransactionsVerdict extends Readonly<Record<TransactionOutcome, number>> {
   /** The number of transactions of unknown outcome that turned out to be committed. */
   readonly unknownButVisible: number;
-  /** The number of records that readers missed, of committed transactions. */
+  /** The number of records of committed transactions that readers missed. */
   readonly lostWrites: number;
   readonly abortedReads: number;
   readonly duplicates: number;
-  /** The number of records that readers missed, of visible transactions of unknown outcome. */
+  /** The number of records that readers missed in visible transactions of unknown outcome. */
   readonly tornWrites: number;
   /** One message per violation. Empty if all checks passed. */
   readonly violations: readonly string[];

@@ -83,7 +83,7 @@ export function withEpochDelta(producer: Producer, delta: number): Producer {
   return { ...producer, producerEpoch: producer.producerEpoch + delta };
 }
 
-/** Writes a record in the producer's transaction. In protocol 1 it first adds the partition. */
+/** Writes a record in the producer's transaction. In version 1 it first adds the partition. */
 export async function write(session: Session, producer: Producer, record: Write): Promise<void> {
   if (producer.protocol === 1) {
     await session.send(apis.addPartitionsToTxn, addPartitionsRequest(producer, record.topic));
@@ -134,7 +134,7 @@ export async function compareState(session: Session, producer: Producer, label: 
   await session.compare(apis.describeTransactions, label, { transactionalIds });
 }
 
-/** Adds partition 0 of a topic to a transaction of protocol 1. */
+/** Adds partition 0 of a topic to a version 1 transaction. */
 export function addPartitionsRequest(producer: Producer, { name }: Topic) {
   return {
     v3AndBelowTransactionalId: producer.transactionalId,

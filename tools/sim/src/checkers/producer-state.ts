@@ -73,7 +73,7 @@ function findDropped(state: ProducerSnapshot, batches: readonly BatchHeader[]): 
   const lastBatches = new Map<number, BatchHeader>();
   for (const batch of batches) {
     const { producerId, producerEpoch, baseSequence } = batch;
-    // Markers and offset commits have no sequence. In a new epoch they end the need for retries.
+    // Markers and offset commits have no sequence. After a new epoch, no batch is retried.
     if (baseSequence !== -1) lastBatches.set(producerId, batch);
     else if (lastBatches.get(producerId)?.producerEpoch !== producerEpoch)
       lastBatches.delete(producerId);

@@ -19,7 +19,7 @@ import {
 } from "../transaction-fixtures.ts";
 import { type Case, type Template, variationsOf } from "./variations.ts";
 
-/** Field variations of the APIs of transactions. */
+/** Field variations of the transaction APIs. */
 export const transactionVariations = [
   variationsOf(apis.initProducerId, {
     name: "transactional",
@@ -91,7 +91,7 @@ export const transactionVariations = [
   }),
 ];
 
-/** Creates a protocol 1 producer for each case of a template, and one topic that all share. */
+/** Creates a version 1 producer for each case of a template, and one topic that all share. */
 function withProducer<A extends Api>(
   createCase: (session: Session, producer: Producer, topic: Topic) => Promise<Case<A>>,
 ): Template<A>["prepare"] {

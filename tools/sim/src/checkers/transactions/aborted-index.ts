@@ -4,7 +4,7 @@ import { type ClusterView, InvariantViolation } from "../cluster-view.ts";
 import { readRecordSets } from "../read-log.ts";
 import { type LoggedTransactions, resolveTransactions } from "./logged-transactions.ts";
 
-/** What a replica believes about the transactions in its log. */
+/** A replica's own record of the transactions in its log. */
 export interface IndexedTransactions {
   readonly aborted: readonly AbortedTransaction[];
   /** The first offset of each producer's open transaction. */

@@ -16,7 +16,7 @@ export interface LoggedTransactions {
 
 /**
  * Derives the result of each batch from the bytes of a log alone: the producer's next marker
- * decides. A marker that compaction has emptied commits, as it does for a consumer.
+ * decides. A control batch without a record counts as a commit, as it does for a consumer.
  */
 export function resolveTransactions(recordSets: readonly Uint8Array[]): LoggedTransactions {
   const batches: ResolvedBatch[] = [];
