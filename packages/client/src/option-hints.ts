@@ -29,6 +29,28 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   validateOnly: ["dryRun"],
 };
 
+/** Advice on options that belong elsewhere or have no equivalent. */
+const advice: readonly (readonly [names: readonly string[], text: string])[] = [
+  [["ssl", "tls", "sasl"], "Sordini has no TLS or SASL yet"],
+  [
+    ["transactionalId"],
+    "pass it to client.producer(options) or to consumer.run(topics, handler, options)",
+  ],
+  [
+    ["maxInFlightRequests"],
+    "remove it, because an idempotent producer keeps records in order without it",
+  ],
+  [
+    ["autoCommit"],
+    "use client.consumer({ autoCommitMs: false }). A run with a transactionalId needs neither",
+  ],
+];
+
+/** Returns what to do about an option that was not accepted, if it is a well-known mistake. */
+export function adviceOnOption(name: string): string | undefined {
+  return advice.find(([names]) => names.includes(name))?.[1];
+}
+
 /** Returns the known option that `name` probably means, allowing for typos and other clients. */
 export function suggestOption(name: string, known: readonly string[]): string | undefined {
   const given = normalize(name);

@@ -13,7 +13,7 @@ import {
   requestBytesDefault,
   topicTimeoutMsDefault,
 } from "./limits.ts";
-import { suggestOption } from "./option-hints.ts";
+import { adviceOnOption, suggestOption } from "./option-hints.ts";
 import type { ClientOptions } from "./types/client.ts";
 import type { OnWaiting } from "./types/waiting.ts";
 import type { ConsumerOptions } from "./types/consumer.ts";
@@ -171,9 +171,9 @@ export function checkOptionNames(
   }
   const unknown = Object.keys(options).find((name) => !known.includes(name));
   if (unknown !== undefined) {
-    if (["ssl", "tls", "sasl"].includes(unknown)) {
-      throw invalid(`Unsupported option ${unknown} for ${subject}: Sordini has no TLS or SASL yet`);
-    }
+    const advice = adviceOnOption(unknown);
+    if (advice !== undefined)
+      throw invalid(`Unsupported option ${unknown} for ${subject}: ${advice}`);
     const suggestion = suggestOption(unknown, known);
     const hint = suggestion === undefined ? "" : ` (did you mean ${suggestion}?)`;
     const all = known.toSorted().join(", ");

@@ -29,8 +29,8 @@ describe("option validation", () => {
     await using client = new Client({ bootstrap: "a:1" });
     const options = { groupId: "g" } as object;
     expect(() => client.consumer(options)).toThrow("Unknown option groupId for a consumer");
-    expect(() => client.producer({ maxInFlightRequests: 1 } as object)).toThrow(
-      "Unknown option maxInFlightRequests for a producer. Valid options: acks, batchBytes,",
+    expect(() => client.producer({ allowAutoTopicCreation: 1 } as object)).toThrow(
+      "Unknown option allowAutoTopicCreation for a producer. Valid options: acks, batchBytes,",
     );
     const topic = { name: "t", settings: { "min.insync.replicas": "2" } };
     await expect(client.admin().createTopics([topic])).rejects.toMatchObject({

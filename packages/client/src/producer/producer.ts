@@ -228,6 +228,12 @@ export class RecordProducer implements Producer {
     return this.close();
   }
 
+  /** The public type lacks this method. It gives JavaScript callers a helpful error. */
+  transaction(): Promise<never> {
+    const example = 'client.producer({ transactionalId: "..." })';
+    return Promise.reject(invalid(`transaction requires a producer with an id: ${example}`));
+  }
+
   /** Ends the producer and fails everything that is still pending. */
   #end(error: SordiniError): void {
     if (this.#ended !== null) return;

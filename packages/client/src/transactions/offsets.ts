@@ -46,9 +46,9 @@ export class OffsetSender {
 
   /** Validates and sends the arguments of `Transaction.sendOffsets`. */
   async sendFor(group: unknown, offsets: readonly OffsetToCommit[]): Promise<void> {
+    checkGroup(group);
     checkArray(offsets, "offsets to send");
     if (isOffsetSource(group)) return this.send(group[groupOffsetsOf](offsets));
-    checkGroupId(group);
     const checked = offsets.map(checkOffsetToCommit);
     return this.#inOrder(async () => {
       const resolved = await Promise.all(checked.map((offset) => this.#withTopicId(offset)));
@@ -99,9 +99,13 @@ function isOffsetSource(group: unknown): group is OffsetSource {
   return typeof group === "object" && group !== null && groupOffsetsOf in group;
 }
 
-function checkGroupId(group: unknown): asserts group is string {
+function checkGroup(group: unknown): asserts group is OffsetSource | string {
+  if (isOffsetSource(group)) return;
   if (typeof group !== "string") {
-    throw invalid(`sendOffsets takes a consumer or a group id first, got ${formatValue(group)}`);
+    throw invalid(
+      `sendOffsets takes a consumer or a group id first, got ${formatValue(group)}. ` +
+        "Example: tx.sendOffsets(consumer, [{ topic, partition, offset: record.offset + 1 }])",
+    );
   }
   checkWellFormed(group, "the group id");
   if (group.length >= 1 && group.length <= groupTextLengthMax) return;

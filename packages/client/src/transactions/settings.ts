@@ -3,7 +3,6 @@ import { transactionTimeoutMsDefault } from "../limits.ts";
 import {
   checkNumbers,
   checkTypes,
-  formatValue,
   invalid,
   type ProducerSettings,
   producerSettings,
@@ -36,7 +35,7 @@ export function transactionalSettings(
   }
   const settings = producerSettings(rest);
   if (!settings.idempotent) {
-    const given = `acks: ${formatValue(rest.acks ?? "all")} and idempotent: false`;
+    const given = settings.acks === -1 ? "idempotent: false" : `acks: ${settings.acks}`;
     throw invalid(`Transactions require acks: "all" and idempotent: true, got ${given}`);
   }
   return { ...settings, transactionalId, transactionTimeoutMs };

@@ -287,6 +287,22 @@ describe("bad input changes nothing", () => {
     await tx.commit();
   });
 
+  test("a transaction on a producer without a transactional id", async () => {
+    const plain = client.producer() as unknown as typeof producer;
+    await expect(plain.transaction()).rejects.toThrow("client.producer({ transactionalId:");
+  });
+
+  test("a transactional id in the options of a consumer", () => {
+    const options = { group: "g", transactionalId: "id" };
+    expect(() => client.consumer(options)).toThrow("consumer.run(topics, handler, options)");
+  });
+
+  test("the argument of kafkajs's sendOffsets", async () => {
+    await using tx = await producer.transaction();
+    const sent = tx.sendOffsets({ consumerGroupId: "g" } as never, undefined as never);
+    await expect(sent).rejects.toThrow("Example: tx.sendOffsets(consumer, [");
+  });
+
   test("a timeout above the maximum", async () => {
     const slow = client.producer({ transactionalId: "id", transactionTimeoutMs: 900_001 });
     await expect(slow.transaction()).rejects.toMatchObject({ code: "INVALID_TRANSACTION_TIMEOUT" });
@@ -297,7 +313,9 @@ describe("bad input changes nothing", () => {
     [{ transactionalId: "x".repeat(1001) }, "characters, got 1001"],
     [{ transactionalId: 7 }, "transactionalId must be a string"],
     [{ transactionalId: "id", transactionTimeoutMs: 0 }, "must be an integer of at least 1"],
-    [{ transactionalId: "id", acks: 1 }, 'Transactions require acks: "all"'],
+    [{ transactionalId: "id", acks: 1 }, /^Transactions require acks: "all".*, got acks: 1$/],
+    [{ transactionalId: "id", idempotent: false }, /, got idempotent: false$/],
+    [{ transactionalId: "id", maxInFlightRequests: 1 }, "for a producer: remove it"],
     [{ transactionTimeoutMs: 1 }, "transactionTimeoutMs requires a transactionalId"],
     [{ "transactional.id": "id" }, "did you mean transactionalId?"],
   ])("the producer options %j", (options, message) => {
@@ -305,6 +323,7 @@ describe("bad input changes nothing", () => {
   });
 
   test.each<[object, object, string]>([
+    [{}, { transactionalId: "id", autoCommit: false }, "transactionalId needs neither"],
     [{}, { commitIntervalMs: 5 }, "commitIntervalMs requires a transactionalId"],
     [{}, { transactionalId: "id", commitIntervalMs: 60_000 }, "less than transactionTimeoutMs"],
     [{}, { transactionalId: "id", producer: { linger: 1 } }, "Unknown option linger"],
