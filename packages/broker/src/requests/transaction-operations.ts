@@ -191,7 +191,7 @@ export const listTransactions = operation<
 });
 
 async function abortInPartition(
-  { view, markers }: BrokerCore,
+  { view, partitions, markers }: BrokerCore,
   { topic, partition, ...producer }: AbortRequest,
   timeoutMs: Millis,
 ): Promise<Failure | null> {
@@ -205,8 +205,12 @@ async function abortInPartition(
   const state = view.topicState(topic);
   if (isFailure<TopicState>(state)) return state;
   const target = { topicId: state.topicId, partition };
+  // A higher epoch than the partition has seen could fence the producer's coordinator for good.
+  const known = partitions.get(target)?.producers?.table?.transactionStateOf(producerId);
+  const coordinatorEpochMax = Math.max(known?.coordinatorEpoch ?? 0, 0);
+  const coordinatorEpoch = Math.min(producer.coordinatorEpoch, coordinatorEpochMax);
   return markers.writeMarker(
-    { ...producer, result: "abort", version: 1, partition: target },
+    { ...producer, coordinatorEpoch, result: "abort", version: 1, partition: target },
     timeoutMs,
   );
 }

@@ -213,3 +213,14 @@ test("WriteTxnMarkers aborts a transaction, but refuses commits and negative ids
   expect(await write(commit, abort)).toEqual([invalid, "NONE"]);
   expect(await lastStableOffset("hanging")).toBe(2);
 });
+
+test("WriteTxnMarkers cannot fence the coordinator of a producer", async () => {
+  const name = "overstated";
+  const producer = await producerWithTopic(name);
+  const topics = [{ name, partitionIndexes: [0] }];
+  const markers = [{ ...producer, transactionResult: false, coordinatorEpoch: 1000, topics }];
+  await broker.send(apis.writeTxnMarkers, 1, { markers });
+  expect(await produce(producer, 12)).toBe("NONE");
+  await broker.send(apis.endTxn, 5, { ...producer, committed: true });
+  await expect.poll(() => lastStableOffset(name), { timeout: 10_000 }).toBe(3);
+});
