@@ -213,7 +213,9 @@ export class RecordConsumer implements Consumer, OffsetSource {
         : await abortable(iteration.offsetOf({ topic, partition, from: to }), this.#closing.signal);
     if (seek !== assigned.seeks) return;
     // This also applies while a member is leaving, so that its final commit reflects the seek.
-    if (iteration.find(target) === assigned) iteration.moveTo(assigned, offset);
+    if (iteration.find(target) !== assigned) return;
+    this.#running?.membership?.throwIfNotSeekable(target);
+    iteration.moveTo(assigned, offset);
   }
 
   pause(partitions: Iterable<TopicPartition>): void {

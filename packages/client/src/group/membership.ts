@@ -10,6 +10,7 @@ import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { GroupOffsets } from "../transactions/offsets.ts";
 import type { MemberIdentity, OffsetToCommit } from "../types/group.ts";
+import type { TopicPartition } from "../types/topic.ts";
 import { inSeconds, pause, within } from "../waiting.ts";
 import { type Stuck, WaitReporter } from "../wait-reporter.ts";
 import type { Claim } from "./claim.ts";
@@ -204,6 +205,19 @@ export class Membership {
     this.#throwIfWorkWasLost();
     const entries = offsets.map((offset) => this.#entryOf(offset));
     return { groupId, member: this.member, offsets: dueOf(entries).map(offsetOf) };
+  }
+
+  /**
+   * A run with transactions commits a seek from `onAssigned` before it handles any record. A later
+   * seek would drop the output of running handlers, and an abort would undo it.
+   */
+  throwIfNotSeekable({ topic, partition }: TopicPartition): void {
+    if (this.#options.transactions === undefined) return;
+    if (this.claims.find({ topic, partition })?.isAccepted !== true) return;
+    const message =
+      `Cannot seek ${topic}-${partition}: a run with a transactionalId can seek a partition only ` +
+      "in the onAssigned call that announces it. Await the seek there.";
+    throw new SordiniError("INVALID_REQUEST", message, { topic, partition });
   }
 
   wake(): void {

@@ -16,6 +16,7 @@ import { pause, rejected, retryDelayMs } from "../waiting.ts";
 import type { DeadLetters, HandlerFailure } from "./dead-letters.ts";
 import { type HeldRecord, Outbox } from "./outbox.ts";
 import type { Processor } from "./processor.ts";
+import { type Input, Refusals } from "./refusals.ts";
 
 export interface ExactlyOnceOptions {
   readonly cluster: LeadersContext;
@@ -28,7 +29,16 @@ export interface ExactlyOnceOptions {
   readonly newMembership: (commits: Commits) => Membership;
 }
 
-type Output = readonly HeldRecord[];
+interface Output {
+  readonly records: readonly HeldRecord[];
+  readonly isDeadLetter: boolean;
+}
+
+interface QueuedOutput {
+  readonly records: readonly HeldRecord[];
+  /** The record that fails if the output is refused. It is null for a dead letter. */
+  readonly input: Input | null;
+}
 
 /** For each partition, the offset of its first record whose output is not known to be committed. */
 type Sources = Map<Claim, number>;
@@ -45,7 +55,8 @@ export class ExactlyOnce implements Processor<Output>, Commits {
   readonly #options: ExactlyOnceOptions;
   readonly #changes = new Notifier();
   readonly #closing = new AbortController();
-  #queue: HeldRecord[] = [];
+  readonly #refusals: Refusals;
+  #queue: QueuedOutput[] = [];
   #queuedBytes = 0;
   /** The sources of the output that the next commit will include. */
   #sources: Sources = new Map();
@@ -60,6 +71,7 @@ export class ExactlyOnce implements Processor<Output>, Commits {
 
   constructor(options: ExactlyOnceOptions) {
     this.#options = options;
+    this.#refusals = new Refusals(options.cluster.metadata);
     this.membership = options.newMembership(this);
   }
 
@@ -78,6 +90,8 @@ export class ExactlyOnce implements Processor<Output>, Commits {
 
   async handle(record: FetchedRecord, { attempt, signal }: HandlerContext): Promise<Output> {
     const { handler, cluster, producer } = this.#options;
+    const claim = this.membership.claims.find(record);
+    if (claim !== undefined) this.#refusals.check({ claim, offset: record.offset });
     const tx = new Outbox(cluster.runtime.clock, producer.transactionalId);
     try {
       await handler(record, { attempt, signal, tx });
@@ -85,7 +99,7 @@ export class ExactlyOnce implements Processor<Output>, Commits {
       Outbox.close(tx);
       throw error;
     }
-    return Outbox.close(tx);
+    return { records: Outbox.close(tx), isDeadLetter: false };
   }
 
   deadLetter(record: FetchedRecord, failure: HandlerFailure): Output {
@@ -93,18 +107,17 @@ export class ExactlyOnce implements Processor<Output>, Commits {
     if (deadLetters === null) throw failure.error;
     const tx = new Outbox(cluster.runtime.clock, producer.transactionalId);
     tx.send(deadLetters.topic, deadLetters.letterFor(record, failure));
-    return Outbox.close(tx);
+    return { records: Outbox.close(tx), isDeadLetter: true };
   }
 
-  finish(work: Work, output: Output): void {
+  finish(work: Work, { records, isDeadLetter }: Output): void {
     const { claim, offset } = work;
     if (claim.isReleased) return;
     work.onPassed = () => {
       if (!this.#sources.has(claim)) this.#sources.set(claim, offset);
-      for (const held of output) {
-        this.#queue.push(held);
-        this.#queuedBytes += held.sizeBytes;
-      }
+      const input = isDeadLetter ? null : { claim, offset };
+      if (records.length > 0) this.#queue.push({ records, input });
+      for (const { sizeBytes } of records) this.#queuedBytes += sizeBytes;
       this.#changes.notify();
     };
     claim.finish(work);
@@ -153,7 +166,8 @@ export class ExactlyOnce implements Processor<Output>, Commits {
       } catch (error) {
         this.#mustRewind = true;
         await tx?.[Symbol.asyncDispose]();
-        if (!isRecoverable(error)) throw error;
+        const isRefusal = error instanceof SordiniError && (await this.#refusals.examine(error));
+        if (!isRefusal && !isRecoverable(error)) throw error;
         await pause(runtime, retryDelayMs(runtime.rng, ++failures), this.#closing.signal);
       }
     }
@@ -187,7 +201,10 @@ export class ExactlyOnce implements Processor<Output>, Commits {
     if (offsets.length > 0) void tx.sendGroupOffsets({ groupId, member, offsets });
     await this.#sendQueue(tx);
     await tx.commit();
-    for (const { claim, progress } of due) claim.committed(progress);
+    for (const { claim, progress } of due) {
+      claim.committed(progress);
+      this.#refusals.onCommitted(claim, progress.offset);
+    }
     this.#committing = new Map();
     for (const request of requests) {
       this.#requests.delete(request);
@@ -197,12 +214,22 @@ export class ExactlyOnce implements Processor<Output>, Commits {
   }
 
   async #sendQueue(tx: ProducerTransaction): Promise<void> {
-    for (const { topic, record } of this.#takeQueue()) {
-      while (!tx.enqueue(topic, record)) await tx.ready(topic);
+    for (const { records, input } of this.#takeQueue()) {
+      const onDelivery = (failure: unknown): void => {
+        if (failure !== null) this.#refusals.onSendFailed(failure, input);
+      };
+      try {
+        for (const { topic, record } of records) {
+          while (!tx.enqueue(topic, record, onDelivery)) await tx.ready(topic);
+        }
+      } catch (failure) {
+        this.#refusals.onSendFailed(failure, input);
+        throw failure;
+      }
     }
   }
 
-  #takeQueue(): Output {
+  #takeQueue(): readonly QueuedOutput[] {
     const queue = this.#queue;
     const wasBlocked = this.isBlocked;
     this.#queue = [];
@@ -225,8 +252,9 @@ export class ExactlyOnce implements Processor<Output>, Commits {
     for (const [claim, firstOffset] of new Map([...this.#sources, ...this.#committing])) {
       if (claim.isReleased) continue;
       const found = committed.get(partitionName(claim));
-      const isKnown = found?.topicId === claim.topicId && found.offset >= 0;
-      iteration.moveTo(claim.assigned, isKnown ? found.offset : firstOffset);
+      const committedOffset = found?.topicId === claim.topicId ? found.offset : -1;
+      // A lower offset may be out of range, and another reset to "latest" would skip records.
+      iteration.moveTo(claim.assigned, Math.max(committedOffset, firstOffset));
     }
     this.#sources = new Map();
     this.#committing = new Map();

@@ -190,7 +190,8 @@ export class ProducerTransaction implements Transaction {
     if (this.#ended !== null) return rejected(endedError());
     this.#reporter.onWrite();
     this.#pendingWrites++;
-    const written = write().then(
+    // The executor turns a synchronous error into a rejection, so the write is always finished.
+    const written = new Promise<T>((resolve) => resolve(write())).then(
       (result) => {
         this.#hasWritten ||= hasWritten?.(result) ?? true;
         this.#finishWrite();

@@ -232,7 +232,10 @@ export interface Consumer extends AsyncDisposable {
   /** The member's id and epoch, or undefined while the consumer is not in a group. */
   readonly member: MemberIdentity | undefined;
 
-  /** Moves a partition to another position, and discards its fetched but unread records. */
+  /**
+   * Moves a partition to another position, and discards its fetched but unread records. A `run`
+   * with a `transactionalId` allows this only in `onAssigned`.
+   */
   seek(target: TopicPartition & { readonly to: StartPosition }): Promise<void>;
   /**
    * Stops delivering records from these partitions until `resume`. A group member ignores

@@ -27,6 +27,7 @@ afterAll(async () => {
 });
 
 const toTheEnd = { from: "earliest", stopAtEnd: true } as const;
+const tooLarge = "x".repeat(2 << 20);
 
 /** Creates a topic with "a", a marker, an aborted "b", a marker, and "c" in an open transaction. */
 async function createMixedTopic() {
@@ -185,6 +186,33 @@ describe.concurrent("run with a transactionalId (I36)", () => {
     expect(sorted(await readSettled(client, output))).toEqual(values);
   });
 
+  test("does not rewind to a committed offset that was out of range", async () => {
+    const { topic } = await createInput(client, 3);
+    const group = topic.name;
+    const partition = { topic: topic.name, partition: 0 };
+    await using producer = client.producer({ transactionalId: `${group}-input` });
+    const first = await producer.transaction();
+    await first.sendOffsets(group, [{ ...partition, offset: 1 }]);
+    await first.commit();
+    await client.admin().deleteRecords([{ ...partition, beforeOffset: 3 }]);
+    const refused = { errorCode: errorCode("PRODUCER_FENCED"), errorMessage: "", producer: null };
+    const refusals: (typeof refused)[] = [];
+    await using faulty = interceptedClient(cluster.bootstrap, async (method, send) => {
+      return (method === transactionService.endTransaction && refusals.pop()) || send();
+    });
+    const consumer = faulty.consumer({ group, outOfRange: "latest" });
+    const options = { transactionalId: group, commitIntervalMs: 50_000 };
+    const running = consumer.run(topic, () => refusals.push(refused), options);
+    await until(() => consumer.position(partition) === 3);
+    const second = await producer.transaction();
+    await second.send(topic, { value: "new" });
+    await second.commit();
+    await until(() => refusals.length > 0);
+    await consumer.close();
+    await running;
+    expect(await read(client, topic, { group, outOfRange: "latest" })).toEqual(["new"]);
+  });
+
   test("commits before it gives up a partition", async () => {
     const { topic, values } = await createInput(client, 30, 2);
     const output = await createTopic(client);
@@ -225,17 +253,79 @@ describe.concurrent("run with a transactionalId (I36)", () => {
     expect(await ended).toBeInstanceOf(ProducerFencedError);
   });
 
-  test("ends without a commit if the output can never be stored", async () => {
-    const { topic, values } = await createInput(client, 2);
+  test("ends at a record whose output can never be stored", async () => {
+    const { topic, values } = await createInput(client, 3);
+    const output = await createTopic(client);
     const group = topic.name;
     await using consumer = client.consumer({ group, ...toTheEnd });
-    const value = new Uint8Array(2 << 20);
-    const output = await createTopic(client);
+    const running = consumer.run(
+      topic,
+      ({ value }, { tx }) => tx.send(output, { value: value === "1" ? tooLarge : value }),
+      { transactionalId: group },
+    );
+    await expect(running).rejects.toMatchObject({ cause: { code: "MESSAGE_TOO_LARGE" } });
+    expect(await readSettled(client, output)).toEqual(["0"]);
+    expect(await read(client, topic, { group })).toEqual(values.slice(1));
+  });
+
+  test("makes a dead letter of a record whose output can never be stored", async () => {
+    const { topic } = await createInput(client, 5);
+    const [output, deadLetter] = [await createTopic(client), await createTopic(client)];
+    await using consumer = client.consumer({ group: topic.name, ...toTheEnd });
+    await consumer.run(
+      topic,
+      ({ value }, { tx }) => {
+        tx.send(output, { value });
+        if (value === "1") tx.send(output, { value: tooLarge });
+        if (value === "3") tx.send(output, { value, partition: 7 });
+      },
+      { transactionalId: topic.name, retry: { attempts: Infinity }, deadLetter },
+    );
+    expect(await readSettled(client, output)).toEqual(["0", "2", "4"]);
+    expect(await readSettled(client, deadLetter)).toEqual(["1", "3"]);
+  });
+
+  test("ends without a commit if a dead letter can never be stored", async () => {
+    const { topic, values } = await createInput(client, 1);
+    const group = topic.name;
+    const deadLetter = `${group}-dead`;
+    const config = { "max.message.bytes": "100" };
+    await client.admin().createTopics([{ name: deadLetter, partitions: 1, config }]);
+    await using consumer = client.consumer({ group, ...toTheEnd });
     await expect(
-      consumer.run(topic, (_, { tx }) => tx.send(output.name, { value }), {
+      consumer.run(topic, () => Promise.reject(new Error("no")), {
         transactionalId: group,
+        deadLetter,
       }),
     ).rejects.toMatchObject({ code: "TRANSACTION_ABORTED", cause: { code: "MESSAGE_TOO_LARGE" } });
     expect(await read(client, topic, { group })).toEqual(values);
   });
+
+  test("seeks in onAssigned, and refuses a later seek, which would drop output", async () => {
+    const { topic, values } = await createInput(client, 4);
+    const output = await createTopic(client);
+    const seek = (to: number): Promise<void> =>
+      consumer.seek({ topic: topic.name, partition: 0, to });
+    const onAssigned = () => seek(1);
+    await using consumer = client.consumer({ group: topic.name, ...toTheEnd, onAssigned });
+    const refusals: unknown[] = [];
+    await consumer.run(
+      topic,
+      async ({ value }, { tx }) => {
+        tx.send(output, { value });
+        if (value === "1") await seek(3).catch((error: unknown) => refusals.push(error));
+      },
+      { transactionalId: topic.name },
+    );
+    expect(await readSettled(client, output)).toEqual(values.slice(1));
+    expect(refusals).toMatchObject([{ code: "INVALID_REQUEST" }]);
+  });
+});
+
+test("a send with malformed options fails its transaction", async () => {
+  const topic = await createTopic(client);
+  await using producer = client.producer({ transactionalId: topic.name });
+  await using tx = await producer.transaction();
+  void tx.send(topic, { value: "a" }, null as never);
+  await expect(tx.commit()).rejects.toHaveProperty("code", "TRANSACTION_ABORTED");
 });

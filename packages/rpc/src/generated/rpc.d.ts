@@ -1,5 +1,3 @@
-import type { ProducerIdentity } from "@sordini/base";
-
 // Generated from proto/ by `npm run gen`; not edited by hand.
 import * as $protobuf from "protobufjs/minimal.js";
 import Long = require("long");

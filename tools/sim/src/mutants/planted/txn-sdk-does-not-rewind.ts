@@ -7,7 +7,7 @@ export default {
   edits: [
     {
       file: "packages/client/src/run/exactly-once.ts",
-      fragment: "iteration.moveTo(claim.assigned, isKnown ? found.offset : firstOffset);",
+      fragment: "iteration.moveTo(claim.assigned, Math.max(committedOffset, firstOffset));",
       replacement: "",
     },
   ],
