@@ -210,7 +210,7 @@ function drawValues(chance: Chance): Shape {
     kafkaRounds: chance.pick([0, 0, 5, 10]),
     ioMs: drawIo(chance),
     expiresProducers: chance.isHit(0.15),
-    transactionalWriters: chance.pick([0, 0, 0, 1, 2]),
+    transactionalWriters: chance.pick([0, 0, 0, 0, 0, 0, 1, 2]),
     hasSdkWriter: chance.isHit(0.35),
     copier: chance.pick(["none", "kafka", "kafka", "sdk"]),
     transactionTimeoutMs: chance.pick([500, 1_000, 2_000]),

@@ -77,7 +77,7 @@ export class KafkaService extends Service {
       kafka,
       transactionalId,
       version,
-      transactionTimeoutMs: () => this.transactionTimeoutMs,
+      transactionTimeoutMs: () => this.drawTimeoutMs(),
       isStopped: () => this.isStopped,
     });
     const startedMs = cluster.nowMs;

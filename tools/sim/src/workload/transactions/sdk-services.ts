@@ -94,7 +94,7 @@ export class SdkWriter extends SdkService {
     const { transactionalId, cluster } = this;
     const { chance } = this.supervisor;
     for (;;) {
-      const transactionTimeoutMs = chance.pick([this.transactionTimeoutMs, longTimeoutMs]);
+      const transactionTimeoutMs = chance.pick([this.drawTimeoutMs(), longTimeoutMs]);
       await using producer = sdk.producer({ transactionalId, transactionTimeoutMs });
       // After the faults, a failure leads to a new producer with a longer timeout.
       while ((await this.#transact(producer, process)) === "committed" || !this.isChurnStopped) {

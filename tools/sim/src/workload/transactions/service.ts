@@ -41,10 +41,17 @@ export abstract class Service extends LoadLoop {
     return this.#churnStoppedMs !== null;
   }
 
-  /** The timeout grows once the churn has stopped, because a slow cluster may never meet it. */
-  protected get transactionTimeoutMs(): Millis {
+  /**
+   * Some timeouts are so short that the abort races with the transaction's requests. They grow once
+   * the churn has stopped, because a slow cluster may never meet the usual one.
+   */
+  protected drawTimeoutMs(): Millis {
     const { nowMs, shape } = this.cluster;
-    return shape.transactionTimeoutMs + Math.floor(nowMs - (this.#churnStoppedMs ?? nowMs));
+    const { chance } = this.supervisor;
+    if (this.#churnStoppedMs !== null) {
+      return shape.transactionTimeoutMs + Math.floor(nowMs - this.#churnStoppedMs);
+    }
+    return chance.isHit(0.3) ? chance.between(5, 150) : shape.transactionTimeoutMs;
   }
 
   protected onCommitted(): void {
