@@ -84,6 +84,13 @@ describe("atomic visibility", () => {
     expect(violated(unseen, { ...finalRead("a"), to: 1 })).toEqual([]);
   });
 
+  test("requires a record until the commit of its replacement is requested", () => {
+    const second = { ...transaction("committed", "a1=k"), commitRequestedAtMs: 10 };
+    const both = [transaction("committed", "a0=k"), second];
+    expect(violated(both, { ...finalRead("a"), to: 1, atMs: 9 })).toEqual(["NoLostWrite"]);
+    expect(violated(both, { ...finalRead("a"), to: 1, atMs: 10 })).toEqual([]);
+  });
+
   test("finds a second copy, and a record that no producer sent", () => {
     const records = [0, 1].map((offset) => ({ offset, value: "a?" }));
     const twice = { ...finalRead("a"), records };

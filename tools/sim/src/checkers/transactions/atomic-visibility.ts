@@ -113,36 +113,44 @@ function checkRecord(record: ReadRecord, read: CommittedRead, writes: Writes): F
   return null;
 }
 
+interface RequiredWrite extends TrackedWrite {
+  /** From this time on, compaction may have replaced the record. It is null if nothing can. */
+  readonly replacedAtMs: number | null;
+}
+
 /**
- * Returns the writes to one partition that no consumer may miss, sorted by offset. Those without an
- * offset come last. A write is exempt if compaction may have replaced it. Without a final read, a
- * write of unknown outcome may have done so unseen.
+ * Returns the writes to one partition that consumers must see, sorted by offset. Those without an
+ * offset come last. A later write with the same key may replace one once its commit has been
+ * requested. Without a final read, a write of unknown outcome may have done so unseen.
  */
 function requiredWrites(
   writes: readonly TrackedWrite[],
   { visible, hasFinalRead }: { visible: ReadonlySet<RecordedTransaction>; hasFinalRead: boolean },
-): TrackedWrite[] {
-  const lastOffsets = new Map<string, number>();
-  for (const { key, offset, transaction } of writes) {
+): RequiredWrite[] {
+  const required: RequiredWrite[] = [];
+  const replacedAt = new Map<string | undefined, number>();
+  // A write without an offset is visited last, because any other may have replaced it.
+  for (const write of writes.toSorted((a, b) => (b.offset ?? -1) - (a.offset ?? -1))) {
+    const { key, transaction } = write;
+    const replacedAtMs = replacedAt.get(key) ?? null;
+    if (visible.has(transaction)) required.push({ ...write, replacedAtMs });
     const mayReplace = hasFinalRead ? visible.has(transaction) : transaction.outcome !== "aborted";
-    if (key === undefined || offset === null || !mayReplace) continue;
-    lastOffsets.set(key, Math.max(offset, lastOffsets.get(key) ?? 0));
+    if (key === undefined || !mayReplace) continue;
+    const { commitRequestedAtMs = -Infinity } = transaction;
+    replacedAt.set(key, Math.min(commitRequestedAtMs, replacedAtMs ?? Infinity));
   }
-  const isReplaced = ({ key, offset }: TrackedWrite) =>
-    key !== undefined && (offset ?? -1) < (lastOffsets.get(key) ?? -1);
-  return writes
-    .filter((write) => visible.has(write.transaction) && !isReplaced(write))
-    .toSorted((a, b) => sortKeyOf(a) - sortKeyOf(b));
+  return required.sort((a, b) => sortKeyOf(a) - sortKeyOf(b));
 }
 
-function* findMissing(read: CommittedRead, required: readonly TrackedWrite[]): Iterable<Finding> {
-  const { reader, partition, from, to } = read;
+function* findMissing(read: CommittedRead, required: readonly RequiredWrite[]): Iterable<Finding> {
+  const { reader, partition, from, to, atMs = Infinity } = read;
   const received = new Set(read.records.map(({ value }) => value));
   // A write without an offset may lie anywhere, so only a read of everything must contain it.
   const finalEnd = from === 0 ? Infinity : unknownOffset;
   const end = indexOf(required, to === "end" ? finalEnd : to);
-  for (const { value, offset, transaction } of required.slice(indexOf(required, from), end)) {
-    if (received.has(value)) continue;
+  for (const write of required.slice(indexOf(required, from), end)) {
+    const { value, offset, transaction, replacedAtMs } = write;
+    if (received.has(value) || (replacedAtMs !== null && replacedAtMs <= atMs)) continue;
     const missed = `${reader} read ${partition} from ${from} to ${to} and missed "${value}"`;
     const where = offset === null ? "" : ` at offset ${offset}`;
     yield transaction.outcome === "committed"
