@@ -5,6 +5,7 @@ idempotence, transactions, static membership, cooperative rebalancing or DeleteR
 not retry.
 """
 
+import signal
 import sys
 
 import kafka
@@ -137,7 +138,12 @@ def send_in_transaction(topic, records):
 
 
 def end_transaction(result):
-    getattr(transactional, f"{result}_transaction")()
+    # The call has no timeout and can hang (see src/known-failures.ts). The alarm ends the process.
+    signal.alarm(30)
+    try:
+        getattr(transactional, f"{result}_transaction")()
+    finally:
+        signal.alarm(0)
 
 
 def transform(transactionalId, group, input, count, topic, result):

@@ -4,9 +4,24 @@ const kafkajsDoesNotRetry =
 
 /** The checks that are expected to fail. A listed check that passes fails the run. */
 export const knownFailures: readonly KnownFailure[] = [
-  "Transaction commit on a new connection",
-  "Transaction commit across a coordinator failover",
-].map((check) => ({ client: "kafkajs", check, reason: kafkajsDoesNotRetry }));
+  {
+    client: "kafkajs",
+    check: "Transaction commit on a new connection",
+    reason: kafkajsDoesNotRetry,
+  },
+  {
+    client: "kafkajs",
+    check: "Transaction commit across a coordinator failover",
+    reason: kafkajsDoesNotRetry,
+  },
+  {
+    client: "kafka-python",
+    check: "Transaction commit across a coordinator failover",
+    reason:
+      "The client discards its EndTxn when the coordinator refuses the connection, and the " +
+      "commit never returns. The same happens with Kafka.",
+  },
+];
 
 export interface KnownFailure {
   readonly client: string;

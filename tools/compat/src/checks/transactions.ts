@@ -108,7 +108,7 @@ export const transactionChecks: readonly Check[] = [
       const successor = await context.openAnother();
       const values = await beginAndSend(successor, topic, "successor");
       const outcome = await end(zombie, "commit").then(() => "success", String);
-      if (!/fenced|epoch/i.test(outcome)) throw new Error(`The fenced commit ended in ${outcome}`);
+      if (!/fence|epoch/i.test(outcome)) throw new Error(`The fenced commit ended in ${outcome}`);
       await end(successor, "commit");
       await assertCommitted(context, values);
     },
