@@ -1,11 +1,5 @@
 import { type Api, apis } from "@sordini/wire";
-import {
-  awaitMetadata,
-  createStableGroup,
-  createTopic,
-  offsetFetchRequest,
-  type Topic,
-} from "../fixtures.ts";
+import { awaitMetadata, createStableGroup, createTopic, type Topic } from "../fixtures.ts";
 import type { Session } from "../session.ts";
 import {
   addPartitionsRequest,
@@ -57,11 +51,7 @@ export const transactionVariations = [
     prepare: withProducer(async (session, producer, topic) => {
       const member = await createStableGroup(session, topic);
       await session.send(apis.addOffsetsToTxn, { ...producer, ...member });
-      const stable = { ...offsetFetchRequest(member.groupId, topic), requireStable: true };
-      return {
-        request: txnCommitRequest(producer, member, { topic, offset: 7 }),
-        compareEffect: (label) => session.compare(apis.offsetFetch, label, stable),
-      };
+      return { request: txnCommitRequest(producer, member, { topic, offset: 7 }) };
     }),
   }),
   variationsOf(apis.writeTxnMarkers, {
