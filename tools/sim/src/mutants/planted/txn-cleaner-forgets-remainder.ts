@@ -5,6 +5,23 @@ export default {
   what:
     "A pass that stops at a full key map forgets the aborted transactions in the rest of its " +
     "range.",
+  focus: {
+    shape: {
+      controllers: 1,
+      spareControllers: 0,
+      producers: 1,
+      readers: 1,
+      thinkMs: 20,
+      transactionalWriters: 2,
+      hasSdkWriter: false,
+      copier: "none",
+      cleanerBackoffMs: 20,
+      tombstoneMs: 100,
+      brokers: 1,
+    },
+    faults: ["reset"],
+    intervalMs: 1000,
+  },
   breaks: ["I31", "I38"],
   edits: [
     {

@@ -5,6 +5,22 @@ export default {
   what:
     "A broker serves a stream that its sender has replaced, so a delayed marker ends the next " +
     "transaction.",
+  focus: {
+    shape: {
+      controllers: 1,
+      spareControllers: 0,
+      producers: 1,
+      readers: 1,
+      thinkMs: 20,
+      transactionalWriters: 2,
+      hasSdkWriter: false,
+      copier: "none",
+      delayedCallShare: 0.15,
+      replicationFactor: 1,
+    },
+    faults: ["reset"],
+    intervalMs: 1000,
+  },
   breaks: ["I34", "B48"],
   edits: [
     {

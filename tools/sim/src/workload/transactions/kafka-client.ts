@@ -19,13 +19,18 @@ export interface CoordinatorKey {
 export const groupKeyType = 0;
 export const transactionKeyType = 1;
 
-/** A connection's requests that the network holds back. Calling it delivers them. */
-type Release = () => void;
+/** A connection's requests that the network holds back. */
+interface Delayed {
+  readonly api: Api | undefined;
+  readonly release: () => void;
+}
 
 const requestTimeoutMs: Millis = 1_000;
 /** Connections are replaced now and then, so some transactions use several of them. */
 const connectionLifetimesMs: readonly Millis[] = [1_500, 10_000];
 const delayMsMax: Millis = 2_000;
+/** No sequence number exposes a copy of these requests, so they are held back more often. */
+const unsequencedApis = new Set<Api | undefined>([apis.endTxn, apis.txnOffsetCommit]);
 const movedErrors = new Set<ErrorName>(["NOT_COORDINATOR", "COORDINATOR_NOT_AVAILABLE"]);
 
 /**
@@ -40,7 +45,7 @@ export class KafkaClient {
   readonly #delayedShare: number;
   readonly #sockets = new Map<NodeId, KafkaSocket>();
   readonly #coordinators = new Map<CoordinatorKey, NodeId>();
-  readonly #delayed = new Set<Release>();
+  readonly #delayed = new Set<Delayed>();
   #socketCount = 0;
 
   constructor(client: ClusterClient, { delayedShare } = { delayedShare: 0 }) {
@@ -59,14 +64,19 @@ export class KafkaClient {
     const responses = Promise.all(
       requests.map(({ api, version, body }) => socket.request(api, version, body)),
     );
-    if (chance.isHit(this.#delayedShare)) {
+    const api = requests[0]?.api;
+    if (chance.isHit(this.#delayedShare * (unsequencedApis.has(api) ? 4 : 1))) {
       this.#sockets.delete(brokerId);
       const deliver = () => void this.#exchange(socket, responses).then(() => socket.close());
-      this.#delay(`${requests[0]?.api.name}`, deliver);
+      this.#delay(api, deliver);
       return requests.map(() => null);
     }
     const received = await this.#exchange(socket, responses);
-    for (const release of this.#delayed) if (chance.isHit(0.25)) release();
+    for (const delayed of this.#delayed) {
+      // Old offsets do the most harm right after newer ones.
+      const isCritical = api === apis.txnOffsetCommit && delayed.api === api;
+      if (chance.isHit(isCritical ? 0.4 : 0.15)) delayed.release();
+    }
     return received;
   }
 
@@ -101,16 +111,17 @@ export class KafkaClient {
     this.#sockets.clear();
   }
 
-  #delay(apiName: string, deliver: () => void): void {
+  #delay(api: Api | undefined, deliver: () => void): void {
     const { chance, cluster, process } = this.client;
     const release = (): void => {
-      if (!this.#delayed.delete(release)) return;
-      cluster.counts.add(`${apiName} requests delayed`);
-      cluster.world.note(`client ${process.nodeId}: the held ${apiName} goes on`);
+      if (!this.#delayed.delete(delayed)) return;
+      cluster.counts.add(`${api?.name} requests delayed`);
+      cluster.world.note(`client ${process.nodeId}: the held ${api?.name} goes on`);
       deliver();
     };
-    cluster.world.note(`client ${process.nodeId}: ${apiName} is held`);
-    this.#delayed.add(release);
+    cluster.world.note(`client ${process.nodeId}: ${api?.name} is held`);
+    const delayed = { api, release };
+    this.#delayed.add(delayed);
     process.after(chance.within(0, delayMsMax), release);
   }
 

@@ -53,7 +53,7 @@ export class KafkaService extends Service {
   #startInstance(): void {
     const { cluster } = this;
     const { chance } = this.supervisor;
-    const delayedShare = chance.pick([0, 0.03, 0.15]);
+    const delayedShare = chance.pick([0, 0.05, 0.12]);
     const kafka = new KafkaClient(new ClusterClient(cluster), { delayedShare });
     // Only version 2 can refuse a delayed batch after the partition has forgotten its producer.
     const version = cluster.shape.expiresProducers ? 2 : chance.pick([1, 2] as const);
@@ -110,6 +110,8 @@ export class KafkaService extends Service {
   async #drawFate({ client: { chance, process } }: KafkaClient): Promise<Fate> {
     const { shape } = this.cluster;
     const fate = this.isChurnStopped ? "commit" : chance.pick(fates);
+    // Delayed requests get a chance to arrive before the transaction ends.
+    if (chance.isHit(0.5)) await process.sleep(chance.within(0, 30));
     if (fate === "zombie") this.#startInstance();
     if (fate === "zombie") await process.sleep(chance.within(0, 200));
     if (fate === "stall") await process.sleep(chance.within(0.8, 1.5) * shape.transactionTimeoutMs);
