@@ -64,7 +64,7 @@ export class KafkaClient {
     const responses = Promise.all(
       requests.map(({ api, version, body }) => socket.request(api, version, body)),
     );
-    const api = requests[0]?.api;
+    const api: Api | undefined = requests[0]?.api;
     if (chance.isHit(this.#delayedShare * (unsequencedApis.has(api) ? 4 : 1))) {
       this.#sockets.delete(brokerId);
       const deliver = () => void this.#exchange(socket, responses).then(() => socket.close());

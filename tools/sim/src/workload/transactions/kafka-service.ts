@@ -99,7 +99,11 @@ export class KafkaService extends Service {
       if (transaction.outcome === "committed") {
         this.onCommitted();
         application.onCommitted?.();
-      } else if (transaction.outcome === "unknown" || !(await producer.abort())) return;
+      } else {
+        // After the faults, a failure leads to a new instance with a longer timeout.
+        if (transaction.outcome === "unknown" || this.isChurnStopped) return;
+        if (!(await producer.abort())) return;
+      }
       await process.sleep(
         chance.pick([0, 1, 1, 2]) * chance.within(0, 100 + cluster.shape.thinkMs),
       );

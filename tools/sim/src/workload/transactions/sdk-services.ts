@@ -37,6 +37,10 @@ abstract class SdkService extends Service {
 
   override stop(): void {
     super.stop();
+    this.killAll();
+  }
+
+  protected killAll(): void {
     for (const process of this.#processes) this.#kill(process);
   }
 
@@ -156,13 +160,25 @@ async function commit(tx: Transaction): Promise<TransactionOutcome> {
  * one is fenced by its member epoch alone (KIP-447).
  */
 export class SdkCopier extends SdkService {
+  /** True if the newest process has a timeout that aborts many of its transactions. */
+  #hasShortTimeout = false;
+
+  override stopChurn(): void {
+    super.stopChurn();
+    if (this.#hasShortTimeout) this.killAll();
+  }
+
   protected override async serve(sdk: Sdk, process: SimProcess): Promise<void> {
     const { transactionalId, cluster, ledger } = this;
     const { chance } = this.supervisor;
     const consumer = sdk.consumer({ group: copierGroup.key, from: "earliest" });
+    const commitIntervalMs = chance.pick([10, 100, 300]);
+    this.#hasShortTimeout = !this.isChurnStopped && chance.isHit(0.4);
+    const shortTimeoutMs = chance.between(commitIntervalMs / 2, 2 * commitIntervalMs);
     const options = {
       transactionalId,
-      commitIntervalMs: chance.pick([10, 100, 300]),
+      transactionTimeoutMs: this.#hasShortTimeout ? shortTimeoutMs : longTimeoutMs,
+      commitIntervalMs,
       concurrency: chance.pick([1, 3]),
     };
     void this.#awaitCommit(consumer, process);
