@@ -153,9 +153,11 @@ test("a second cluster in the same directory fails without changing anything", a
   await using dev = new Sordini(devIn(directory, first));
   await served(dev);
   const settings = join(directory, "node-1", "server.properties");
+  const paths = () => readdirSync(directory, { recursive: true, encoding: "utf8" });
   const content = () => [
     readFileSync(settings, "utf8"),
-    new Set(readdirSync(directory, { recursive: true, encoding: "utf8" })),
+    // The running node replaces its own files through temporary ones.
+    new Set(paths().filter((path) => !path.endsWith(".tmp"))),
   ];
   const before = content();
   const twice = await sordini(devIn(directory, first)); // the ports are taken, too

@@ -299,7 +299,9 @@ export class PartitionManager {
       if (kind === "corrupt") this.#replace(partition, state);
       const isReadOnlyLeader = kind === "exhausted" && state.leader === this.#options.nodeId;
       if (!isReadOnlyLeader) return;
-    } else if (state.leader === this.#options.nodeId && partition.producers?.table === null) {
+    }
+    // A leader that cannot write needs the state too, because it holds the last stable offset.
+    if (state.leader === this.#options.nodeId && partition.producers?.table === null) {
       partition.loadProducersAsLeader();
       return;
     }

@@ -204,11 +204,13 @@ export class Partition implements ReplicaView {
   /** Loads the producer state before the replica leads. The partition is busy until then. */
   loadProducersAsLeader(): void {
     this.exclusively(async () => {
+      const wasOnline = this.log?.online === true;
       try {
         await this.producers?.load({ asLeader: true });
       } catch (error) {
         this.failed(error);
-        if (this.log?.online !== true) return;
+        // A log that has just gone offline must be handled now. Any other load will be retried.
+        if (wasOnline && this.log?.online !== true) return;
         const { timers } = this.#host.producerState;
         await delay(timers, slowRetryMs);
       }
