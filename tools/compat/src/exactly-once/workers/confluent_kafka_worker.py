@@ -4,11 +4,20 @@ import os
 import sys
 import threading
 import time
+import traceback
 
-from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaException, Producer, TopicPartition
+from confluent_kafka import (
+    OFFSET_BEGINNING,
+    Consumer,
+    KafkaError,
+    KafkaException,
+    Producer,
+    TopicPartition,
+)
 
 WORK_SECONDS = 0.05
 BATCH_MAX = 1000
+CALL_TIMEOUT_SECONDS = 10
 
 bootstrap, transactional_id = sys.argv[1:]
 batch = []
@@ -19,13 +28,24 @@ def exit_with_parent():
     os._exit(0)
 
 
+def exit_at_once(*error):
+    """Skips the clients' destructors, which may wait for a request that is stuck."""
+    traceback.print_exception(*error)
+    os._exit(1)
+
+
 def retrying(call, *arguments):
-    """Repeats a call for as long as its error is retriable."""
+    """Repeats a call for as long as its error is retriable, but not after a timeout.
+
+    send_offsets_to_transaction can hang for good once the group coordinator has been missing from
+    a metadata response (librdkafka issue 5511). Only a new producer recovers from that.
+    """
     while True:
         try:
-            return call(*arguments)
+            return call(*arguments, CALL_TIMEOUT_SECONDS)
         except KafkaException as failure:
-            if not failure.args[0].retriable():
+            error = failure.args[0]
+            if not error.retriable() or error.code() == KafkaError._TIMED_OUT:
                 raise
 
 
@@ -60,6 +80,7 @@ def rewind():
         consumer.seek(partition)
 
 
+sys.excepthook = exit_at_once
 threading.Thread(target=exit_with_parent, daemon=True).start()
 # The default reconnect backoff of up to 10 s is longer than the session.
 common = {"bootstrap.servers": bootstrap, "reconnect.backoff.max.ms": 1000, "log_level": 2}
