@@ -174,7 +174,7 @@ export class SdkCopier extends SdkService {
     const consumer = sdk.consumer({ group: copierGroup.key, from: "earliest" });
     const commitIntervalMs = chance.pick([10, 100, 300]);
     this.#hasShortTimeout = !this.isChurnStopped && chance.isHit(0.4);
-    const shortTimeoutMs = chance.between(commitIntervalMs / 2, 2 * commitIntervalMs);
+    const shortTimeoutMs = commitIntervalMs + chance.between(1, 20);
     const options = {
       transactionalId,
       transactionTimeoutMs: this.#hasShortTimeout ? shortTimeoutMs : longTimeoutMs,
