@@ -14,8 +14,7 @@ export async function commitOffsets(
   const { transactionalId, producer, groupId, memberId, memberEpoch } = request;
   const offsets = toNewOffsets(broker, request.offsets);
   if (isFailure<typeof offsets>(offsets)) return outcome(offsets);
-  // A member got its topics from this coordinator, so an unknown one has been deleted. Any other
-  // producer may know a topic before this broker does, and must not commit without its offsets.
+  // A producer may know a topic before this broker does, and must not commit without its offsets.
   if (memberId === "" && offsets.length < request.offsets.length) return outcome(unknownTopic);
   const command = {
     kind: "commitOffsets",
@@ -27,7 +26,14 @@ export async function commitOffsets(
     offsets,
     transaction: { transactionalId, ...requireProducer(producer), version: 2 },
   } as const;
-  return commitOutcome(await broker.commitOffsets(command, context));
+  const reply = await broker.commitOffsets(command, context);
+  // A member got its topics from a coordinator, so a topic that the coordinator does not know has
+  // been deleted. This broker may have become the coordinator only during the request, though.
+  const sent = new Set(offsets.map(({ topicId }) => topicId));
+  const isIncomplete = request.offsets.some(
+    ({ topicId }) => !sent.has(topicId) && broker.metadata.topicName(topicId) !== undefined,
+  );
+  return isIncomplete ? outcome(unknownTopic) : commitOutcome(reply);
 }
 
 const unknownTopic = failure(

@@ -3,11 +3,18 @@ import type { BrokerApi, RequestContext } from "@sordini/broker";
 import { expect, test } from "vitest";
 import { commitOffsets } from "../../src/services/transaction-offsets.ts";
 
-/** Sends an offset of a topic that is missing from the coordinator's metadata. */
-async function commitUnknownTopic(member: { memberId: string; memberEpoch: number }) {
+/** Sends an offset of an unknown topic. The broker learns `laterName` during the request. */
+async function commitUnknownTopic(
+  member: { memberId: string; memberEpoch: number },
+  laterName?: string,
+) {
+  let name: string | undefined;
   const broker = {
-    metadata: { topicName: () => undefined },
-    commitOffsets: () => Promise.resolve({ kind: "commitOffsets", offsets: [] }),
+    metadata: { topicName: () => name },
+    commitOffsets: () => {
+      name = laterName;
+      return Promise.resolve({ kind: "commitOffsets", offsets: [] });
+    },
   } as unknown as BrokerApi;
   const request = {
     ...member,
@@ -22,6 +29,11 @@ async function commitUnknownTopic(member: { memberId: string; memberEpoch: numbe
 
 test("an offset is not dropped if its topic may be newer than the broker's metadata", async () => {
   expect(await commitUnknownTopic({ memberId: "", memberEpoch: -1 })).toBe("UNKNOWN_TOPIC_ID");
+});
+
+test("a member's offset is not dropped by a broker that was still catching up", async () => {
+  const member = { memberId: "member", memberEpoch: 1 };
+  expect(await commitUnknownTopic(member, "orders")).toBe("UNKNOWN_TOPIC_ID");
 });
 
 test("a member's offset of a deleted topic does not fail its transaction", async () => {
