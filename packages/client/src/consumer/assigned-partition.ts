@@ -8,7 +8,10 @@ interface BatchSource {
   unassign(partition: AssignedPartition): void;
 }
 
-/** Why a partition is paused: a `pause` call, a rebalance, or a large handler backlog. */
+/**
+ * Why a partition is paused: a `pause` call, a rebalance, or a large handler backlog. The wait for
+ * the commit of a start offset counts as a rebalance, even after an offset reset.
+ */
 export type PauseReason = "application" | "rebalance" | "backlog";
 
 /** The fetch state of one partition that the consumer is reading. */

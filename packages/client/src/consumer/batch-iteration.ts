@@ -28,6 +28,8 @@ export interface PartitionProvider {
   onMetadata?(iteration: BatchIteration): void;
   /** Called after a seek or an offset reset. */
   onMoved?(partition: AssignedPartition): void;
+  /** Called after `onMoved` if the move was an offset reset. */
+  onReset?(partition: AssignedPartition): void;
   /** Called when the position has passed a marker or a batch that is aborted or empty. */
   onSkipped?(partition: AssignedPartition): void;
   /** Called when the iteration ends or fails. */
@@ -338,7 +340,9 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       const topicPartition = { topic, partition: index, from: outOfRange };
       const offset = await this.offsetOf(topicPartition);
       // A seek during the lookup takes precedence.
-      if (partition.version === version && !this.#isEnded) this.moveTo(partition, offset);
+      if (partition.version !== version || this.#isEnded) return;
+      this.moveTo(partition, offset);
+      this.#context.provider.onReset?.(partition);
     } catch (failure) {
       // Ignore the failure if a seek or a recreated topic made the lookup obsolete.
       if (partition.version === version) this.fail(failure);

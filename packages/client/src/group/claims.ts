@@ -141,6 +141,12 @@ export class Claims {
     }
   }
 
+  /** Delivers no record of the claim until its current offset is committed. */
+  restart(claim: Claim): void {
+    this.#options.iteration.pause(claim.assigned, "rebalance");
+    this.#start([claim]).catch(this.#options.onFailed);
+  }
+
   #nextStep(): Promise<void> | null {
     const { hooks, activeWork } = this.#options;
     if (this.#lost.length > 0) return hooks.call("onLost", this.#lost.splice(0));
@@ -203,7 +209,12 @@ export class Claims {
     iteration.add(claims.map(({ assigned }) => assigned));
     await this.#callHook("onAssigned", claims);
     for (const claim of claims) claim.isAccepted = true;
-    // Commit the start offset, because after a crash "latest" would resolve to a later one.
+    await this.#start(claims);
+  }
+
+  /** Commits the start offsets first, because "latest" would be a later offset after a crash. */
+  async #start(claims: readonly Claim[]): Promise<void> {
+    const { iteration } = this.#options;
     await this.autoCommit(claims);
     for (const { isRevoked, assigned } of claims) {
       if (!isRevoked) iteration.resume(assigned, "rebalance");

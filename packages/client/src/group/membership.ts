@@ -86,6 +86,11 @@ export class Membership {
           this.claims.find(assigned)?.moveTo(assigned.position);
           this.changes.notify();
         },
+        onReset: (assigned) => {
+          // An aborted transaction rewinds to the committed offset, which must not undo the reset.
+          const claim = this.claims.find(assigned);
+          if (claim !== undefined && options.transactions !== undefined) this.claims.restart(claim);
+        },
         onSkipped: (assigned) => {
           const claim = this.claims.find(assigned);
           if (claim !== undefined) this.skip(claim, assigned.position);
@@ -194,7 +199,7 @@ export class Membership {
 
   /** Prepares offsets for `Transaction.sendOffsets`. Throws unless the member owns them. */
   groupOffsetsOf(offsets: readonly OffsetToCommit[]): GroupOffsets {
-    const { group: groupId, autoCommitMs } = this.#options.group;
+    const { autoCommitMs } = this.#options.group;
     this.#throwIfTransactional("sendOffsets");
     if (autoCommitMs !== false) {
       throw invalid(
@@ -203,8 +208,17 @@ export class Membership {
       );
     }
     this.#throwIfWorkWasLost();
-    const entries = offsets.map((offset) => this.#entryOf(offset));
-    return { groupId, member: this.member, offsets: dueOf(entries).map(offsetOf) };
+    return this.toGroupOffsets(dueOf(offsets.map((offset) => this.#entryOf(offset))));
+  }
+
+  /** Binds offsets for a transaction to this member and to its current claims. */
+  toGroupOffsets(due: ReturnType<typeof dueOf>): GroupOffsets {
+    return {
+      groupId: this.#options.group.group,
+      member: this.member,
+      offsets: due.map(offsetOf),
+      claims: due.map(({ claim }) => claim),
+    };
   }
 
   /**

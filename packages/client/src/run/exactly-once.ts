@@ -3,12 +3,12 @@ import type { LeadersContext } from "../cluster/leader-calls.ts";
 import type { FetchedRecord } from "../consumer/record.ts";
 import { ProducerFencedError, SordiniError, TransactionOutcomeUnknownError } from "../errors.ts";
 import type { Claim, Work } from "../group/claim.ts";
-import { type Commits, dueOf, offsetOf } from "../group/commit-queue.ts";
+import { type Commits, dueOf } from "../group/commit-queue.ts";
 import type { Membership } from "../group/membership.ts";
 import { fetchCommitted } from "../group/starts.ts";
 import { attemptTimeoutMsMax, heldOutputBytesMax } from "../limits.ts";
 import { Notifier } from "../notifier.ts";
-import { isTransient } from "../transactions/failures.ts";
+import { isTransient, throwIfReleased } from "../transactions/failures.ts";
 import type { TransactionalRecordProducer } from "../transactions/producer.ts";
 import type { ProducerTransaction } from "../transactions/transaction.ts";
 import type { HandlerContext, TransactionalHandler } from "../types/group.ts";
@@ -188,17 +188,15 @@ export class ExactlyOnce implements Processor<Output>, Commits {
   }
 
   async #commit(tx: ProducerTransaction): Promise<void> {
-    const { groupId } = this.#options;
-    const { claims, member } = this.membership;
+    const { claims } = this.membership;
     // Nothing may be awaited between here and the start of `#sendQueue`, which takes the queue.
     const requests = [...this.#requests];
     const due = dueOf(claims.held.flatMap((claim) => (claim.isAccepted ? [{ claim }] : [])));
-    const offsets = due.map(offsetOf);
     this.#isDue = false;
     this.#committing = this.#sources;
     this.#sources = new Map();
-    if ([...this.#committing.keys()].some((claim) => claim.isReleased)) throw partitionsLost();
-    if (offsets.length > 0) void tx.sendGroupOffsets({ groupId, member, offsets });
+    throwIfReleased(this.#committing.keys());
+    if (due.length > 0) void tx.sendGroupOffsets(this.membership.toGroupOffsets(due));
     await this.#sendQueue(tx);
     await tx.commit();
     for (const { claim, progress } of due) {
@@ -240,7 +238,9 @@ export class ExactlyOnce implements Processor<Output>, Commits {
 
   /**
    * Drops all uncommitted output, and returns to the records that produced it. The group's offsets
-   * are read back, because only they tell how a commit with an unknown outcome has ended.
+   * are read back, because only they tell how a commit with an unknown outcome has ended. They are
+   * comparable with the sources, because every start, seek and offset reset is committed before a
+   * record that follows it is handled.
    */
   async #rewind(): Promise<void> {
     const { cluster, groupId } = this.#options;
@@ -281,9 +281,4 @@ export class ExactlyOnce implements Processor<Output>, Commits {
 function isRecoverable(error: unknown): boolean {
   if (error instanceof TransactionOutcomeUnknownError) return true;
   return error instanceof SordiniError && isTransient(error);
-}
-
-function partitionsLost(): SordiniError {
-  const message = "The transaction holds the output of partitions that the consumer has lost";
-  return new SordiniError("FENCED_MEMBER_EPOCH", message);
 }

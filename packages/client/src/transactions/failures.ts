@@ -56,6 +56,13 @@ export function abortedError(cause: unknown): TransactionAbortedError {
   return new TransactionAbortedError(`The transaction was aborted: ${cause.message}`, details);
 }
 
+/** Throws if the consumer no longer holds all of the claims that a transaction depends on. */
+export function throwIfReleased(claims: Iterable<{ readonly isReleased: boolean }>): void {
+  if (![...claims].some(({ isReleased }) => isReleased)) return;
+  const message = "The consumer has lost partitions whose records the transaction has processed";
+  throw new SordiniError("FENCED_MEMBER_EPOCH", message);
+}
+
 /** Whether a later transaction with the same content may succeed despite this error. */
 export function isTransient(error: SordiniError): boolean {
   if (error instanceof ProducerFencedError || isUnknownTopic(error)) return false;

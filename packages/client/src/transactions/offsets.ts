@@ -6,11 +6,14 @@ import { splitIntoRequests, checkOffsetToCommit } from "../cluster/offset-commit
 import { ConnectionError, SordiniError, TimeoutError } from "../errors.ts";
 import { checkArray, checkWellFormed, formatValue, invalid } from "../options.ts";
 import type { MemberIdentity, OffsetToCommit } from "../types/group.ts";
+import { throwIfReleased } from "./failures.ts";
 
 /** Offsets for a transaction, with the member that owned their partitions when they were taken. */
 export interface GroupOffsets {
   readonly groupId: string;
   readonly member: MemberIdentity | undefined;
+  /** The member's claims on the partitions. */
+  readonly claims: readonly { readonly isReleased: boolean }[];
   readonly offsets: readonly {
     readonly topicId: string;
     readonly partition: number;
@@ -52,7 +55,7 @@ export class OffsetSender {
     const checked = offsets.map(checkOffsetToCommit);
     return this.#inOrder(async () => {
       const resolved = await Promise.all(checked.map((offset) => this.#withTopicId(offset)));
-      await this.#send({ groupId: group, member: undefined, offsets: resolved });
+      await this.#send({ groupId: group, member: undefined, claims: [], offsets: resolved });
     });
   }
 
@@ -65,7 +68,7 @@ export class OffsetSender {
     return this.#last;
   }
 
-  async #send({ groupId, member, offsets: all }: GroupOffsets): Promise<void> {
+  async #send({ groupId, member, claims, offsets: all }: GroupOffsets): Promise<void> {
     const { transactionalId, producer } = this.#options;
     if (all.length === 0) return;
     // An unanswered request could arrive after this one, and overwrite the newer offsets.
@@ -84,6 +87,9 @@ export class OffsetSender {
         request,
       );
     }
+    // From now on, the next owner waits for these offsets. Until now, this member could rejoin with
+    // the same epoch and start from the old offsets, which the coordinator cannot detect.
+    throwIfReleased(claims);
   }
 
   async #withTopicId({ topic, partition, offset, metadata }: Required<OffsetToCommit>) {

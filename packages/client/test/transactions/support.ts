@@ -65,8 +65,12 @@ export function sorted(values: readonly (string | null)[]): (string | null)[] {
 /** Replaces a unary call. `send` passes it on to the broker. */
 export type Interceptor = (method: Method, send: () => Promise<unknown>) => Promise<unknown>;
 
-/** Creates a client whose unary calls go through `intercept`. */
-export function interceptedClient(bootstrap: string, intercept: Interceptor): ClientApi {
+/** Creates a client that passes unary calls to `intercept` and stream messages to `edit`. */
+export function interceptedClient(
+  bootstrap: string,
+  intercept: Interceptor,
+  edit: <Message>(method: Method, message: Message) => Message = (_, message) => message,
+): ClientApi {
   const real = systemRuntime({ clientId: "test", connectTimeoutMs: 3_000 });
   const transport: Transport = {
     connect(address) {
@@ -74,7 +78,11 @@ export function interceptedClient(bootstrap: string, intercept: Interceptor): Cl
       return {
         unary: (method, request, options) =>
           intercept(method, () => connection.unary(method, request, options)) as never,
-        openStream: (method, handlers) => connection.openStream(method, handlers),
+        openStream: (method, handlers) =>
+          connection.openStream(method, {
+            ...handlers,
+            onMessage: (message) => handlers.onMessage(edit(method, message)),
+          }),
         close: () => connection.close(),
       };
     },

@@ -1,5 +1,5 @@
 import { errorCode } from "@sordini/base";
-import { CallError, transactionService } from "@sordini/rpc";
+import { CallError, groupService, transactionService } from "@sordini/rpc";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Client, type HandlerTransaction, ProducerFencedError } from "../../src/index.ts";
@@ -186,13 +186,13 @@ describe.concurrent("run with a transactionalId (I36)", () => {
     expect(sorted(await readSettled(client, output))).toEqual(values);
   });
 
-  test("does not rewind to a committed offset that was out of range", async () => {
+  test.each([1, 100])("does not rewind to offset %i, which was out of range", async (offset) => {
     const { topic } = await createInput(client, 3);
     const group = topic.name;
     const partition = { topic: topic.name, partition: 0 };
     await using producer = client.producer({ transactionalId: `${group}-input` });
     const first = await producer.transaction();
-    await first.sendOffsets(group, [{ ...partition, offset: 1 }]);
+    await first.sendOffsets(group, [{ ...partition, offset }]);
     await first.commit();
     await client.admin().deleteRecords([{ ...partition, beforeOffset: 3 }]);
     const refused = { errorCode: errorCode("PRODUCER_FENCED"), errorMessage: "", producer: null };
@@ -211,6 +211,40 @@ describe.concurrent("run with a transactionalId (I36)", () => {
     await consumer.close();
     await running;
     expect(await read(client, topic, { group, outOfRange: "latest" })).toEqual(["new"]);
+  });
+
+  test("does not commit offsets that arrive after it has lost and regained them", async () => {
+    const { topic, values } = await createInput(client, 3);
+    const output = await createTopic(client);
+    let handled = 0;
+    let assignments = 0;
+    let mustFence = false;
+    await using faulty = interceptedClient(
+      cluster.bootstrap,
+      async (method, send) => {
+        if (method !== transactionService.commitOffsets || handled === 0) return send();
+        mustFence = assignments === 1;
+        await until(() => assignments > 1);
+        return send();
+      },
+      // The coordinator still knows the member, so it rejoins with the same epoch.
+      (method, message) => {
+        if (method !== groupService.session || !mustFence) return message;
+        mustFence = false;
+        return { ...message, assignmentChanged: false, errorCode: errorCode("UNKNOWN_MEMBER_ID") };
+      },
+    );
+    const onAssigned = () => void assignments++;
+    await faulty.consumer({ group: topic.name, ...toTheEnd, onAssigned }).run(
+      topic,
+      ({ value }, { tx }) => {
+        handled++;
+        tx.send(output, { value });
+      },
+      { transactionalId: topic.name },
+    );
+    expect(assignments).toBe(2);
+    expect(await readSettled(client, output)).toEqual(values);
   });
 
   test("commits before it gives up a partition", async () => {
