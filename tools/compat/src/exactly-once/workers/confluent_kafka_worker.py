@@ -1,23 +1,16 @@
 """Copies records in transactions, with the error handling that librdkafka's manual prescribes."""
 
+import faulthandler
 import os
 import sys
 import threading
 import time
-import traceback
 
-from confluent_kafka import (
-    OFFSET_BEGINNING,
-    Consumer,
-    KafkaError,
-    KafkaException,
-    Producer,
-    TopicPartition,
-)
+from confluent_kafka import OFFSET_BEGINNING, Consumer, KafkaException, Producer, TopicPartition
 
 WORK_SECONDS = 0.05
 BATCH_MAX = 1000
-CALL_TIMEOUT_SECONDS = 10
+STUCK_SECONDS = 15
 
 bootstrap, transactional_id = sys.argv[1:]
 batch = []
@@ -28,24 +21,13 @@ def exit_with_parent():
     os._exit(0)
 
 
-def exit_at_once(*error):
-    """Skips the clients' destructors, which may wait for a request that is stuck."""
-    traceback.print_exception(*error)
-    os._exit(1)
-
-
 def retrying(call, *arguments):
-    """Repeats a call for as long as its error is retriable, but not after a timeout.
-
-    send_offsets_to_transaction can hang for good once the group coordinator has been missing from
-    a metadata response (librdkafka issue 5511). Only a new producer recovers from that.
-    """
+    """Repeats a call for as long as its error is retriable."""
     while True:
         try:
-            return call(*arguments, CALL_TIMEOUT_SECONDS)
+            return call(*arguments)
         except KafkaException as failure:
-            error = failure.args[0]
-            if not error.retriable() or error.code() == KafkaError._TIMED_OUT:
+            if not failure.args[0].retriable():
                 raise
 
 
@@ -80,7 +62,6 @@ def rewind():
         consumer.seek(partition)
 
 
-sys.excepthook = exit_at_once
 threading.Thread(target=exit_with_parent, daemon=True).start()
 # The default reconnect backoff of up to 10 s is longer than the session.
 common = {"bootstrap.servers": bootstrap, "reconnect.backoff.max.ms": 1000, "log_level": 2}
@@ -103,6 +84,9 @@ consumer = Consumer(
 consumer.subscribe(["input"], on_revoke=lambda *_: batch.clear())
 
 while True:
+    # send_offsets_to_transaction can hang, whatever its timeout, once the group coordinator has
+    # been missing from a metadata response (librdkafka issue 5511). This watchdog then exits.
+    faulthandler.dump_traceback_later(STUCK_SECONDS, exit=True)
     fill_batch()
     if not batch:
         continue
