@@ -8,6 +8,8 @@ export class ActiveWork {
   /** Start times, oldest first. Infinity marks work that is waiting for the SDK. */
   readonly #since = new Map<Work, Millis>();
   readonly #changes = new Notifier();
+  /** When a claim was last released, or work on a released claim last ended. */
+  lastReleaseMs: Millis = Number.NEGATIVE_INFINITY;
 
   constructor(clock: Clock) {
     this.#clock = clock;
@@ -36,6 +38,7 @@ export class ActiveWork {
 
   end(work: Work): void {
     this.#since.delete(work);
+    if (work.claim.isReleased) this.onReleased();
     this.#changes.notify();
   }
 
@@ -49,6 +52,10 @@ export class ActiveWork {
   /** Resolves when any work ends or partitions are lost. */
   changed(): Promise<void> {
     return this.#changes.next();
+  }
+
+  onReleased(): void {
+    this.lastReleaseMs = this.#clock.monotonicMs();
   }
 
   onLost(): void {

@@ -1,5 +1,5 @@
 import { setMaxListeners } from "node:events";
-import { Fifo } from "@sordini/base";
+import { Fifo, type Millis } from "@sordini/base";
 import type { AssignedPartition } from "../consumer/assigned-partition.ts";
 import type { TopicPartition } from "../types/topic.ts";
 
@@ -41,6 +41,8 @@ export class Claim implements GroupPartition {
   readonly released = new AbortController();
   /** Whether `onAssigned` has returned. Until then, the application may still seek. */
   isAccepted = false;
+  /** Output from this time or earlier may belong to an earlier claim on the partition. */
+  earlierClaimsEndedMs: Millis = Number.NEGATIVE_INFINITY;
   /** Work in offset order. The first entry is always unfinished. */
   readonly #open = new Fifo<Work>();
   #offset: number;

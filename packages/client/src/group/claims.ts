@@ -201,9 +201,10 @@ export class Claims {
   }
 
   async #take(claims: readonly Claim[]): Promise<void> {
-    const { iteration } = this.#options;
+    const { iteration, activeWork } = this.#options;
     for (const claim of claims) {
       this.#held.set(partitionName(claim), claim);
+      claim.earlierClaimsEndedMs = activeWork.lastReleaseMs;
       claim.assigned.pauses.add("rebalance");
     }
     iteration.add(claims.map(({ assigned }) => assigned));
@@ -245,6 +246,7 @@ export class Claims {
     this.#options.iteration.remove(claim.assigned);
     claim.revoked.abort();
     claim.released.abort(reason);
+    this.#options.activeWork.onReleased();
   }
 
   #wake(): void {

@@ -58,9 +58,13 @@ export function abortedError(cause: unknown): TransactionAbortedError {
 
 /** Throws if the consumer no longer holds all of the claims that a transaction depends on. */
 export function throwIfReleased(claims: Iterable<{ readonly isReleased: boolean }>): void {
-  if (![...claims].some(({ isReleased }) => isReleased)) return;
+  if ([...claims].some(({ isReleased }) => isReleased)) throw partitionsLost();
+}
+
+/** Returns the error for a transaction whose input will be, or has been, processed again. */
+export function partitionsLost(): SordiniError {
   const message = "The consumer has lost partitions whose records the transaction has processed";
-  throw new SordiniError("FENCED_MEMBER_EPOCH", message);
+  return new SordiniError("FENCED_MEMBER_EPOCH", message);
 }
 
 /** Whether a later transaction with the same content may succeed despite this error. */

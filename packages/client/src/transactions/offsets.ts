@@ -1,4 +1,4 @@
-import { groupTextLengthMax, type ProducerIdentity } from "@sordini/base";
+import { groupTextLengthMax, type Millis, type ProducerIdentity } from "@sordini/base";
 import { transactionService } from "@sordini/rpc";
 import { callCoordinator } from "../cluster/coordinators.ts";
 import { type LeadersContext, noPartition } from "../cluster/leader-calls.ts";
@@ -6,14 +6,17 @@ import { splitIntoRequests, checkOffsetToCommit } from "../cluster/offset-commit
 import { ConnectionError, SordiniError, TimeoutError } from "../errors.ts";
 import { checkArray, checkWellFormed, formatValue, invalid } from "../options.ts";
 import type { MemberIdentity, OffsetToCommit } from "../types/group.ts";
-import { throwIfReleased } from "./failures.ts";
+import { partitionsLost, throwIfReleased } from "./failures.ts";
 
 /** Offsets for a transaction, with the member that owned their partitions when they were taken. */
 export interface GroupOffsets {
   readonly groupId: string;
   readonly member: MemberIdentity | undefined;
   /** The member's claims on the partitions. */
-  readonly claims: readonly { readonly isReleased: boolean }[];
+  readonly claims: readonly {
+    readonly isReleased: boolean;
+    readonly earlierClaimsEndedMs: Millis;
+  }[];
   readonly offsets: readonly {
     readonly topicId: string;
     readonly partition: number;
@@ -34,6 +37,8 @@ export interface OffsetSource {
 export interface OffsetSenderOptions extends LeadersContext {
   readonly transactionalId: string;
   readonly producer: ProducerIdentity;
+  /** When the transaction's first write began. */
+  readonly firstWriteMs: Millis;
 }
 
 /** Adds offsets to one transaction, in the order of the calls. */
@@ -51,7 +56,7 @@ export class OffsetSender {
   async sendFor(group: unknown, offsets: readonly OffsetToCommit[]): Promise<void> {
     checkGroup(group);
     checkArray(offsets, "offsets to send");
-    if (isOffsetSource(group)) return this.send(group[groupOffsetsOf](offsets));
+    if (isOffsetSource(group)) return this.#sendOwned(group[groupOffsetsOf](offsets));
     const checked = offsets.map(checkOffsetToCommit);
     return this.#inOrder(async () => {
       const resolved = await Promise.all(checked.map((offset) => this.#withTopicId(offset)));
@@ -61,6 +66,17 @@ export class OffsetSender {
 
   send(offsets: GroupOffsets): Promise<void> {
     return this.#inOrder(() => this.#send(offsets));
+  }
+
+  /**
+   * A consumer that regains a partition reads its uncommitted records again. A transaction that was
+   * already writing may then hold their output twice, although its offsets are valid.
+   */
+  #sendOwned(offsets: GroupOffsets): Promise<void> {
+    const { firstWriteMs } = this.#options;
+    const isRegained = offsets.claims.some((claim) => firstWriteMs <= claim.earlierClaimsEndedMs);
+    if (isRegained) throw partitionsLost();
+    return this.send(offsets);
   }
 
   #inOrder(send: () => Promise<void>): Promise<void> {

@@ -1,4 +1,4 @@
-import type { ProducerIdentity } from "@sordini/base";
+import type { Millis, ProducerIdentity } from "@sordini/base";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import {
   ProducerFencedError,
@@ -37,6 +37,8 @@ export class ProducerTransaction implements Transaction {
   readonly #failing = new AbortController();
   #offsets: OffsetSender | null = null;
   #hasWritten = false;
+  /** When the first write began, or Infinity if none has. */
+  #firstWriteMs: Millis = Infinity;
   #pendingWrites = 0;
   /** Why the transaction cannot commit, or null while it can. */
   #failure: TransactionAbortedError | null = null;
@@ -82,7 +84,7 @@ export class ProducerTransaction implements Transaction {
 
   enqueue<const T extends Topic>(topic: T, record: RecordFor<T>, onDelivery?: OnDelivery): boolean {
     this.#throwIfNotWritable();
-    this.#reporter.onWrite();
+    this.#beginWrite();
     try {
       const callback = typeof onDelivery === "function" ? this.#counted(onDelivery) : onDelivery;
       if (!this.#context.records.enqueue(topic, record, callback ?? this.#onDelivery)) return false;
@@ -188,7 +190,7 @@ export class ProducerTransaction implements Transaction {
   #write<T>(write: () => Promise<T>, hasWritten?: (result: T) => boolean): Promise<T> {
     if (this.#failure !== null) return handled(rejected(this.#failure));
     if (this.#ended !== null) return rejected(endedError());
-    this.#reporter.onWrite();
+    this.#beginWrite();
     this.#pendingWrites++;
     // The executor turns a synchronous error into a rejection, so the write is always finished.
     const written = new Promise<T>((resolve) => resolve(write())).then(
@@ -219,6 +221,12 @@ export class ProducerTransaction implements Transaction {
     };
   }
 
+  #beginWrite(): void {
+    this.#reporter.onWrite();
+    if (this.#firstWriteMs !== Infinity) return;
+    this.#firstWriteMs = this.#context.leaders.runtime.clock.monotonicMs();
+  }
+
   #finishWrite(): void {
     if (--this.#pendingWrites === 0) this.#changes.notify();
   }
@@ -231,7 +239,8 @@ export class ProducerTransaction implements Transaction {
   get #offsetSender(): OffsetSender {
     const { leaders, transactionalId, producer } = this.#context;
     const { signal } = this.#failing;
-    this.#offsets ??= new OffsetSender({ ...leaders, transactionalId, producer, signal });
+    const transaction = { transactionalId, producer, firstWriteMs: this.#firstWriteMs };
+    this.#offsets ??= new OffsetSender({ ...leaders, ...transaction, signal });
     return this.#offsets;
   }
 }

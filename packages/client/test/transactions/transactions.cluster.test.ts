@@ -106,6 +106,48 @@ describe.concurrent("a consumer", () => {
   });
 });
 
+describe.concurrent("a transaction that spans several iterations of a loop (I36)", () => {
+  test.each(["before", "after"])(
+    "fails if it wrote %s the loss of a partition that the consumer has regained",
+    async (order) => {
+      const { topic, values } = await createInput(client, 3);
+      const output = await createTopic(client);
+      let isLost = false;
+      let mustFence = false;
+      await using faulty = interceptedClient(
+        cluster.bootstrap,
+        (_, send) => send(),
+        (method, message) => {
+          if (method !== groupService.session || !mustFence) return message;
+          mustFence = false;
+          const refusal = { assignmentChanged: false, errorCode: errorCode("UNKNOWN_MEMBER_ID") };
+          return { ...message, ...refusal };
+        },
+      );
+      const onLost = () => void (isLost = true);
+      const options = { group: topic.name, ...toTheEnd, autoCommitMs: false, onLost } as const;
+      const consumer = faulty.consumer(options);
+      const producer = faulty.producer({ transactionalId: topic.name });
+      const copy = async () => {
+        await using tx = await producer.transaction();
+        for await (const { value, partition, offset } of consumer.subscribe(topic)) {
+          if (order === "before") await tx.send(output, { value });
+          mustFence = !isLost;
+          await until(() => isLost);
+          if (order === "after") await tx.send(output, { value });
+          if (offset < values.length - 1) continue;
+          await tx.sendOffsets(consumer, [{ topic: topic.name, partition, offset: offset + 1 }]);
+          await tx.commit();
+        }
+      };
+      const failure = await copy().catch((error: unknown) => error);
+      if (failure !== undefined) await copy();
+      expect(await readSettled(client, output)).toEqual(values);
+      expect(failure).toMatchObject({ retriable: true, cause: { code: "FENCED_MEMBER_EPOCH" } });
+    },
+  );
+});
+
 describe.concurrent("run with a transactionalId (I36)", () => {
   test("commits the output of successful attempts and dead letters, in input order", async () => {
     const { topic, values } = await createInput(client, 60);
