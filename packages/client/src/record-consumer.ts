@@ -7,6 +7,7 @@ import type { FetchedRecord } from "./consumer/record.ts";
 import { RecordIteration } from "./consumer/record-iteration.ts";
 import { checkOffset, isPartitionSource } from "./consumer/start.ts";
 import { SordiniError } from "./errors.ts";
+import type { ActiveWork } from "./group/active-work.ts";
 import { groupLoop } from "./group/group-loop.ts";
 import { Membership, type MembershipOptions } from "./group/membership.ts";
 import { type GroupSettings, needsGroup } from "./group/settings.ts";
@@ -74,6 +75,8 @@ export class RecordConsumer implements Consumer, OffsetSource {
   readonly #context: ConsumerContext;
   readonly #closing = new AbortController();
   #running: Running | null = null;
+  /** The work of the latest membership, even if that has ended. */
+  #latestWork: ActiveWork | null = null;
   readonly #onEnd = (): void => {
     this.#running = null;
   };
@@ -282,7 +285,9 @@ export class RecordConsumer implements Consumer, OffsetSource {
     const onEnd = (): void => {
       if (this.#running?.membership === membership) this.#onEnd();
     };
-    const membership: Membership = new Membership({ ...this.#context, ...config, onEnd });
+    const options = { ...this.#context, ...config, onEnd, previousWork: this.#latestWork };
+    const membership: Membership = new Membership(options);
+    this.#latestWork = membership.activeWork;
     const running = { iteration: membership.iteration, membership };
     this.#running = running;
     return running;

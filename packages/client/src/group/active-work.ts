@@ -9,10 +9,11 @@ export class ActiveWork {
   readonly #since = new Map<Work, Millis>();
   readonly #changes = new Notifier();
   /** When a claim was last released, or work on a released claim last ended. */
-  lastReleaseMs: Millis = Number.NEGATIVE_INFINITY;
+  lastReleaseMs: Millis;
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, previous: ActiveWork | null) {
     this.#clock = clock;
+    this.lastReleaseMs = previous?.lastReleaseMs ?? Number.NEGATIVE_INFINITY;
   }
 
   get all(): readonly Work[] {

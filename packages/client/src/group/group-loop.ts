@@ -54,9 +54,12 @@ async function* deliver<Item extends TopicPartition>(
       }
       const work = claim.open(span);
       activeWork.begin(work);
-      yield next.value;
-      claim.finish(work);
-      activeWork.end(work);
+      try {
+        yield next.value;
+        claim.finish(work);
+      } finally {
+        activeWork.end(work);
+      }
     }
   } finally {
     await membership.leave();

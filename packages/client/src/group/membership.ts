@@ -30,6 +30,8 @@ export interface MembershipOptions extends Omit<IterationContext, "provider"> {
   readonly isLoop: boolean;
   /** Set if offsets are committed in transactions. The session then commits none. */
   readonly transactions?: Commits;
+  /** The work of the consumer's previous membership, which an open transaction may include. */
+  readonly previousWork: ActiveWork | null;
 }
 
 /** A consumer's membership in its group, from the first requested record until it leaves. */
@@ -75,7 +77,7 @@ export class Membership {
     this.#waits = new WaitReporter(this.#runtime, settings.onWaiting);
     this.#starts = new Starts({ ...options, groupId: group.group });
     this.#hooks = new Hooks(group, this.#runtime);
-    this.activeWork = new ActiveWork(this.#runtime.clock);
+    this.activeWork = new ActiveWork(this.#runtime.clock, options.previousWork);
     this.iteration = new BatchIteration({
       ...options,
       // The coordinator revokes a deleted topic, so the fetcher need not time out.

@@ -146,6 +146,29 @@ describe.concurrent("a transaction that spans several iterations of a loop (I36)
       expect(failure).toMatchObject({ retriable: true, cause: { code: "FENCED_MEMBER_EPOCH" } });
     },
   );
+
+  test("fails if the consumer has started a new loop, which reads the records again", async () => {
+    const { topic, values } = await createInput(client, 3);
+    const output = await createTopic(client);
+    const consumer = client.consumer({ group: topic.name, ...toTheEnd, autoCommitMs: false });
+    const producer = client.producer({ transactionalId: topic.name });
+    const copy = async (...recordCounts: number[]) => {
+      await using tx = await producer.transaction();
+      for (const count of recordCounts) {
+        for await (const { value, partition, offset } of consumer.subscribe(topic)) {
+          await tx.send(output, { value });
+          if (offset + 1 < count) continue;
+          if (count < values.length) break;
+          await tx.sendOffsets(consumer, [{ topic: topic.name, partition, offset: offset + 1 }]);
+          await tx.commit();
+        }
+      }
+    };
+    const failure = await copy(1, values.length).catch((error: unknown) => error);
+    if (failure !== undefined) await copy(values.length);
+    expect(await readSettled(client, output)).toEqual(values);
+    expect(failure).toMatchObject({ retriable: true, cause: { code: "FENCED_MEMBER_EPOCH" } });
+  });
 });
 
 describe.concurrent("run with a transactionalId (I36)", () => {
