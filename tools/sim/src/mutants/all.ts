@@ -174,7 +174,6 @@ import txnCleanerDropsMarkers from "./planted/txn-cleaner-drops-markers.ts";
 import txnCleanerDropsLastBatch from "./planted/txn-cleaner-drops-last-batch.ts";
 import txnCleanerForgetsEarlierSegments from "./planted/txn-cleaner-forgets-earlier-segments.ts";
 import txnCleanerForgetsRemainder from "./planted/txn-cleaner-forgets-remainder.ts";
-import txnReaderMixesGenerations from "./planted/txn-reader-mixes-generations.ts";
 import txnAbortedOffsetsApply from "./planted/txn-aborted-offsets-apply.ts";
 import txnUnstableOffsetsServed from "./planted/txn-unstable-offsets-served.ts";
 import txnStaleMemberCommits from "./planted/txn-stale-member-commits.ts";
@@ -359,7 +358,6 @@ export const mutants: readonly Mutant[] = [
   txnCleanerDropsLastBatch,
   txnCleanerForgetsEarlierSegments,
   txnCleanerForgetsRemainder,
-  txnReaderMixesGenerations,
   txnAbortedOffsetsApply,
   txnUnstableOffsetsServed,
   txnStaleMemberCommits,

@@ -20,7 +20,8 @@ const delaysMsMax = [20, 200, 1_000];
 /**
  * Opens the stream that carries verifications and markers to another broker. The network sometimes
  * holds back a message while the caller sees the stream break (F8). The calls in it then arrive
- * after their retries, when the producer may be in its next transaction.
+ * after their retries, when the producer may be in its next transaction. Results are delayed too,
+ * so that a marker can overtake a verification.
  */
 export function openTransactionStream(
   options: TransactionStreamOptions,
@@ -29,6 +30,8 @@ export function openTransactionStream(
 ): CallerStream {
   const { process, network, listeners, target, delayedCallShare } = options;
   const chance = network.chance(process.nodeId, target);
+  const later = (deliver: () => void) =>
+    network.world.after(chance.within(0, chance.pick(delaysMsMax)), "held calls go on", deliver);
   let callee: CalleeEvents | undefined;
   let caller: CallerEvents | undefined = events;
   let isHeld = false;
@@ -44,7 +47,11 @@ export function openTransactionStream(
   });
   connection.deliver("server", () => {
     const accepted = listeners.brokerAt(target)?.acceptTransactionStream(hello, {
-      send: (results) => connection.deliver("client", () => caller?.onResults(results)),
+      send: (results) => {
+        const deliver = () => connection.deliver("client", () => caller?.onResults(results));
+        if (chance.isHit(delayedCallShare)) later(deliver);
+        else deliver();
+      },
       close: (reason) => connection.break(reason.message),
     });
     if (accepted === undefined) connection.break("no server is listening");
@@ -58,7 +65,7 @@ export function openTransactionStream(
       isHeld = chance.isHit(delayedCallShare);
       if (!isHeld) return deliver();
       process.soon(() => caller?.onClosed("timed out"));
-      network.world.after(chance.within(0, chance.pick(delaysMsMax)), "held calls go on", () => {
+      later(() => {
         options.onDelayed?.();
         deliver();
         connection.close("client");

@@ -18,7 +18,7 @@ export default {
       brokers: 1,
     },
     faults: ["reset"],
-    intervalMs: 1000,
+    intervalMs: 1_000,
   },
   breaks: ["I31", "I44"],
   edits: [

@@ -19,7 +19,7 @@ export default {
       replicationFactor: 1,
     },
     faults: ["reset"],
-    intervalMs: 1000,
+    intervalMs: 1_000,
   },
   breaks: ["I34", "B48"],
   edits: [

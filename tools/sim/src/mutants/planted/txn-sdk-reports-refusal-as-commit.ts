@@ -17,7 +17,7 @@ export default {
       transactionTimeoutMs: 500,
     },
     faults: ["reset"],
-    intervalMs: 1000,
+    intervalMs: 1_000,
   },
   breaks: ["I32"],
   edits: [

@@ -15,11 +15,11 @@ export default {
       transactionalWriters: 2,
       hasSdkWriter: false,
       copier: "none",
-      transactionTimeoutMs: 500,
-      exhaustsEpochs: true,
+      delayedCallShare: 0.15,
+      replicationFactor: 1,
     },
-    faults: ["late messages"],
-    intervalMs: 100,
+    faults: ["reset"],
+    intervalMs: 1_000,
   },
   breaks: ["I33", "B49"],
   edits: [
@@ -27,6 +27,12 @@ export default {
       file: "packages/broker/src/replicas/verifications.ts",
       fragment: '<= endedEpoch) entry.outcome = "ended";',
       replacement: "<= endedEpoch) continue;",
+    },
+    // The next transaction would otherwise be refused, and its abort marker would end the batch.
+    {
+      file: "packages/broker/src/produce/transaction-rules.ts",
+      fragment: "continuesTransaction(batch, producers) ? null : earlierStillOpen(batch);",
+      replacement: "null;",
     },
   ],
 } satisfies Mutant;

@@ -1,5 +1,6 @@
 import type { Offset } from "@sordini/base";
 import { apis } from "@sordini/wire";
+import { InvariantViolation } from "../../checkers/cluster-view.ts";
 import type { PartitionName } from "../cluster-client.ts";
 import { fetchCommitted } from "./committed-reader.ts";
 import { type CoordinatorKey, groupKeyType, type KafkaClient } from "./kafka-client.ts";
@@ -10,6 +11,9 @@ import { inputPartitions, outputTopic, writtenPartitions } from "./transaction-t
 
 /** The group whose offsets say how much of the input topic has been copied. */
 export const copierGroup: CoordinatorKey = { keyType: groupKeyType, key: "copiers" };
+
+/** A consumer that the group has removed. Its offsets must be refused (KIP-447). */
+const formerMember = { memberId: "removed", generationId: 1 };
 
 /** Writes a few batches to a few partitions in each transaction. */
 export class Writer implements Application {
@@ -27,6 +31,12 @@ export class Writer implements Application {
     for (let left = chance.between(1, 4); left > 0; left--) {
       const partition = chance.pick(writtenPartitions(cluster.shape));
       const newWrite = () => transaction.newWrite(partition, { isOverwrite: chance.isHit(0.5) });
+      if (chance.isHit(0.04)) {
+        // The abort races with the batch and its verification (B49).
+        await this.#producer.sendAndGiveUp(partition, some(newWrite));
+        await process.sleep(chance.within(0, 20));
+        return false;
+      }
       const batches = some(() => some(newWrite));
       if (!(await this.#producer.send(partition, batches))) return false;
       if (chance.isHit(0.3)) await process.sleep(chance.within(0, 120));
@@ -67,7 +77,10 @@ export class Copier implements Application {
     const output = { topic: outputTopic, partition: input.partition };
     if (copies.length > 0 && !(await this.#producer.send(output, [copies]))) return false;
     this.#sent = [input, read.to];
-    return this.#producer.sendOffset(copierGroup, { ...input, offset: read.to });
+    const position = { ...input, offset: read.to };
+    if (chance.isHit(0.95)) return this.#producer.sendOffset(copierGroup, position);
+    if (!(await this.#producer.sendOffset(copierGroup, position, formerMember))) return false;
+    throw new InvariantViolation("I36", "a consumer that is no longer a member has sent offsets");
   }
 
   /** Often fetches the offset again, as a consumer does after a rebalance (KIP-447). */

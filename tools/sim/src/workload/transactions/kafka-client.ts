@@ -72,11 +72,7 @@ export class KafkaClient {
       return requests.map(() => null);
     }
     const received = await this.#exchange(socket, responses);
-    for (const delayed of this.#delayed) {
-      // Old offsets do the most harm right after newer ones.
-      const isCritical = api === apis.txnOffsetCommit && delayed.api === api;
-      if (chance.isHit(isCritical ? 0.4 : 0.15)) delayed.release();
-    }
+    await this.#releaseSomeAfter(api);
     return received;
   }
 
@@ -109,6 +105,18 @@ export class KafkaClient {
   close(): void {
     for (const socket of this.#sockets.values()) socket.close();
     this.#sockets.clear();
+  }
+
+  /** Delivers some held requests. Old offsets wait for newer ones, which they could replace. */
+  async #releaseSomeAfter(answered: Api | undefined): Promise<void> {
+    const { chance, process } = this.client;
+    const heldCount = this.#delayed.size;
+    for (const { api, release } of this.#delayed) {
+      const isDue =
+        api === apis.txnOffsetCommit ? api === answered && chance.isHit(0.4) : chance.isHit(0.15);
+      if (isDue) release();
+    }
+    if (this.#delayed.size < heldCount) await process.sleep(chance.within(0, 20));
   }
 
   #delay(api: Api | undefined, deliver: () => void): void {

@@ -99,8 +99,19 @@ export class KafkaProducer {
     return this.#complete(() => this.#produce(partition, unsent));
   }
 
-  /** Adds an offset of a consumer that is not a group member. Returns false as `send` does. */
-  async sendOffset(group: CoordinatorKey, position: PartitionName & { offset: Offset }) {
+  /** Sends a batch without waiting for the response. The transaction must then be aborted. */
+  async sendAndGiveUp(partition: PartitionName, records: readonly OutgoingRecord[]): Promise<void> {
+    if (!(await this.#addPartition(partition))) return;
+    this.#needsNewEpoch = true;
+    void this.#produce(partition, [this.#seal(partition, records)]);
+  }
+
+  /** Adds an offset, by default without naming a group member. Returns false as `send` does. */
+  async sendOffset(
+    group: CoordinatorKey,
+    position: PartitionName & { readonly offset: Offset },
+    member = { memberId: "", generationId: -1 },
+  ): Promise<boolean> {
     const { kafka, transactionalId, version } = this.#options;
     const header = { transactionalId, groupId: group.key, ...this.#identity };
     const add = async (): Promise<Attempt> => {
@@ -111,7 +122,7 @@ export class KafkaProducer {
     if (!(await this.#add(group.key, add))) return false;
     const offset = { partitionIndex: position.partition, committedOffset: position.offset };
     const topics = [{ name: position.topic, partitions: [{ ...offset, committedMetadata: "" }] }];
-    const body = { ...header, topics };
+    const body = { ...header, ...member, topics };
     const request = {
       api: apis.txnOffsetCommit,
       version: apiVersions[version].txnOffsetCommit,

@@ -114,8 +114,6 @@ export class KafkaService extends Service {
   async #drawFate({ client: { chance, process } }: KafkaClient): Promise<Fate> {
     const { shape } = this.cluster;
     const fate = this.isChurnStopped ? "commit" : chance.pick(fates);
-    // Delayed requests get a chance to arrive before the transaction ends.
-    if (chance.isHit(0.5)) await process.sleep(chance.within(0, 30));
     if (fate === "zombie") this.#startInstance();
     if (fate === "zombie") await process.sleep(chance.within(0, 200));
     if (fate === "stall") await process.sleep(chance.within(0.8, 1.5) * shape.transactionTimeoutMs);

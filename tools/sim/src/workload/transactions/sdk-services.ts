@@ -1,3 +1,4 @@
+import type { NodeId } from "@sordini/base";
 import {
   type Consumer,
   ProducerFencedError,
@@ -25,7 +26,7 @@ type Sdk = ReturnType<typeof createSdk>;
 
 /** This is the SDK's default. It exceeds the run's deadline, so only the session can abort. */
 const longTimeoutMs = 60_000;
-const faults = ["kill", "freeze", "zombie", "reset", "none", "none"] as const;
+const faults = ["kill", "freeze", "zombie", "reset", "cut", "cut", "none"] as const;
 
 /** A service that uses the real SDK, and whose processes are killed, frozen and replaced. */
 abstract class SdkService extends Service {
@@ -58,6 +59,7 @@ abstract class SdkService extends Service {
     const fault = chance.pick(faults);
     world.note(`client ${process.nodeId}: ${fault}`);
     if (fault === "reset") network.reset(process.nodeId, chance.pick(brokerIds));
+    if (fault === "cut") this.#cutOff(process, chance.pick(brokerIds));
     if (fault === "kill") {
       counts.add("transactional SDK processes killed");
       this.#kill(process);
@@ -67,6 +69,15 @@ abstract class SdkService extends Service {
       world.after(chance.within(0, 2_500), "a service resumes", () => process.resume());
     }
     if (fault === "zombie" || (fault === "kill" && chance.isHit(0.5))) this.#startProcess();
+  }
+
+  /** The process may lose its group membership meanwhile, or the response to a commit. */
+  #cutOff({ nodeId }: SimProcess, brokerId: NodeId): void {
+    const { world, network } = this.cluster;
+    const { chance } = this.supervisor;
+    const [from, to] = chance.isHit(0.7) ? [nodeId, brokerId] : [brokerId, nodeId];
+    network.block(from, to);
+    world.after(chance.within(500, 3_000), "a link is restored", () => network.unblock(from, to));
   }
 
   #startProcess(): void {
