@@ -47,6 +47,19 @@ describe("a transactional batch", () => {
     expect(await partition.write({ sequence: 1 })).toBe(1);
   });
 
+  test("a batch that was refused before it was read is not overtaken", async () => {
+    const partition = await TransactionalPartition.start([1, 2], { "min.insync.replicas": "2" });
+    const { cluster } = partition;
+    cluster.killAndFence(2);
+    await cluster.time.advance(100);
+    expect(await partition.outcomeOf(partition.send())).toBe("NOT_ENOUGH_REPLICAS");
+    await cluster.startBroker(2);
+    await cluster.time.advance(1_000);
+    expect(await partition.write({ sequence: 1 })).toBe("NOT_ENOUGH_REPLICAS");
+    expect(await partition.write()).toBe(0);
+    expect(await partition.write({ sequence: 1 })).toBe(1);
+  });
+
   test("a refusal is not definite while another copy may still be stored (I23)", async () => {
     const partition = await TransactionalPartition.start();
     const original = partition.send();

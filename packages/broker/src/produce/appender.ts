@@ -5,12 +5,17 @@ import {
   type Failure,
   failure,
   isFailure,
-  isRetriable,
+  MalformedError,
 } from "@sordini/base";
-import { type LocatedBatch, validateProduced } from "@sordini/records";
+import {
+  type BatchHeader,
+  type LocatedBatch,
+  readBatchHeader,
+  validateProduced,
+} from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
 import { entryOverheadBytes, produceBatchCountMax, produceRecordsMax } from "../limits.ts";
-import type { ReplicaLookup } from "../replicas/find-leader.ts";
+import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { PendingAppend } from "../replicas/produce-waiters.ts";
 import type { ProducerBudget } from "../replicas/producer-budget.ts";
@@ -67,10 +72,7 @@ export class Appender {
       const sequence = checkSequences(leader.producers, entry.batches);
       if (isDuplicate(sequence)) return this.#acknowledgeRetry(entry, sequence, leader);
       const refusal = this.#checkProducer(entry, sequence, leader);
-      if (refusal !== null) {
-        if (isRetriable(refusal.error)) this.expectRetry(entry, leader);
-        return unlessInFlight(leader, entry.batches, refusal);
-      }
+      if (refusal !== null) return unlessInFlight(leader, entry.batches, refusal);
     }
     const count = validated.batches.reduce((sum, { header }) => sum + header.recordCount, 0);
     const countMax = Math.min(produceRecordsMax, Number.MAX_SAFE_INTEGER - leader.logEnd);
@@ -100,8 +102,11 @@ export class Appender {
   }
 
   /** Keeps the producer's later batches from overtaking these, which it is going to send again. */
-  expectRetry({ batches }: ParsedRequest, leader: LeaderReplica): void {
-    const first = firstHeaderOf(batches);
+  expectRetry({ partition }: PartitionRequest): void {
+    const leader = findLeaderReplica(this.#options, partition);
+    if (isFailure<LeaderReplica>(leader) || !leader.isWritable) return;
+    const first = firstHeaderOrNull(partition.batches);
+    if (first === null) return;
     // The sequence numbers of a known producer keep its batches in order.
     if (first.producerId === -1 || leader.producers.has(first.producerId)) return;
     this.#admission.expectRetry(leader.name, first);
@@ -199,4 +204,14 @@ function respondAfterAcks(
 
 function isIdempotent(batches: readonly LocatedBatch[]): boolean {
   return batches.some(({ header }) => header.producerId !== -1);
+}
+
+/** A request can be refused before its batches have been validated, so they may be malformed. */
+function firstHeaderOrNull(batches: Uint8Array): BatchHeader | null {
+  try {
+    return readBatchHeader(batches, 0);
+  } catch (error) {
+    if (error instanceof MalformedError) return null;
+    throw error;
+  }
 }

@@ -1,4 +1,4 @@
-import { type Failure, failure, isFailure, type Millis } from "@sordini/base";
+import { type Failure, failure, isFailure, isRetriable, type Millis } from "@sordini/base";
 import { type LocatedBatch, validateProduced } from "@sordini/records";
 import type { CallerId } from "../admission/caller.ts";
 import { Deadline, type DeadlineWheel } from "../admission/deadlines.ts";
@@ -84,14 +84,14 @@ export class ProducePath {
         continue;
       }
       const error = refusal ?? this.#append(entry, allowance);
-      if (error !== null) done(index, error);
+      if (error !== null) this.#fail(entry, error);
     }
   }
 
   /** Appends the batches when the leader is ready. Until then they count towards the budget. */
   #appendAfterWait(request: PartitionRequest, allowance: BatchAllowance): void {
     const { budget, clock, waits } = this.#options;
-    const { partition, index, caller, acks, done } = request;
+    const { partition, caller, acks } = request;
     const heldBytes = partition.batches.length + entryOverheadBytes;
     budget.acquire(caller, heldBytes);
     // An acks=0 producer expects no response, so its timeout does not apply.
@@ -101,8 +101,14 @@ export class ProducePath {
       const remainingMs = Math.max(0, deadlineMs - clock.monotonicMs());
       const error = this.#append({ ...request, timeoutMs: remainingMs }, allowance);
       budget.release(caller, heldBytes);
-      if (error !== null) done(index, error);
+      if (error !== null) this.#fail(request, error);
     });
+  }
+
+  /** Reports an error. Every refusal ends here, so that no retry can be overtaken (I27). */
+  #fail(request: PartitionRequest, error: PartitionFailure): void {
+    if (isRetriable(error.error)) this.#appender.expectRetry(request);
+    request.done(request.index, error);
   }
 
   /** Returns an error, or null if `done` has been or will be called with the outcome. */
@@ -181,15 +187,13 @@ export class ProducePath {
     const onReady = (result: ValidationResult): void => {
       budget.release(caller, heldBytes);
       verification?.release();
-      const deposed = recheckLeader(this.#options, entry, leader);
-      if (timeout.hasExpired) {
-        if (deposed === null) this.#appender.expectRetry(entry, leader);
-        return;
-      }
+      // The timeout was reported earlier, but the batches before these have only now been handled.
+      if (timeout.hasExpired) return this.#appender.expectRetry(entry);
       wheel.remove(timeout);
+      const deposed = recheckLeader(this.#options, entry, leader);
       const remaining = { timeoutMs: Math.max(0, timeout.dueMs - clock.monotonicMs()) };
       const error = deposed ?? this.#appender.append({ ...entry, ...remaining }, result, leader);
-      if (error !== null) done(index, error);
+      if (error !== null) this.#fail(entry, error);
     };
     const after = verification?.settled;
     leader.validationQueue.add(caller, validated, { batches, after, retain, onReady });

@@ -186,8 +186,8 @@ export interface Consumer extends AsyncDisposable {
    * If a transaction aborts, the consumer rewinds to its committed offsets and calls `handler`
    * again, so other side effects can happen more than once. `run` survives broker failures. It
    * rejects with `ProducerFencedError` if another instance takes over the transactional id, and
-   * with `TransactionAbortedError` if the output can never be stored, for example because a record
-   * is too large.
+   * with `TransactionAbortedError` if an output topic is missing. Output that is too large or
+   * invalid fails its record with `NonRetriableError`.
    *
    * @example
    * await consumer.run("orders", (order, { tx }) => {

@@ -128,8 +128,26 @@ export class LoadReader extends LoadLoop {
       this.#next.set(keyOf(location), start);
       return;
     }
+    if (this.#hasFollowerDeleted(location, offset)) return;
     client.cluster.world.fail(
       new InvariantViolation("I15", `${name} at ${keyOf(location)}/${offset}: out of range`),
+    );
+  }
+
+  /**
+   * A follower's log can start after its leader's, if an earlier leader's retention had gone
+   * further. Clients then return to the leader (KIP-392).
+   */
+  #hasFollowerDeleted(location: Location, offset: number): boolean {
+    const { cluster } = this.#options.client;
+    const follower = this.#readReplicas.get(keyOf(location));
+    if (follower === undefined || keepsRecords(cluster.shape)) return false;
+    return [...(cluster.brokerAt(follower)?.replicas ?? [])].some(
+      ({ ref, log }) =>
+        ref.topicId === location.topicId &&
+        ref.partition === location.partition &&
+        log !== null &&
+        log.logStart > offset,
     );
   }
 
