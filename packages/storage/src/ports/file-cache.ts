@@ -21,6 +21,8 @@ export class FileCache {
   /** The files in LRU order. A Map keeps insertion order, and each use reinserts the file. */
   readonly #open = new Map<string, CachedFile>();
   readonly #opening = new Map<string, OpeningFile>();
+  /** The files that are being closed. An eviction by one log can close the file of another. */
+  readonly #closing = new Map<string, Promise<void>>();
 
   constructor(files: Files, openFilesMax: number) {
     this.#files = files;
@@ -52,10 +54,18 @@ export class FileCache {
     const opening = this.#opening.get(path);
     await opening?.opened.catch(() => undefined); // The call that opens it receives the error.
     const cached = this.#open.get(path);
-    if (cached === undefined) return;
+    // The call that began to close the file receives the error.
+    if (cached === undefined) return this.#closing.get(path)?.catch(() => undefined);
     this.#open.delete(path);
     cached.isForgotten = true;
-    if (cached.users === 0) await cached.file.close();
+    if (cached.users > 0) return;
+    const closing = cached.file.close();
+    this.#closing.set(path, closing);
+    try {
+      await closing;
+    } finally {
+      if (this.#closing.get(path) === closing) this.#closing.delete(path);
+    }
   }
 
   async closeAll(): Promise<void> {
