@@ -33,6 +33,8 @@ export class PendingFollower implements SenderEvents {
   readonly #options: PendingFollowerOptions;
   readonly #timer: Timer;
   #updates: ReplicationUpdate[] = [];
+  /** The buffered messages that the sender has not received yet, after admission. */
+  #backlog: ReplicationUpdate[] = [];
   #positionCount = 0;
   #admitted: SenderEvents | null = null;
   #hasEnded = false;
@@ -47,9 +49,13 @@ export class PendingFollower implements SenderEvents {
   }
 
   onUpdate(update: ReplicationUpdate): void {
-    if (this.#admitted !== null) this.#admitted.onUpdate(update);
-    else if (this.#hasEnded) return;
-    else if (this.#hasCapacity) this.#buffer(update);
+    if (this.#admitted !== null) {
+      // Each new message pushes the oldest one out, which keeps their order and bounds the backlog.
+      this.#backlog.push(update);
+      return this.#admitted.onUpdate(this.#backlog.shift() as ReplicationUpdate);
+    }
+    if (this.#hasEnded) return;
+    if (this.#hasCapacity) this.#buffer(update);
     else
       this.refuse(failure("INVALID_REQUEST", "The follower sent too much before it was admitted"));
   }
@@ -82,10 +88,17 @@ export class PendingFollower implements SenderEvents {
 
   /** Hands the stream and its buffered messages to the sender. */
   admit(sender: SenderEvents): void {
-    const updates = this.#updates;
+    this.#backlog = this.#updates;
     this.#end();
     this.#admitted = sender;
-    for (const update of updates) sender.onUpdate(update);
+    this.#deliverBacklog(sender);
+  }
+
+  /** Delivers one message per event-loop tick, since each may attach many partitions (L10). */
+  #deliverBacklog(sender: SenderEvents): void {
+    const update = this.#backlog.shift();
+    if (update !== undefined) sender.onUpdate(update);
+    if (this.#backlog.length > 0) this.#options.timers.soon(() => this.#deliverBacklog(sender));
   }
 
   refuse(error: Failure): void {
