@@ -46,16 +46,23 @@ export interface ClusterOptions {
  * @example await using cluster = await startCluster({ brokers: 3 });
  */
 export async function startCluster(options: ClusterOptions = {}): Promise<Cluster> {
-  const cluster = await createCluster(options);
-  for (const node of cluster.nodes) node.unref();
-  try {
-    await Promise.all(cluster.nodes.map((node) => node.start()));
-  } catch (error) {
-    await cluster.close();
-    throw error;
+  // Another process can take a free port before its node listens. A new cluster then picks others.
+  const canRetry = options.port === undefined && options.dataDirectory === undefined;
+  for (let attempt = 1; ; attempt++) {
+    const cluster = await createCluster(options);
+    for (const node of cluster.nodes) node.unref();
+    try {
+      await Promise.all(cluster.nodes.map((node) => node.start()));
+      return cluster;
+    } catch (error) {
+      await cluster.close();
+      const isPortTaken = error instanceof Error && error.message.includes("EADDRINUSE");
+      if (!canRetry || !isPortTaken || attempt === startAttemptsMax) throw error;
+    }
   }
-  return cluster;
 }
+
+const startAttemptsMax = 3;
 
 /** Thrown when another process is running a cluster in `dataDirectory`. */
 export class DirectoryInUseError extends Error {
