@@ -221,6 +221,20 @@ test("appends that are in doubt return the state to the committed image", async 
   expect(fixture.effects).toEqual(["loaded 0 pending", "committed add"]);
 });
 
+test("while an append is in doubt, reads are served but commands are refused", async () => {
+  const fixture = new Fixture();
+  const leader = fixture.lead();
+  fixture.add("a", 1);
+  leader.appendError = notEnoughReplicas;
+  leader.observer?.onAppendsStopped?.();
+  await fixture.time.advance(10);
+  // This command appends nothing, and its plan is based on the state before the append in doubt.
+  const watcher = fixture.watch("a");
+  await fixture.time.advance(10);
+  expect(watcher).toEqual(unavailable);
+  expect(await fixture.committedImage()).toMatchObject({ history: [] });
+});
+
 test("a key is rebuilt again if its append in doubt commits after all", async () => {
   const fixture = new Fixture();
   const leader = fixture.lead();

@@ -47,6 +47,8 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
   /** The log end when this leadership began. Some records below it may not have committed yet. */
   readonly #inheritedEnd: Offset;
   readonly #uncommitted = new Fifo<Uncommitted>();
+  /** The end of the last append that was reported as in doubt. It may still commit. */
+  #inDoubtEnd: Offset = 0;
   #isLoaded = false;
   /** Whether a read is in flight or scheduled. */
   #isReading = false;
@@ -91,10 +93,19 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
   }
 
   /**
+   * Refuses every command while an append is in doubt, because the next coordinator may load that
+   * append. A member that got its older assignment from this one would never be sent the newer one.
+   */
+  confirm(): Promise<Refused | null> {
+    const isInDoubt = !this.#isStopped && this.#replayedEnd < this.#inDoubtEnd;
+    return isInDoubt ? Promise.resolve(busy) : this.confirmRead();
+  }
+
+  /**
    * Unless `isLinearizable` is set, a command that changes nothing needs no round trip while the
    * controller session is up, since a heartbeat that a deposed coordinator accepts does no harm.
    */
-  async confirm(): Promise<Refused | null> {
+  async confirmRead(): Promise<Refused | null> {
     if (this.#isStopped) return notLeading;
     const { isLinearizable = false, hasControllerSession } = this.#options;
     return isLinearizable || !hasControllerSession() ? this.confirmLeadership() : null;
@@ -124,7 +135,10 @@ export class CoordinatorLog<Image> implements ReplicatedLog<Image>, ReplicaObser
   }
 
   #failUncommitted(): void {
-    for (const { done } of this.#uncommitted.drain()) done({ outcome: "inDoubt", leaderId: null });
+    for (const { end, done } of this.#uncommitted.drain()) {
+      this.#inDoubtEnd = end;
+      done({ outcome: "inDoubt", leaderId: null });
+    }
   }
 
   /** Replays up to the high watermark, a limited number of bytes in each event-loop tick. */

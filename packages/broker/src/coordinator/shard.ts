@@ -218,7 +218,9 @@ export class CoordinatorShard<T extends CoordinatorTypes, H extends ShardHandler
   async read({ isLinearizable }: { isLinearizable: boolean }): Promise<T["state"] | Failure> {
     const inactive = this.checkActive();
     if (inactive !== null) return inactive;
-    const refused = await (isLinearizable ? this.#log.confirmLeadership() : this.#log.confirm());
+    const refused = await (isLinearizable
+      ? this.#log.confirmLeadership()
+      : this.#log.confirmRead());
     if (refused !== null) return this.#stopReason ?? unconfirmed(this.leader);
     return this.#stopReason ?? { ...this.state, image: this.#log.committed() };
   }
