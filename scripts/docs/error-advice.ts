@@ -274,6 +274,28 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "A request for controllers was sent to a broker.",
     "Use `--bootstrap-server`, not `--bootstrap-controller`.",
   ],
+  UNSUPPORTED_SASL_MECHANISM: [
+    "The listener has not enabled the client's SASL mechanism.",
+    "Use a mechanism that the message lists, or add this one to `sasl.enabled.mechanisms`.",
+  ],
+  ILLEGAL_SASL_STATE: [
+    "The client sent a SASL message out of order, or to a listener without SASL.",
+    "Check that the client and the listener use the same security protocol.",
+  ],
+  SASL_AUTHENTICATION_FAILED: [
+    "The broker did not accept the user name, the password or the token.",
+    "Correct the credentials. The broker's audit log has the reason.",
+  ],
+  SECURITY_DISABLED: [
+    "The broker has no authorizer, so it neither stores nor checks ACLs.",
+    "Set `authorizer.class.name` on every node.",
+  ],
+  RESOURCE_NOT_FOUND: ["The user has no such SCRAM credential.", "Check `sordini user list`."],
+  DUPLICATE_RESOURCE: ["One request names the same user twice.", "Send separate requests."],
+  UNACCEPTABLE_CREDENTIAL: [
+    "A user name is empty, or a SCRAM credential is invalid.",
+    "Use 4096 to 16384 iterations, and a name that is not empty.",
+  ],
   DUPLICATE_VOTER: [
     "A voter with this node id exists.",
     "After replacing its disk, run `sordini quorum remove` first.",

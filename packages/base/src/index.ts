@@ -16,6 +16,7 @@ export * from "./prng.ts";
 export * from "./producers.ts";
 export * from "./quoted.ts";
 export * from "./rate-limited-logger.ts";
+export * from "./security.ts";
 export * from "./steps.ts";
 export * from "./transactions.ts";
 export * from "./types.ts";

@@ -1,6 +1,6 @@
 import type { PartitionRef } from "@sordini/metadata";
-import { anonymousPrincipal, type Call, type Caller } from "../src/admission/caller.ts";
-import { crc32c, type Failure, isFailure } from "@sordini/base";
+import type { Call, Caller } from "../src/admission/caller.ts";
+import { anonymousPrincipal, crc32c, type Failure, isFailure } from "@sordini/base";
 import { BatchBuilder, iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
 import {
   type Acks,

@@ -1,5 +1,5 @@
-import { entriesPerRequestMax, failure } from "@sordini/base";
-import { anonymousPrincipal, type ControllerRequest } from "@sordini/broker";
+import { anonymousPrincipal, entriesPerRequestMax, failure } from "@sordini/base";
+import type { ControllerRequest } from "@sordini/broker";
 import { controllerService } from "@sordini/rpc";
 import { expect, test, vi } from "vitest";
 import { silentLog } from "../src/input-guard.ts";

@@ -1,4 +1,5 @@
 import {
+  anonymousPrincipal,
   bounded,
   Budget,
   type Clock,
@@ -8,7 +9,8 @@ import {
   type Timer,
   type Timers,
 } from "@sordini/base";
-import { anonymousPrincipal, type BrokerApi, type Caller } from "@sordini/broker";
+import type { BrokerApi, Caller } from "@sordini/broker";
+import type { ConnectionIdentity } from "@sordini/security";
 import { type Budgets, Connection, type Transport } from "./connections/connection.ts";
 import { dispatch, isProduce } from "./dispatch.ts";
 import { FetchSessions } from "./fetch/fetch-sessions.ts";
@@ -48,6 +50,7 @@ export interface Accepted {
   readonly transport: Transport;
   /** The client's `host:port`. */
   readonly address: string;
+  readonly identity: ConnectionIdentity;
   /**
    * Called with true when the connection becomes idle, and with false when it has a request in
    * flight again. It starts idle.
@@ -81,14 +84,20 @@ export class KafkaServer {
   }
 
   /** Serves a connection. The caller passes all input to `receive` and reports `closed`. */
-  serve({ transport, address, onIdle }: Accepted): Pick<Connection, "receive" | "closed"> {
+  serve({
+    transport,
+    address,
+    identity,
+    onIdle,
+  }: Accepted): Pick<Connection, "receive" | "closed"> {
     const broker = this.#broker;
     if (broker === null) {
       transport.destroy();
       return { receive: ignore, closed: ignore };
     }
     const { listener, requestBytesMax, budgets, clock, timers } = this.#options;
-    const callerOf = callersAt(address, listener);
+    const principal = identity.certificate?.principal ?? anonymousPrincipal;
+    const callerOf = callersAt({ address, listener, clientId: "", principal });
     const caller = callerOf("");
     const fetchSessions = new FetchSessions(broker, caller, this.#fetchSessionCache);
     const pending = new Set<{ cancel(): void }>();
@@ -151,8 +160,8 @@ interface OpenConnection {
 }
 
 /** Returns a function that reuses one `Caller` until the client id changes. */
-function callersAt(address: string, listener: string): (clientId: string) => Caller {
-  let caller: Caller = { address, listener, clientId: "", principal: anonymousPrincipal };
+function callersAt(first: Caller): (clientId: string) => Caller {
+  let caller = first;
   return (clientId) => {
     if (clientId !== caller.clientId) caller = { ...caller, clientId: bounded(clientId) };
     return caller;

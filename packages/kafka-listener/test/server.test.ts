@@ -1,3 +1,4 @@
+import { plaintextIdentity } from "@sordini/security";
 import { Budget, FairScheduler, type Timers } from "@sordini/base";
 import { type BrokerApi } from "@sordini/broker";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
@@ -47,7 +48,12 @@ function connectTo(server: KafkaServer, bytes: Uint8Array) {
     resume: silent,
     destroy: () => (client.isOpen = false),
   };
-  const connection = server.serve({ transport, address: "a:1", onIdle: silent });
+  const connection = server.serve({
+    transport,
+    address: "a:1",
+    identity: plaintextIdentity,
+    onIdle: silent,
+  });
   setInterval(() => connection.receive(bytes), 1_000);
   return client;
 }

@@ -8,6 +8,9 @@ import type { MetadataRecord, RecordKind } from "./records.ts";
 
 const feature = "metadata.version";
 
+/** From this level on, the log may contain ACLs, SCRAM credentials and quotas. */
+export const securityLevel = 4;
+
 /**
  * The lowest level at which each record kind may be written. Give a new kind the next unused level.
  * Its planner must check the finalized level and keep the old behaviour below that level.
@@ -40,6 +43,7 @@ export const newestMetadataVersion = Math.max(
   voterEndpointsLevel,
   newerConfigsLevel,
   transactionsLevel,
+  securityLevel,
   ...Object.values(levelOfKind),
 );
 

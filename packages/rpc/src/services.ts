@@ -1,5 +1,5 @@
 import { entriesPerRequestMax, nodeResourcesMax, numbersPerRequestMax } from "@sordini/base";
-import { type Complete, decodeAs, type MessageClass } from "./complete.ts";
+import type { MessageClass } from "./complete.ts";
 import {
   type ConsumeResponseMessage,
   decodeConsumeResponse,
@@ -11,11 +11,20 @@ import {
   type ProduceRequestMessage,
   type ReplicateResponseMessage,
 } from "./data-messages.ts";
-import { EncodedMessage } from "./encoded.ts";
-import { bounded, type EntryBounds } from "./entries.ts";
+import type { EntryBounds } from "./entries.ts";
 import type { GatheredMessage } from "./gathered.ts";
 import { describedConfigsPerRequestMax } from "./limits.ts";
 import { grpc, sordini } from "./messages.ts";
+import {
+  bidi,
+  type Codec,
+  codec,
+  encodableCodec,
+  path,
+  request,
+  response,
+  unary,
+} from "./method-parts.ts";
 
 // The path, the streaming mode and the typed codecs of every method in proto/, in grpc-js's form.
 
@@ -50,9 +59,6 @@ const configs = { what: "configs", max: entriesPerRequestMax };
 const endpoints = { what: "endpoints", max: nodeResourcesMax };
 const isrMembers = { what: "ISR members", max: numbersPerRequestMax };
 const directories = { what: "log directories", max: nodeResourcesMax };
-
-const unary = { requestStream: false, responseStream: false } as const;
-const bidi = { requestStream: true, responseStream: true } as const;
 
 export const clientService = {
   produce: {
@@ -373,11 +379,6 @@ export type ReceivedResponseOf<M> = M extends { responseDeserialize: (bytes: Buf
   ? T
   : never;
 
-interface Codec<Sent, Received> {
-  readonly serialize: (message: Sent) => Buffer;
-  readonly deserialize: (bytes: Buffer) => Received;
-}
-
 function adminMethod<Req, Res>(
   name: string,
   {
@@ -395,42 +396,6 @@ function adminMethod<Req, Res>(
     ...path(`sordini.admin.v1.AdminService/${name}`),
     ...request(codec(req), bounds),
     ...response(encodableCodec(res)),
-  };
-}
-
-function path(name: string) {
-  return { path: `/${name}` };
-}
-
-function request<Sent, Received>(
-  { serialize, deserialize }: Codec<Sent, Received>,
-  bounds: EntryBounds = {},
-) {
-  return { requestSerialize: serialize, requestDeserialize: bounded(deserialize, bounds) };
-}
-
-function response<Sent, Received>({ serialize, deserialize }: Codec<Sent, Received>) {
-  return { responseSerialize: serialize, responseDeserialize: deserialize };
-}
-
-function codec<Properties>(
-  message: MessageClass<Properties>,
-): Codec<Properties, Complete<Properties>> {
-  return {
-    serialize: (value) => asBuffer(message.encode(value).finish()),
-    deserialize: (bytes) => decodeAs(message, bytes),
-  };
-}
-
-/** Also accepts an EncodedMessage, for responses that are cached or encoded in time slices. */
-function encodableCodec<Properties>(
-  message: MessageClass<Properties>,
-): Codec<Properties | EncodedMessage, Complete<Properties>> {
-  const { serialize, deserialize } = codec(message);
-  return {
-    serialize: (value) =>
-      value instanceof EncodedMessage ? (value as unknown as Buffer) : serialize(value),
-    deserialize,
   };
 }
 
@@ -453,10 +418,6 @@ function replicateResponseCodec(): Codec<ReplicateResponseMessage, ReplicateResp
     serialize: (message) => asFrame(encodeReplicateResponse(message)),
     deserialize: decodeReplicateResponse,
   };
-}
-
-function asBuffer(bytes: Uint8Array): Buffer {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }
 
 // grpc-js uses only `length`, `byteLength` and `copy` of a serializer's result (gathered.ts).

@@ -12,9 +12,6 @@ export interface Caller {
   readonly principal: string;
 }
 
-/** The principal of a client that has not authenticated, as Kafka names it. */
-export const anonymousPrincipal = "User:ANONYMOUS";
-
 /**
  * The key by which budgets and schedulers tell clients apart: the connection's address. The number
  * of connections is limited, whereas a client could invent any number of client ids, or use up the

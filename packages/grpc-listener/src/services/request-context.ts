@@ -1,5 +1,5 @@
-import { bounded, requestTimeoutMsDefault } from "@sordini/base";
-import { anonymousPrincipal, type RequestContext } from "@sordini/broker";
+import { anonymousPrincipal, bounded, requestTimeoutMsDefault } from "@sordini/base";
+import type { RequestContext } from "@sordini/broker";
 import type { Origin } from "@sordini/rpc";
 import { requestTimeoutMsMax } from "../limits.ts";
 

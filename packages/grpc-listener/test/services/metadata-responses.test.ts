@@ -1,5 +1,5 @@
-import { failure } from "@sordini/base";
-import { anonymousPrincipal, createBrokerApi, type TopicState } from "@sordini/broker";
+import { anonymousPrincipal, failure } from "@sordini/base";
+import { createBrokerApi, type TopicState } from "@sordini/broker";
 import { bytesOf, clientService } from "@sordini/rpc";
 import { expect, test } from "vitest";
 import { MetadataResponses } from "../../src/services/metadata-responses.ts";

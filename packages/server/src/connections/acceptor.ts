@@ -2,6 +2,7 @@ import { lookup } from "node:dns/promises";
 import { createServer, type ListenOptions, type Server, type Socket } from "node:net";
 import type { Duplex } from "node:stream";
 import type { Endpoint } from "@sordini/broker";
+import { type ConnectionIdentity, plaintextIdentity } from "@sordini/security";
 import type { ConnectionQuota, QuotaMember } from "./connection-quota.ts";
 import { backlogMax } from "./limits.ts";
 
@@ -13,6 +14,7 @@ export interface AcceptedConnection {
   readonly stream: Duplex;
   /** The client's `host:port`. */
   readonly address: string;
+  readonly identity: ConnectionIdentity;
   /** Reports that the connection has no request in flight (true) or has one. It starts idle. */
   readonly onIdle: (isIdle: boolean) => void;
   /** Closes the connection with a TCP reset. */
@@ -101,6 +103,7 @@ function accept(accepted: Socket, sockets: Set<Socket>, pools: readonly Connecti
   serve({
     stream: socket,
     address: `${socket.remoteAddress}:${socket.remotePort}`,
+    identity: plaintextIdentity,
     onIdle: slot.onIdle,
     reset: () => void socket.resetAndDestroy(),
     onSocketReplaced: (replacement) => {

@@ -71,7 +71,7 @@ async function serveKafka(
   accepted: AcceptedConnection,
   firstBytes: Uint8Array,
 ): Promise<void> {
-  const { stream, address, onIdle } = accepted;
+  const { stream, address, identity, onIdle } = accepted;
   const server = kafka === null ? null : await kafka.server();
   const laterBytes = stream.read() as Buffer | null;
   if (server === null) {
@@ -84,7 +84,7 @@ async function serveKafka(
   const transport = isClosed
     ? stream
     : startReading(accepted, (bytes) => connection.receive(bytes));
-  const connection = server.serve({ transport, address, onIdle });
+  const connection = server.serve({ transport, address, identity, onIdle });
   transport.once("close", () => connection.closed());
   connection.receive(firstBytes);
   if (laterBytes !== null) connection.receive(laterBytes);

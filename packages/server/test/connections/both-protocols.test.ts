@@ -5,6 +5,7 @@ import { connect as connectTls, createServer as createTlsServer } from "node:tls
 import type { BrokerApi } from "@sordini/broker";
 import { createBudgets, GrpcServer, nodeHandlers } from "@sordini/grpc-listener";
 import { nodeService } from "@sordini/rpc";
+import { plaintextIdentity } from "@sordini/security";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { Acceptor, type Serve } from "../../src/connections/acceptor.ts";
 import { type ClientServers, serveBothProtocols } from "../../src/connections/both-protocols.ts";
@@ -35,7 +36,14 @@ function startServers({ hasKafka = true } = {}): Serve {
 
 function connectInMemory(serve: Serve): Duplex {
   const [client, stream] = duplexPair();
-  serve({ stream, address: "memory:1", onIdle: ignore, reset: ignore, onSocketReplaced: ignore });
+  serve({
+    stream,
+    address: "memory:1",
+    identity: plaintextIdentity,
+    onIdle: ignore,
+    reset: ignore,
+    onSocketReplaced: ignore,
+  });
   return client;
 }
 
@@ -125,7 +133,14 @@ test.each([1_000, 2 ** 32])("a silent connection is closed after exactly %d ms",
   onTestFinished(() => void vi.useRealTimers());
   const [, stream] = duplexPair();
   const serve = serveBothProtocols({} as ClientServers, { ...context, idleMsMax });
-  serve({ stream, address: "memory:1", onIdle: ignore, reset: ignore, onSocketReplaced: ignore });
+  serve({
+    stream,
+    address: "memory:1",
+    identity: plaintextIdentity,
+    onIdle: ignore,
+    reset: ignore,
+    onSocketReplaced: ignore,
+  });
   vi.advanceTimersByTime(idleMsMax - 1);
   expect(stream.destroyed).toBe(false);
   vi.advanceTimersByTime(1);

@@ -8,6 +8,7 @@ import {
   viewOf,
 } from "@sordini/base";
 import type { KafkaServer, Transport } from "@sordini/kafka-listener";
+import { plaintextIdentity } from "@sordini/security";
 import { type Api, decodeResponse, encodeRequest } from "@sordini/wire";
 import type { Chance } from "../chance.ts";
 import type { SimProcess } from "../world/sim-process.ts";
@@ -167,7 +168,12 @@ class AcceptedSocket implements Transport {
   constructor(options: AcceptedSocketOptions) {
     const { server, address } = options;
     this.#options = options;
-    this.#served = server.serve({ transport: this, address, onIdle: () => undefined });
+    this.#served = server.serve({
+      transport: this,
+      address,
+      identity: plaintextIdentity,
+      onIdle: () => undefined,
+    });
   }
 
   onPacket(packet: Uint8Array): void {

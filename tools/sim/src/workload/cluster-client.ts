@@ -1,10 +1,12 @@
-import { isFailure, type Failure, type Millis, type NodeId, type TopicId } from "@sordini/base";
 import {
   anonymousPrincipal,
-  type Broker,
-  type Caller,
-  type TopicDescription,
-} from "@sordini/broker";
+  isFailure,
+  type Failure,
+  type Millis,
+  type NodeId,
+  type TopicId,
+} from "@sordini/base";
+import type { Broker, Caller, TopicDescription } from "@sordini/broker";
 import { type AdminCommand, partitionOf, type ReplyTo } from "@sordini/metadata";
 import { Chance } from "../chance.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";

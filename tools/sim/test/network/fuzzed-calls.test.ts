@@ -1,4 +1,5 @@
-import { anonymousPrincipal, type Broker } from "@sordini/broker";
+import type { Broker } from "@sordini/broker";
+import { anonymousPrincipal } from "@sordini/base";
 import {
   brokerAdminHandlers,
   clientHandlers,

@@ -1,5 +1,4 @@
-import type { Timers } from "@sordini/base";
-import { anonymousPrincipal } from "@sordini/broker";
+import { anonymousPrincipal, type Timers } from "@sordini/base";
 import {
   clientHandlers,
   controllerHandlers,

@@ -1,5 +1,11 @@
-import { type Failure, isFailure, type NodeId, type ProducerIdentity } from "@sordini/base";
-import { anonymousPrincipal, type BrokerApi } from "@sordini/broker";
+import {
+  anonymousPrincipal,
+  type Failure,
+  isFailure,
+  type NodeId,
+  type ProducerIdentity,
+} from "@sordini/base";
+import type { BrokerApi } from "@sordini/broker";
 import { listenerName } from "../../src/cluster/sim-node.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";
 import type { SmallCluster } from "../cluster/small-cluster.ts";

@@ -1,0 +1,58 @@
+// These are the security types that the pure packages share with the listeners and the SDK.
+
+/** The principal of a client that has not authenticated, as Kafka names it. */
+export const anonymousPrincipal = "User:ANONYMOUS";
+
+export const securityProtocols = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"] as const;
+export type SecurityProtocol = (typeof securityProtocols)[number];
+
+export const scramMechanisms = ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const;
+export type ScramMechanism = (typeof scramMechanisms)[number];
+
+export const saslMechanisms = ["PLAIN", ...scramMechanisms, "OAUTHBEARER"] as const;
+export type SaslMechanism = (typeof saslMechanisms)[number];
+
+/** What a server stores to verify a password without knowing it (RFC 5802, section 3). */
+export interface ScramCredential {
+  readonly salt: Uint8Array;
+  readonly iterations: number;
+  readonly storedKey: Uint8Array;
+  readonly serverKey: Uint8Array;
+}
+
+/** The users in a node's copy of the metadata log (KIP-554). */
+export interface ScramUsers {
+  /** False until the node has caught up with the log. Until then, a user may only seem unknown. */
+  readonly isLoaded: boolean;
+  credentialOf(user: string, mechanism: ScramMechanism): ScramCredential | undefined;
+  /**
+   * Calls `listener` when a user loses the credential of a mechanism, but not when a password
+   * changes. Returns a function that removes the listener.
+   */
+  onRemoved(listener: (user: string, mechanism: ScramMechanism) => void): () => void;
+}
+
+/** Receives the events of the audit log. `record` never throws and never waits. */
+export interface AuditSink {
+  record(event: AuditEvent): void;
+}
+
+/** One line of the audit log, without its time. No field may contain a secret. */
+export interface AuditEvent {
+  readonly type: "authentication" | "authorization" | "change";
+  /** "wouldDeny" is a denial that was not enforced, because ACLs are in audit-only mode. */
+  readonly result: "success" | "failure" | "denied" | "wouldDeny";
+  /** After a failed login, this is the name that the client claimed, or null if there was none. */
+  readonly principal: string | null;
+  /** The client's `host:port`. */
+  readonly address: string;
+  readonly listener: string;
+  /** The SASL mechanism or "TLS" of a login, the ACL operation, or the name of the change. */
+  readonly operation: string;
+  /** For example, `topic:orders`. */
+  readonly resource?: string;
+  /** The ACL or setting that decided an authorization. */
+  readonly rule?: string;
+  /** The reason for a failure, or a description of a change. */
+  readonly detail?: string;
+}

@@ -1,0 +1,53 @@
+import { type Complete, decodeAs, type MessageClass } from "./complete.ts";
+import { EncodedMessage } from "./encoded.ts";
+import { bounded, type EntryBounds } from "./entries.ts";
+
+// These are the parts from which the definition of a gRPC method is built.
+
+export const unary = { requestStream: false, responseStream: false } as const;
+export const bidi = { requestStream: true, responseStream: true } as const;
+
+export interface Codec<Sent, Received> {
+  readonly serialize: (message: Sent) => Buffer;
+  readonly deserialize: (bytes: Buffer) => Received;
+}
+
+export function path(name: string) {
+  return { path: `/${name}` };
+}
+
+export function request<Sent, Received>(
+  { serialize, deserialize }: Codec<Sent, Received>,
+  bounds: EntryBounds = {},
+) {
+  return { requestSerialize: serialize, requestDeserialize: bounded(deserialize, bounds) };
+}
+
+export function response<Sent, Received>({ serialize, deserialize }: Codec<Sent, Received>) {
+  return { responseSerialize: serialize, responseDeserialize: deserialize };
+}
+
+export function codec<Properties>(
+  message: MessageClass<Properties>,
+): Codec<Properties, Complete<Properties>> {
+  return {
+    serialize: (value) => asBuffer(message.encode(value).finish()),
+    deserialize: (bytes) => decodeAs(message, bytes),
+  };
+}
+
+/** Also accepts an EncodedMessage, for responses that are cached or encoded in time slices. */
+export function encodableCodec<Properties>(
+  message: MessageClass<Properties>,
+): Codec<Properties | EncodedMessage, Complete<Properties>> {
+  const { serialize, deserialize } = codec(message);
+  return {
+    serialize: (value) =>
+      value instanceof EncodedMessage ? (value as unknown as Buffer) : serialize(value),
+    deserialize,
+  };
+}
+
+function asBuffer(bytes: Uint8Array): Buffer {
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+}

@@ -1,0 +1,82 @@
+import {
+  anonymousPrincipal,
+  type Failure,
+  type Millis,
+  type NodeId,
+  type SaslMechanism,
+} from "@sordini/base";
+
+/**
+ * Says who is at the other end of one connection. The acceptor creates it and passes it, with the
+ * connection, to the Kafka listener or the gRPC listener. When a credential stops being valid, the
+ * component that verified it closes the connection.
+ */
+export interface ConnectionIdentity {
+  readonly isEncrypted: boolean;
+  /** Null unless the client has presented a certificate that the listener trusts. */
+  readonly certificate: ClientCertificate | null;
+  /** Null if the listener does not use SASL. */
+  readonly sasl: SaslSession | null;
+}
+
+export interface ClientCertificate {
+  /** The subject after `ssl.principal.mapping.rules`, such as `User:CN=alice,O=Acme`. */
+  readonly principal: string;
+  /** The node that a URI in the certificate names, or null for a client's certificate. */
+  readonly node: CertifiedNode | null;
+}
+
+/** A node as its certificate names it: one URI `urn:sordini:ROLE:ID` for each of its roles. */
+export interface CertifiedNode {
+  readonly nodeId: NodeId;
+  readonly roles: readonly ("broker" | "controller")[];
+}
+
+/**
+ * The SASL state of one connection, independent of the protocol that carries its messages. The
+ * client calls `handshake`, and then `authenticate` until the login is complete. It may repeat this
+ * later with the same mechanism and principal, and keeps its login meanwhile (KIP-368).
+ */
+export interface SaslSession {
+  /** The mechanisms that the listener has enabled. */
+  readonly mechanisms: readonly SaslMechanism[];
+  /** Null before the first login has completed, and after the login has expired. */
+  readonly login: SaslLogin | null;
+  /** Starts a login. Returns UNSUPPORTED_SASL_MECHANISM or ILLEGAL_SASL_STATE if it cannot. */
+  handshake(mechanism: string): Failure | null;
+  /**
+   * Processes one message of the client. After SASL_AUTHENTICATION_FAILED or ILLEGAL_SASL_STATE,
+   * the listener must send the error and close the connection. Never rejects.
+   */
+  authenticate(message: Uint8Array): Promise<SaslChallenge | Failure>;
+}
+
+export interface SaslLogin {
+  readonly principal: string;
+  /** Whether the client proved the secret with which the nodes authenticate to each other. */
+  readonly isNode: boolean;
+}
+
+/** The server's reply to one message of the client. */
+export interface SaslChallenge {
+  readonly message: Uint8Array;
+  readonly isComplete: boolean;
+  /** How long the completed login is valid, or 0 if it does not expire. */
+  readonly lifetimeMs: Millis;
+}
+
+/** The identity of a connection on a PLAINTEXT listener. */
+export const plaintextIdentity: ConnectionIdentity = {
+  isEncrypted: false,
+  certificate: null,
+  sasl: null,
+};
+
+/**
+ * Returns the principal of a connection's next request, or null if the client must log in first.
+ * As in Kafka, a SASL login takes precedence over a certificate.
+ */
+export function principalOf({ certificate, sasl }: ConnectionIdentity): string | null {
+  if (sasl !== null) return sasl.login?.principal ?? null;
+  return certificate?.principal ?? anonymousPrincipal;
+}

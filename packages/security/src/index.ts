@@ -1,0 +1,2 @@
+export type * from "./client-options.ts";
+export * from "./identity.ts";
