@@ -244,7 +244,7 @@ describe("imports", () => {
     };
     check(imports.librariesStayConfined, files, [
       "packages/client/src/index.ts:2: client imports node:net: " +
-        "only the edge of the system opens sockets and starts processes",
+        "only the edge of the system opens sockets",
       "packages/raft/src/index.ts:2: raft imports level: " +
         "only the composition root picks the key-value store; take the KeyValueStore port",
     ]);

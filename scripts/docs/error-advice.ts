@@ -276,7 +276,7 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   ],
   UNSUPPORTED_SASL_MECHANISM: [
     "The listener has not enabled the client's SASL mechanism.",
-    "Use a mechanism that the message lists, or add this one to `sasl.enabled.mechanisms`.",
+    "Use a mechanism that the message lists, or enable this one on the broker.",
   ],
   ILLEGAL_SASL_STATE: [
     "The client sent a SASL message out of order, or to a listener without SASL.",
@@ -288,9 +288,12 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   ],
   SECURITY_DISABLED: [
     "The broker has no authorizer, so it neither stores nor checks ACLs.",
-    "Set `authorizer.class.name` on every node.",
+    "Configure an authorizer on every node.",
   ],
-  RESOURCE_NOT_FOUND: ["The user has no such SCRAM credential.", "Check `sordini user list`."],
+  RESOURCE_NOT_FOUND: [
+    "The user has no such SCRAM credential.",
+    "List the users to check the name.",
+  ],
   DUPLICATE_RESOURCE: ["One request names the same user twice.", "Send separate requests."],
   UNACCEPTABLE_CREDENTIAL: [
     "A user name is empty, or a SCRAM credential is invalid.",
