@@ -10,6 +10,7 @@ import { canonicalText, type ConfigType } from "./config-types.ts";
 import { adviceForRefusedKey } from "./unsupported-keys.ts";
 import { consumerGroupConfigs, groupConfigs } from "./group-configs.ts";
 import { configKeyLengthMax } from "./limits.ts";
+import { listenerSecuritySettings, parsePrefixedKey } from "./security-settings.ts";
 import { serverConfigs } from "./server-settings.ts";
 import { equivalentKeys } from "./similar-names.ts";
 import { type ConfigResourceType, topicConfigs } from "./topic-settings.ts";
@@ -87,6 +88,11 @@ function unknownKey(
   }
   const refusal = resourceType === "topic" ? null : adviceForRefusedKey(key, value ?? "");
   if (refusal !== null) return failure("INVALID_CONFIG", `${key}: ${refusal}`);
+  const unprefixed = parsePrefixedKey(key)?.key ?? key;
+  if (resourceType !== "topic" && Object.hasOwn(listenerSecuritySettings, unprefixed)) {
+    const advice = "set it in server.properties. Key stores reload when their files change";
+    return failure("INVALID_CONFIG", `${key} cannot be changed while a server runs: ${advice}`);
+  }
   const update = resourceType === "topic" ? undefined : serverConfigs.get(key)?.update;
   if (update === "cluster-wide") {
     return failure("INVALID_CONFIG", `${key} cannot be set per broker: set it for the cluster`);

@@ -7,7 +7,7 @@ export type Checked<T> = { readonly value: T } | { readonly problem: string };
 
 export interface ConfigType<T> {
   /** The type that DescribeConfigs reports. */
-  readonly type: "boolean" | "int" | "long" | "double" | "string" | "list";
+  readonly type: "boolean" | "int" | "long" | "double" | "string" | "list" | "password";
   /** A description of the valid values, for the documentation. */
   readonly allowed: string;
   readonly check: (text: string) => Checked<T>;
@@ -235,4 +235,9 @@ export function gzipLevel(): ConfigType<number> {
 /** Text that is not checked here. */
 export function anyText(type: "string" | "list"): ConfigType<string> {
   return { type, allowed: "any text", check: (text) => ({ value: text }) };
+}
+
+/** A secret. Its value never appears in an error, a log or a description of the settings. */
+export function password(): ConfigType<string> {
+  return { type: "password", allowed: "any text", check: (text) => ({ value: text }) };
 }

@@ -6,6 +6,7 @@ export * from "./unsupported-keys.ts";
 export * from "./group-configs.ts";
 export * from "./java-syntax.ts";
 export * from "./limits.ts";
+export * from "./security-settings.ts";
 export * from "./server-settings.ts";
 export * from "./setting-types.ts";
 export * from "./similar-names.ts";

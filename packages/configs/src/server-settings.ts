@@ -14,6 +14,7 @@ import { parseProtocols } from "./endpoints.ts";
 import { ignoredDynamicSettings, ignoredStaticSettings } from "./ignored-settings.ts";
 import { parseList, trimValue } from "./java-syntax.ts";
 import { clusterIdBytesMax } from "./limits.ts";
+import { listenerSecuritySettings, nodeSecuritySettings } from "./security-settings.ts";
 import type { ConfigAlias, ConfigDefinition, ServerSetting, UpdateMode } from "./setting-types.ts";
 import { acceptedConfigs, type TopicConfigDefinition, topicConfigs } from "./topic-settings.ts";
 
@@ -100,7 +101,9 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     key: "listener.security.protocol.map",
     type: protocolMap(),
     defaultValue: null,
-    doc: "The security protocol of each listener, as NAME:PLAINTEXT.",
+    doc:
+      "The security protocol of each listener, as NAME:PROTOCOL. The protocols are PLAINTEXT, " +
+      "SSL, SASL_PLAINTEXT and SASL_SSL.",
   },
   {
     key: "log.dirs",
@@ -259,6 +262,9 @@ export const serverConfigs: ReadonlyMap<string, ConfigDefinition> = new Map(
     ...ignoredDefinitions(ignoredStaticSettings, "read-only"),
     ...ignoredDefinitions(ignoredDynamicSettings, "per-broker"),
     ...readOnlySettings.map((setting) => ({ ...setting, update: "read-only" as const })),
+    ...Object.entries({ ...listenerSecuritySettings, ...nodeSecuritySettings }).map(
+      ([key, setting]) => ({ key, ...setting, update: "read-only" as const }),
+    ),
     ...Object.entries(dynamicSettings).map(([key, setting]) => ({ key, ...setting })),
     ...[...topicConfigs.values()].map(brokerDefaultOf),
   ]

@@ -11,6 +11,11 @@ export const ignoredKeys: readonly RegExp[] = [
   /\.quota\.window\./,
   /^(reserved\.broker\.max\.id|broker\.id\.generation\.enable)$/,
   /^(config\.providers|early\.start\.listeners|leader\.imbalance\.per\.broker\.percentage)\b/,
+  /^ssl\.(protocol|provider|(key|trust)manager\.algorithm|secure\.random\.implementation)$/,
+  /^ssl\.allow\.(dn|san)\.changes$/,
+  /^sasl\.(kerberos\.|login\.(connect|read|refresh|retry)\.|server\.max\.receive\.size$)/,
+  /^sasl\.oauthbearer\.(jwks\.endpoint\.retry\.|scope\.claim\.name$|token\.endpoint\.url$)/,
+  /^sasl\.mechanism$/,
 ];
 
 /** Returns advice for a setting that Sordini must refuse, or null for any other setting. */
@@ -25,37 +30,41 @@ export const refusedKeys: readonly {
   readonly advice: string;
 }[] = [
   {
-    key: /^(listener\.name\.[^.]+\.)?(.+\.)?(ssl|sasl)\..+/,
-    when: enablesFeature,
-    advice:
-      "TLS and SASL are not supported yet: remove the key, and keep the port on a private network",
+    key: /(^|\.)(ssl\.engine\.factory|sasl\.login|sasl\.\w+\.callback\.handler)\.class$/,
+    when: (value) => enablesFeature(value) && !isBuiltInClass(value),
+    advice: "custom Java classes cannot be loaded: remove the key",
   },
   {
-    key: /^(security\.inter\.broker\.protocol|security\.providers|principal\.builder\.class)$/,
-    when: enablesFeature,
-    advice: "TLS and SASL are not supported yet: remove the key, only PLAINTEXT is available",
+    key: /(^|\.)(security\.providers|principal\.builder\.class)$/,
+    when: (value) => enablesFeature(value) && !isBuiltInClass(value),
+    advice: "custom Java classes cannot be loaded: use ssl.principal.mapping.rules",
   },
   {
-    key: /^delegation\.token\.(master|secret)\.key$|^password\.encoder\.|^certificate\.password$/,
+    key: /^delegation\.token\.(master|secret)\.key$/,
     when: enablesFeature,
-    advice: "passwords and delegation tokens are not supported yet: remove the key",
+    advice: "delegation tokens are not supported: remove the key, and use SCRAM or OAUTHBEARER",
   },
   {
-    key: /^(authorizer\.class\.name|super\.users)$/,
+    key: /^password\.encoder\./,
     when: enablesFeature,
-    advice: "ACLs are not supported yet and every client has full access: remove the key",
+    advice: "no secret is stored as a dynamic config, so none is encoded: remove the key",
   },
   {
-    key: /^allow\.everyone\.if\.no\.acl\.found$/,
-    when: (value) => value.toLowerCase() === "false",
-    advice: "ACLs are not supported yet and every client has full access: remove the key",
+    // The start scripts of the Apache and Confluent images turn these into Kafka's settings.
+    key: /^ssl\.((key|trust)store\.(filename|credentials)|key\.credentials)$/,
+    when: enablesFeature,
+    advice: "set the location and password of the store instead, such as ssl.keystore.location",
   },
   {
     // Bitnami's image derives these keys from KAFKA_CLIENT_USERS, KAFKA_TLS_TYPE and similar.
-    key: /^(client|inter\.broker|controller)\.(client\.)?(users?|passwords?|secrets?)$|^tls\./,
+    key: /^(client|inter\.broker|controller)\.(client\.)?(users?|passwords?|secrets?)$/,
     when: enablesFeature,
-    advice:
-      "TLS and SASL are not supported yet: remove the key, and keep the port on a private network",
+    advice: "Bitnami's variables for SASL are not supported: use Kafka's sasl.* settings",
+  },
+  {
+    key: /^tls\.|^certificate\.password$/,
+    when: enablesFeature,
+    advice: "Bitnami's variables for TLS are not supported: use Kafka's ssl.* settings",
   },
   {
     key: /^(create\.topic|alter\.config)\.policy\.class\.name$/,
@@ -78,6 +87,18 @@ export const refusedKeys: readonly {
     advice: "tiered storage is not supported: remove the key",
   },
 ];
+
+/** Kafka's own classes describe what Sordini does anyway. */
+function isBuiltInClass(name: string): boolean {
+  const builtIn = [
+    "DefaultKafkaPrincipalBuilder",
+    "DefaultSslEngineFactory",
+    "OAuthBearerValidatorCallbackHandler",
+    "PlainServerCallbackHandler",
+    "ScramServerCallbackHandler",
+  ];
+  return name.startsWith("org.apache.kafka.") && builtIn.includes(name.split(".").at(-1) ?? "");
+}
 
 /** In Kafka, an empty value, PLAINTEXT and NONE all disable the feature. */
 function enablesFeature(value: string): boolean {

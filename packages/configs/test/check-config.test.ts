@@ -64,7 +64,7 @@ describe("checkConfig", () => {
     expect(messageOf("queued.max.requests", "5")).toContain(
       "cannot be changed while a server runs",
     );
-    expect(messageOf("listener.name.a.ssl.keystore.location", "/k")).toContain("TLS and SASL");
+    expect(messageOf("listener.name.a.ssl.keystore.location", "/k")).toContain("Key stores reload");
     expect(messageOf("max.connections.per.ip.overrides", "a:0")).toContain("not supported");
   });
 

@@ -38,7 +38,7 @@ export interface ConfigSynonym {
 
 export interface DescribedConfig {
   readonly key: string;
-  /** Null if the setting has no value, which is only possible for server settings. */
+  /** Null if the setting is a password, or is a server setting without a value. */
   readonly value: string | null;
   readonly source: ConfigSource;
   readonly type: ConfigType<unknown>["type"];
@@ -237,6 +237,18 @@ function describeConfig(
 ): DescribedConfig {
   const { key, type, doc, isReadOnly = false } = definition;
   const layers = [...given];
+  if (type.type === "password") {
+    const source = layers[0]?.source ?? "default";
+    return {
+      key,
+      value: null,
+      source,
+      type: type.type,
+      documentation: doc,
+      isReadOnly,
+      synonyms: [],
+    };
+  }
   const synonyms = layers.filter(isSynonym).map((layer) => {
     return { key: layer.key, value: layer.value, source: layer.source };
   });

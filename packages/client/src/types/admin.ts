@@ -105,7 +105,7 @@ export interface ConfigEntry {
   readonly source: string;
   /** A description of the setting. */
   readonly documentation: string;
-  /** "boolean", "int", "long", "double", "string" or "list". */
+  /** "boolean", "int", "long", "double", "string", "list" or "password". */
   readonly type: string;
   /** Whether changing the setting requires a server restart. */
   readonly readOnly: boolean;

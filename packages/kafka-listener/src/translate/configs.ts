@@ -40,6 +40,7 @@ const types: Readonly<Record<DescribedConfig["type"], number>> = {
   long: 5,
   double: 6,
   list: 7,
+  password: 9,
 };
 
 /** Returns a config as DescribeConfigs shows it. CreateTopics uses a subset of the fields. */
@@ -49,7 +50,7 @@ export function toConfigEntry(config: DescribedConfig) {
     name,
     value,
     readOnly,
-    isSensitive: false,
+    isSensitive: type === "password",
     documentation,
     configSource: sources[source],
     configType: types[type],

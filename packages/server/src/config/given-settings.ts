@@ -13,6 +13,8 @@ export class ConfigError extends Error {
   override readonly name = "ConfigError";
 }
 
+const hiddenValue = "[hidden]";
+
 /** A setting that the user configured, under its main key or under an alias. */
 interface Setting {
   readonly property: Property;
@@ -22,7 +24,10 @@ interface Setting {
 
 /** The properties of one server, each validated on its own, with aliases and defaults resolved. */
 export class GivenSettings {
-  /** The canonical value of every known key that was configured, including aliases. */
+  /**
+   * The canonical value of every known key that was configured, including aliases. The broker
+   * describes these to clients, so a password appears only as a placeholder.
+   */
   readonly canonical = new Map<string, string>();
   readonly #settings = new Map<string, Setting>();
 
@@ -75,8 +80,8 @@ export class GivenSettings {
   invalid(key: string, allowed: string): ConfigError {
     const property = this.propertyOf(key);
     if (property === null) return new ConfigError(`${key} is not set; allowed: ${allowed}`);
-    const { source, value } = property;
-    return new ConfigError(`${source}: ${property.key}=${value} is not valid; allowed: ${allowed}`);
+    const setting = showSetting(property, definitionOf(key).type);
+    return new ConfigError(`${setting} is not valid; allowed: ${allowed}`);
   }
 
   #resolve(definition: ConfigDefinition, properties: ReadonlyMap<string, Property>): void {
@@ -84,7 +89,8 @@ export class GivenSettings {
     const synonyms = aliases.filter(({ mustAgree }) => mustAgree).map((alias) => alias.key);
     let setting = lastOfSynonyms([key, ...synonyms], { type, properties });
     if (setting !== null) {
-      for (const name of [key, ...synonyms]) this.canonical.set(name, setting.text);
+      const shown = type.type === "password" ? hiddenValue : setting.text;
+      for (const name of [key, ...synonyms]) this.canonical.set(name, shown);
     }
     for (const alias of aliases) {
       const property = properties.get(alias.key);
@@ -126,14 +132,27 @@ function settingOf(type: ConfigType<unknown>, property: Property): Setting {
   return { property, text: canonicalText(type, property.value) };
 }
 
-function validate(
+/** Returns the typed value of `text`. Throws a ConfigError about `property` if it is invalid. */
+export function validate(
   type: ConfigType<unknown>,
-  { key, value, source }: Omit<Property, "origin">,
+  property: Omit<Property, "origin">,
   text: string,
 ): unknown {
   const result = type.check(text);
   if ("value" in result) return result.value;
-  throw new ConfigError(`${source}: ${key}=${value.trim()} ${result.problem}`);
+  throw new ConfigError(`${showSetting(property, type)} ${result.problem}`);
+}
+
+/**
+ * Formats a property for an error message. It hides the value of a password, and of a key without
+ * a known type whose name suggests a secret.
+ */
+export function showSetting(
+  { key, value, source }: Omit<Property, "origin">,
+  type = serverConfigs.get(key)?.type,
+): string {
+  const isSecret = type ? type.type === "password" : /password|secret|jaas|\.key$/.test(key);
+  return `${source}: ${key}=${isSecret ? hiddenValue : value.trim()}`;
 }
 
 function definitionOf(key: string): ConfigDefinition {

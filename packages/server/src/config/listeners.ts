@@ -34,8 +34,8 @@ export interface ListenerSettings {
   readonly voterHosts: readonly string[];
   /** This node's host in the voter list, or null if it is not a voter. */
   readonly ownVoterHost: string | null;
-  /** The security protocol of each listener, from `listener.security.protocol.map`. */
-  readonly protocols: ReadonlyMap<string, string> | null;
+  /** `security.inter.broker.protocol`, or null if it is not set. */
+  readonly interBrokerProtocol: string | null;
 }
 
 /**
@@ -61,7 +61,6 @@ export function resolveListeners(configured: ListenerSettings): Listeners {
   const settings = { ...configured, advertised: advertisedForRoles(configured) };
   const endpoints = endpointsOf(settings);
   checkPorts(endpoints);
-  checkProtocols(settings, endpoints);
   checkRoles(settings, endpoints);
   checkAdvertised(settings, endpoints);
   const listeners = endpoints.map((endpoint) => ({
@@ -96,8 +95,11 @@ function peerListener(
   brokerListeners: readonly Listener[],
 ): Pick<Listeners, "replicationListener" | "internalListener"> {
   if (!settings.isBroker) return { replicationListener: null, internalListener: null };
-  if (settings.interBrokerName !== null) {
-    const named = replicationListener(settings, settings.interBrokerName, brokerListeners);
+  // As in Kafka, the inter-broker protocol selects the listener that is named after it.
+  const ofProtocol = brokerListeners.find(({ name }) => name === settings.interBrokerProtocol);
+  const interBrokerName = settings.interBrokerName ?? ofProtocol?.name ?? null;
+  if (interBrokerName !== null) {
+    const named = replicationListener(settings, interBrokerName, brokerListeners);
     return { replicationListener: named, internalListener: null };
   }
   const advertised = brokerListeners.flatMap(({ name, advertised: endpoint }) =>
@@ -143,25 +145,6 @@ function checkPorts(endpoints: readonly ListenerEndpoint[]): void {
 function collide(one: ListenerEndpoint, other: ListenerEndpoint): boolean {
   if (one.port === 0 || one.port !== other.port) return false;
   return one.host === other.host || isWildcard(one.host) || isWildcard(other.host);
-}
-
-function checkProtocols(
-  { protocols }: ListenerSettings,
-  endpoints: readonly ListenerEndpoint[],
-): void {
-  const notYet = "TLS and SASL are not supported yet";
-  for (const { name } of endpoints) {
-    const protocol = protocols?.get(name);
-    if (protocols !== null && protocol !== "PLAINTEXT") {
-      const found = protocol === undefined ? "" : `, not ${name}:${protocol} (${notYet})`;
-      const text = `${name}:PLAINTEXT${found}, since listeners has a listener ${name}`;
-      throw new ListenerConflict("listener.security.protocol.map", text);
-    }
-    // Without a protocol map, Kafka uses the listener name as the protocol.
-    if (protocols === null && /^(SSL|SASL_PLAINTEXT|SASL_SSL)$/.test(name)) {
-      throw new ListenerConflict("listeners", `no listener ${name}: ${notYet}, use PLAINTEXT`);
-    }
-  }
 }
 
 function checkRoles(

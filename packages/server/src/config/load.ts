@@ -2,6 +2,7 @@ import {
   adviceForRefusedKey,
   parseList,
   parseListeners,
+  parsePrefixedKey,
   parseProtocols,
   serverConfigs,
 } from "@sordini/configs";
@@ -12,11 +13,18 @@ import {
   readControllers,
   withStandaloneVoter,
 } from "./controllers.ts";
-import { ConfigError, GivenSettings } from "./given-settings.ts";
+import { ConfigError, GivenSettings, showSetting } from "./given-settings.ts";
 import { ListenerConflict, type Listeners, resolveListeners } from "./listeners.ts";
 import { type Machine, thisMachine } from "./machine.ts";
-import { type Notice, noticesOfAdjusted, noticesOfKey, noticesOfVoters } from "./notices.ts";
+import {
+  type Notice,
+  noticesOfAdjusted,
+  noticesOfKey,
+  noticesOfSecurity,
+  noticesOfVoters,
+} from "./notices.ts";
 import type { Property } from "./properties.ts";
+import { readSecurity } from "./security.ts";
 import type { ServerConfig } from "./server-config.ts";
 
 export { ConfigError };
@@ -37,11 +45,12 @@ export function loadConfig(
   const latest = latestByKey(properties);
   refuseUnsupported(latest);
   const given = new GivenSettings(latest);
-  const config = toServerConfig(given, machine);
+  const config = toServerConfig(given, latest, machine);
   const notices = [
     ...[...latest.values()].flatMap(noticesOfKey),
     ...noticesOfAdjusted(given, config),
     ...noticesOfVoters(config),
+    ...noticesOfSecurity(given, config),
   ];
   return { config, notices };
 }
@@ -63,18 +72,18 @@ function isUnsetWhenEmpty(key: string): boolean {
   return (
     isOptionalAlias ||
     key === "replica.selector.class" ||
-    serverConfigs.get(key)?.defaultValue === null
+    serverConfigs.get(parsePrefixedKey(key)?.key ?? key)?.defaultValue === null
   );
 }
 
 function refuseUnsupported(latest: ReadonlyMap<string, Property>): void {
   for (const property of latest.values()) {
-    const { key, value, source } = property;
+    const { key, value } = property;
     const advice =
       adviceForRefusedKey(key, value) ??
       checkZooKeeper(property, latest) ??
       checkConfigProvider(property, latest);
-    if (advice !== null) throw new ConfigError(`${source}: ${key}=${value.trim()}: ${advice}`);
+    if (advice !== null) throw new ConfigError(`${showSetting(property)}: ${advice}`);
   }
 }
 
@@ -108,7 +117,11 @@ interface Identity {
   readonly machine: Machine;
 }
 
-function toServerConfig(given: GivenSettings, machine: Machine): ServerConfig {
+function toServerConfig(
+  given: GivenSettings,
+  properties: ReadonlyMap<string, Property>,
+  machine: Machine,
+): ServerConfig {
   const roles = parseList(given.text("process.roles"));
   const isBroker = roles.includes("broker");
   const isController = roles.includes("controller");
@@ -123,6 +136,13 @@ function toServerConfig(given: GivenSettings, machine: Machine): ServerConfig {
     given.setDefault("transaction.state.log.replication.factor", "1");
   }
   const intervals = heartbeatIntervals(given);
+  const security = readSecurity({
+    given,
+    properties,
+    listeners,
+    controllerListenerName: controllerNamesOf(given)[0] ?? "CONTROLLER",
+    protocols: given.parsed("listener.security.protocol.map", parseProtocols),
+  });
   return {
     isBroker,
     isController,
@@ -131,6 +151,7 @@ function toServerConfig(given: GivenSettings, machine: Machine): ServerConfig {
     ...controllers,
     ownController: ownController(controllers, { ...identity, ...listeners }),
     ...listeners,
+    security,
     logDirectory: given.typed("log.dirs") as string,
     metadataDirectory: given.optional("metadata.log.dir"),
     rack: given.optional("broker.rack"),
@@ -158,14 +179,18 @@ function readListeners(
       ownVoterHost: voters.find((voter) => voter.nodeId === nodeId)?.host ?? null,
       listeners: given.parsed("listeners", parseListeners),
       advertised: given.parsed("advertised.listeners", parseListeners),
-      controllerNames: parseList(given.text("controller.listener.names").toUpperCase()),
+      controllerNames: controllerNamesOf(given),
       interBrokerName: given.optional("inter.broker.listener.name")?.toUpperCase() ?? null,
-      protocols: given.parsed("listener.security.protocol.map", parseProtocols),
+      interBrokerProtocol: given.optional("security.inter.broker.protocol")?.toUpperCase() ?? null,
     });
   } catch (error) {
     if (!(error instanceof ListenerConflict)) throw error;
     throw given.invalid(error.key, error.message);
   }
+}
+
+function controllerNamesOf(given: GivenSettings): readonly string[] {
+  return parseList(given.text("controller.listener.names").toUpperCase());
 }
 
 /**

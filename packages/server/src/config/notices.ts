@@ -1,7 +1,14 @@
 import { nearestNames } from "@sordini/base";
-import { ignoredKeys, refusedKeys, equivalentKeys, serverConfigs } from "@sordini/configs";
+import {
+  ignoredKeys,
+  refusedKeys,
+  equivalentKeys,
+  parsePrefixedKey,
+  serverConfigs,
+} from "@sordini/configs";
 import type { GivenSettings } from "./given-settings.ts";
 import type { Property } from "./properties.ts";
+import { isPrefixedSecurityKey } from "./security.ts";
 import type { ServerConfig } from "./server-config.ts";
 
 /** A log line about a setting that is ignored, unknown or adjusted. It does not prevent startup. */
@@ -21,8 +28,10 @@ const definitionsByName = new Map(
 export function noticesOfKey({ key, source }: Property): Notice[] {
   const definition = definitionsByName.get(key);
   if (definition !== undefined && definition.isIgnored !== true) return [];
+  if (isPrefixedSecurityKey(key)) return [];
+  const plainKey = parsePrefixedKey(key)?.key ?? key;
   const patterns = [...refusedKeys.map((rule) => rule.key), ...ignoredKeys];
-  if (definition !== undefined || patterns.some((pattern) => pattern.test(key))) {
+  if (definition !== undefined || patterns.some((pattern) => pattern.test(plainKey))) {
     const message = `Ignoring ${key} (${source}), which has no effect in Sordini`;
     return [{ level: "info", message }];
   }
@@ -60,4 +69,27 @@ export function noticesOfVoters({ voters, nodeId, controllerListeners }: ServerC
         `Unless that port is forwarded, list one of its listeners: ${listeners.join(", ")}`,
     },
   ];
+}
+
+/** Warns about security settings that protect nothing, because another setting is missing. */
+export function noticesOfSecurity(given: GivenSettings, config: ServerConfig): Notice[] {
+  const { security, brokerListeners, controllerListeners } = config;
+  const names = [...brokerListeners, ...controllerListeners].map(({ name }) => name);
+  const protocols = [...names, security.controllerListenerName].map(security.protocolOf);
+  const isUnused = (key: string, part: string): boolean =>
+    given.propertyOf(key) !== null && !protocols.some((protocol) => protocol.includes(part));
+  const advice = "set the protocol of a listener in listener.security.protocol.map";
+  const messages: string[] = [];
+  if (isUnused("ssl.keystore.location", "SSL")) {
+    messages.push(`A key store is set, but no listener uses TLS: ${advice}`);
+  }
+  if (isUnused("sasl.enabled.mechanisms", "SASL")) {
+    messages.push(`SASL mechanisms are set, but no listener uses SASL: ${advice}`);
+  }
+  const hasAclSettings =
+    given.propertyOf("super.users") ?? given.propertyOf("allow.everyone.if.no.acl.found");
+  if (hasAclSettings !== null && given.optional("authorizer.class.name") === null) {
+    messages.push("Every client may do everything, because authorizer.class.name is not set");
+  }
+  return messages.map((message) => ({ level: "warn", message }));
 }

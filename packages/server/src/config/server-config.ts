@@ -1,6 +1,7 @@
 import type { Voter } from "@sordini/configs";
 import type { NamedControllers } from "./controllers.ts";
 import type { Listeners } from "./listeners.ts";
+import type { SecurityConfig } from "./security.ts";
 
 /** The validated settings of one server process. */
 export interface ServerConfig extends Listeners, NamedControllers {
@@ -11,6 +12,7 @@ export interface ServerConfig extends Listeners, NamedControllers {
   readonly clusterId: string | null;
   /** Where other nodes reach this controller; null on a node that is not a controller. */
   readonly ownController: Voter | null;
+  readonly security: SecurityConfig;
   readonly logDirectory: string;
   /** The metadata directory. If null, it is inside the log directory. */
   readonly metadataDirectory: string | null;

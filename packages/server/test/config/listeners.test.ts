@@ -205,16 +205,7 @@ describe("the error for conflicting settings names the setting to change", () =>
     [
       "a listener that the protocol map leaves out",
       { ...twoListeners, KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: "INSIDE:PLAINTEXT" },
-      "allowed: OUTSIDE:PLAINTEXT, since listeners has a listener OUTSIDE",
-    ],
-    [
-      "an unsupported protocol",
-      {
-        ...twoListeners,
-        KAFKA_LISTENER_SECURITY_PROTOCOL_MAP:
-          "CONTROLLER:PLAINTEXT,INSIDE:PLAINTEXT,OUTSIDE:SASL_SSL",
-      },
-      "allowed: OUTSIDE:PLAINTEXT, not OUTSIDE:SASL_SSL (TLS and SASL are not supported yet)",
+      "allowed: an entry for the listener OUTSIDE",
     ],
     [
       "an unknown protocol",
@@ -225,16 +216,6 @@ describe("the error for conflicting settings names the setting to change", () =>
       "a protocol given twice",
       { ...broker, KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: "IN:PLAINTEXT,in:SSL" },
       "allowed: one protocol for each listener, found two for IN",
-    ],
-    [
-      "a listener named after an unsupported protocol",
-      { ...broker, KAFKA_LISTENERS: "SSL://a:9092" },
-      "allowed: no listener SSL: TLS and SASL are not supported yet, use PLAINTEXT",
-    ],
-    [
-      "an unsupported inter-broker protocol",
-      { ...broker, KAFKA_SECURITY_INTER_BROKER_PROTOCOL: "SSL" },
-      "security.inter.broker.protocol=SSL: TLS and SASL are not supported yet",
     ],
     [
       "a broker-only node with a controller listener",

@@ -110,7 +110,7 @@ describe("the error for an invalid value names its source, key, value and allowe
     ["controller.quorum.voters=2@127.0.0.1:1", "allowed: node.id 1 among the voters (2)"],
     ["listeners=GRPC://127.0.0.1:1", "allowed: a listener named CONTROLLER for the controller"],
     ["process.roles=zookeeper", "is not a list of broker and controller"],
-    ["listener.security.protocol.map=GRPC:SSL", "TLS and SASL are not supported yet"],
+    ["listener.security.protocol.map=GRPC:SSL", "allowed: an entry for the listener CONTROLLER"],
     // A default for a topic setting must satisfy both the topic's rule and Kafka's broker rule.
     ["log.segment.bytes=524288", "is not an integer >= 1048576"],
     ["log.cleanup.policy=shred", "is not delete or compact or both"],
@@ -132,21 +132,19 @@ describe("the error for an invalid value names its source, key, value and allowe
     // Synonyms must agree.
     ["broker.id=7", "broker.id=7 conflicts with its synonym node.id=1 (server.properties:3)"],
     // Unsupported security settings must not be silently ignored.
-    ["allow.everyone.if.no.acl.found=false", "ACLs"],
-    ["client.users=alice", "TLS and SASL"],
-    ["client.passwords=secret", "TLS and SASL"],
-    ["inter.broker.user=admin", "TLS and SASL"],
-    ["tls.type=PEM", "TLS and SASL"],
-    ["tls.truststore.file=/certs/t.pem", "TLS and SASL"],
-    ["inter.broker.client.secret=x", "TLS and SASL"],
-    ["certificate.password=x", "passwords"],
-    ["authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer", "ACLs"],
-    ["super.users=User:admin", "ACLs are not supported yet"],
-    ["ssl.keystore.location=/etc/keystore.jks", "TLS and SASL are not supported yet"],
-    ["listener.name.grpc.ssl.client.auth=required", "TLS and SASL are not supported yet"],
-    ["listener.name.grpc.scram-sha-256.sasl.jaas.config=x", "TLS and SASL are not supported yet"],
-    ["sasl.enabled.mechanisms=PLAIN", "TLS and SASL are not supported yet"],
-    ["security.inter.broker.protocol=SSL", "only PLAINTEXT is available"],
+    ["client.users=alice", "Bitnami's variables for SASL"],
+    ["client.passwords=secret", "client.passwords=[hidden]: Bitnami's variables for SASL"],
+    ["inter.broker.client.secret=x", "secret=[hidden]: Bitnami's variables for SASL"],
+    ["tls.type=PEM", "Bitnami's variables for TLS"],
+    ["certificate.password=x", "password=[hidden]: Bitnami's variables for TLS"],
+    ["delegation.token.secret.key=x", "key=[hidden]: delegation tokens are not supported"],
+    ["authorizer.class.name=com.acme.Authorizer", "is not supported: use org.apache.kafka"],
+    ["principal.builder.class=com.acme.Builder", "use ssl.principal.mapping.rules"],
+    ["listener.name.a.plain.sasl.server.callback.handler.class=a.B", "custom Java classes"],
+    ["sasl.enabled.mechanisms=PLAIN,GSSAPI", "Kerberos is not supported"],
+    ["listener.name.grpc.ssl.client.auth=yes", "is not none or requested or required"],
+    ["ssl.client.aut=required", "Did you mean ssl.client.auth?"],
+    ["listener.name.GRPC.ssl.client.auth=required", "must be in lower case"],
   ];
   test.each(cases)("%s", (line, message) => {
     expect(() => load(minimal + line)).toThrow(message);
@@ -237,12 +235,9 @@ describe("accepts the values that Kafka accepts", () => {
 
   test("security settings whose values turn security off", () => {
     const nothing = "authorizer.class.name=\nsecurity.inter.broker.protocol=PLAINTEXT\n";
-    expect(load(`${minimal}${nothing}ssl.client.auth=none\nzookeeper.connect=`).notices).toEqual(
-      [6, 7, 8, 9].map((line) => ({
-        level: "info",
-        message: expect.stringMatching(`^Ignoring .*server.properties:${line}.* has no effect`),
-      })),
-    );
+    expect(load(`${minimal}${nothing}ssl.client.auth=none\nssl.provider=`).notices).toEqual([
+      { level: "info", message: expect.stringMatching(/^Ignoring ssl.provider .* has no effect/) },
+    ]);
   });
 });
 

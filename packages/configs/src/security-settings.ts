@@ -1,0 +1,233 @@
+import { saslMechanisms, securityProtocols } from "@sordini/base";
+import { anyText, boolean, type ConfigType, integer, oneOf, password } from "./config-types.ts";
+import { parseList, trimValue } from "./java-syntax.ts";
+import type { ServerSetting } from "./setting-types.ts";
+
+// These are the settings of TLS, SASL and ACLs. None of them is dynamic, because a client that may
+// alter configs must not be able to make a node read a file or a URL (CVE-2025-27817).
+
+type Settings = Readonly<Record<string, ServerSetting>>;
+
+/** The values of the security settings that apply to one listener. */
+export interface ScopedSettings {
+  /** Returns the effective value, or null if the key has neither a value nor a default. */
+  optional(key: string): string | null;
+  /** Returns whether the user has set the key, with or without a prefix. */
+  isGiven(key: string): boolean;
+  /** Returns whether the user has set the key with this listener's prefix. */
+  isPrefixed(key: string): boolean;
+  /** Names the setting for an error message: the key as the user wrote it, and its source. */
+  describe(key: string): string;
+}
+
+const text = (doc: string, defaultValue: string | null = null): ServerSetting => {
+  return { type: anyText("string"), defaultValue, doc };
+};
+const secret = (doc: string): ServerSetting => ({ type: password(), defaultValue: null, doc });
+const storeType = (store: string): ServerSetting => ({
+  type: oneOfAnyCase(["JKS", "PKCS12", "PEM"]),
+  defaultValue: null,
+  doc: `The format of the ${store}. It can be omitted, because the contents decide.`,
+});
+
+const tlsSettings: Settings = {
+  "ssl.keystore.location": text(
+    "The file with this node's private key and certificate chain, in PEM, PKCS#12 or JKS format. " +
+      "The node reloads it when its contents change.",
+  ),
+  "ssl.keystore.password": secret("The password of a PKCS#12 or JKS key store."),
+  "ssl.keystore.type": storeType("key store"),
+  "ssl.key.password": secret("The password of the private key, if it has one of its own."),
+  "ssl.keystore.key": secret("The private key in PEM format, instead of a key store file."),
+  "ssl.keystore.certificate.chain": secret("The PEM certificate chain of `ssl.keystore.key`."),
+  "ssl.truststore.location": text(
+    "The file with the CA certificates that this node trusts, in PEM, PKCS#12 or JKS format. The " +
+      "node reloads it when its contents change.",
+  ),
+  "ssl.truststore.password": secret("The password of a PKCS#12 or JKS trust store."),
+  "ssl.truststore.type": storeType("trust store"),
+  "ssl.truststore.certificates": secret("The CA certificates in PEM format, instead of a file."),
+  "ssl.client.auth": {
+    type: oneOfAnyCase(["none", "requested", "required"]),
+    defaultValue: "none",
+    doc:
+      "Whether clients present a certificate (mutual TLS). As in Kafka, a SASL_SSL listener " +
+      "honours this setting only with the listener's prefix.",
+  },
+  "ssl.enabled.protocols": {
+    type: anyText("list"),
+    defaultValue: "TLSv1.2,TLSv1.3",
+    doc: "The TLS versions to accept. Versions before TLSv1.2 are never accepted.",
+  },
+  "ssl.cipher.suites": {
+    type: anyText("list"),
+    defaultValue: null,
+    doc: "The cipher suites to accept, by their standard names. By default, Node's are accepted.",
+  },
+  "ssl.principal.mapping.rules": text(
+    "The rules that turn the subject of a client's certificate into a user name, in Kafka's " +
+      "syntax. For example, `RULE:^CN=([^,]+).*$/$1/,DEFAULT` uses the common name.",
+    "DEFAULT",
+  ),
+  "ssl.endpoint.identification.algorithm": {
+    type: oneOfAnyCase(["https", ""]),
+    defaultValue: "https",
+    doc:
+      "With `https`, this node checks that the certificate of another node contains the host " +
+      "that it connected to. An empty value disables the check.",
+  },
+};
+
+const saslSettings: Settings = {
+  "sasl.enabled.mechanisms": {
+    type: mechanismList(),
+    defaultValue: "SCRAM-SHA-256,SCRAM-SHA-512",
+    doc: "The mechanisms that a SASL listener offers.",
+  },
+  "sasl.jaas.config": secret(
+    "The login module of one mechanism, in Kafka's JAAS syntax. Its `user_NAME` options are the " +
+      "users of PLAIN, and its `username` and `password` are this node's own credentials.",
+  ),
+  "connections.max.reauth.ms": {
+    type: integer("long", { min: 0 }),
+    defaultValue: "0",
+    doc: "How long a SASL login is valid before the client must repeat it. 0 means no limit.",
+  },
+  "sasl.oauthbearer.jwks.endpoint.url": text(
+    "The URL of the identity provider's signing keys, in JWKS format. OAUTHBEARER requires it.",
+  ),
+  "sasl.oauthbearer.jwks.endpoint.refresh.ms": {
+    type: integer("long", { min: 1 }),
+    defaultValue: "3600000",
+    doc: "How often the node reloads the signing keys.",
+  },
+  "sasl.oauthbearer.expected.issuer": text("The `iss` claim of tokens. OAUTHBEARER requires it."),
+  "sasl.oauthbearer.expected.audience": {
+    type: anyText("list"),
+    defaultValue: null,
+    doc: "The values of which a token's `aud` claim must contain one. OAUTHBEARER requires it.",
+  },
+  "sasl.oauthbearer.sub.claim.name": text("The claim that holds the user name.", "sub"),
+  "sasl.oauthbearer.clock.skew.seconds": {
+    type: integer("int", { min: 0 }),
+    defaultValue: "30",
+    doc: "How far the clocks of this node and of the identity provider may differ.",
+  },
+};
+
+/**
+ * The settings that can differ between listeners. `listener.name.NAME.KEY` overrides `KEY`, and
+ * `listener.name.NAME.MECHANISM.KEY` overrides both.
+ */
+export const listenerSecuritySettings: Settings = { ...tlsSettings, ...saslSettings };
+
+/** The security settings of the node as a whole. */
+export const nodeSecuritySettings: Settings = {
+  "security.inter.broker.protocol": {
+    type: oneOfAnyCase(securityProtocols),
+    defaultValue: null,
+    doc:
+      "The security protocol for replication, if `inter.broker.listener.name` is not set. By " +
+      "default, replication is secured like the controller listener, or like the strongest " +
+      "client listener if that is stronger.",
+  },
+  "sasl.mechanism.inter.broker.protocol": {
+    type: oneOfAnyCase(saslMechanisms),
+    defaultValue: null,
+    doc: "The mechanism with which this broker logs in to other brokers.",
+  },
+  "sasl.mechanism.controller.protocol": {
+    type: oneOfAnyCase(saslMechanisms),
+    defaultValue: null,
+    doc: "The mechanism with which this node logs in to the controllers.",
+  },
+  "connection.failed.authentication.delay.ms": {
+    type: integer("int", { min: 0 }),
+    defaultValue: "100",
+    doc: "How long the node waits before it reports a failed login.",
+  },
+  "sordini.tls.migration": {
+    type: oneOf(["none", "accept-both", "dial-tls"]),
+    defaultValue: "none",
+    doc:
+      "Secures a running cluster in three rolling restarts. With `accept-both`, secure listeners " +
+      "also accept plaintext. With `dial-tls`, nodes also use TLS with each other. With `none`, " +
+      "plaintext is refused.",
+  },
+  "authorizer.class.name": {
+    type: authorizerClass(),
+    defaultValue: null,
+    doc: "Enables ACLs. Without an authorizer, every client may do everything.",
+  },
+  "super.users": text(
+    "The principals that may do everything, separated by semicolons: `User:admin;User:CN=ops`.",
+  ),
+  "allow.everyone.if.no.acl.found": {
+    type: boolean(),
+    defaultValue: "false",
+    doc: "Whether everyone may use a resource for which no ACL exists.",
+  },
+};
+
+/** A key of `listenerSecuritySettings` with a prefix, split into its parts. */
+export interface PrefixedKey {
+  /** The listener's name in upper case. */
+  readonly listener: string;
+  /** The SASL mechanism in upper case, or null if the key applies to all of them. */
+  readonly mechanism: string | null;
+  readonly key: string;
+}
+
+const mechanismPrefixes = saslMechanisms.map((mechanism) => mechanism.toLowerCase()).join("|");
+const prefixedKey = new RegExp(`^listener\\.name\\.([^.]+)\\.(?:(${mechanismPrefixes})\\.)?(.+)$`);
+
+/** Splits `listener.name.NAME.[MECHANISM.]KEY`. Returns null if `text` has no such prefix. */
+export function parsePrefixedKey(text: string): PrefixedKey | null {
+  const [, listener, mechanism, key] = prefixedKey.exec(text) ?? [];
+  if (listener === undefined || key === undefined) return null;
+  return { listener: listener.toUpperCase(), mechanism: mechanism?.toUpperCase() ?? null, key };
+}
+
+/** One of `allowed`, in any case. The value is stored as `allowed` spells it. */
+function oneOfAnyCase(allowed: readonly string[]): ConfigType<string> {
+  const choices = allowed.map((each) => each || "empty").join(" or ");
+  return {
+    type: "string",
+    allowed: choices,
+    check(given) {
+      const value = allowed.find((each) => each.toUpperCase() === trimValue(given).toUpperCase());
+      return value === undefined ? { problem: `is not ${choices}` } : { value };
+    },
+  };
+}
+
+function mechanismList(): ConfigType<readonly string[]> {
+  const known: readonly string[] = saslMechanisms;
+  const allowed = `a list of ${known.join(", ")}`;
+  return {
+    type: "list",
+    allowed,
+    check(given) {
+      const value = parseList(given.toUpperCase());
+      if (value.length > 0 && value.every((each) => known.includes(each))) return { value };
+      const hint = value.includes("GSSAPI") ? " (Kerberos is not supported)" : "";
+      return { problem: `is not ${allowed}${hint}` };
+    },
+  };
+}
+
+/** Both of Kafka's authorizers have the same rules. A custom Java class cannot be loaded. */
+function authorizerClass(): ConfigType<string> {
+  const standard = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+  return {
+    type: "string",
+    allowed: standard,
+    check(given) {
+      const value = trimValue(given);
+      if (value === standard || value === "kafka.security.authorizer.AclAuthorizer") {
+        return { value };
+      }
+      return { problem: `is not supported: use ${standard}` };
+    },
+  };
+}

@@ -1,0 +1,182 @@
+import { nearestNames, type SecurityProtocol, securityProtocols } from "@sordini/base";
+import {
+  ignoredKeys,
+  listenerSecuritySettings,
+  parsePrefixedKey,
+  refusedKeys,
+  type ScopedSettings,
+  serverConfigs,
+} from "@sordini/configs";
+import { ConfigError, type GivenSettings, validate } from "./given-settings.ts";
+import { internalListenerName } from "./internal-listener.ts";
+import type { Listeners } from "./listeners.ts";
+import type { Property } from "./properties.ts";
+
+/** The security protocol and the TLS and SASL settings of each listener. */
+export interface SecurityConfig {
+  /** The listener whose settings apply when this node connects to a controller. */
+  readonly controllerListenerName: string;
+  /** Accepts each listener of this node, including INTER.BROKER, and `controllerListenerName`. */
+  readonly protocolOf: (listener: string) => SecurityProtocol;
+  /** Returns the settings of a listener, or of one SASL mechanism on it. */
+  forListener(listener: string, mechanism?: string): ScopedSettings;
+}
+
+export interface SecurityInput {
+  readonly given: GivenSettings;
+  /** The last property of each key. */
+  readonly properties: ReadonlyMap<string, Property>;
+  readonly listeners: Listeners;
+  readonly controllerListenerName: string;
+  /** `listener.security.protocol.map`, or null if it is not set. */
+  readonly protocols: ReadonlyMap<string, string> | null;
+}
+
+/** Resolves the protocols and validates the prefixed settings. Throws ConfigError. */
+export function readSecurity(input: SecurityInput): SecurityConfig {
+  const { given, properties, listeners, controllerListenerName } = input;
+  for (const property of properties.values()) checkSecurityKey(property);
+  const protocols = protocolsOf(input);
+  const internal = listeners.internalListener && internalSecurity(input, protocols);
+  if (internal !== null) protocols.set(internalListenerName, internal.protocol);
+  checkInterBrokerProtocol(given, protocols.get(listeners.replicationListener ?? ""));
+  return {
+    controllerListenerName,
+    protocolOf(listener) {
+      const protocol = protocols.get(listener);
+      if (protocol === undefined) throw new Error(`Unknown listener: ${listener}`);
+      return protocol;
+    },
+    forListener(listener, mechanism) {
+      const name = listener === internalListenerName && internal ? internal.settingsOf : listener;
+      const prefix = `listener.name.${name.toLowerCase()}.`;
+      const prefixes = mechanism ? [`${prefix}${mechanism.toLowerCase()}.`, prefix] : [prefix];
+      return scopedSettings({ given, properties }, prefixes);
+    },
+  };
+}
+
+/** Returns whether the key is a TLS or SASL setting with a listener's prefix. */
+export function isPrefixedSecurityKey(key: string): boolean {
+  return Object.hasOwn(listenerSecuritySettings, parsePrefixedKey(key)?.key ?? "");
+}
+
+/**
+ * Validates a prefixed setting. An unknown security key stops the start, unlike other unknown
+ * keys, because a misspelled `ssl.client.auth` would leave a listener open.
+ */
+function checkSecurityKey(property: Property): void {
+  const { key, source } = property;
+  if (!/(^|\.)(ssl|sasl|authorizer)\.|\.connections\.max\.reauth\.ms$/.test(key)) return;
+  const prefixed = parsePrefixedKey(key);
+  const plainKey = prefixed?.key ?? key;
+  const definition = listenerSecuritySettings[plainKey];
+  if (definition !== undefined && key !== key.toLowerCase()) {
+    throw new ConfigError(`${source}: ${key} must be in lower case: ${key.toLowerCase()}`);
+  }
+  if (definition !== undefined) {
+    if (property.value.trim() !== "") validate(definition.type, property, property.value);
+    return;
+  }
+  const patterns = [...ignoredKeys, ...refusedKeys.map((rule) => rule.key)];
+  if (serverConfigs.has(key) || patterns.some((pattern) => pattern.test(plainKey))) return;
+  throw new ConfigError(`${source}: ${key} is not a known setting. ${adviceFor(property)}`);
+}
+
+function adviceFor({ key, origin }: Property): string {
+  const known = Object.keys(listenerSecuritySettings);
+  if (origin === "environment" && known.some((each) => key.endsWith(`.${each}`))) {
+    return 'In the name of a variable, write "__" for an underscore and "___" for a hyphen.';
+  }
+  const [near] = nearestNames(parsePrefixedKey(key)?.key ?? key, [...serverConfigs.keys()]);
+  return near === undefined ? "Remove it." : `Did you mean ${near}?`;
+}
+
+/** `prefixes` are in order of precedence. The key without a prefix comes after all of them. */
+function scopedSettings(
+  { given, properties }: Pick<SecurityInput, "given" | "properties">,
+  prefixes: readonly string[],
+): ScopedSettings {
+  const prefixed = (key: string): Property | undefined =>
+    prefixes.map((prefix) => properties.get(prefix + key)).find((each) => each !== undefined);
+  const propertyOf = (key: string): Property | null => prefixed(key) ?? given.propertyOf(key);
+  return {
+    optional(key) {
+      const text = prefixed(key)?.value.trim() ?? given.optional(key);
+      const { type } = serverConfigs.get(key) ?? {};
+      if (text === null || type?.type !== "string") return text;
+      // A choice such as `REQUIRED` is returned in the spelling of the settings table.
+      const checked = type.check(text);
+      return "value" in checked ? String(checked.value) : text;
+    },
+    isGiven: (key) => propertyOf(key) !== null,
+    isPrefixed: (key) => prefixed(key) !== undefined,
+    describe(key) {
+      const property = propertyOf(key);
+      return property === null ? key : `${property.key} (${property.source})`;
+    },
+  };
+}
+
+/**
+ * Returns the protocol of each configured listener and of the controllers' listener. Without an
+ * entry in the map, a listener that is named after a protocol has that protocol. Any other listener
+ * is PLAINTEXT only if all of them are, so that none is left open by an oversight.
+ */
+function protocolsOf(input: SecurityInput): Map<string, SecurityProtocol> {
+  const { given, listeners, controllerListenerName, protocols } = input;
+  const own = [...listeners.brokerListeners, ...listeners.controllerListeners];
+  const names = [...own.map(({ name }) => name), controllerListenerName];
+  const declared = (name: string) =>
+    securityProtocols.find((protocol) => protocol === (protocols?.get(name) ?? name));
+  const isAnySecure = names.some((name) => (declared(name) ?? "PLAINTEXT") !== "PLAINTEXT");
+  const isUnmapped = (name: string): boolean =>
+    protocols !== null && !protocols.has(name) && own.some((listener) => listener.name === name);
+  const missing = names.find((name) => isUnmapped(name) || (isAnySecure && !declared(name)));
+  if (missing !== undefined) {
+    const allowed = `an entry for the listener ${missing}, such as ${missing}:SSL`;
+    throw given.invalid("listener.security.protocol.map", allowed);
+  }
+  return new Map(names.map((name) => [name, declared(name) ?? "PLAINTEXT"]));
+}
+
+function checkInterBrokerProtocol(
+  given: GivenSettings,
+  actual: SecurityProtocol | undefined,
+): void {
+  const key = "security.inter.broker.protocol";
+  const configured = given.optional(key)?.toUpperCase() ?? actual;
+  if (actual === undefined || configured === actual) return;
+  throw given.invalid(key, `${actual}, which is the protocol of the inter-broker listener`);
+}
+
+/** The protocols from the strongest to the weakest. */
+const byStrength: readonly SecurityProtocol[] = ["SASL_SSL", "SSL", "SASL_PLAINTEXT", "PLAINTEXT"];
+
+/**
+ * Chooses the protocol of the INTER.BROKER listener, and the listener whose TLS and SASL settings
+ * it uses. It is never weaker than a client listener. It follows the controller listener if it
+ * can, because the nodes already authenticate each other there.
+ */
+function internalSecurity(
+  { given, listeners, controllerListenerName }: SecurityInput,
+  protocols: ReadonlyMap<string, SecurityProtocol>,
+): { readonly protocol: SecurityProtocol; readonly settingsOf: string } {
+  const clientListeners = listeners.brokerListeners.map(({ name }) => name);
+  const withProtocol = (protocol: SecurityProtocol, names: readonly string[]) =>
+    names.find((name) => protocols.get(name) === protocol);
+  const strongest = byStrength.find((each) => withProtocol(each, clientListeners)) ?? "PLAINTEXT";
+  // Both TLS protocols authenticate nodes, so SSL is enough next to SASL_SSL.
+  const weakestAllowed = Math.max(byStrength.indexOf(strongest), byStrength.indexOf("SSL"));
+  const allowed = byStrength.slice(0, weakestAllowed + 1);
+  const key = "security.inter.broker.protocol";
+  const chosen = securityProtocols.find((each) => each === given.optional(key)?.toUpperCase());
+  if (chosen !== undefined && !allowed.includes(chosen)) {
+    throw given.invalid(key, `${allowed.join(" or ")}, because a client listener has ${strongest}`);
+  }
+  const ofControllers = allowed.find((each) => each === protocols.get(controllerListenerName));
+  const protocol = chosen ?? ofControllers ?? strongest;
+  const names = [controllerListenerName, ...clientListeners];
+  const settingsOf = withProtocol(protocol, names) ?? withProtocol(strongest, names);
+  return { protocol, settingsOf: settingsOf ?? controllerListenerName };
+}

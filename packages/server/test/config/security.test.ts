@@ -1,0 +1,127 @@
+import { checkConfig, listenerSecuritySettings, nodeSecuritySettings } from "@sordini/configs";
+import { describeConfigs, emptyImage } from "@sordini/metadata";
+import { describe, expect, test } from "vitest";
+import { environmentProperties } from "../../src/config/environment.ts";
+import { loadConfig } from "../../src/config/load.ts";
+import { parseProperties } from "../../src/config/properties.ts";
+
+const broker = `
+node.id=4
+process.roles=broker
+controller.quorum.voters=1@127.0.0.1:9093
+`;
+
+/** Loads a broker that has a listener for each entry of `protocols` except CONTROLLER. */
+function load(protocols: string, more = "") {
+  const names = protocols.split(",").map((entry) => entry.split(":")[0]);
+  const listeners = names.filter((name) => name !== "CONTROLLER").map((name) => `${name}://a:0`);
+  const text = `listeners=${listeners.join()}\nlistener.security.protocol.map=${protocols}\n`;
+  return loadConfig(parseProperties(broker + text + more, "server.properties"));
+}
+
+describe("the settings of a listener", () => {
+  const { security } = load(
+    "A:SASL_SSL,B:SSL,CONTROLLER:SSL",
+    `sasl.jaas.config=all
+    listener.name.a.sasl.jaas.config=listener
+    listener.name.a.scram-sha-256.sasl.jaas.config=mechanism
+    listener.name.b.ssl.client.auth=REQUIRED`,
+  ).config;
+
+  test("a longer prefix takes precedence", () => {
+    const valueOn = (listener: string, mechanism?: string) =>
+      security.forListener(listener, mechanism).optional("sasl.jaas.config");
+    expect([valueOn("A", "SCRAM-SHA-256"), valueOn("A", "PLAIN"), valueOn("B")]).toEqual([
+      "mechanism",
+      "listener",
+      "all",
+    ]);
+  });
+
+  test("a choice is accepted in any case, and other listeners keep the default", () => {
+    expect(security.forListener("B").optional("ssl.client.auth")).toBe("required");
+    expect(security.forListener("A").optional("ssl.client.auth")).toBe("none");
+  });
+
+  test("an error can name the key as it was written", () => {
+    expect(security.forListener("B").describe("ssl.client.auth")).toBe(
+      "listener.name.b.ssl.client.auth (server.properties:10)",
+    );
+  });
+
+  test("a variable that has lost the underscore of a listener's name stops the start", () => {
+    const properties = [
+      ...parseProperties(broker, "server.properties"),
+      ...environmentProperties({ KAFKA_LISTENER_NAME_SASL_SSL_SSL_CLIENT_AUTH: "required" }),
+    ];
+    expect(() => loadConfig(properties)).toThrow('write "__" for an underscore');
+  });
+});
+
+describe("the default inter-broker listener is never weaker than a client listener", () => {
+  test.each([
+    ["A:PLAINTEXT,CONTROLLER:PLAINTEXT", "PLAINTEXT"],
+    ["A:PLAINTEXT,B:SSL,CONTROLLER:PLAINTEXT", "SSL"],
+    ["A:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT", "SASL_PLAINTEXT"],
+    ["A:SASL_SSL,CONTROLLER:SSL", "SSL"],
+    ["A:SASL_SSL,CONTROLLER:SASL_PLAINTEXT", "SASL_SSL"],
+    ["A:PLAINTEXT,CONTROLLER:SSL", "SSL"],
+  ])("%s gives %s", (protocols, expected) => {
+    expect(load(protocols).config.security.protocolOf("INTER.BROKER")).toBe(expected);
+  });
+
+  test("it uses the settings of the listener that it follows", () => {
+    const more = "listener.name.controller.ssl.keystore.location=node.pem";
+    const { security } = load("A:SASL_SSL,CONTROLLER:SSL", more).config;
+    expect(security.forListener("INTER.BROKER").optional("ssl.keystore.location")).toBe("node.pem");
+  });
+
+  test("a weaker security.inter.broker.protocol is refused", () => {
+    expect(() => load("A:SSL,CONTROLLER:SSL", "security.inter.broker.protocol=PLAINTEXT")).toThrow(
+      "allowed: SASL_SSL or SSL, because a client listener has SSL",
+    );
+  });
+
+  test("security.inter.broker.protocol selects the listener of that name, as in Kafka", () => {
+    const { config } = load("SSL:SSL,CONTROLLER:SSL", "security.inter.broker.protocol=SSL");
+    expect(config).toMatchObject({ replicationListener: "SSL", internalListener: null });
+  });
+});
+
+test("next to a secure listener, the controller listener does not default to plaintext", () => {
+  expect(() => load("A:SSL")).toThrow("allowed: an entry for the listener CONTROLLER");
+});
+
+test.each([
+  ["super.users=User:admin", "authorizer.class.name is not set"],
+  ["ssl.keystore.location=node.pem", "no listener uses TLS"],
+  ["sasl.enabled.mechanisms=PLAIN", "no listener uses SASL"],
+])("%s alone gives a warning, because it protects nothing", (line, message) => {
+  expect(load("A:PLAINTEXT", line).notices).toEqual([
+    { level: "warn", message: expect.stringContaining(message) },
+  ]);
+});
+
+test("S11: no security setting is dynamic, and a refused value is not repeated", () => {
+  for (const name of Object.keys({ ...listenerSecuritySettings, ...nodeSecuritySettings })) {
+    for (const key of [name, `listener.name.a.${name}`]) {
+      for (const type of ["broker", "cluster", "topic", "group"] as const) {
+        const refusal = checkConfig(type, { key, value: "file:///planted" });
+        expect(refusal?.error).toBe("INVALID_CONFIG");
+        expect(refusal?.message).not.toContain("planted");
+      }
+    }
+  }
+});
+
+test("S12: a password reaches neither the broker's settings nor DescribeConfigs", () => {
+  const { settings } = load("A:SSL,CONTROLLER:SSL", "ssl.keystore.password=planted").config;
+  expect([...settings.values()]).not.toContain("planted");
+  const resource = { type: "broker", name: "4" } as const;
+  const described = describeConfigs(emptyImage, resource, { brokerId: 4, staticConfigs: settings });
+  expect(described.find(({ key }) => key === "ssl.keystore.password")).toMatchObject({
+    value: null,
+    source: "static",
+    synonyms: [],
+  });
+});
