@@ -121,6 +121,14 @@ const uuid: Check = {
   expected: "a uuid of 22 base64url characters",
   holds: (v) => typeof v === "string" && isUuid(v),
 };
+const positive: Check = {
+  expected: "a number > 0",
+  holds: (v) => typeof v === "number" && Number.isFinite(v) && v > 0,
+};
+const quotaEntity: Check = {
+  expected: "an entity with a name or null for each of its types",
+  holds: (v) => isObject(v) && Object.values(v).every((name) => name === null || text.holds(name)),
+};
 const endpoint: Check = {
   expected: "an endpoint with listener, host and port",
   holds: (v) => isObject(v) && text.holds(v.listener) && text.holds(v.host) && count.holds(v.port),
@@ -171,6 +179,7 @@ const layouts: {
   partitionChanged: { ...partitionFields, ...leaderFields },
   topicRemoved: { topicId: uuid },
   configSet: { resource, key: text, value: nullable(text) },
+  quotaSet: { entity: quotaEntity, key: text, value: nullable(positive) },
   producerIdsGiven: { nextProducerId: count },
   featureLevel: { feature: text, level: count },
 };

@@ -1,6 +1,7 @@
 import type { BrokerEpoch, NodeId, TopicId } from "@sordini/base";
 import type { PersistentList } from "./persistent-list.ts";
 import { PersistentMap } from "./persistent-map.ts";
+import type { Quotas } from "./quotas/entities.ts";
 import type { BrokerRegistered, ConfigResource, PartitionState } from "./records.ts";
 
 // An image is the immutable state of the metadata log at one offset. Consecutive images share all
@@ -20,6 +21,7 @@ export interface Image {
   readonly replicasByBroker: PersistentMap<NodeId, ReplicaIndex>;
   /** The configs by `configResourceKey`. Resources without configs have no entry. */
   readonly configs: PersistentMap<string, ResourceConfigs>;
+  readonly quotas: Quotas;
   /** The highest broker epoch assigned so far, or 0 if no broker has registered. */
   readonly lastBrokerEpoch: BrokerEpoch;
   readonly nextProducerId: number;
@@ -59,6 +61,7 @@ export const emptyImage: Image = {
   collidingNames: PersistentMap.empty(),
   replicasByBroker: PersistentMap.empty(),
   configs: PersistentMap.empty(),
+  quotas: PersistentMap.empty(),
   lastBrokerEpoch: 0,
   nextProducerId: 0,
 };

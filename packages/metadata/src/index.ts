@@ -28,6 +28,7 @@ export type { ReplicaAssignment } from "./plan/assignments.ts";
 export { checkConfigResource } from "./plan/configs.ts";
 export type { Plan, PlanContext } from "./plan/draft.ts";
 export { plan, planInSteps } from "./planner.ts";
+export * from "./quotas/index.ts";
 export * from "./records.ts";
 export * from "./replay.ts";
 export * from "./session.ts";

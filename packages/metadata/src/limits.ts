@@ -17,6 +17,10 @@ export const registeredBrokersMax = 1_000;
  * subtracts from. Each edit rewrites a whole list, even one that the topic only inherits (B23).
  */
 export const editedLengthPerPlanMax = 1 << 20;
+/** The maximum number of entities with quotas. Every node holds them all. */
+export const quotaEntitiesMax = 100_000;
+/** The maximum length of the user name in a quota, which may be a certificate's subject. */
+export const quotaUserLengthMax = 1_024;
 /** Kafka's limit, which keeps a partition's directory name within the file name limit. */
 export const topicNameLengthMax = 249;
 /** The number of producer ids allocated at a time. Ids unused at shutdown are skipped (I29). */

@@ -25,6 +25,7 @@ export const levelOfKind: Readonly<Record<RecordKind, number>> = {
   partitionChanged: 1,
   topicRemoved: 1,
   configSet: 1,
+  quotaSet: securityLevel,
   producerIdsGiven: 1,
   featureLevel: 1,
 };

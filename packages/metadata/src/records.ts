@@ -1,5 +1,6 @@
 import type { BrokerEpoch, DirectoryId, Epoch, NodeId, TopicId, Uuid } from "@sordini/base";
 import type { ConfigResourceType } from "@sordini/configs";
+import type { QuotaSet } from "./quotas/entities.ts";
 
 // The records of the metadata log. Each Raft entry carries one atomic batch of them (codec.ts), and
 // `replay` turns them into an image. A record states the result of a decision, so every node that
@@ -18,6 +19,7 @@ export type MetadataRecord =
   | PartitionChanged
   | TopicRemoved
   | ConfigSet
+  | QuotaSet
   | ProducerIdsGiven
   | FeatureLevel;
 

@@ -10,6 +10,7 @@ import {
 } from "./image.ts";
 import { PersistentList } from "./persistent-list.ts";
 import { PersistentMap } from "./persistent-map.ts";
+import { replayQuotaSet } from "./quotas/entities.ts";
 import { collisionName, hasCollisionCharacters } from "./topic-names.ts";
 import type {
   BrokerChanged,
@@ -48,6 +49,8 @@ export function replay(image: Image, record: MetadataRecord): Image {
       return replayTopicRemoved(image, record.topicId);
     case "configSet":
       return replayConfigSet(image, record);
+    case "quotaSet":
+      return { ...image, quotas: replayQuotaSet(image.quotas, record) };
     case "producerIdsGiven":
       assert(
         record.nextProducerId > image.nextProducerId,

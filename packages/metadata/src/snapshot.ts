@@ -1,5 +1,6 @@
 import { encodeRecords } from "./codec.ts";
 import { brokersOf, compareText, type Image, partitionsOf, topicsOf } from "./image.ts";
+import { quotaRecords } from "./quotas/entities.ts";
 import type { MetadataRecord } from "./records.ts";
 
 /**
@@ -56,6 +57,7 @@ function* recordsOf(image: Image): Records {
   yield* featureRecords(image);
   yield* brokerRecords(image);
   yield* topicRecords(image);
+  yield* quotaRecords(image.quotas);
   yield* configRecords(image);
   const { nextProducerId } = image;
   if (nextProducerId > 0) yield { kind: "producerIdsGiven", v: 1, nextProducerId };

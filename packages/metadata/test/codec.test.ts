@@ -51,6 +51,7 @@ const oneOfEachKind: readonly MetadataRecord[] = [
     key: "log.retention.ms",
     value: null,
   },
+  { kind: "quotaSet", v: 1, entity: { user: null }, key: "request_percentage", value: 0.5 },
   { kind: "producerIdsGiven", v: 1, nextProducerId: 1000 },
   { kind: "featureLevel", v: 1, feature: "metadata.version", level: 1 },
 ];

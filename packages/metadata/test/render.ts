@@ -40,6 +40,8 @@ export function renderRecord(record: MetadataRecord, image: Image): string {
       const value = record.value === null ? "removed" : `= ${record.value}`;
       return `config ${type}${name && `:${name}`} ${record.key} ${value}`;
     }
+    case "quotaSet":
+      return `quota ${JSON.stringify(record.entity)} ${record.key} = ${record.value}`;
     case "producerIdsGiven":
       return `producer ids below ${record.nextProducerId} given`;
     case "featureLevel":

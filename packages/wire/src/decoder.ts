@@ -1,4 +1,4 @@
-import { MalformedError, stringBytesMax, utf8Encode } from "@sordini/base";
+import { MalformedError, stringBytesMax, utf8Encode, viewOf } from "@sordini/base";
 import { defaultsOf, type Format, layoutOf, type ResolvedField } from "./layout.ts";
 import type { MessageReader } from "./message-reader.ts";
 import type { Fields, FieldType } from "./schema.ts";
@@ -91,6 +91,8 @@ function valueDecoder({ name, type }: Omit<FieldSpec, "isNullable">, format: For
       return (reader) => reader.int32();
     case "int64":
       return (reader) => reader.saturatedInt64();
+    case "float64":
+      return (reader) => viewOf(reader.view(8)).getFloat64(0);
     case "uuid":
       return (reader) => uuidOfBytes(reader.view(16));
     case "string":

@@ -1,4 +1,4 @@
-import { AssertionError, stringBytesMax, utf8Encode } from "@sordini/base";
+import { AssertionError, stringBytesMax, utf8Encode, viewOf } from "@sordini/base";
 import { defaultsOf, type Format, layoutOf, type ResolvedField } from "./layout.ts";
 import { MessageWriter } from "./message-writer.ts";
 import type { Fields, FieldType } from "./schema.ts";
@@ -100,6 +100,8 @@ function valueEncoder(type: FieldType, format: Format): Encode {
       return (writer, value) => writer.int32(value as number);
     case "int64":
       return (writer, value) => writer.int64(value as number);
+    case "float64":
+      return (writer, value) => viewOf(writer.reserve(8)).setFloat64(0, value as number);
     case "uuid":
       return (writer, value) => writeUuid(value as string, writer.reserve(16));
     case "string":

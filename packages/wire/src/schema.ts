@@ -29,6 +29,7 @@ export type ScalarType =
   | "uint16"
   | "int32"
   | "int64"
+  | "float64"
   | "uuid"
   | "string"
   | "bytes";
@@ -99,6 +100,7 @@ export const uint16 = scalar<number>("uint16");
 export const int32 = scalar<number>("int32");
 /** An int64 as a number. Values beyond ±(2^53 - 1) are clamped when decoded (docs/adr/0003). */
 export const int64 = scalar<number>("int64");
+export const float64 = scalar<number>("float64");
 export const uuid = scalar<Uuid>("uuid");
 export const string = scalar<string>("string");
 /** Bytes, decoded as a view of the frame. Copy them if they must outlive the request. */

@@ -42,6 +42,8 @@ function valueOf(type: FieldType, version: number): fc.Arbitrary<unknown> {
       return fc.integer();
     case "int64":
       return fc.maxSafeInteger();
+    case "float64":
+      return fc.integer().map((eighths) => eighths / 8);
     case "uuid":
       return fc
         .uint8Array({ minLength: 16, maxLength: 16 })

@@ -17,6 +17,7 @@ import type { Operation, RequestContext } from "./operation.ts";
 import type { ClientCursor, CursorRequest } from "./partition-operations.ts";
 import * as partitionOperations from "./partition-operations.ts";
 import { type Method, type PipelineOptions, RequestPipeline } from "./pipeline.ts";
+import * as quotaOperations from "./quota-operations.ts";
 import * as transactionOperations from "./transaction-operations.ts";
 
 /** The operation table: everything that a client can request from a broker (docs/adr/0034). */
@@ -24,6 +25,7 @@ export const operations = {
   ...partitionOperations,
   ...groupOperations,
   ...transactionOperations,
+  ...quotaOperations,
   ...metadataOperations,
   ...adminOperations,
   changeQuorum,

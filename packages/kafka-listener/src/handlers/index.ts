@@ -32,6 +32,8 @@ export { deleteGroups } from "./42-delete-groups.ts";
 export { electLeaders } from "./43-elect-leaders.ts";
 export { incrementalAlterConfigs } from "./44-incremental-alter-configs.ts";
 export { offsetDelete } from "./47-offset-delete.ts";
+export { describeClientQuotas } from "./48-describe-client-quotas.ts";
+export { alterClientQuotas } from "./49-alter-client-quotas.ts";
 export { describeQuorum } from "./55-describe-quorum.ts";
 export { updateFeatures } from "./57-update-features.ts";
 export { describeCluster } from "./60-describe-cluster.ts";

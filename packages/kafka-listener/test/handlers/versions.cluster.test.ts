@@ -117,9 +117,19 @@ const transactionRequests: Requests = {
   66: () => ({ stateFilters: [], producerIdFilters: [] }),
 };
 
+const quotaRequests: Requests = {
+  48: () => ({ components: [{ entityType: "user", matchType: 2, match: null }], strict: false }),
+  49: () => {
+    const entity = [{ entityType: "user", entityName: "alice" }];
+    const ops = [{ key: "request_percentage", value: 12.5, remove: false }];
+    return { entries: [{ entity, ops }], validateOnly: false };
+  },
+};
+
 /** A request for each API key. */
 const requests: Requests = {
   ...groupRequests,
+  ...quotaRequests,
   ...transactionRequests,
   0: () => ({
     acks: -1,

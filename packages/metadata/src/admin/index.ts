@@ -1,6 +1,7 @@
 // This is the table of admin commands. Each file exports its types and one AdminCommandDefinition,
 // which is named after the command's `kind`. `commands.ts` derives everything else from this list.
 
+export * from "./alter-client-quotas.ts";
 export * from "./alter-configs.ts";
 export * from "./create-partitions.ts";
 export * from "./create-topics.ts";

@@ -84,6 +84,8 @@ const kafkaCases: Record<keyof typeof apis, [number, object, readonly string[]]>
   electLeaders: [2, { topicPartitions: null }, clusterDenied],
   incrementalAlterConfigs: [1, { resources }, topicDenied],
   offsetDelete: [0, { groupId, topics }, groupDenied],
+  describeClientQuotas: [1, {}, clusterDenied],
+  alterClientQuotas: [1, { entries: [{ entity: [{ entityType: "user" }] }] }, clusterDenied],
   describeQuorum: [1, { topics: [{ topicName: "__cluster_metadata", partitions }] }, clusterDenied],
   updateFeatures: [
     1,

@@ -134,6 +134,7 @@ const boundaries = {
   uint16: { "0": 0, max: 0xffff },
   int32: { "-2": -2, "-1": -1, "0": 0, max: 0x7fff_ffff },
   int64: { "-2": -2, "-1": -1, "0": 0, max: int64Max },
+  float64: { "-1": -1, "0": 0, "0.5": 0.5 },
 };
 
 function constant(path: Path, description: string, value: unknown): Variation {

@@ -1,0 +1,45 @@
+import { type Failure, failure, isFailure } from "@sordini/base";
+import { type EntityQuotas, partsOfEntity, type QuotaFilterComponent } from "@sordini/metadata";
+import { mapInSlices } from "@sordini/broker";
+import { apis, type RequestOf } from "@sordini/wire";
+import { outcomeOf } from "../translate/outcome.ts";
+import { handler } from "./handler.ts";
+
+type Component = RequestOf<typeof apis.describeClientQuotas>["components"][number];
+
+/** DescribeClientQuotas v0-1 lists the quotas of the entities that match a filter (KIP-546). */
+export const describeClientQuotas = handler({
+  api: apis.describeClientQuotas,
+  versions: [0, 1],
+  operations: ["describeClientQuotas"],
+  async handle({ components, strict }, context) {
+    const invalid = components.map(checkMatchType).find((each) => each !== null);
+    if (invalid !== undefined) return { ...outcomeOf(invalid), entries: null };
+    const filter = { components: components.map(toComponent), strict };
+    const entries = await context.broker.describeClientQuotas(filter, context, (found, pause) =>
+      mapInSlices(found, pause, toEntry),
+    );
+    return { ...outcomeOf(entries), entries: isFailure(entries) ? null : entries };
+  },
+});
+
+const matchTypes = { exact: 0, default: 1, any: 2 };
+
+function checkMatchType({ matchType, match }: Component): Failure | null {
+  if (!Object.values(matchTypes).includes(matchType)) {
+    return failure("INVALID_REQUEST", `Unknown match type ${matchType}`);
+  }
+  if ((matchType === matchTypes.exact) === (match !== null)) return null;
+  return failure("INVALID_REQUEST", "A filter must give a name if and only if its match is exact");
+}
+
+function toComponent({ entityType: type, matchType, match }: Component): QuotaFilterComponent {
+  return matchType === matchTypes.any ? { type } : { type, name: match };
+}
+
+function toEntry({ entity, values }: EntityQuotas) {
+  return {
+    entity: partsOfEntity(entity).map(({ type, name }) => ({ entityType: type, entityName: name })),
+    values: [...values].map(([key, value]) => ({ key, value })),
+  };
+}
