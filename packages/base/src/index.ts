@@ -7,6 +7,7 @@ export * from "./epoch-history.ts";
 export * from "./errors.ts";
 export * from "./fair-scheduler.ts";
 export * from "./fifo.ts";
+export * from "./hex.ts";
 export * from "./limits.ts";
 export * from "./persistent-problem-logger.ts";
 export * from "./long-waits.ts";

@@ -37,6 +37,9 @@ export interface AuditSink {
   record(event: AuditEvent): void;
 }
 
+/** The sink of a node that has no audit log. */
+export const disabledAudit: AuditSink = { record: () => undefined };
+
 /** One line of the audit log, without its time. No field may contain a secret. */
 export interface AuditEvent {
   readonly type: "authentication" | "authorization" | "change";

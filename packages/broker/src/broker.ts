@@ -5,6 +5,7 @@ import {
   failure,
   isFailure,
   type Millis,
+  type ScramUsers,
 } from "@sordini/base";
 import { newestMetadataVersion, replicasOn } from "@sordini/metadata";
 import type { PartitionLog } from "@sordini/storage";
@@ -78,6 +79,11 @@ export class Broker {
     return this.#session?.fenced ?? true;
   }
 
+  /** The users against which the listeners check passwords. */
+  get scramUsers(): ScramUsers {
+    return this.#components.credentials;
+  }
+
   /** Paths of the log directories whose disk is full or has failed. */
   get offlineDirectories(): string[] {
     return this.#logs?.offlinePaths ?? [];
@@ -122,6 +128,7 @@ export class Broker {
       feed: new MetadataFeed(
         (change) => {
           manager.apply(change);
+          this.#components.credentials.onMetadata(change.image);
           groups.onMetadata(change);
           exchange.onMetadata();
           const { configs } = change.delta;

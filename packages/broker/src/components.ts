@@ -4,6 +4,7 @@ import type { BrokerOptions } from "./broker-options.ts";
 import { ActiveController } from "./controller/active-controller.ts";
 import { ClusterView } from "./controller/cluster-view.ts";
 import { ControllerClient } from "./controller/controller-client.ts";
+import { CredentialStore } from "./controller/credential-store.ts";
 import { MetadataSync } from "./controller/metadata-sync.ts";
 import { FetchPath } from "./fetch/fetch.ts";
 import { OffsetLister } from "./fetch/list-offsets.ts";
@@ -70,6 +71,7 @@ function createShared(options: BrokerOptions, { hasSession }: StartedState) {
     wheel,
     client,
     sync,
+    credentials: new CredentialStore(view),
     waits: new LeaderWaits({ partitions, view, timers, wheel, nodeId, sync }),
     produceBudget: new Budget({
       total: produceInFlightBytesMax,

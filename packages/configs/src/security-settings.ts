@@ -154,6 +154,20 @@ export const nodeSecuritySettings: Settings = {
       "also accept plaintext. With `dial-tls`, nodes also use TLS with each other. With `none`, " +
       "plaintext is refused.",
   },
+  "sordini.audit.log": text(
+    "Where logins, denials and changes are recorded as JSON lines: the path of a file, `stdout` " +
+      "or `off`. The default is `stdout` if the node uses TLS, SASL or ACLs, and otherwise `off`.",
+  ),
+  "sordini.audit.log.file.bytes": {
+    type: integer("long", { min: 1024 }),
+    defaultValue: "104857600",
+    doc: "The size at which the audit log's file is renamed to `FILE.1` and a new one is started.",
+  },
+  "sordini.audit.log.old.files": {
+    type: integer("int", { min: 1, max: 1000 }),
+    defaultValue: "5",
+    doc: "How many renamed files of the audit log are kept.",
+  },
   "authorizer.class.name": {
     type: authorizerClass(),
     defaultValue: null,

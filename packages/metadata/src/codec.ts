@@ -1,4 +1,13 @@
-import { bounded, isUuid, MalformedError, quoted, utf8Decode, utf8Encode } from "@sordini/base";
+import {
+  bounded,
+  isHex,
+  isUuid,
+  MalformedError,
+  quoted,
+  scramMechanisms,
+  utf8Decode,
+  utf8Encode,
+} from "@sordini/base";
 import type { MetadataRecord, RecordKind } from "./records.ts";
 
 // Records have the same encoding in the Raft log, in snapshots and on the stream to brokers: a
@@ -89,7 +98,8 @@ function checkFields(layout: Layout, fields: Fields): string | null {
   for (const field in layout) {
     const check = layout[field] as Check;
     if (!check.holds(fields[field])) {
-      return `${field} is ${describeValue(fields[field])}, expected ${check.expected}`;
+      const found = check.isSecret === true ? "invalid" : describeValue(fields[field]);
+      return `${field} is ${found}, expected ${check.expected}`;
     }
   }
   return null;
@@ -109,6 +119,8 @@ function describeValue(value: unknown): string {
 interface Check {
   readonly expected: string;
   readonly holds: (value: unknown) => boolean;
+  /** If true, an error does not show the value. */
+  readonly isSecret?: boolean;
 }
 
 type Layout = Readonly<Record<string, Check>>;
@@ -128,6 +140,15 @@ const positive: Check = {
 const quotaEntity: Check = {
   expected: "an entity with a name or null for each of its types",
   holds: (v) => isObject(v) && Object.values(v).every((name) => name === null || text.holds(name)),
+};
+const secretBytes: Check = {
+  expected: "hexadecimal digits",
+  holds: (v) => typeof v === "string" && isHex(v),
+  isSecret: true,
+};
+const scramMechanism: Check = {
+  expected: scramMechanisms.join(" or "),
+  holds: (v) => scramMechanisms.some((mechanism) => mechanism === v),
 };
 const endpoint: Check = {
   expected: "an endpoint with listener, host and port",
@@ -180,6 +201,17 @@ const layouts: {
   topicRemoved: { topicId: uuid },
   configSet: { resource, key: text, value: nullable(text) },
   quotaSet: { entity: quotaEntity, key: text, value: nullable(positive) },
+  scramCredentialSet: {
+    user: text,
+    mechanism: scramMechanism,
+    credentialId: count,
+    salt: secretBytes,
+    iterations: count,
+    storedKey: secretBytes,
+    serverKey: secretBytes,
+  },
+  scramCredentialRemoved: { user: text, mechanism: scramMechanism },
+  scramCredentialIdGiven: { lastCredentialId: count },
   producerIdsGiven: { nextProducerId: count },
   featureLevel: { feature: text, level: count },
 };

@@ -3,6 +3,7 @@ import type { PersistentList } from "./persistent-list.ts";
 import { PersistentMap } from "./persistent-map.ts";
 import type { Quotas } from "./quotas/entities.ts";
 import type { BrokerRegistered, ConfigResource, PartitionState } from "./records.ts";
+import { emptyScramImage, type ScramImage } from "./scram.ts";
 
 // An image is the immutable state of the metadata log at one offset. Consecutive images share all
 // unchanged data, so holding on to an old image is cheap.
@@ -22,6 +23,7 @@ export interface Image {
   /** The configs by `configResourceKey`. Resources without configs have no entry. */
   readonly configs: PersistentMap<string, ResourceConfigs>;
   readonly quotas: Quotas;
+  readonly scram: ScramImage;
   /** The highest broker epoch assigned so far, or 0 if no broker has registered. */
   readonly lastBrokerEpoch: BrokerEpoch;
   readonly nextProducerId: number;
@@ -62,6 +64,7 @@ export const emptyImage: Image = {
   replicasByBroker: PersistentMap.empty(),
   configs: PersistentMap.empty(),
   quotas: PersistentMap.empty(),
+  scram: emptyScramImage,
   lastBrokerEpoch: 0,
   nextProducerId: 0,
 };

@@ -31,6 +31,7 @@ export { plan, planInSteps } from "./planner.ts";
 export * from "./quotas/index.ts";
 export * from "./records.ts";
 export * from "./replay.ts";
+export * from "./scram.ts";
 export * from "./session.ts";
 export * from "./snapshot.ts";
 export * from "./topic-configs.ts";

@@ -26,6 +26,9 @@ export const levelOfKind: Readonly<Record<RecordKind, number>> = {
   topicRemoved: 1,
   configSet: 1,
   quotaSet: securityLevel,
+  scramCredentialSet: securityLevel,
+  scramCredentialRemoved: securityLevel,
+  scramCredentialIdGiven: securityLevel,
   producerIdsGiven: 1,
   featureLevel: 1,
 };

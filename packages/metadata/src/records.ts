@@ -1,6 +1,7 @@
 import type { BrokerEpoch, DirectoryId, Epoch, NodeId, TopicId, Uuid } from "@sordini/base";
 import type { ConfigResourceType } from "@sordini/configs";
 import type { QuotaSet } from "./quotas/entities.ts";
+import type { ScramRecord } from "./scram.ts";
 
 // The records of the metadata log. Each Raft entry carries one atomic batch of them (codec.ts), and
 // `replay` turns them into an image. A record states the result of a decision, so every node that
@@ -20,6 +21,7 @@ export type MetadataRecord =
   | TopicRemoved
   | ConfigSet
   | QuotaSet
+  | ScramRecord
   | ProducerIdsGiven
   | FeatureLevel;
 

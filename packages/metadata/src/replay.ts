@@ -11,6 +11,7 @@ import {
 import { PersistentList } from "./persistent-list.ts";
 import { PersistentMap } from "./persistent-map.ts";
 import { replayQuotaSet } from "./quotas/entities.ts";
+import { replayScram } from "./scram.ts";
 import { collisionName, hasCollisionCharacters } from "./topic-names.ts";
 import type {
   BrokerChanged,
@@ -51,6 +52,10 @@ export function replay(image: Image, record: MetadataRecord): Image {
       return replayConfigSet(image, record);
     case "quotaSet":
       return { ...image, quotas: replayQuotaSet(image.quotas, record) };
+    case "scramCredentialSet":
+    case "scramCredentialRemoved":
+    case "scramCredentialIdGiven":
+      return { ...image, scram: replayScram(image.scram, record) };
     case "producerIdsGiven":
       assert(
         record.nextProducerId > image.nextProducerId,

@@ -2,6 +2,7 @@ import { encodeRecords } from "./codec.ts";
 import { brokersOf, compareText, type Image, partitionsOf, topicsOf } from "./image.ts";
 import { quotaRecords } from "./quotas/entities.ts";
 import type { MetadataRecord } from "./records.ts";
+import { scramRecords } from "./scram.ts";
 
 /**
  * Returns the records that lead from `emptyImage` to `image`. Equal images give the same records in
@@ -56,6 +57,7 @@ type Records = Generator<MetadataRecord, void, undefined>;
 function* recordsOf(image: Image): Records {
   yield* featureRecords(image);
   yield* brokerRecords(image);
+  yield* scramRecords(image.scram);
   yield* topicRecords(image);
   yield* quotaRecords(image.quotas);
   yield* configRecords(image);

@@ -42,6 +42,12 @@ export function renderRecord(record: MetadataRecord, image: Image): string {
     }
     case "quotaSet":
       return `quota ${JSON.stringify(record.entity)} ${record.key} = ${record.value}`;
+    case "scramCredentialSet":
+      return `user ${record.user} ${record.mechanism} set id=${record.credentialId}`;
+    case "scramCredentialRemoved":
+      return `user ${record.user} ${record.mechanism} removed`;
+    case "scramCredentialIdGiven":
+      return `credential id ${record.lastCredentialId} given`;
     case "producerIdsGiven":
       return `producer ids below ${record.nextProducerId} given`;
     case "featureLevel":

@@ -223,6 +223,7 @@ function createBroker(
     inspector,
     matchTopics,
     log,
+    audit: listenerContext.audit,
     onReplaced: onFailed,
     onSpaceFreed: onWantsRestart,
     onSettings: (metadata) => {

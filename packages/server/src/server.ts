@@ -8,6 +8,7 @@ import {
   kafkaLogsMessage,
   checkLogDirectory,
 } from "@sordini/storage";
+import { type OpenAuditLog, openAuditLog } from "./audit/open-audit-log.ts";
 import { BrokerNode } from "./broker-node.ts";
 import { findClusterId } from "./cluster-identity.ts";
 import type { ServerConfig } from "./config/server-config.ts";
@@ -47,11 +48,13 @@ export async function startServer(
 ): Promise<RunningServer | null> {
   const directories = await withFileAdvice(() => acquireDirectories(config));
   try {
+    const audit = await openAuditLog(config, log);
     const voters =
       config.voters.length > 0
         ? config.voters
         : await withFileAdvice(() => discoverControllers(config, { log, stop }));
-    const server = voters && (await startRoles(directories, { ...config, voters }, { log, stop }));
+    const server =
+      voters && (await startRoles(directories, { ...config, voters }, { log, stop, audit }));
     if (server === null) await directories.release();
     return server;
   } catch (error) {
@@ -63,13 +66,17 @@ export async function startServer(
 async function startRoles(
   directories: NodeDirectories,
   config: ServerConfig,
-  { log, stop }: { readonly log: ServerLog; readonly stop: AbortSignal },
+  {
+    log,
+    stop,
+    audit,
+  }: { readonly log: ServerLog; readonly stop: AbortSignal; readonly audit: OpenAuditLog },
 ): Promise<RunningServer | null> {
   const { promise: failed, resolve: onFailed } = Promise.withResolvers<string>();
   const { promise: wantsRestart, resolve: onWantsRestart } = Promise.withResolvers<string>();
   spareDescriptors.fill();
   const rng = systemRng();
-  const listenerContext = createListenerContext(config, log);
+  const listenerContext = createListenerContext(config, log, audit.sink);
   const clusterId = await withFileAdvice(() =>
     findClusterId({ config, rng, log, listenerContext, stop }),
   );
@@ -100,6 +107,7 @@ async function startRoles(
         await broker?.stop({ controlled: config.boolean("controlled.shutdown.enable") });
       } finally {
         await stopAndUnlock(controller, directories);
+        await audit.close();
       }
     },
   };

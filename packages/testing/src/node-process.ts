@@ -112,7 +112,11 @@ export class NodeProcess {
       });
     });
     const served = new Promise<void>((resolve) => {
-      createInterface({ input: child.stdout }).once("line", () => resolve());
+      createInterface({ input: child.stdout }).on("line", (line) => {
+        // Apart from the line that reports readiness, stdout carries only the audit log.
+        if (line.startsWith("{")) log.write(`${line}\n`);
+        else resolve();
+      });
     });
     const ended = this.#exited.then((code) => {
       const tail = lastLines.join("\n");

@@ -1,4 +1,10 @@
-import { type ErrorName, type Failure, isFailure, type Millis } from "@sordini/base";
+import {
+  type AuditSink,
+  type ErrorName,
+  type Failure,
+  isFailure,
+  type Millis,
+} from "@sordini/base";
 import type { Caller } from "../admission/caller.ts";
 import {
   admitCommand,
@@ -32,6 +38,7 @@ export interface CompletedRequest {
 
 export interface PipelineOptions {
   readonly authorizer?: Authorizer | undefined;
+  readonly audit?: AuditSink | undefined;
   readonly observer?: RequestObserver | undefined;
 }
 

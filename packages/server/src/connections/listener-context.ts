@@ -1,4 +1,4 @@
-import type { LogSink } from "@sordini/base";
+import { type AuditSink, disabledAudit, type LogSink } from "@sordini/base";
 import { type Budgets, createBudgets } from "@sordini/grpc-listener";
 import type { ServerConfig } from "../config/server-config.ts";
 import { descriptorShares } from "../ports/descriptors.ts";
@@ -12,6 +12,7 @@ export interface ListenerContext {
   readonly peers: ConnectionQuota;
   readonly budgets: Budgets;
   readonly log: LogSink;
+  readonly audit: AuditSink;
   /** `connections.max.idle.ms`, or Infinity if idle connections stay open. */
   readonly idleMsMax: number;
   /** `socket.request.max.bytes`. */
@@ -22,7 +23,11 @@ export interface ListenerContext {
 let budgets: Budgets | null = null;
 
 /** Creates the context from the static configuration. */
-export function createListenerContext(config: ServerConfig, log: LogSink): ListenerContext {
+export function createListenerContext(
+  config: ServerConfig,
+  log: LogSink,
+  audit: AuditSink = disabledAudit,
+): ListenerContext {
   const idleMs = config.number("connections.max.idle.ms");
   const perAddress = config.settings.get("max.connections.per.ip");
   const clientLimits = {
@@ -50,6 +55,7 @@ export function createListenerContext(config: ServerConfig, log: LogSink): Liste
     peers: new ConnectionQuota(peerLimits, log),
     budgets: (budgets ??= createBudgets()),
     log,
+    audit,
     requestBytesMax: config.number("socket.request.max.bytes"),
     idleMsMax: idleMs < 0 ? Number.POSITIVE_INFINITY : idleMs,
   };

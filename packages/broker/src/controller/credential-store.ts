@@ -1,0 +1,49 @@
+import {
+  hexDecode,
+  type ScramCredential,
+  type ScramMechanism,
+  type ScramUsers,
+} from "@sordini/base";
+import { emptyScramImage, type Image, removedCredentials } from "@sordini/metadata";
+
+type RemovalListener = (user: string, mechanism: ScramMechanism) => void;
+
+/** Gives the listeners the SCRAM credentials in this broker's copy of the metadata. */
+export class CredentialStore implements ScramUsers {
+  readonly #view: { readonly isCaughtUp: boolean };
+  readonly #listeners = new Set<RemovalListener>();
+  #image = emptyScramImage;
+
+  constructor(view: { readonly isCaughtUp: boolean }) {
+    this.#view = view;
+  }
+
+  get isLoaded(): boolean {
+    return this.#view.isCaughtUp;
+  }
+
+  credentialOf(user: string, mechanism: ScramMechanism): ScramCredential | undefined {
+    const credential = this.#image.users.get(user)?.[mechanism];
+    if (credential === undefined) return undefined;
+    return {
+      salt: hexDecode(credential.salt),
+      iterations: credential.iterations,
+      storedKey: hexDecode(credential.storedKey),
+      serverKey: hexDecode(credential.serverKey),
+    };
+  }
+
+  onRemoved(listener: RemovalListener): () => void {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  }
+
+  /** Compares images instead of reading records, because a snapshot has no record of a removal. */
+  onMetadata({ scram }: Image): void {
+    const removed = removedCredentials({ before: this.#image, after: scram });
+    this.#image = scram;
+    for (const { user, mechanism } of removed) {
+      for (const listener of this.#listeners) listener(user, mechanism);
+    }
+  }
+}

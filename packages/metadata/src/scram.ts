@@ -1,0 +1,110 @@
+import { assert, type ScramMechanism, scramMechanisms } from "@sordini/base";
+import { PersistentMap } from "./persistent-map.ts";
+
+// This module holds the SCRAM credentials of the metadata log: their records, their part of the
+// image, and how the one turns into the other (KIP-554, docs/adr/0048).
+
+export type ScramRecord = ScramCredentialSet | ScramCredentialRemoved | ScramCredentialIdGiven;
+
+/** A `ScramCredential` with its bytes in hexadecimal. It cannot be used to log in. */
+export interface EncodedCredential {
+  readonly salt: string;
+  readonly iterations: number;
+  readonly storedKey: string;
+  readonly serverKey: string;
+}
+
+/** Creates a user's credential for one mechanism, or changes its password. */
+export interface ScramCredentialSet extends EncodedCredential {
+  readonly kind: "scramCredentialSet";
+  readonly v: 1;
+  readonly user: string;
+  readonly mechanism: ScramMechanism;
+  /**
+   * A password change keeps the id, and a new credential gets an unused one. A broker that skips
+   * from one image to a much later one can therefore tell that a user was deleted and recreated.
+   */
+  readonly credentialId: number;
+}
+
+export interface ScramCredentialRemoved {
+  readonly kind: "scramCredentialRemoved";
+  readonly v: 1;
+  readonly user: string;
+  readonly mechanism: ScramMechanism;
+}
+
+/** Preserves the highest credential id in a snapshot, even if that credential was removed. */
+export interface ScramCredentialIdGiven {
+  readonly kind: "scramCredentialIdGiven";
+  readonly v: 1;
+  readonly lastCredentialId: number;
+}
+
+export interface ScramImage {
+  /** The credentials by user name. A user without credentials has no entry. */
+  readonly users: PersistentMap<string, UserCredentials>;
+  /** The highest credential id assigned so far, or 0 if the cluster has never had a user. */
+  readonly lastCredentialId: number;
+}
+
+export type UserCredentials = { readonly [Mechanism in ScramMechanism]?: ScramCredentialSet };
+
+export const emptyScramImage: ScramImage = { users: PersistentMap.empty(), lastCredentialId: 0 };
+
+/** Returns a user's credentials in the order of `scramMechanisms`. */
+export function credentialsOf({ users }: ScramImage, user: string): ScramCredentialSet[] {
+  const credentials = users.get(user);
+  return scramMechanisms.flatMap((mechanism) => credentials?.[mechanism] ?? []);
+}
+
+/** Returns the names of all users, sorted. */
+export function userNamesOf({ users }: ScramImage): string[] {
+  return [...users.keys()].sort();
+}
+
+/** Returns the credentials of `before` that were removed, even if they have been recreated. */
+export function removedCredentials(images: {
+  readonly before: ScramImage;
+  readonly after: ScramImage;
+}): ScramCredentialSet[] {
+  const { before, after } = images;
+  if (before.users === after.users) return [];
+  const removed: ScramCredentialSet[] = [];
+  for (const [user, credentials] of before.users) {
+    const remaining = after.users.get(user);
+    if (remaining === credentials) continue;
+    for (const credential of credentialsOf(before, user)) {
+      const { mechanism, credentialId } = credential;
+      if (remaining?.[mechanism]?.credentialId !== credentialId) removed.push(credential);
+    }
+  }
+  return removed;
+}
+
+/** Returns the credentials after `record`. */
+export function replayScram(image: ScramImage, record: ScramRecord): ScramImage {
+  const { users, lastCredentialId } = image;
+  if (record.kind === "scramCredentialIdGiven") {
+    assert(record.lastCredentialId >= lastCredentialId, "the last credential id decreased");
+    return { users, lastCredentialId: record.lastCredentialId };
+  }
+  const { user, mechanism } = record;
+  const { [mechanism]: previous, ...others } = users.get(user) ?? {};
+  if (record.kind === "scramCredentialSet") {
+    return {
+      users: users.set(user, { ...others, [mechanism]: record }),
+      lastCredentialId: Math.max(lastCredentialId, record.credentialId),
+    };
+  }
+  assert(previous !== undefined, `user ${user} has no ${mechanism} credential to remove`);
+  const hasOthers = Object.keys(others).length > 0;
+  return { users: hasOthers ? users.set(user, others) : users.delete(user), lastCredentialId };
+}
+
+/** Returns the records that lead from `emptyScramImage` to `image`. */
+export function* scramRecords(image: ScramImage): Generator<ScramRecord, void, undefined> {
+  for (const user of userNamesOf(image)) yield* credentialsOf(image, user);
+  const { lastCredentialId } = image;
+  if (lastCredentialId > 0) yield { kind: "scramCredentialIdGiven", v: 1, lastCredentialId };
+}
