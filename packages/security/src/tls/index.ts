@@ -1,0 +1,11 @@
+export * from "./certificate-names.ts";
+export {
+  certificatesOf,
+  type KeyMaterial,
+  readKeyMaterial,
+  storeSettingKeys,
+} from "./key-material.ts";
+export * from "./key-store.ts";
+export * from "./principal-rules.ts";
+export * from "./protocol-options.ts";
+export { TlsConfigError, type TlsSettings } from "./settings.ts";

@@ -1,0 +1,134 @@
+import { X509Certificate } from "node:crypto";
+import { readFile } from "node:fs/promises";
+import { nonEmpty, TlsConfigError, type TlsSettings } from "./settings.ts";
+import { parseStore, type StoreSource } from "./store-formats.ts";
+
+/** The contents of a key store and a trust store in PEM format, as Node's `tls` takes them. */
+export interface KeyMaterial {
+  /** The trusted certificates. Without a trust store it is undefined, and Node's CAs apply. */
+  readonly ca: string | undefined;
+  /** The certificate of `key`, followed by its issuers. Undefined without a key store. */
+  readonly cert: string | undefined;
+  /** The unencrypted private key. Undefined without a key store. */
+  readonly key: string | undefined;
+}
+
+/** The stores that the settings name. A store that is not configured is null. */
+export interface StoreSources {
+  readonly keystore: StoreSource | null;
+  readonly truststore: StoreSource | null;
+}
+
+/** The settings that hold a store's contents instead of the path of a file (KIP-651). */
+const inlineKeys = {
+  keystore: ["ssl.keystore.key", "ssl.keystore.certificate.chain"],
+  truststore: ["ssl.truststore.certificates"],
+} as const;
+
+/** Every setting that `readKeyMaterial` reads. */
+export const storeSettingKeys: readonly string[] = [
+  "ssl.keystore.location",
+  "ssl.keystore.password",
+  "ssl.key.password",
+  "ssl.truststore.location",
+  "ssl.truststore.password",
+  ...inlineKeys.keystore,
+  ...inlineKeys.truststore,
+];
+
+/**
+ * Reads the key store and the trust store that Kafka's `ssl.*` settings name. Each is optional, and
+ * may be inline PEM or a file in PEM, PKCS#12 or JKS format. Throws TlsConfigError if a file is
+ * missing or malformed, a password is wrong, or the key matches no certificate.
+ */
+export async function readKeyMaterial(settings: TlsSettings): Promise<KeyMaterial> {
+  return parseKeyMaterial(await readStores(settings), settings);
+}
+
+/** The first half of `readKeyMaterial`. It is cheap enough for polling. */
+export async function readStores(settings: TlsSettings): Promise<StoreSources> {
+  return {
+    keystore: await readStore("keystore", settings),
+    truststore: await readStore("truststore", settings),
+  };
+}
+
+/** The second half of `readKeyMaterial`. */
+export async function parseKeyMaterial(
+  { keystore, truststore }: StoreSources,
+  settings: TlsSettings,
+): Promise<KeyMaterial> {
+  const own = keystore === null ? null : await parseKeystore(keystore, settings);
+  const ca = truststore === null ? undefined : await parseTruststore(truststore, settings);
+  return { ca, cert: own?.cert, key: own?.key };
+}
+
+/** Parses the `ca` or the `cert` of a `KeyMaterial`. */
+export function certificatesOf(pem: string | undefined): X509Certificate[] {
+  return pem?.split(/(?=-----BEGIN )/).map((block) => new X509Certificate(block)) ?? [];
+}
+
+async function readStore(
+  kind: StoreSource["kind"],
+  settings: TlsSettings,
+): Promise<StoreSource | null> {
+  const locationKey = `ssl.${kind}.location`;
+  const path = nonEmpty(settings, locationKey);
+  const inline = inlineKeys[kind].filter((key) => nonEmpty(settings, key) !== null);
+  if (inline.length > 0) {
+    const name = inline.map((key) => settings.describe(key)).join(" and ");
+    if (path !== null) {
+      const location = settings.describe(locationKey);
+      throw new TlsConfigError(`${location} conflicts with ${name}. Remove one of them.`);
+    }
+    const pem = inline.map((key) => settings.optional(key)).join("\n");
+    return { kind, name, bytes: Buffer.from(pem) };
+  }
+  if (path === null) return null;
+  const name = `the file ${path} of ${settings.describe(locationKey)}`;
+  try {
+    return { kind, name, bytes: await readFile(path) };
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    const reason = code === "ENOENT" ? "it does not exist" : code;
+    throw new TlsConfigError(
+      `Cannot read ${name}: ${reason}. Check the path, and that this user may read the file.`,
+    );
+  }
+}
+
+async function parseKeystore(source: StoreSource, settings: TlsSettings) {
+  const { key, certificates } = await parseStore(source, settings);
+  if (key === null || certificates.length === 0) {
+    const missing = key === null ? "private key" : "certificate";
+    throw new TlsConfigError(
+      `There is no ${missing} in ${source.name}. ` +
+        "A key store needs a private key and its certificate chain.",
+    );
+  }
+  const leaf = certificates.find((each) => each.checkPrivateKey(key));
+  if (leaf === undefined) {
+    throw new TlsConfigError(
+      `The private key in ${source.name} does not match its certificate. ` +
+        "Use the key for which the certificate was issued.",
+    );
+  }
+  // A store may list the chain in any order, and may contain unrelated certificates.
+  const chain = new Set([leaf]);
+  for (const subject of chain) {
+    for (const issuer of certificates) if (subject.checkIssued(issuer)) chain.add(issuer);
+  }
+  return { cert: toPem([...chain]), key: key.export({ format: "pem", type: "pkcs8" }).toString() };
+}
+
+async function parseTruststore(source: StoreSource, settings: TlsSettings): Promise<string> {
+  const { certificates } = await parseStore(source, settings);
+  if (certificates.length > 0) return toPem(certificates);
+  throw new TlsConfigError(
+    `There is no certificate in ${source.name}. Add the certificates of the CAs to trust.`,
+  );
+}
+
+function toPem(certificates: readonly X509Certificate[]): string {
+  return [...new Set(certificates.map(String))].join("");
+}

@@ -1,0 +1,238 @@
+import { once } from "node:events";
+import { duplexPair } from "node:stream";
+import { connect, createSecureContext, type SecureContextOptions, TLSSocket } from "node:tls";
+import type { Clock, LogSink, Millis, Timer, Timers } from "@sordini/base";
+import { subjectOf } from "./certificate-names.ts";
+import {
+  certificatesOf,
+  type KeyMaterial,
+  parseKeyMaterial,
+  readStores,
+  type StoreSources,
+} from "./key-material.ts";
+import { protocolOptionsOf } from "./protocol-options.ts";
+import { TlsConfigError, type TlsSettings } from "./settings.ts";
+import { expiryMsOf, trustedUntilMs } from "./trust.ts";
+
+export interface KeyStoreOptions {
+  readonly settings: TlsSettings;
+  /** How often the files are compared with their previous contents. */
+  readonly reloadIntervalMs: Millis;
+  readonly clock: Pick<Clock, "wallMs">;
+  readonly timers: Pick<Timers, "after">;
+  readonly log: LogSink;
+}
+
+type Unsubscribe = () => void;
+
+const dayMs = 24 * 60 * 60 * 1_000;
+/** Warnings start this long before a certificate expires, or in its last fifth if that is later. */
+const expiryWarningMs = 30 * dayMs;
+
+/** Stores that have passed every check that does not depend on the time. */
+interface Loaded {
+  readonly material: KeyMaterial;
+  readonly certificate: OwnCertificate | null;
+}
+
+interface OwnCertificate {
+  readonly subject: string;
+  readonly store: string;
+  readonly validFromMs: Millis;
+  readonly validToMs: Millis;
+  /** The earliest expiry of the certificate and its known issuers. */
+  readonly trustedUntilMs: Millis;
+}
+
+/**
+ * Holds the validated contents of one key store and trust store, and reloads them when their files
+ * change. Invalid files are logged once and leave the previous contents in force (docs/adr/0042).
+ *
+ * It polls because `fs.watch` misses updates of a Kubernetes Secret, which replace a symbolic link.
+ */
+export class KeyStore {
+  readonly #options: KeyStoreOptions;
+  readonly #listeners = new Set<() => void>();
+  #current: Loaded;
+  /** The files as they were last read. The outcome is kept so that they are parsed only once. */
+  #latest: { readonly sources: StoreSources; readonly outcome: Promise<Loaded> };
+  #loggedProblem: string | null = null;
+  #nextExpiryWarningMs: Millis = 0;
+  /** Null once the store is closed. */
+  #timer: Timer | null = null;
+
+  private constructor(options: KeyStoreOptions, sources: StoreSources, loaded: Loaded) {
+    this.#options = options;
+    this.#current = loaded;
+    this.#latest = { sources, outcome: Promise.resolve(loaded) };
+    this.#warnAboutExpiry();
+    this.#schedulePoll();
+  }
+
+  /** Reads and validates the stores. Throws TlsConfigError, also for an expired certificate. */
+  static async open(options: KeyStoreOptions): Promise<KeyStore> {
+    const sources = await readStores(options.settings);
+    const loaded = await load(sources, options.settings);
+    validateDates(loaded, options.clock.wallMs());
+    return new KeyStore(options, sources, loaded);
+  }
+
+  /** Returns the material for a new connection. It is the same object until the files change. */
+  current(): KeyMaterial {
+    return this.#current.material;
+  }
+
+  /** The wall-clock time at which the certificate or its CA expires; null without a key store. */
+  get expiresAtMs(): Millis | null {
+    return this.#current.certificate?.trustedUntilMs ?? null;
+  }
+
+  /** Calls `listener` after each reload. Returns a function that removes the listener. */
+  onChanged(listener: () => void): Unsubscribe {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  }
+
+  /** Stops watching the files. */
+  close(): void {
+    this.#timer?.cancel();
+    this.#timer = null;
+    this.#listeners.clear();
+  }
+
+  #schedulePoll(): void {
+    const { timers, reloadIntervalMs } = this.#options;
+    this.#timer = timers.after(reloadIntervalMs, () => void this.#poll());
+  }
+
+  async #poll(): Promise<void> {
+    const outcome = await this.#readLatest().catch((error: unknown) => error as Error);
+    if (this.#timer === null) return;
+    if (outcome instanceof Error) this.#logProblem(outcome.message);
+    else this.#apply(outcome);
+    this.#warnAboutExpiry();
+    this.#schedulePoll();
+  }
+
+  async #readLatest(): Promise<Loaded> {
+    const { settings, clock } = this.#options;
+    const sources = await readStores(settings);
+    if (!haveSameContents(sources, this.#latest.sources)) {
+      this.#latest = { sources, outcome: load(sources, settings) };
+    }
+    const loaded = await this.#latest.outcome;
+    // A certificate that is not valid yet is applied by a later poll.
+    if (loaded !== this.#current) validateDates(loaded, clock.wallMs());
+    return loaded;
+  }
+
+  #apply(loaded: Loaded): void {
+    this.#loggedProblem = null;
+    if (loaded === this.#current) return;
+    this.#current = loaded;
+    this.#nextExpiryWarningMs = 0;
+    const { certificate } = loaded;
+    const fields = certificate === null ? {} : logFieldsOf(certificate);
+    this.#options.log.info("Reloaded the TLS stores", fields);
+    for (const listener of this.#listeners) listener();
+  }
+
+  #logProblem(reason: string): void {
+    if (reason === this.#loggedProblem) return;
+    this.#loggedProblem = reason;
+    this.#options.log.error("Cannot reload the TLS stores; the previous ones stay in use", {
+      reason,
+    });
+  }
+
+  /** Logs once a day while the certificate is about to expire, and as soon as it has expired. */
+  #warnAboutExpiry(): void {
+    const { clock, log } = this.#options;
+    const { certificate } = this.#current;
+    const nowMs = clock.wallMs();
+    if (certificate === null || nowMs < this.#nextExpiryWarningMs) return;
+    const remainingMs = certificate.trustedUntilMs - nowMs;
+    const lifetimeMs = certificate.validToMs - certificate.validFromMs;
+    if (remainingMs > Math.min(expiryWarningMs, lifetimeMs / 5)) return;
+    const advice = "Renew the certificate or its CA and replace the file; no restart is needed";
+    const fields = { ...logFieldsOf(certificate), advice };
+    if (remainingMs > 0) log.warn("The TLS certificate of this node expires soon", fields);
+    else log.error("The TLS certificate of this node has expired", fields);
+    this.#nextExpiryWarningMs = nowMs + (remainingMs > 0 ? Math.min(remainingMs, dayMs) : dayMs);
+  }
+}
+
+async function load(sources: StoreSources, settings: TlsSettings): Promise<Loaded> {
+  const protocolOptions = protocolOptionsOf(settings);
+  const material = await parseKeyMaterial(sources, settings);
+  const chain = certificatesOf(material.cert);
+  const [leaf] = chain;
+  if (leaf === undefined || sources.keystore === null) return { material, certificate: null };
+  const store = sources.keystore.name;
+  try {
+    await handshakeInMemory({ ...material, ...protocolOptions, dhparam: "auto" });
+  } catch (error) {
+    const { reason, message } = error as Error & { readonly reason?: string };
+    throw new TlsConfigError(
+      `A TLS handshake with the key in ${store} fails: ${reason ?? message}. ` +
+        "Use an EC key or an RSA key of at least 2048 bits, of a type that ssl.cipher.suites " +
+        "allows.",
+    );
+  }
+  const certificate = {
+    subject: subjectOf(leaf),
+    store,
+    validFromMs: leaf.validFromDate.getTime(),
+    validToMs: expiryMsOf(leaf),
+    trustedUntilMs: trustedUntilMs(chain, certificatesOf(material.ca)) ?? expiryMsOf(leaf),
+  };
+  return { material, certificate };
+}
+
+/** Node accepts some keys with which every handshake then fails, so this tries one. */
+async function handshakeInMemory(options: SecureContextOptions): Promise<void> {
+  const secureContext = createSecureContext(options);
+  const [clientSide, serverSide] = duplexPair();
+  const server = new TLSSocket(serverSide, { isServer: true, secureContext });
+  // The trust store is for the other side's certificates, and need not cover this one.
+  const client = connect({ socket: clientSide, secureContext, rejectUnauthorized: false });
+  server.on("error", (error) => client.destroy(error));
+  try {
+    await once(client, "secureConnect");
+  } finally {
+    client.destroy();
+    server.destroy();
+  }
+}
+
+function validateDates({ certificate }: Loaded, nowMs: Millis): void {
+  if (certificate === null) return;
+  const { subject, store, validFromMs, validToMs } = certificate;
+  if (nowMs > validToMs) {
+    throw new TlsConfigError(
+      `The certificate "${subject}" in ${store} expired at ${isoTime(validToMs)}. ` +
+        "Replace it with a renewed one.",
+    );
+  }
+  if (nowMs < validFromMs) {
+    throw new TlsConfigError(
+      `The certificate "${subject}" in ${store} is not valid before ${isoTime(validFromMs)}. ` +
+        "Check this machine's clock.",
+    );
+  }
+}
+
+function haveSameContents(first: StoreSources, second: StoreSources): boolean {
+  return (["keystore", "truststore"] as const).every((kind) => {
+    const [one, other] = [first[kind], second[kind]];
+    return one === null || other === null ? one === other : one.bytes.equals(other.bytes);
+  });
+}
+
+function logFieldsOf({ subject, store, trustedUntilMs: expiresAtMs }: OwnCertificate) {
+  return { subject, store, expiresAt: isoTime(expiresAtMs) };
+}
+
+function isoTime(wallMs: Millis): string {
+  return new Date(wallMs).toISOString();
+}
