@@ -101,6 +101,16 @@ const saslSettings: Settings = {
     defaultValue: "3600000",
     doc: "How often the node reloads the signing keys.",
   },
+  "sasl.oauthbearer.jwks.endpoint.retry.backoff.ms": {
+    type: integer("long", { min: 0 }),
+    defaultValue: "100",
+    doc: "The first delay before a starting node retries the download of the keys. It doubles.",
+  },
+  "sasl.oauthbearer.jwks.endpoint.retry.backoff.max.ms": {
+    type: integer("long", { min: 0 }),
+    defaultValue: "10000",
+    doc: "The start fails when the delay between two downloads would be longer than this.",
+  },
   "sasl.oauthbearer.expected.issuer": text("The `iss` claim of tokens. OAUTHBEARER requires it."),
   "sasl.oauthbearer.expected.audience": {
     type: anyText("list"),
@@ -141,6 +151,10 @@ export const nodeSecuritySettings: Settings = {
     defaultValue: null,
     doc: "The mechanism with which this node logs in to the controllers.",
   },
+  "sordini.sasl.jaas.file": text(
+    "A JAAS file with a `KafkaServer` or `LISTENER.KafkaServer` section, for mechanisms without " +
+      "`sasl.jaas.config`. `-Djava.security.auth.login.config` in `KAFKA_OPTS` sets it too.",
+  ),
   "connection.failed.authentication.delay.ms": {
     type: integer("int", { min: 0 }),
     defaultValue: "100",

@@ -14,7 +14,7 @@ export const ignoredKeys: readonly RegExp[] = [
   /^ssl\.(protocol|provider|(key|trust)manager\.algorithm|secure\.random\.implementation)$/,
   /^ssl\.allow\.(dn|san)\.changes$/,
   /^sasl\.(kerberos\.|login\.(connect|read|refresh|retry)\.|server\.max\.receive\.size$)/,
-  /^sasl\.oauthbearer\.(jwks\.endpoint\.retry\.|scope\.claim\.name$|token\.endpoint\.url$)/,
+  /^sasl\.oauthbearer\.(scope\.claim\.name$|token\.endpoint\.url$)/,
   /^sasl\.mechanism$/,
 ];
 

@@ -44,7 +44,15 @@ export function environmentProperties(
     if (key === null || text === undefined) continue;
     properties.push({ key, value: valueOf(source, text), origin: "environment", source });
   }
-  return properties;
+  return [...jaasFileProperties(environment["KAFKA_OPTS"] ?? ""), ...properties];
+}
+
+/** Kafka's images name the JAAS file in an option of the JVM. The last such option applies. */
+function jaasFileProperties(javaOptions: string): Property[] {
+  const options = javaOptions.matchAll(/-Djava\.security\.auth\.login\.config==?["']?([^\s"']+)/g);
+  const value = [...options].at(-1)?.[1];
+  if (value === undefined) return [];
+  return [{ key: "sordini.sasl.jaas.file", value, origin: "environment", source: "KAFKA_OPTS" }];
 }
 
 function valueOf(variable: string, text: string): string {

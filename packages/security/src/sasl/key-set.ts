@@ -1,0 +1,126 @@
+import { createReadStream } from "node:fs";
+import type { Clock, LogSink, Timers } from "@sordini/base";
+import { createLocalJWKSet, errors, type JSONWebKeySet, type JWTVerifyGetKey } from "jose";
+import { keySetBytesMax, keySetReloadIntervalMsMin, keySetTimeoutMs } from "./limits.ts";
+import { type KeySetSettings, SaslConfigError } from "./settings.ts";
+
+export interface KeySetPorts {
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly log: LogSink;
+}
+
+/**
+ * The public keys of an identity provider (a JWKS, RFC 7517). They are loaded again when a login
+ * finds them old or names an unknown key. If that fails, the last good keys stay in force, so an
+ * outage of the provider does not lock out the clients that have valid tokens.
+ */
+export class KeySet {
+  readonly #settings: KeySetSettings;
+  readonly #ports: KeySetPorts;
+  #keys: JWTVerifyGetKey;
+  #loadedAtMs: number;
+  #attemptedAtMs = Number.NEGATIVE_INFINITY;
+  #lastAttempt: Promise<void> = Promise.resolve();
+
+  private constructor(keys: JWTVerifyGetKey, settings: KeySetSettings, ports: KeySetPorts) {
+    this.#keys = keys;
+    this.#settings = settings;
+    this.#ports = ports;
+    this.#loadedAtMs = ports.clock.monotonicMs();
+  }
+
+  /** Loads the keys, and retries a download with backoff. Throws SaslConfigError. */
+  static async open(settings: KeySetSettings, ports: KeySetPorts): Promise<KeySet> {
+    const { url, source, backoffMs, backoffMsMax } = settings;
+    for (let delayMs = Math.max(1, backoffMs); ; delayMs *= 2) {
+      try {
+        return new KeySet(await loadKeys(url), settings, ports);
+      } catch (error) {
+        if (url.protocol === "file:" || delayMs > backoffMsMax) {
+          throw new SaslConfigError(
+            `Cannot load the keys that ${source} names: ${reasonOf(error)}. Check that URL.`,
+          );
+        }
+      }
+      await new Promise<void>((resolve) => ports.timers.after(delayMs, resolve));
+    }
+  }
+
+  /** Finds the key for a token's header. Rejects if there is none. */
+  readonly keyFor: JWTVerifyGetKey = async (header, token) => {
+    const ageMs = this.#ports.clock.monotonicMs() - this.#loadedAtMs;
+    if (ageMs >= this.#settings.refreshMs) await this.#reload();
+    try {
+      return await this.#keys(header, token);
+    } catch (error) {
+      if (!(error instanceof errors.JWKSNoMatchingKey)) throw error;
+      await this.#reload();
+      return this.#keys(header, token);
+    }
+  };
+
+  /** Concurrent logins share one attempt. Never rejects. */
+  #reload(): Promise<void> {
+    const nowMs = this.#ports.clock.monotonicMs();
+    if (nowMs - this.#attemptedAtMs < keySetReloadIntervalMsMin) return this.#lastAttempt;
+    this.#attemptedAtMs = nowMs;
+    this.#lastAttempt = this.#replaceKeys();
+    return this.#lastAttempt;
+  }
+
+  async #replaceKeys(): Promise<void> {
+    const { clock, log } = this.#ports;
+    try {
+      this.#keys = await loadKeys(this.#settings.url);
+      this.#loadedAtMs = clock.monotonicMs();
+    } catch (error) {
+      log.warn("Cannot reload the keys for OAUTHBEARER; the previous keys stay in force", {
+        setting: this.#settings.source,
+        reason: reasonOf(error),
+      });
+    }
+  }
+}
+
+async function loadKeys(url: URL): Promise<JWTVerifyGetKey> {
+  const chunks: Uint8Array[] = [];
+  let bytes = 0;
+  for await (const chunk of await openUrl(url)) {
+    bytes += chunk.length;
+    if (bytes > keySetBytesMax) throw new Error(`it is larger than ${keySetBytesMax} bytes`);
+    chunks.push(chunk);
+  }
+  const document = parseJson(Buffer.concat(chunks).toString()) as JSONWebKeySet;
+  const keys = createLocalJWKSet(document);
+  const hasSigningKey = document.keys.some(
+    ({ kty = "", use = "sig", d }) => /^(RSA|EC|OKP)$/.test(kty) && use === "sig" && !d,
+  );
+  if (!hasSigningKey) throw new Error("it contains no public key for signatures");
+  return keys;
+}
+
+async function openUrl(url: URL): Promise<AsyncIterable<Uint8Array>> {
+  const signal = AbortSignal.timeout(keySetTimeoutMs);
+  if (url.protocol === "file:") return createReadStream(url, { signal });
+  // A redirect could lead from HTTPS to HTTP.
+  const response = await fetch(url, { signal, redirect: "error" });
+  if (response.ok && response.body !== null) return response.body;
+  await response.body?.cancel();
+  throw new Error(`the response has HTTP status ${response.status}`);
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    // The parser's error quotes the text, which may be a secret file that was named by mistake.
+    throw new Error("it is not JSON");
+  }
+}
+
+/** `fetch` reports the actual problem as the cause of its error. */
+function reasonOf(error: unknown): string {
+  const { message, cause } = error as Error;
+  return cause instanceof Error && cause.message !== "" ? cause.message : message;
+}

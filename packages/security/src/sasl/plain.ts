@@ -1,0 +1,102 @@
+import { scramMechanisms, type ScramUsers, type Timers } from "@sordini/base";
+import { passwordChecksMax } from "./limits.ts";
+import {
+  foreignAuthorizationId,
+  invalidCredentials,
+  type Outcome,
+  type Proof,
+  refused,
+  type StoredPassword,
+} from "./mechanism.ts";
+import {
+  isSameSecret,
+  type SaltingOptions,
+  type SaslCrypto,
+  scramCredentialOf,
+} from "./scram-keys.ts";
+import type { NodeSecret } from "./settings.ts";
+import { awaitUsers, decoyCredential, usersNotLoaded } from "./stored-users.ts";
+
+export interface PlainOptions {
+  /** The password of each `user_NAME` option in the JAAS configuration. */
+  readonly passwords: ReadonlyMap<string, string>;
+  readonly nodeSecret: NodeSecret | null;
+  readonly users: ScramUsers;
+  readonly saltKey: Uint8Array;
+  readonly timers: Timers;
+  readonly crypto: SaslCrypto;
+}
+
+/**
+ * The server's side of PLAIN (RFC 4616). A name that the JAAS configuration does not have is
+ * checked against the stored SCRAM credentials, so that one user can log in with either mechanism.
+ */
+export class PlainMechanism {
+  readonly #options: PlainOptions;
+  /** Passwords are salted one at a time, because file I/O shares the thread pool. */
+  #lastSalting: Promise<unknown> = Promise.resolve();
+  #saltingCount = 0;
+
+  constructor(options: PlainOptions) {
+    this.#options = options;
+  }
+
+  async start(message: string): Promise<Outcome> {
+    const [authorizationId, user = "", password = "", extra] = message.split("\0", 4);
+    if (user === "" || password === "" || extra !== undefined) {
+      return refused(null, "The PLAIN message must contain a username and a password");
+    }
+    if (authorizationId !== "" && authorizationId !== user) return foreignAuthorizationId(user);
+    const proof = this.#checkConfigured(user, password);
+    if (proof !== null) return { kind: "accepted", message: "", user, proof };
+    return this.#checkStored(user, password);
+  }
+
+  #checkConfigured(user: string, password: string): Proof | null {
+    const { nodeSecret, passwords } = this.#options;
+    // Both comparisons always run. The password is not empty, so it never matches a missing one.
+    const isNode = isSameSecret(password, nodeSecret?.username === user ? nodeSecret.password : "");
+    const isConfigured = isSameSecret(password, passwords.get(user) ?? "");
+    if (isNode) return { kind: "nodeSecret" };
+    return isConfigured ? { kind: "configuredPassword" } : null;
+  }
+
+  /** Every wrong password passes through here, so that all failures cost the same work. */
+  async #checkStored(user: string, password: string): Promise<Outcome> {
+    const { users, timers, saltKey, nodeSecret, passwords } = this.#options;
+    if (!(await awaitUsers(users, timers))) return usersNotLoaded;
+    if (this.#saltingCount >= passwordChecksMax) {
+      return { kind: "unavailable", reason: "Too many passwords are waiting to be checked" };
+    }
+    const isConfigured = nodeSecret?.username === user || passwords.has(user);
+    const proof = isConfigured ? null : storedPasswordOf(users, user);
+    const mechanism = proof?.mechanism ?? "SCRAM-SHA-256";
+    const expected = proof?.credential ?? decoyCredential(saltKey, user, mechanism);
+    const cost = { mechanism, salt: expected.salt, iterations: expected.iterations };
+    const saltedPassword = await this.#salt({ ...cost, password });
+    const { storedKey } = scramCredentialOf({ ...cost, saltedPassword });
+    if (isSameSecret(storedKey, expected.storedKey) && proof !== null) {
+      return { kind: "accepted", message: "", user, proof };
+    }
+    const isKnown = isConfigured || proof !== null;
+    return invalidCredentials(user, isKnown ? "The password is wrong" : "The user does not exist");
+  }
+
+  async #salt(options: SaltingOptions): Promise<Uint8Array> {
+    const salting = this.#lastSalting.then(() => this.#options.crypto.saltPassword(options));
+    this.#lastSalting = salting;
+    this.#saltingCount += 1;
+    const saltedPassword = await salting;
+    this.#saltingCount -= 1;
+    return saltedPassword;
+  }
+}
+
+/** A user with two credentials is checked against the SHA-256 one, which is the cheaper. */
+function storedPasswordOf(users: ScramUsers, user: string): StoredPassword | null {
+  for (const mechanism of scramMechanisms) {
+    const credential = users.credentialOf(user, mechanism);
+    if (credential !== undefined) return { kind: "storedPassword", mechanism, credential };
+  }
+  return null;
+}

@@ -1,0 +1,316 @@
+import {
+  type AuditSink,
+  bounded,
+  type Clock,
+  type Failure,
+  failure,
+  type Millis,
+  quoted,
+  type SaslMechanism,
+  type ScramUsers,
+  type Timer,
+  type Timers,
+} from "@sordini/base";
+import type { SaslChallenge, SaslLogin, SaslSession } from "../identity.ts";
+import { closingGraceMs, loginDeadlineMs, reauthenticationIntervalMsMin } from "./limits.ts";
+import {
+  type Accepted,
+  invalidCredentials,
+  type Outcome,
+  type Refused,
+  refused,
+  type Step,
+  type StoredPassword,
+} from "./mechanism.ts";
+import { isSameSecret } from "./scram-keys.ts";
+import { textOf } from "./text.ts";
+
+/** What the sessions of one listener share. */
+export interface SessionContext {
+  readonly listener: string;
+  readonly mechanisms: readonly SaslMechanism[];
+  readonly firstSteps: ReadonlyMap<string, Step>;
+  /** `connections.max.reauth.ms`, or Infinity. */
+  readonly lifetimeMsMax: Millis;
+  /** `connection.failed.authentication.delay.ms`. */
+  readonly failureDelayMs: Millis;
+  readonly users: ScramUsers;
+  readonly audit: AuditSink;
+  readonly clock: Clock;
+  readonly timers: Timers;
+}
+
+export interface SaslConnection {
+  /** The client's `host:port`. */
+  readonly address: string;
+  /** Closes the connection immediately. The reason is for the log, not for the client. */
+  readonly close: (reason: string) => void;
+}
+
+type State =
+  | { readonly kind: "awaitingHandshake" }
+  | { readonly kind: "awaitingMessage"; readonly step: Step }
+  | { readonly kind: "verifying" }
+  /** The client has been sent an error challenge, and gets `error` whatever it replies. */
+  | { readonly kind: "awaitingAcknowledgement"; readonly error: Failure }
+  | { readonly kind: "ended" };
+
+interface Grant {
+  readonly login: SaslLogin;
+  /** On the monotonic clock; Infinity if the login does not expire. */
+  readonly expiresAtMs: Millis;
+  /** Stops watching for the expiry, and for the deletion of the user. */
+  readonly stopWatching: () => void;
+}
+
+const connectionClosed = failure("NETWORK_EXCEPTION", "The connection has been closed");
+
+/**
+ * The SASL state of one connection (docs/adr/0043). Every failure ends the session for good, and
+ * the session closes its connection itself, so it does not depend on the listener to do so.
+ */
+export class ServerSession implements SaslSession {
+  readonly #context: SessionContext;
+  readonly #connection: SaslConnection;
+  #state: State = { kind: "awaitingHandshake" };
+  /** The mechanism of the first handshake, which all later ones must repeat. */
+  #mechanism: string | null = null;
+  #grant: Grant | null = null;
+  /** Closes the connection unless a login completes first. */
+  #deadline: Timer;
+  #reauthenticatedAtMs = Number.NEGATIVE_INFINITY;
+  #isIdle = true;
+
+  constructor(context: SessionContext, connection: SaslConnection) {
+    this.#context = context;
+    this.#connection = connection;
+    this.#deadline = this.#startDeadline();
+  }
+
+  get mechanisms(): readonly SaslMechanism[] {
+    return this.#context.mechanisms;
+  }
+
+  get login(): SaslLogin | null {
+    const grant = this.#grant;
+    if (grant === null) return null;
+    return this.#context.clock.monotonicMs() < grant.expiresAtMs ? grant.login : null;
+  }
+
+  handshake(mechanism: string): Failure | null {
+    if (this.#state.kind !== "awaitingHandshake") {
+      return this.#illegalState("A SASL handshake is not expected now");
+    }
+    const step = this.#context.firstSteps.get(mechanism);
+    if (step === undefined) {
+      const enabled = this.mechanisms.join(" or ");
+      const message = `The SASL mechanism ${quoted(mechanism)} is not enabled; use ${enabled}`;
+      return this.#fail(failure("UNSUPPORTED_SASL_MECHANISM", message));
+    }
+    if (this.#grant !== null) {
+      const nowMs = this.#context.clock.monotonicMs();
+      if (nowMs - this.#reauthenticatedAtMs < reauthenticationIntervalMsMin) {
+        return this.#illegalState("A connection may re-authenticate only once a second");
+      }
+      this.#reauthenticatedAtMs = nowMs;
+      this.#deadline = this.#startDeadline();
+    }
+    this.#mechanism ??= mechanism;
+    // As in Kafka, a changed mechanism fails at its first message.
+    const changed: Step = () => refused(null, "Re-authentication cannot change the mechanism");
+    this.#state = { kind: "awaitingMessage", step: mechanism === this.#mechanism ? step : changed };
+    return null;
+  }
+
+  async authenticate(message: Uint8Array): Promise<SaslChallenge | Failure> {
+    const state = this.#state;
+    if (state.kind === "awaitingAcknowledgement") {
+      this.#end();
+      return state.error;
+    }
+    if (state.kind !== "awaitingMessage") {
+      return this.#illegalState("A SASL message is not expected now");
+    }
+    this.#state = { kind: "verifying" };
+    const startMs = this.#context.clock.monotonicMs();
+    const text = textOf(message);
+    const outcome = await (text === null
+      ? refused(null, "The SASL message is not valid UTF-8")
+      : state.step(text));
+    return this.#apply(outcome, startMs);
+  }
+
+  /** Reports whether the connection has no request or stream in flight. It starts idle. */
+  setIdle(isIdle: boolean): void {
+    this.#isIdle = isIdle;
+  }
+
+  /**
+   * Releases the timers when the connection has closed. The login remains, because the requests
+   * that a producer with acks=0 sent just before it closed are still served.
+   */
+  closed(): void {
+    this.#state = { kind: "ended" };
+    this.#deadline.cancel();
+    this.#grant?.stopWatching();
+  }
+
+  #apply(
+    outcome: Outcome,
+    startMs: Millis,
+  ): SaslChallenge | Promise<SaslChallenge | Failure> | Failure {
+    // A guessed password is audited even if the client has not waited for the result.
+    if (outcome.kind === "refused") return this.#refuse(outcome, startMs);
+    if (this.#state.kind === "ended") return connectionClosed;
+    switch (outcome.kind) {
+      case "challenge":
+        this.#state = { kind: "awaitingMessage", step: outcome.next };
+        return challenge(outcome.message);
+      case "accepted": {
+        const refusal = this.#checkAccepted(outcome);
+        return refusal === null ? this.#accept(outcome) : this.#refuse(refusal, startMs);
+      }
+      case "unavailable":
+        this.#close(outcome.reason);
+        return connectionClosed;
+    }
+  }
+
+  #checkAccepted({ user, proof }: Accepted): Refused | null {
+    if (proof.kind === "storedPassword" && !this.#isCurrent(user, proof)) {
+      return invalidCredentials(user, "The credential was changed or deleted during the login");
+    }
+    const previous = this.#grant?.login;
+    if (previous === undefined) return null;
+    const isNode = proof.kind === "nodeSecret";
+    if (previous.principal === `User:${user}` && previous.isNode === isNode) return null;
+    return refused(user, "Re-authentication cannot change the principal");
+  }
+
+  #isCurrent(user: string, { mechanism, credential }: StoredPassword): boolean {
+    const current = this.#context.users.credentialOf(user, mechanism);
+    return current !== undefined && isSameSecret(current.storedKey, credential.storedKey);
+  }
+
+  #accept(accepted: Accepted): SaslChallenge {
+    const { user, proof, message } = accepted;
+    const { clock, lifetimeMsMax } = this.#context;
+    const validForMs = proof.kind === "token" ? proof.validForMs : Number.POSITIVE_INFINITY;
+    const lifetimeMs = Math.max(1, Math.floor(Math.min(lifetimeMsMax, validForMs)));
+    const expires = Number.isSafeInteger(lifetimeMs);
+    const login = { principal: `User:${user}`, isNode: proof.kind === "nodeSecret" };
+    this.#deadline.cancel();
+    this.#grant?.stopWatching();
+    this.#grant = {
+      login,
+      expiresAtMs: clock.monotonicMs() + lifetimeMs,
+      stopWatching: this.#watch(accepted, expires ? lifetimeMs : null),
+    };
+    this.#state = { kind: "awaitingHandshake" };
+    this.#audit("success", { user });
+    return {
+      message: Buffer.from(message),
+      isComplete: true,
+      lifetimeMs: expires ? lifetimeMs : 0,
+    };
+  }
+
+  #watch({ user, proof }: Accepted, lifetimeMs: Millis | null): Grant["stopWatching"] {
+    const { timers, users } = this.#context;
+    const expiry =
+      lifetimeMs === null ? null : timers.after(lifetimeMs + closingGraceMs, () => this.#expire());
+    const unsubscribe =
+      proof.kind === "storedPassword"
+        ? users.onRemoved((removed, mechanism) => {
+            if (removed === user && mechanism === proof.mechanism)
+              this.#close("Its user was deleted");
+          })
+        : null;
+    return () => {
+      expiry?.cancel();
+      unsubscribe?.();
+    };
+  }
+
+  /**
+   * Ends the requests and streams that have outlived their login. An idle connection stays open,
+   * as on Kafka, because Java's client re-authenticates only before its next request. It can do
+   * nothing else without a login. A re-authentication that has started has its own deadline.
+   */
+  #expire(): void {
+    if (this.#isIdle || this.#state.kind !== "awaitingHandshake") return;
+    this.#close("Its SASL login has expired");
+  }
+
+  /** The delay counts from the message's arrival, so that it also hides how long the check took. */
+  async #refuse(refusal: Refused, startMs: Millis): Promise<SaslChallenge | Failure> {
+    const { user, reason, detail = reason, errorChallenge } = refusal;
+    const { clock, timers, failureDelayMs } = this.#context;
+    this.#audit("failure", { user, detail });
+    this.#revoke();
+    const delayMs = startMs + failureDelayMs - clock.monotonicMs();
+    if (delayMs > 0) await new Promise<void>((resolve) => timers.after(delayMs, resolve));
+    const error = failure("SASL_AUTHENTICATION_FAILED", `Authentication failed: ${reason}`);
+    if (errorChallenge === undefined || this.#state.kind === "ended") {
+      this.#end();
+      return error;
+    }
+    this.#state = { kind: "awaitingAcknowledgement", error };
+    return challenge(errorChallenge);
+  }
+
+  #illegalState(message: string): Failure {
+    return this.#fail(failure("ILLEGAL_SASL_STATE", message));
+  }
+
+  #fail(error: Failure): Failure {
+    if (this.#state.kind === "ended") return error;
+    this.#audit("failure", { user: null, detail: error.message });
+    this.#end();
+    return error;
+  }
+
+  /** Ends the session after an error, and leaves the listener a moment to send it. */
+  #end(): void {
+    if (this.#state.kind === "ended") return;
+    this.#revoke();
+    this.closed();
+    this.#deadline = this.#context.timers.after(closingGraceMs, () =>
+      this.#close("Its SASL login has failed"),
+    );
+  }
+
+  #close(reason: string): void {
+    this.#revoke();
+    this.closed();
+    this.#connection.close(reason);
+  }
+
+  #revoke(): void {
+    this.#grant?.stopWatching();
+    this.#grant = null;
+  }
+
+  #startDeadline(): Timer {
+    return this.#context.timers.after(loginDeadlineMs, () =>
+      this.#close(`It did not complete a SASL login within ${loginDeadlineMs} ms`),
+    );
+  }
+
+  #audit(result: "success" | "failure", event: { user: string | null; detail?: string }): void {
+    const { user, detail } = event;
+    this.#context.audit.record({
+      type: "authentication",
+      result,
+      principal: user === null ? null : `User:${bounded(user)}`,
+      address: this.#connection.address,
+      listener: this.#context.listener,
+      operation: this.#mechanism ?? "SASL",
+      ...(detail === undefined ? {} : { detail: bounded(detail) }),
+    });
+  }
+}
+
+function challenge(message: string): SaslChallenge {
+  return { message: Buffer.from(message), isComplete: false, lifetimeMs: 0 };
+}

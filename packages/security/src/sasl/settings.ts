@@ -1,0 +1,270 @@
+import { readFileSync } from "node:fs";
+import {
+  type Millis,
+  type SaslMechanism,
+  saslMechanisms,
+  type ScramMechanism,
+} from "@sordini/base";
+import type { PasswordOptions } from "../client-options.ts";
+import { type JaasEntry, JaasSyntaxError, parseJaasEntries, parseJaasFile } from "./jaas.ts";
+
+/** The SASL settings are invalid. The message names the setting and contains no secret. */
+export class SaslConfigError extends Error {
+  override readonly name = "SaslConfigError";
+}
+
+/** A listener's name, and the settings that apply to it or to one of its mechanisms. */
+export interface ListenerSettings {
+  readonly listener: string;
+  readonly settingsOf: (mechanism?: SaslMechanism) => Settings;
+}
+
+interface Settings {
+  optional(key: string): string | null;
+  describe(key: string): string;
+}
+
+/** The validated SASL settings of one listener. */
+export interface SaslSettings {
+  readonly listener: string;
+  readonly mechanisms: readonly MechanismSettings[];
+  /** `connections.max.reauth.ms`, or Infinity. */
+  readonly lifetimeMsMax: Millis;
+  /** `connection.failed.authentication.delay.ms`. */
+  readonly failureDelayMs: Millis;
+}
+
+export type MechanismSettings =
+  | {
+      readonly mechanism: "PLAIN";
+      /** The password of each `user_NAME` option in the JAAS configuration. */
+      readonly passwords: ReadonlyMap<string, string>;
+      readonly nodeSecret: NodeSecret | null;
+    }
+  | { readonly mechanism: ScramMechanism; readonly nodeSecret: NodeSecret | null }
+  | TokenSettings;
+
+/** The `username` and `password` options of a JAAS entry, with which nodes log in to each other. */
+export interface NodeSecret {
+  readonly username: string;
+  readonly password: string;
+}
+
+export interface TokenSettings {
+  readonly mechanism: "OAUTHBEARER";
+  readonly issuer: string;
+  readonly audiences: readonly string[];
+  readonly subjectClaim: string;
+  readonly clockSkewSeconds: number;
+  readonly keySet: KeySetSettings;
+}
+
+export interface KeySetSettings {
+  readonly url: URL;
+  /** Names the setting in messages. The URL is never shown, because it may contain a secret. */
+  readonly source: string;
+  readonly refreshMs: Millis;
+  /** At the start, the delay after a failed download doubles until it exceeds the maximum. */
+  readonly backoffMs: Millis;
+  readonly backoffMsMax: Millis;
+}
+
+/**
+ * Reads a listener's settings and its JAAS file. The node's own secret is accepted only if the
+ * listener `servesNodes`. Throws SaslConfigError.
+ */
+export function readSaslSettings(
+  source: ListenerSettings,
+  { servesNodes }: { readonly servesNodes: boolean },
+): SaslSettings {
+  const settings = source.settingsOf();
+  const mechanisms = enabledMechanisms(settings).map((mechanism): MechanismSettings => {
+    if (mechanism === "OAUTHBEARER") return readTokenSettings(source.settingsOf(mechanism));
+    const entries = jaasEntriesOf(source, mechanism);
+    const nodeSecret = servesNodes ? nodeSecretIn(entries) : null;
+    if (mechanism !== "PLAIN") return { mechanism, nodeSecret };
+    return { mechanism, nodeSecret, passwords: passwordsIn(entries) };
+  });
+  // Kafka allows a limit for each mechanism. The strictest one applies to the whole listener.
+  const lifetimesMs = mechanisms
+    .map(({ mechanism }) =>
+      Number(source.settingsOf(mechanism).optional("connections.max.reauth.ms")),
+    )
+    .filter((lifetimeMs) => lifetimeMs > 0);
+  return {
+    listener: source.listener,
+    mechanisms,
+    lifetimeMsMax: Math.min(...lifetimesMs),
+    failureDelayMs: Number(settings.optional("connection.failed.authentication.delay.ms")),
+  };
+}
+
+/**
+ * Returns the options with which this node logs in to a listener of another node. If the setting
+ * for the mechanism is absent, the first enabled mechanism with a secret is used. Throws
+ * SaslConfigError.
+ */
+export function nodeSaslOptions(
+  source: ListenerSettings,
+  target: "broker" | "controller",
+): PasswordOptions {
+  const settings = source.settingsOf();
+  const key = `sasl.mechanism.${target === "broker" ? "inter.broker" : "controller"}.protocol`;
+  const chosen = saslMechanisms.find((each) => each === settings.optional(key)?.toUpperCase());
+  if (chosen === "OAUTHBEARER") {
+    throw new SaslConfigError(
+      `${settings.describe(key)} cannot be OAUTHBEARER: use SCRAM, PLAIN or mutual TLS.`,
+    );
+  }
+  const candidates = (chosen === undefined ? enabledMechanisms(settings) : [chosen]).filter(
+    (each) => each !== "OAUTHBEARER",
+  );
+  for (const mechanism of candidates) {
+    const secret = nodeSecretIn(jaasEntriesOf(source, mechanism));
+    if (secret !== null) return { mechanism: clientNames[mechanism], ...secret };
+  }
+  const [example = "SCRAM-SHA-256"] = candidates;
+  throw new SaslConfigError(
+    `This node has no credentials to log in to other nodes on the listener ${source.listener}: ` +
+      `set sasl.jaas.config to ${moduleOf(example)} required username="NAME" password="SECRET";`,
+  );
+}
+
+const clientNames = {
+  PLAIN: "plain",
+  "SCRAM-SHA-256": "scram-sha-256",
+  "SCRAM-SHA-512": "scram-sha-512",
+} as const;
+
+function enabledMechanisms(settings: Settings): SaslMechanism[] {
+  const names = listOf(settings.optional("sasl.enabled.mechanisms")?.toUpperCase() ?? "");
+  return [...new Set(names)].flatMap((name) => saslMechanisms.filter((each) => each === name));
+}
+
+function listOf(text: string): string[] {
+  return text
+    .split(",")
+    .map((each) => each.trim())
+    .filter((each) => each !== "");
+}
+
+type PasswordMechanism = keyof typeof clientNames;
+
+const plainModule = "org.apache.kafka.common.security.plain.PlainLoginModule";
+const scramModule = "org.apache.kafka.common.security.scram.ScramLoginModule";
+
+function moduleOf(mechanism: PasswordMechanism): string {
+  return mechanism === "PLAIN" ? plainModule : scramModule;
+}
+
+/**
+ * Returns the PLAIN and SCRAM entries for a mechanism, with those of its own module first. As in
+ * Kafka, `sasl.jaas.config` takes precedence over the JAAS file.
+ */
+function jaasEntriesOf(source: ListenerSettings, mechanism: PasswordMechanism): JaasEntry[] {
+  const settings = source.settingsOf(mechanism);
+  const entries = inlineEntries(settings) ?? fileEntries(settings, source.listener);
+  const modules = new Set([moduleOf(mechanism), plainModule, scramModule]);
+  return [...modules].flatMap((module) => entries.filter((entry) => entry.module === module));
+}
+
+function inlineEntries(settings: Settings): JaasEntry[] | null {
+  const text = settings.optional("sasl.jaas.config") ?? "";
+  if (text.trim() === "") return null;
+  const source = settings.describe("sasl.jaas.config");
+  const entries = parsing(source, () => parseJaasEntries(text));
+  if (entries.some(({ module }) => module === plainModule || module === scramModule))
+    return entries;
+  throw new SaslConfigError(
+    `${source} must name the login module ${plainModule} or ${scramModule}.`,
+  );
+}
+
+function fileEntries(settings: Settings, listener: string): JaasEntry[] {
+  const path = settings.optional("sordini.sasl.jaas.file") ?? "";
+  if (path === "") return [];
+  const source = `The JAAS file ${path}`;
+  let text: string;
+  try {
+    text = readFileSync(path, "utf8");
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    const setting = settings.describe("sordini.sasl.jaas.file");
+    throw new SaslConfigError(`${source} cannot be read (${code}): check ${setting}.`);
+  }
+  const sections = parsing(source, () => parseJaasFile(text));
+  const ownSection = `${listener.toLowerCase()}.KafkaServer`;
+  const entries = sections.get(ownSection) ?? sections.get("KafkaServer");
+  if (entries !== undefined) return entries;
+  throw new SaslConfigError(`${source} needs a section named KafkaServer or ${ownSection}.`);
+}
+
+function parsing<T>(source: string, parse: () => T): T {
+  try {
+    return parse();
+  } catch (error) {
+    if (!(error instanceof JaasSyntaxError)) throw error;
+    throw new SaslConfigError(`${source} is not valid JAAS syntax: ${error.message}.`);
+  }
+}
+
+function nodeSecretIn(entries: readonly JaasEntry[]): NodeSecret | null {
+  for (const { options } of entries) {
+    const username = options.get("username") ?? "";
+    const password = options.get("password") ?? "";
+    if (username !== "" && password !== "") return { username, password };
+  }
+  return null;
+}
+
+function passwordsIn(entries: readonly JaasEntry[]): Map<string, string> {
+  const passwords = new Map<string, string>();
+  // The entries are reversed because the first one with a name takes precedence, as in Kafka.
+  for (const { module, options } of entries.toReversed()) {
+    if (module !== plainModule) continue;
+    for (const [option, password] of options) {
+      if (option.startsWith("user_")) passwords.set(option.slice("user_".length), password);
+    }
+  }
+  return passwords;
+}
+
+function readTokenSettings(settings: Settings): TokenSettings {
+  const number = (name: string) => Number(settings.optional(`sasl.oauthbearer.${name}`));
+  const required = (name: string): string => {
+    const value = settings.optional(`sasl.oauthbearer.${name}`) ?? "";
+    if (listOf(value).length > 0) return value;
+    const enabled = settings.describe("sasl.enabled.mechanisms");
+    throw new SaslConfigError(
+      `OAUTHBEARER requires sasl.oauthbearer.${name}: set it, or change ${enabled}.`,
+    );
+  };
+  const source = settings.describe("sasl.oauthbearer.jwks.endpoint.url");
+  return {
+    mechanism: "OAUTHBEARER",
+    keySet: {
+      url: keySetUrlOf(required("jwks.endpoint.url"), source),
+      source,
+      refreshMs: number("jwks.endpoint.refresh.ms"),
+      backoffMs: number("jwks.endpoint.retry.backoff.ms"),
+      backoffMsMax: number("jwks.endpoint.retry.backoff.max.ms"),
+    },
+    // Without these two, a token that the provider issued for another service would be valid.
+    issuer: required("expected.issuer"),
+    audiences: listOf(required("expected.audience")),
+    subjectClaim: required("sub.claim.name"),
+    clockSkewSeconds: number("clock.skew.seconds"),
+  };
+}
+
+/** An attacker on the network could replace keys that arrive over HTTP, and so sign any token. */
+function keySetUrlOf(text: string, source: string): URL {
+  const url = URL.parse(text);
+  const isLocal =
+    url?.protocol === "http:" && /^(localhost|127\.0\.0\.1|\[::1])$/.test(url.hostname);
+  const isSafe = url?.protocol === "https:" || url?.protocol === "file:" || isLocal;
+  if (url !== null && isSafe && url.username === "" && url.password === "") return url;
+  throw new SaslConfigError(
+    `${source} must be an https: or file: URL without a password; only localhost may use http:.`,
+  );
+}

@@ -1,0 +1,39 @@
+import type { ScramCredential, ScramMechanism, ScramUsers, Timers } from "@sordini/base";
+import { usersPollMs, usersWaitMsMax } from "./limits.ts";
+import type { Unavailable } from "./mechanism.ts";
+import { hmac, saltFrom, scramHashes, scramIterationsMin } from "./scram-keys.ts";
+
+/** The users of a listener that has no metadata. */
+export const noUsers: ScramUsers = {
+  isLoaded: true,
+  credentialOf: () => undefined,
+  onRemoved: () => () => undefined,
+};
+
+export const usersNotLoaded: Unavailable = {
+  kind: "unavailable",
+  reason: "The node has not loaded its users yet",
+};
+
+/** Waits briefly for the users to be loaded, and returns whether they are. */
+export async function awaitUsers(users: ScramUsers, timers: Timers): Promise<boolean> {
+  for (let waitedMs = 0; !users.isLoaded && waitedMs < usersWaitMsMax; waitedMs += usersPollMs) {
+    await new Promise<void>((resolve) => timers.after(usersPollMs, resolve));
+  }
+  return users.isLoaded;
+}
+
+/**
+ * Returns a credential that no password matches. An unknown user's login runs against it, so that
+ * it has the same messages and costs the same work as one with a wrong password. Its salt depends
+ * only on the arguments, because a salt that changed would reveal that the user does not exist.
+ */
+export function decoyCredential(
+  saltKey: Uint8Array,
+  user: string,
+  mechanism: ScramMechanism,
+): ScramCredential {
+  const noKey = new Uint8Array(scramHashes[mechanism].bytes);
+  const salt = saltFrom(hmac(mechanism, saltKey, user));
+  return { salt, iterations: scramIterationsMin, storedKey: noKey, serverKey: noKey };
+}
