@@ -1,16 +1,26 @@
-import { Client, credentials } from "@grpc/grpc-js";
-import { type Endpoint, formatEndpoint } from "@sordini/base";
-import { callUnary, type Method, type ReceivedResponseOf, type RequestOf } from "@sordini/rpc";
+import type { Endpoint } from "@sordini/base";
+import {
+  callUnary,
+  type Method,
+  type OpenChannelOptions,
+  openChannel,
+  type ReceivedResponseOf,
+  type RequestOf,
+} from "@sordini/rpc";
 
-/** Makes one unary call on a connection of its own. Rejects with grpc-js's ServiceError. */
+/**
+ * Makes one unary call on a connection of its own, which `channel` says how to secure. Rejects with
+ * grpc-js's ServiceError.
+ */
 export async function callOnce<M extends Method>(
   endpoint: Endpoint,
   {
     timeoutMs,
     ...call
   }: { readonly method: M; readonly request: RequestOf<M>; readonly timeoutMs: number },
+  channel: OpenChannelOptions = {},
 ): Promise<ReceivedResponseOf<M>> {
-  const client = new Client(formatEndpoint(endpoint), credentials.createInsecure());
+  const client = openChannel(endpoint, channel);
   try {
     return await callUnary(client, { ...call, options: { deadline: Date.now() + timeoutMs } });
   } finally {

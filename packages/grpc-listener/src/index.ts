@@ -1,4 +1,5 @@
 export { type Budgets, createBudgets } from "./connections/budgets.ts";
+export type { PeerCheck } from "./gate.ts";
 export { InputGuard } from "./input-guard.ts";
 export { identify, type NodeIdentity } from "./identify.ts";
 export { createGrpcPeers, type GrpcPeers } from "./peers/grpc-peers.ts";

@@ -110,6 +110,8 @@ export class InputGuard {
       write: (message: never, sent?: () => void) => stream.write(message, sent),
       getPeer: () => from.peer,
       metadata: stream.metadata,
+      identity: stream.identity,
+      principal: stream.principal,
       end: () => stream.end(),
       emit: (event: "error", error: Error) => {
         open = false;

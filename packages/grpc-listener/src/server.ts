@@ -1,6 +1,4 @@
-import type { ServerHttp2Session, ServerHttp2Stream } from "node:http2";
-import type { IncomingHttpHeaders } from "node:http2";
-import type { Duplex } from "node:stream";
+import type { IncomingHttpHeaders, ServerHttp2Session, ServerHttp2Stream } from "node:http2";
 import {
   type ConnectionInjector,
   logVerbosity,
@@ -12,72 +10,38 @@ import {
 } from "@grpc/grpc-js";
 import { assert, type LogSink } from "@sordini/base";
 import {
+  type Admission,
+  authenticationService,
+  type GrpcCall,
   type Handlers,
+  implementation,
   keepaliveTimeMs,
   keepaliveTimeoutMs,
   type Method,
+  messageBytesMax,
+  readDescriptorSet,
   type ServerStream,
   streamsPerConnectionMax,
 } from "@sordini/rpc";
-import {
-  adminService,
-  clientService,
-  controllerService,
-  implementation,
-  messageBytesMax,
-  raftService,
-  readDescriptorSet,
-  transactionPeerService,
-  transactionService,
-} from "@sordini/rpc";
+import { principalOf, type SaslSession } from "@sordini/security";
 import { type Budgets, createBudgets } from "./connections/budgets.ts";
 import { type Accepted, Connection } from "./connections/connection.ts";
-import { compressionUnsupported, StreamGuard } from "./connections/stream-guard.ts";
+import { installHttp2Hooks } from "./connections/internals.ts";
+import { compressionUnsupported, type Rejection, StreamGuard } from "./connections/stream-guard.ts";
+import { checkCall, type PeerCheck } from "./gate.ts";
 import { InputGuard, silentLog } from "./input-guard.ts";
 import {
-  consumeMessageBytesMax,
-  controlMessageBytesMax,
   headerBytesMax,
   openedStreamBytes,
   receiveWindowBytes,
   streamResetsMax,
   streamsPerPeerMax,
 } from "./limits.ts";
-import { installHttp2Hooks } from "./connections/internals.ts";
+import { type RegisteredMethod, register } from "./methods.ts";
+import { authenticationHandlers } from "./services/authentication.ts";
 
 // The server logs errors itself, so grpc-js must not print them a second time.
 setLogVerbosity(logVerbosity.NONE);
-
-/** The message size limits by method path. All other methods have `controlMessageBytesMax`. */
-const messageLimits: ReadonlyMap<string, number> = new Map([
-  [clientService.produce.path, messageBytesMax],
-  [clientService.consume.path, consumeMessageBytesMax],
-  [controllerService.forward.path, consumeMessageBytesMax],
-  [transactionPeerService.exchange.path, consumeMessageBytesMax],
-  [raftService.deliver.path, messageBytesMax],
-]);
-
-/**
- * The unary methods that are exempt from `responsesInFlightMax`. They mostly wait for other
- * nodes, and the broker has its own budgets for them. Under that limit, 200 concurrent calls would
- * wait for a dozen commits in a row.
- */
-const commandPaths: ReadonlySet<string> = new Set(
-  [
-    adminService.createTopics,
-    adminService.deleteTopics,
-    adminService.createPartitions,
-    adminService.alterConfigs,
-    adminService.electLeaders,
-    adminService.unregisterBroker,
-    clientService.deleteRecords,
-    clientService.initProducer,
-    adminService.finalizeMetadataVersion,
-    transactionService.initTransactions,
-    transactionService.commitOffsets,
-    transactionService.endTransaction,
-  ].map(({ path }) => path),
-);
 
 export interface GrpcServerOptions {
   /** Receives warnings about malformed requests. */
@@ -88,24 +52,31 @@ export interface GrpcServerOptions {
   readonly idleMsMax?: number;
   /** Whether only other nodes connect. Their messages are never queued. Default: false. */
   readonly isForPeers?: boolean;
+  /** Decides who may call the services for other nodes. Default: every connection may. */
+  readonly checkPeer?: PeerCheck;
 }
 
-/** Serves gRPC over any Duplex stream. Services must be added before the first call. */
+/** A call that has passed the gate. */
+interface AdmittedCall extends Admission {
+  readonly guard: StreamGuard;
+}
+
+/**
+ * Serves gRPC over any Duplex stream. It always serves AuthenticationService; other services must
+ * be added before the first call.
+ */
 export class GrpcServer {
   readonly #server: Server;
   readonly #inputGuard: InputGuard;
   readonly #budgets: Budgets;
   readonly #isForPeers: boolean;
+  readonly #checkPeer: PeerCheck;
+  /** The methods by their exact path. A call to any other path never reaches grpc-js. */
+  readonly #methods = new Map<string, RegisteredMethod>();
   readonly #connections = new Map<ServerHttp2Session, Connection>();
-  /** The connections by the address that `getPeer` of grpc-js returns. */
-  readonly #byPeer = new Map<string, Connection>();
-  readonly #unaryPaths = new Set<string>();
-  /** The methods that other nodes call on a server that also serves clients. */
-  readonly #peerPaths = new Set<string>();
-  /** Connections that were admitted as those of other nodes, and may call only `#peerPaths`. */
-  readonly #peerConnections = new WeakSet<Connection>();
-  /** The guard of the stream that is currently being handed to grpc-js. */
-  #currentGuard: StreamGuard | null = null;
+  readonly #bySaslSession = new WeakMap<SaslSession, Connection>();
+  /** The call that is currently being handed to grpc-js. */
+  #currentCall: AdmittedCall | null = null;
   /** The connection that is currently being handed to grpc-js. */
   #accepted: (Accepted & { readonly isPeer: boolean }) | null = null;
   readonly #injector: ConnectionInjector;
@@ -115,6 +86,7 @@ export class GrpcServer {
     this.#inputGuard = new InputGuard(log);
     this.#budgets = budgets;
     this.#isForPeers = isForPeers;
+    this.#checkPeer = options.checkPeer ?? (() => null);
     this.#server = new Server({
       "grpc.max_receive_message_length": messageBytesMax,
       "grpc.max_send_message_length": -1,
@@ -131,21 +103,15 @@ export class GrpcServer {
       onSession: (session) => this.#onSession(session),
       onStream: (stream, headers, serve) => this.#onStream(stream, headers, serve),
     });
-    if (!hasHooks)
-      log.error("Unsupported version of @grpc/grpc-js: per-stream limits are disabled");
+    assert(hasHooks, "this version of @grpc/grpc-js lets the server check each call");
     this.#injector = this.#server.createConnectionInjector(ServerCredentials.createInsecure());
+    const login = authenticationHandlers((sasl) => this.#bySaslSession.get(sasl)?.closeSoon());
+    this.add(authenticationService, login);
   }
 
-  /** Adds a service for clients. */
+  /** Adds a service for clients. On a server for peers, this is the same as `addForPeers`. */
   add<Service extends Record<string, Method>>(service: Service, handlers: Handlers<Service>): void {
-    for (const { path, requestStream, responseStream } of Object.values(service)) {
-      if (!requestStream && !responseStream) this.#unaryPaths.add(path);
-    }
-    const guarded = this.#inputGuard.guard(service, this.#closeOnError(service, handlers));
-    const served = implementation(service, guarded, (peer, work) =>
-      this.#budgets.unaryCalls.enqueue(this.#byPeer.get(peer) ?? this, work),
-    );
-    this.#server.addService(service as never, served);
+    this.#add(service, handlers, this.#isForPeers ? "peers" : "clients");
   }
 
   /** Adds a service for other nodes. Its messages never wait behind those of clients. */
@@ -153,8 +119,7 @@ export class GrpcServer {
     service: Service,
     handlers: Handlers<Service>,
   ): void {
-    for (const { path } of Object.values(service)) this.#peerPaths.add(path);
-    this.add(service, handlers);
+    this.#add(service, handlers, "peers");
   }
 
   /** Adds server reflection for tools such as grpcurl. Its libraries are loaded on demand. */
@@ -164,28 +129,51 @@ export class GrpcServer {
       import("@grpc/proto-loader"),
     ]);
     const definition = loadFileDescriptorSetFromBuffer(readDescriptorSet());
-    new ReflectionService(definition).addToServer(this.#server);
+    new ReflectionService(definition).addToServer({
+      addService: (service, served) => {
+        for (const method of Object.values(service)) {
+          this.#methods.set(method.path, register(method, "clients"));
+        }
+        this.#server.addService(service, served);
+      },
+    });
   }
 
-  /** Serves a connection, starting with its first byte. See `Accepted.onIdle` for the callback. */
-  serve(stream: Duplex, onIdle: (isIdle: boolean) => void = () => undefined): void {
-    this.#accepted = { stream, onIdle, isPeer: false };
-    this.#injector.injectConnection(stream);
+  /** Serves a connection, starting with its first byte. */
+  serve(accepted: Accepted): void {
+    this.#inject(accepted, false);
   }
 
   /**
    * Like `serve`, for a connection that counts against the limit for other nodes. If the server
    * also serves clients, the connection is closed as soon as it calls a service for clients.
    */
-  servePeer(stream: Duplex, onIdle: (isIdle: boolean) => void = () => undefined): void {
-    this.#accepted = { stream, onIdle, isPeer: true };
-    this.#injector.injectConnection(stream);
+  servePeer(accepted: Accepted): void {
+    this.#inject(accepted, true);
   }
 
   /** Closes all connections immediately. */
   close(): void {
     this.#server.forceShutdown();
     for (const session of this.#connections.keys()) session.destroy();
+  }
+
+  #add<Service extends Record<string, Method>>(
+    service: Service,
+    handlers: Handlers<Service>,
+    audience: "clients" | "peers",
+  ): void {
+    for (const method of Object.values(service)) {
+      this.#methods.set(method.path, register(method, audience));
+    }
+    const guarded = this.#inputGuard.guard(service, this.#closeOnError(service, handlers));
+    this.#server.addService(service as never, implementation(service, guarded, admissionOf));
+  }
+
+  #inject({ stream, identity, onIdle }: Accepted, isPeer: boolean): void {
+    this.#accepted = { stream, identity, onIdle, isPeer };
+    this.#injector.injectConnection(stream);
+    this.#accepted = null;
   }
 
   /** Wraps streaming handlers so that a failed stream closes even if its client does not read. */
@@ -197,7 +185,7 @@ export class GrpcServer {
       const handler = handlers[name] as unknown;
       if (!requestStream) return [name, handler];
       const serve = (stream: ServerStream<Method>): void => {
-        const guard = this.#currentGuard;
+        const guard = this.#currentCall?.guard;
         stream.on("error", () => guard?.endSoon());
         (handler as typeof serve)(stream);
       };
@@ -209,64 +197,80 @@ export class GrpcServer {
   #onSession(session: ServerHttp2Session): void {
     const accepted = this.#accepted;
     assert(accepted !== null, "grpc-js creates each session synchronously in injectConnection");
-    const connection = new Connection(this.#budgets, accepted);
-    if (accepted.isPeer) this.#peerConnections.add(connection);
-    const { remoteAddress, remotePort } = session.socket;
-    const peer = `${remoteAddress}:${remotePort}`;
+    const connection = new Connection(session, this.#budgets, accepted);
+    const { sasl } = accepted.identity;
+    if (sasl !== null) this.#bySaslSession.set(sasl, connection);
     session.setLocalWindowSize(receiveWindowBytes);
     this.#connections.set(session, connection);
-    this.#byPeer.set(peer, connection);
-    session.once("close", () => {
-      this.#connections.delete(session);
-      if (this.#byPeer.get(peer) === connection) this.#byPeer.delete(peer);
-    });
+    session.once("close", () => this.#connections.delete(session));
   }
 
   #onStream(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, serve: () => void): void {
     const connection = stream.session && this.#connections.get(stream.session as never);
     if (!connection) return stream.close();
     stream.on("error", () => undefined); // A "close" event follows.
-    const path = String(headers[":path"]);
-    const isPeerCall = this.#isForPeers || this.#peerPaths.has(path);
-    if (!isPeerCall && this.#peerConnections.has(connection)) return stream.session?.destroy();
-    connection.onCallOpened();
-    stream.once("close", () => connection.onCallClosed());
-    const { received, unread } = this.#budgets;
+    const method = this.#methods.get(String(headers[":path"]));
+    const isPeerCall = this.#isForPeers || method?.audience === "peers";
+    if (connection.isPeer && !isPeerCall && method?.audience !== "anyone") {
+      return stream.session?.destroy();
+    }
+    const { received, unread, unaryCalls } = this.#budgets;
     const scheduleInput = (bytes: number, deliver: () => boolean): boolean =>
       isPeerCall ? deliver() : connection.scheduleInput(bytes, deliver);
     const guard = new StreamGuard(stream, connection, {
-      messageBytesMax: messageLimits.get(path) ?? controlMessageBytesMax,
+      messageBytesMax: method?.messageBytesMax ?? 0,
       received,
       unread,
       scheduleInput,
     });
-    const encoding = headers["grpc-encoding"] ?? "identity";
-    if (encoding !== "identity") return guard.reject(compressionUnsupported);
+    const { identity } = connection;
+    const principal = principalOf(identity);
+    const rejection = checkCall(method, connection, this.#checkPeer) ?? checkEncoding(headers);
+    if (rejection === null) {
+      connection.onCallOpened();
+      stream.once("close", () => connection.onCallClosed());
+    } else guard.reject(rejection);
     dropOverflowingTimeout(headers);
+    const schedule = (work: () => void): void => unaryCalls.enqueue(connection, work);
     const handOver = (): void => {
       if (guard.isEnded) return; // The stream was rejected or closed while it was queued.
-      this.#currentGuard = guard;
+      this.#currentCall = { identity, principal, schedule, guard };
       guard.startTracking();
       serve();
-      this.#currentGuard = null;
+      this.#currentCall = null;
     };
-    // A peer's own requests must not wait behind the commands that it forwards for clients.
-    const isLimited = this.#unaryPaths.has(path) && !commandPaths.has(path) && !isPeerCall;
-    const start = isLimited
-      ? () => void stream.once("close", connection.scheduleUnaryCall(handOver))
-      : handOver;
+    // A rejected call is charged too, so that a flood of them is paced like any other input.
     scheduleInput(openedStreamBytes, () => {
-      if (!guard.isEnded) start();
+      if (guard.isEnded) return true;
+      if (method?.isLimited) stream.once("close", connection.scheduleUnaryCall(handOver));
+      else handOver();
       return true;
     });
   }
 
   /** grpc-js calls this synchronously when a stream is handed to it. */
   readonly #interceptor: ServerInterceptor = (_method, call) => {
-    const intercepted = call as ServerInterceptingCall;
-    this.#currentGuard?.bind(({ code, details }) => intercepted.sendStatus({ code, details }));
-    return intercepted;
+    const admitted = this.#currentCall;
+    assert(admitted !== null, "grpc-js receives only the calls that have passed the gate");
+    admitted.guard.bind(({ code, details }) => call.sendStatus({ code, details }));
+    // This is the only per-call value that grpc-js passes on to handlers and a client cannot set.
+    const context: AuthContext = { transportSecurityType: "sordini", admitted };
+    call.getAuthContext = () => context;
+    return call as ServerInterceptingCall;
   };
+}
+
+interface AuthContext {
+  readonly transportSecurityType: string;
+  readonly admitted: AdmittedCall;
+}
+
+function admissionOf(call: GrpcCall): Admission {
+  return (call.getAuthContext() as AuthContext).admitted;
+}
+
+function checkEncoding(headers: IncomingHttpHeaders): Rejection | null {
+  return (headers["grpc-encoding"] ?? "identity") === "identity" ? null : compressionUnsupported;
 }
 
 /** The units of `grpc-timeout` in which a value can overflow a timer. */

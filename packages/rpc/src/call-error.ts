@@ -1,10 +1,11 @@
 import { type ServiceError, status } from "@grpc/grpc-js";
 import { type CallFailure, fromServiceError } from "./failures.ts";
+import { notSentReasonOf, type SecurityProblem } from "./security-problem.ts";
 
 export type CallErrorKind =
   /** The handler returned an error, which is in `failure`. */
   | "refused"
-  /** No connection was established, so nothing was sent. */
+  /** No connection was established, secured or logged in, so the call was not executed. */
   | "unreachable"
   /** The connection was lost: the call may have taken effect. */
   | "broken"
@@ -22,15 +23,22 @@ export class CallError extends Error {
   readonly kind: CallErrorKind;
   /** The handler's error if `kind` is "refused", and otherwise null. */
   readonly failure: CallFailure | null;
+  /** Not null if `kind` is "unreachable" because of the TLS or SASL settings of either side. */
+  readonly securityProblem: SecurityProblem | null;
 
   constructor(
     kind: CallErrorKind,
     message: string,
-    options: { readonly failure?: CallFailure; readonly cause?: unknown } = {},
+    options: {
+      readonly failure?: CallFailure;
+      readonly securityProblem?: SecurityProblem | null;
+      readonly cause?: unknown;
+    } = {},
   ) {
     super(message, options.cause === undefined ? {} : { cause: options.cause });
     this.kind = kind;
     this.failure = options.failure ?? null;
+    this.securityProblem = options.securityProblem ?? null;
   }
 }
 
@@ -40,14 +48,31 @@ export function toCallError(error: Error | ServiceError): CallError {
   if (failure !== null) return new CallError("refused", failure.message, { failure, cause: error });
   const details = "details" in error ? error.details : error.message;
   const code = "code" in error ? error.code : status.UNKNOWN;
-  return new CallError(kindOf(code, details), causeIn(details), { cause: error });
+  const unreachable = (securityProblem: SecurityProblem | null, message: string): CallError =>
+    new CallError("unreachable", message, { securityProblem, cause: error });
+  const reason = notSentReasonOf("metadata" in error ? error.metadata : undefined);
+  if (reason !== null) return unreachable(reason === "network" ? null : reason, details);
+  if (code === status.UNAUTHENTICATED) {
+    return unreachable("saslRequired", "its listener requires a SASL login");
+  }
+  const kind = kindOf(code, details);
+  // This is how Node's HTTP/2 client reports the alert with which a TLS server rejects plaintext.
+  if (kind === "unreachable" && details.includes("Last error: Protocol error")) {
+    return unreachable("tlsRequired", "it does not speak gRPC in plaintext");
+  }
+  return new CallError(kind, causeIn(details), { cause: error });
+}
+
+/** Returns whether the details of an UNAVAILABLE status say that there was no connection. */
+export function wasNeverConnected(details: string): boolean {
+  return /no connection|name resolution failed/i.test(details);
 }
 
 function kindOf(code: status, details: string): CallErrorKind {
   switch (code) {
     case status.UNAVAILABLE:
       // Only a connection that was never established proves that nothing was sent.
-      return /no connection|name resolution failed/i.test(details) ? "unreachable" : "broken";
+      return wasNeverConnected(details) ? "unreachable" : "broken";
     case status.INTERNAL:
     case status.UNKNOWN:
       // A connection that breaks in the middle of a message shows up as one of these.

@@ -9,7 +9,7 @@ import type {
   UntypedServiceImplementation,
 } from "@grpc/grpc-js";
 import { sendable } from "./failures.ts";
-import type { Handlers, ServerCall, ServerStream, UnaryHandler } from "./handlers.ts";
+import type { CallIdentity, Handlers, ServerCall, ServerStream, UnaryHandler } from "./handlers.ts";
 import type { Method, ReceivedResponseOf, RequestOf } from "./services.ts";
 
 // Typed helpers that call and serve the methods of services.ts with grpc-js.
@@ -60,47 +60,57 @@ export function openStream<M extends Method>(
   );
 }
 
-/** Schedules the work of one connection. `peer` is the connection's name from `getPeer`. */
-export type Schedule = (peer: string, work: () => void) => void;
+/** A call as grpc-js passes it to a handler. */
+export type GrpcCall = Pick<ServerUnaryCall<unknown, unknown>, "getAuthContext">;
+
+/** What a server knows about a call that it has admitted. */
+export interface Admission extends CallIdentity {
+  /** Runs the handler of a unary call, now or when its connection is next served. */
+  schedule(work: () => void): void;
+}
 
 /** Converts typed handlers into the form that grpc-js's `server.addService` takes. */
 export function implementation<Service extends Record<string, Method>>(
   service: Service,
   handlers: Handlers<Service>,
-  schedule: Schedule = (_peer, work) => work(),
+  admissionOf: (call: GrpcCall) => Admission,
 ): UntypedServiceImplementation {
   const entries = Object.entries(service).map(([name, method]) => [
     name,
-    adapted(method, handlers[name], schedule),
+    adapted(method, handlers[name], admissionOf),
   ]);
   return Object.fromEntries(entries) as UntypedServiceImplementation;
 }
 
 /**
- * Adapts one handler. Streams are passed on unchanged; the type annotations verify that grpc-js's
- * streams satisfy the handlers' interfaces.
+ * Adapts one handler. The type annotations verify that grpc-js's streams satisfy the handlers'
+ * interfaces.
  */
-function adapted(method: Method, handler: unknown, schedule: Schedule) {
+function adapted(method: Method, handler: unknown, admissionOf: (call: GrpcCall) => Admission) {
   if (method.requestStream) {
     const serve = handler as (stream: ServerStream<Method>) => void;
-    return (stream: ServerDuplexStream<unknown, unknown>): void => serve(stream);
+    return (stream: ServerDuplexStream<unknown, unknown>): void =>
+      serve(withIdentity(stream, admissionOf(stream)));
   }
   if (method.responseStream) {
     const serve = handler as (call: ServerCall<Method>) => void;
     return (call: ServerWritableStream<unknown, unknown>): void => serve(call);
   }
-  return unaryAdapter(handler as UnaryHandler<Method>, schedule);
-}
-
-function unaryAdapter(handler: UnaryHandler<Method>, schedule: Schedule) {
-  return (call: ServerUnaryCall<unknown, unknown>, callback: sendUnaryData<unknown>): void =>
-    schedule(call.getPeer(), () => {
+  const respond = handler as UnaryHandler<Method>;
+  return (call: ServerUnaryCall<unknown, unknown>, callback: sendUnaryData<unknown>): void => {
+    const admission = admissionOf(call);
+    admission.schedule(() => {
       if (call.cancelled) return;
       Promise.resolve()
-        .then(() => handler(call.request, call))
+        .then(() => respond(call.request, withIdentity(call, admission)))
         .then(
           (response) => callback(null, response),
           (error: unknown) => callback(sendable(error)),
         );
     });
+  };
+}
+
+function withIdentity<Call extends object>(call: Call, { identity, principal }: CallIdentity) {
+  return Object.assign(call, { identity, principal });
 }

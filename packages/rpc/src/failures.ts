@@ -27,7 +27,10 @@ export function toServiceError(failure: CallFailure): ServiceError {
 }
 
 /** Returns the error that a handler throws to end a call with a plain gRPC status. */
-export function toStatusError(code: "UNAVAILABLE" | "NOT_FOUND", message: string): Error {
+export function toStatusError(
+  code: "UNAVAILABLE" | "NOT_FOUND" | "ABORTED",
+  message: string,
+): Error {
   const details = message.toWellFormed();
   return Object.assign(new Error(details), { code: status[code], details });
 }

@@ -1,11 +1,22 @@
+import type { ConnectionIdentity } from "@sordini/security";
 import type { Method, ReceivedRequestOf, ResponseOf } from "./services.ts";
 
 // The types of a service's handlers, independent of the transport. Both the calls of grpc-js
 // (calls.ts) and the streams of the simulated network satisfy these interfaces.
 
+/** The credentials of a call. They come from its connection, and never from its headers. */
+export interface CallIdentity {
+  readonly identity: ConnectionIdentity;
+  /**
+   * The connection's principal when the call was admitted. It is null only in a call that needs no
+   * login: the login itself and the health service.
+   */
+  readonly principal: string | null;
+}
+
 /** Identifies the client that made a call. */
-export interface Origin {
-  /** Returns the client's address, which identifies the connection. */
+export interface Origin extends CallIdentity {
+  /** Returns the client's address. Two connections may have the same one. */
   getPeer(): string;
   /** The call's headers. The keys are lower case. */
   readonly metadata: { get(key: string): readonly (string | Uint8Array)[] };

@@ -1,7 +1,9 @@
+export * from "./authentication-service.ts";
 export type { Complete } from "./complete.ts";
 export type * from "./data-messages.ts";
 export * from "./call-error.ts";
 export * from "./calls.ts";
+export * from "./channel.ts";
 export { channelOptions } from "./channel-options.ts";
 export { readDescriptorSet } from "./descriptors.ts";
 export {
@@ -15,6 +17,7 @@ export { EncodedMessage, encodedField } from "./encoded.ts";
 export { refusalOf } from "./entries.ts";
 export type * from "./handlers.ts";
 export * from "./limits.ts";
+export type { SecurityProblem } from "./security-problem.ts";
 export { bytesOf } from "./serialized.ts";
 export * from "./services.ts";
 export { grpc, sordini } from "./messages.ts";

@@ -1,7 +1,9 @@
 import { once } from "node:events";
 import { Client, credentials, Server, ServerCredentials } from "@grpc/grpc-js";
+import { plaintextIdentity } from "@sordini/security";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import {
+  type Admission,
   clientService,
   implementation,
   openStream,
@@ -70,29 +72,33 @@ const server = new Server();
 let client: Client;
 
 beforeAll(async () => {
-  const handlers = implementation(clientService, {
-    produce: (stream) => {
-      stream.on("data", (message) => {
-        const [first] = message.partitions;
-        const bytes = first?.recordSets[0]?.length ?? -1;
-        stream.write({ creditBytes: bytes, results: [] });
-      });
-      stream.on("end", () => stream.end());
+  const handlers = implementation(
+    clientService,
+    {
+      produce: (stream) => {
+        stream.on("data", (message) => {
+          const [first] = message.partitions;
+          const bytes = first?.recordSets[0]?.length ?? -1;
+          stream.write({ creditBytes: bytes, results: [] });
+        });
+        stream.on("end", () => stream.end());
+      },
+      consume: (stream) => {
+        stream.on("data", () => {
+          const rest = { errorCode: 0, errorMessage: "", highWatermark: 1, logStartOffset: 0 };
+          const partition = { topicId: "C".repeat(22), partition: 0, assignmentId: 1 };
+          const read = { lastStableOffset: 1, aborted: [], currentLeader: null, recordSets };
+          stream.write({ partitions: [{ ...partition, ...rest, ...read }] });
+        });
+        stream.on("end", () => stream.end());
+      },
+      getMetadata: () => ({ clusterId: "c" }),
+      listOffsets: () => Promise.reject(new Error("not part of this test")),
+      initProducer: () => Promise.reject(new Error("not part of this test")),
+      deleteRecords: () => Promise.reject(new Error("not part of this test")),
     },
-    consume: (stream) => {
-      stream.on("data", () => {
-        const rest = { errorCode: 0, errorMessage: "", highWatermark: 1, logStartOffset: 0 };
-        const partition = { topicId: "C".repeat(22), partition: 0, assignmentId: 1 };
-        const read = { lastStableOffset: 1, aborted: [], currentLeader: null, recordSets };
-        stream.write({ partitions: [{ ...partition, ...rest, ...read }] });
-      });
-      stream.on("end", () => stream.end());
-    },
-    getMetadata: () => ({ clusterId: "c" }),
-    listOffsets: () => Promise.reject(new Error("not part of this test")),
-    initProducer: () => Promise.reject(new Error("not part of this test")),
-    deleteRecords: () => Promise.reject(new Error("not part of this test")),
-  });
+    anonymously,
+  );
   server.addService(clientService, handlers);
   const port = await new Promise<number>((resolve, reject) =>
     server.bindAsync("127.0.0.1:0", ServerCredentials.createInsecure(), (error, bound) =>
@@ -125,3 +131,8 @@ test("grpc-js sends gathered messages from client and from server", async () => 
   consume.end();
   await once(consume, "end");
 });
+
+/** Admits every call as that of an anonymous client, and runs it immediately. */
+function anonymously(): Admission {
+  return { identity: plaintextIdentity, principal: "User:ANONYMOUS", schedule: (work) => work() };
+}

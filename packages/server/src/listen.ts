@@ -76,9 +76,8 @@ function poolsOf(
   { server, kafka }: Pick<OpenListener, "server" | "kafka">,
   shared: ListenOptions["listenerContext"],
 ): ConnectionPool[] {
-  const servePeer: GrpcServer["servePeer"] = (socket, onIdle) => server.servePeer(socket, onIdle);
-  if (audience === "peers")
-    return [{ quota: shared.peers, serve: ({ stream, onIdle }) => servePeer(stream, onIdle) }];
+  const servePeer: GrpcServer["servePeer"] = (accepted) => server.servePeer(accepted);
+  if (audience === "peers") return [{ quota: shared.peers, serve: servePeer }];
   const clients = {
     quota: shared.clients,
     serve: serveBothProtocols({ grpc: server, kafka }, shared),

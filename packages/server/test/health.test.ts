@@ -43,7 +43,7 @@ async function startServer(given: Partial<NodeIdentity> = {}): Promise<number> {
   const limitNames = { connectionsMax: "", connectionsPerAddressMax: "" };
   const quota = new ConnectionQuota({ ...limits, limitNames }, log);
   acceptor = await Acceptor.open({ host: "127.0.0.1", port: 0 }, [
-    { quota, serve: ({ stream }) => server.serve(stream) },
+    { quota, serve: (accepted) => server.serve(accepted) },
   ]);
   return acceptor.port;
 }

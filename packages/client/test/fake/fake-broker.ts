@@ -12,7 +12,9 @@ import {
   type ReceivedRequestOf,
   type ServerStream,
   transactionService,
+  type Admission,
 } from "@sordini/rpc";
+import { plaintextIdentity } from "@sordini/security";
 import type { FakeCluster, ProduceVerdict } from "./fake-cluster.ts";
 import { FakeConsumeStream } from "./fake-consume-stream.ts";
 
@@ -54,15 +56,18 @@ export class FakeBroker {
   /** Listens on a free port, or on the previous port after `close`. */
   async listen(): Promise<void> {
     this.#server = new Server({ "grpc.max_receive_message_length": -1 });
-    this.#server.addService(clientService, implementation(clientService, this.#clientHandlers()));
+    this.#server.addService(
+      clientService,
+      implementation(clientService, this.#clientHandlers(), anonymously),
+    );
     this.#server.addService(
       adminService,
-      implementation(adminService, this.#cluster.adminHandlers() as never),
+      implementation(adminService, this.#cluster.adminHandlers() as never, anonymously),
     );
     const transactions = this.#cluster.coordinator.handlers(() => this.#port);
     this.#server.addService(
       transactionService,
-      implementation(transactionService, transactions as never),
+      implementation(transactionService, transactions as never, anonymously),
     );
     this.#port = await new Promise<number>((resolve, reject) => {
       const credentials = ServerCredentials.createInsecure();
@@ -207,4 +212,9 @@ export class FakeBroker {
       controllerId: -1,
     });
   }
+}
+
+/** Admits every call as that of an anonymous client, and runs it immediately. */
+function anonymously(): Admission {
+  return { identity: plaintextIdentity, principal: "User:ANONYMOUS", schedule: (work) => work() };
 }

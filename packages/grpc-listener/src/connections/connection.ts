@@ -1,11 +1,14 @@
+import type { ServerHttp2Session } from "node:http2";
 import type { Duplex } from "node:stream";
-import { responsesInFlightMax } from "../limits.ts";
+import type { ConnectionIdentity } from "@sordini/security";
+import { responsesInFlightMax, statusMsMax } from "../limits.ts";
 import type { Budgets } from "./budgets.ts";
 import { pauseReading, resumeReading } from "./internals.ts";
 
 /** A connection that the server's acceptor has handed over. */
 export interface Accepted {
   readonly stream: Duplex;
+  readonly identity: ConnectionIdentity;
   /**
    * Called with true when the connection becomes idle, and with false when it has a call in flight
    * again. It starts idle.
@@ -15,6 +18,9 @@ export interface Accepted {
 
 /** One HTTP/2 connection. Decides when its input is processed and when its unary calls start. */
 export class Connection {
+  /** Whether it was admitted as the connection of another node. */
+  readonly isPeer: boolean;
+  readonly #session: ServerHttp2Session;
   readonly #budgets: Budgets;
   readonly #accepted: Accepted;
   /** The functions that start the queued unary calls, in the order of arrival. */
@@ -23,9 +29,29 @@ export class Connection {
   #openCalls = 0;
   #isWaitingForCapacity = false;
 
-  constructor(budgets: Budgets, accepted: Accepted) {
+  constructor(
+    session: ServerHttp2Session,
+    budgets: Budgets,
+    accepted: Accepted & { readonly isPeer: boolean },
+  ) {
+    this.isPeer = accepted.isPeer;
+    this.#session = session;
     this.#budgets = budgets;
     this.#accepted = accepted;
+  }
+
+  get identity(): ConnectionIdentity {
+    return this.#accepted.identity;
+  }
+
+  get openCalls(): number {
+    return this.#openCalls;
+  }
+
+  /** Refuses new calls, and ends the open ones after a status has had time to be sent. */
+  closeSoon(): void {
+    this.#session.close();
+    setTimeout(() => this.#session.destroy(), statusMsMax).unref();
   }
 
   /**

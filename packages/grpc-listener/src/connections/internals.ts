@@ -1,6 +1,5 @@
 // The only module of this package that uses private fields of grpc-js and of Node's sockets
-// (docs/adr/0035). Each use has a fallback, and test/connections/internals.test.ts fails when an
-// upgrade changes the fields.
+// (docs/adr/0035). test/connections/internals.test.ts fails when an upgrade changes the fields.
 
 import type { IncomingHttpHeaders, ServerHttp2Session, ServerHttp2Stream } from "node:http2";
 import type { Duplex } from "node:stream";
@@ -31,8 +30,7 @@ type StreamListener = (stream: ServerHttp2Stream, headers: IncomingHttpHeaders) 
  * receive window (at the default of 64 KiB, produce streams are three times slower), and its
  * interceptors see a message only after it has been buffered in full.
  *
- * Returns false, and changes nothing, if this version of grpc-js lacks the expected fields. The
- * server then works with only the limits that grpc-js itself enforces.
+ * Returns false, and changes nothing, if this version of grpc-js lacks the expected fields.
  */
 export function installHttp2Hooks(server: Server, hooks: Http2Hooks): boolean {
   const internals = server as unknown as ServerInternals;

@@ -1,6 +1,7 @@
-import { Client, connectivityState, credentials } from "@grpc/grpc-js";
+import { type Client, connectivityState } from "@grpc/grpc-js";
 import { type Endpoint, formatEndpoint } from "@sordini/base";
-import { channelOptions } from "@sordini/rpc";
+import { openChannel } from "@sordini/rpc";
+import type { ClientSecurity } from "@sordini/security";
 import type { InputGuard } from "../input-guard.ts";
 
 /** The dependencies of a stream to another node. */
@@ -12,12 +13,17 @@ export interface Connections {
 /** Keeps one connection per address, and opens it on first use. */
 export class Channels {
   readonly #clients = new Map<string, Client>();
+  readonly #security: ClientSecurity;
+
+  constructor(security: ClientSecurity = {}) {
+    this.#security = security;
+  }
 
   to(target: Endpoint): Client {
     const address = formatEndpoint(target);
     const known = this.#clients.get(address);
     if (known !== undefined) return known;
-    const client = new Client(address, credentials.createInsecure(), channelOptions);
+    const client = openChannel(target, { security: this.#security });
     this.#clients.set(address, client);
     return client;
   }

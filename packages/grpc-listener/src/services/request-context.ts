@@ -1,4 +1,4 @@
-import { anonymousPrincipal, bounded, requestTimeoutMsDefault } from "@sordini/base";
+import { assert, bounded, requestTimeoutMsDefault } from "@sordini/base";
 import type { RequestContext } from "@sordini/broker";
 import type { Origin } from "@sordini/rpc";
 import { requestTimeoutMsMax } from "../limits.ts";
@@ -13,7 +13,7 @@ export function contextsOn(listener: string): ContextOf {
       address: origin.getPeer(),
       listener,
       clientId: clientIdOf(origin),
-      principal: anonymousPrincipal,
+      principal: principalOfCall(origin),
     },
     timeoutMs: boundedTimeout(timeoutMs),
   });
@@ -22,6 +22,11 @@ export function contextsOn(listener: string): ContextOf {
 /** Applies the default and the maximum to the timeout field of a request. */
 export function boundedTimeout(timeoutMs: number): number {
   return Math.min(timeoutMs || requestTimeoutMsDefault, requestTimeoutMsMax);
+}
+
+function principalOfCall({ principal }: Origin): string {
+  assert(typeof principal === "string", "only a call with a principal reaches the broker");
+  return principal;
 }
 
 /** gRPC libraries put the application's name before their own in the user agent. */

@@ -1,6 +1,7 @@
 import { setImmediate as nextTick } from "node:timers/promises";
 import type { CursorResult, FetchedPartition, FetchPartition, FetchRound } from "@sordini/broker";
 import type { ConsumedPartitionMessage, ConsumeResponseMessage } from "@sordini/rpc";
+import { plaintextIdentity } from "@sordini/security";
 import { expect, test } from "vitest";
 import { type ConsumeOptions, ConsumeSession } from "../../src/services/consume.ts";
 import { contextsOn } from "../../src/services/request-context.ts";
@@ -19,6 +20,8 @@ function consume(readCommitted: boolean) {
     write: ({ partitions }: ConsumeResponseMessage) => received.push(...partitions) > 0,
     getPeer: () => "consumer:1",
     metadata: { get: () => [] },
+    identity: plaintextIdentity,
+    principal: "User:ANONYMOUS",
     end: () => undefined,
     emit: () => true,
   };

@@ -1,5 +1,6 @@
 import { setImmediate as nextTick } from "node:timers/promises";
 import type { ClientCursor, FetchPartition } from "@sordini/broker";
+import { plaintextIdentity } from "@sordini/security";
 import { expect, test } from "vitest";
 import {
   consumeCreditBytesMax,
@@ -33,6 +34,8 @@ class Consumer {
       },
       getPeer: () => "consumer:1",
       metadata: { get: () => [] },
+      identity: plaintextIdentity,
+      principal: "User:ANONYMOUS",
       end: () => undefined,
       emit: (_event: "error", error: Error) => {
         this.refusal = error.message;

@@ -1,6 +1,7 @@
 import { type Budget, FairScheduler, pendingBytesMax } from "@sordini/base";
 import type { BrokerApi, ProduceDone } from "@sordini/broker";
 import type { clientService, ProduceRequestMessage, ResponseOf } from "@sordini/rpc";
+import { plaintextIdentity } from "@sordini/security";
 import { expect, test } from "vitest";
 import {
   clientShare,
@@ -50,6 +51,8 @@ class Client {
       },
       getPeer: () => peer,
       metadata: { get: () => [] },
+      identity: plaintextIdentity,
+      principal: "User:ANONYMOUS",
       end: () => undefined,
       emit: (_event: "error", error: Error) => {
         this.refusal = error.message;

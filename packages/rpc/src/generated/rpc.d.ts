@@ -13239,6 +13239,162 @@ export namespace sordini {
             }
         }
     }
+
+    /** Namespace security. */
+    namespace security {
+
+        /** Namespace v1. */
+        namespace v1 {
+
+            /**
+             * Properties of an AuthenticateRequest.
+             * @deprecated Use sordini.security.v1.AuthenticateRequest.$Properties instead.
+             */
+            interface IAuthenticateRequest extends sordini.security.v1.AuthenticateRequest.$Properties {
+            }
+
+            /** Represents an AuthenticateRequest. */
+            class AuthenticateRequest {
+
+                /**
+                 * Constructs a new AuthenticateRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.AuthenticateRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AuthenticateRequest mechanism. */
+                mechanism: string;
+
+                /** AuthenticateRequest message. */
+                message: Uint8Array;
+
+                /**
+                 * Creates a new AuthenticateRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AuthenticateRequest instance
+                 */
+                static create(properties: sordini.security.v1.AuthenticateRequest.$Shape): sordini.security.v1.AuthenticateRequest & sordini.security.v1.AuthenticateRequest.$Shape;
+                static create(properties?: sordini.security.v1.AuthenticateRequest.$Properties): sordini.security.v1.AuthenticateRequest;
+
+                /**
+                 * Encodes the specified AuthenticateRequest message. Does not implicitly {@link sordini.security.v1.AuthenticateRequest.verify|verify} messages.
+                 * @param message AuthenticateRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.AuthenticateRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AuthenticateRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.AuthenticateRequest & sordini.security.v1.AuthenticateRequest.$Shape} AuthenticateRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.AuthenticateRequest & sordini.security.v1.AuthenticateRequest.$Shape;
+            }
+
+            namespace AuthenticateRequest {
+
+                /** Properties of an AuthenticateRequest. */
+                interface $Properties {
+
+                    /** AuthenticateRequest mechanism */
+                    mechanism?: (string|null);
+
+                    /** AuthenticateRequest message */
+                    message?: (Uint8Array|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AuthenticateRequest. */
+                type $Shape = sordini.security.v1.AuthenticateRequest.$Properties;
+            }
+
+            /**
+             * Properties of an AuthenticateResponse.
+             * @deprecated Use sordini.security.v1.AuthenticateResponse.$Properties instead.
+             */
+            interface IAuthenticateResponse extends sordini.security.v1.AuthenticateResponse.$Properties {
+            }
+
+            /** Represents an AuthenticateResponse. */
+            class AuthenticateResponse {
+
+                /**
+                 * Constructs a new AuthenticateResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.AuthenticateResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AuthenticateResponse message. */
+                message: Uint8Array;
+
+                /** AuthenticateResponse isComplete. */
+                isComplete: boolean;
+
+                /** AuthenticateResponse lifetimeMs. */
+                lifetimeMs: number;
+
+                /**
+                 * Creates a new AuthenticateResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AuthenticateResponse instance
+                 */
+                static create(properties: sordini.security.v1.AuthenticateResponse.$Shape): sordini.security.v1.AuthenticateResponse & sordini.security.v1.AuthenticateResponse.$Shape;
+                static create(properties?: sordini.security.v1.AuthenticateResponse.$Properties): sordini.security.v1.AuthenticateResponse;
+
+                /**
+                 * Encodes the specified AuthenticateResponse message. Does not implicitly {@link sordini.security.v1.AuthenticateResponse.verify|verify} messages.
+                 * @param message AuthenticateResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.AuthenticateResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AuthenticateResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.AuthenticateResponse & sordini.security.v1.AuthenticateResponse.$Shape} AuthenticateResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.AuthenticateResponse & sordini.security.v1.AuthenticateResponse.$Shape;
+            }
+
+            namespace AuthenticateResponse {
+
+                /** Properties of an AuthenticateResponse. */
+                interface $Properties {
+
+                    /** AuthenticateResponse message */
+                    message?: (Uint8Array|null);
+
+                    /** AuthenticateResponse isComplete */
+                    isComplete?: (boolean|null);
+
+                    /** AuthenticateResponse lifetimeMs */
+                    lifetimeMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AuthenticateResponse. */
+                type $Shape = sordini.security.v1.AuthenticateResponse.$Properties;
+            }
+        }
+    }
 }
 
 /** Namespace grpc. */

@@ -31,7 +31,7 @@ export function serveBothProtocols(
   });
 
   return (connection) => {
-    const { stream, address, onIdle } = connection;
+    const { stream, address } = connection;
     const idleTimer = closeAfter(stream, idleMsMax);
     let firstBytes = Buffer.alloc(0);
     const onReadable = (): void => {
@@ -45,7 +45,7 @@ export function serveBothProtocols(
       idleTimer.cancel();
       if (protocol === "http2") {
         stream.unshift(firstBytes);
-        grpc.serve(stream, onIdle);
+        grpc.serve(connection);
       } else if (protocol === "kafka") {
         void serveKafka(kafka, connection, firstBytes);
       } else {

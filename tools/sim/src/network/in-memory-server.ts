@@ -10,11 +10,14 @@ import {
   toCallError,
   type UnaryHandler,
 } from "@sordini/rpc";
+import { type ConnectionIdentity, plaintextIdentity, principalOf } from "@sordini/security";
 
 /** Sends the responses of a call back over its connection. */
 export interface Responder {
   /** The client's address. */
   readonly peer: string;
+  /** The identity of the connection. Default: that of a PLAINTEXT listener. */
+  readonly identity?: ConnectionIdentity;
   message(bytes: Buffer): void;
   /** Sends the response to a unary call, which ends the call. */
   respond(bytes: Buffer): void;
@@ -47,18 +50,23 @@ export class InMemoryServer {
     }
   }
 
-  /** Starts a call. For an unknown method, it ends the call and returns null. */
+  /** Starts a call. For an unknown method or a missing login, it ends the call and returns null. */
   accept(path: string, responder: Responder): ServerEnd | null {
     const served = this.#served.get(path);
     if (served === undefined) {
       responder.end(new CallError("unknownMethod", `nothing serves ${path}`));
       return null;
     }
+    const origin = originOf(responder);
+    if (origin.principal === null) {
+      responder.end(new CallError("unreachable", "the connection has not logged in"));
+      return null;
+    }
     const { method, handler } = served;
     if (!method.requestStream) {
-      return unaryEnd({ method, responder, handler: handler as UnaryHandler<Method> });
+      return unaryEnd({ method, responder, origin, handler: handler as UnaryHandler<Method> });
     }
-    const stream = new InMemoryServerStream(method, responder);
+    const stream = new InMemoryServerStream(method, responder, origin);
     (handler as (stream: ServerStream<Method>) => void)(stream);
     return stream;
   }
@@ -67,17 +75,19 @@ export class InMemoryServer {
 function unaryEnd({
   method,
   responder,
+  origin,
   handler,
 }: {
   readonly method: Method;
   readonly responder: Responder;
+  readonly origin: Origin;
   readonly handler: UnaryHandler<Method>;
 }): ServerEnd {
   return {
     receive: (bytes) => {
       const request = method.requestDeserialize(bytes);
       Promise.resolve()
-        .then(() => handler(request, originOf(responder)))
+        .then(() => handler(request, origin))
         .then(
           (response) => responder.respond(bytesOf(method.responseSerialize(response))),
           (error: unknown) => responder.end(toCallError(sendable(error))),
@@ -91,20 +101,24 @@ function unaryEnd({
 /** Simulated calls carry no gRPC metadata. */
 const metadata: Origin["metadata"] = { get: () => [] };
 
-function originOf({ peer }: Responder): Origin {
-  return { getPeer: () => peer, metadata };
+function originOf({ peer, identity = plaintextIdentity }: Responder): Origin {
+  return { getPeer: () => peer, metadata, identity, principal: principalOf(identity) };
 }
 
 type Listener = (argument: never) => void;
 
 /** The simulated counterpart of grpc-js's ServerDuplexStream. */
 class InMemoryServerStream implements ServerStream<Method>, ServerEnd {
+  readonly identity: ConnectionIdentity;
+  readonly principal: string | null;
   readonly #method: Method;
   readonly #responder: Responder;
   readonly #listeners = new Map<string, Listener[]>();
   #isOpen = true;
 
-  constructor(method: Method, responder: Responder) {
+  constructor(method: Method, responder: Responder, origin: Origin) {
+    this.identity = origin.identity;
+    this.principal = origin.principal;
     this.#method = method;
     this.#responder = responder;
   }

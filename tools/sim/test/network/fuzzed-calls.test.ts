@@ -26,6 +26,7 @@ import {
   transactionService,
   type UnaryHandler,
 } from "@sordini/rpc";
+import { plaintextIdentity } from "@sordini/security";
 import * as fc from "fast-check";
 import { afterEach, beforeAll, describe, expect, test } from "vitest";
 import { listenerName } from "../../src/cluster/sim-node.ts";
@@ -74,7 +75,12 @@ const caller = {
   principal: anonymousPrincipal,
 };
 const call = { caller, timeoutMs: 1_000 };
-const origin = { getPeer: () => caller.address, metadata: { get: () => [] } };
+const origin = {
+  getPeer: () => caller.address,
+  metadata: { get: () => [] },
+  identity: plaintextIdentity,
+  principal: anonymousPrincipal,
+};
 
 const silent = () => undefined;
 const log = { debug: silent, info: silent, warn: silent, error: silent };

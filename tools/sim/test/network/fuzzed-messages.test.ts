@@ -20,6 +20,7 @@ import {
   type ServerStream,
   transactionService,
 } from "@sordini/rpc";
+import { plaintextIdentity } from "@sordini/security";
 import * as fc from "fast-check";
 import { afterEach, beforeAll, describe, expect, test } from "vitest";
 import { listenerName } from "../../src/cluster/sim-node.ts";
@@ -68,6 +69,8 @@ class Wire {
       },
       getPeer: () => "fuzzer",
       metadata: { get: () => [] },
+      identity: plaintextIdentity,
+      principal: "User:ANONYMOUS",
     };
     this.stream = stream as unknown as ServerStream<Method>;
   }

@@ -1,0 +1,51 @@
+import { status } from "@grpc/grpc-js";
+import { type ConnectionIdentity, principalOf } from "@sordini/security";
+import type { Rejection } from "./connections/stream-guard.ts";
+import { callsBeforeLoginMax } from "./limits.ts";
+import type { RegisteredMethod } from "./methods.ts";
+
+/** Returns null if the connection may call the services for nodes, and otherwise the reason. */
+export type PeerCheck = (identity: ConnectionIdentity) => string | null;
+
+/** The facts about a connection that decide whether it may start a call. */
+export interface CallingConnection {
+  readonly identity: ConnectionIdentity;
+  /** The number of its calls that were admitted and are still open. */
+  readonly openCalls: number;
+}
+
+/**
+ * Decides from the headers of a call whether it may start. Returns null if so. Every call passes
+ * here before its messages are read, so a refused call has not been executed.
+ *
+ * `method` is the registration that the call's path selects, or undefined if there is none. The
+ * decision never depends on the text of the path, which a client could spell in another way.
+ */
+export function checkCall(
+  method: RegisteredMethod | undefined,
+  { identity, openCalls }: CallingConnection,
+  checkPeer: PeerCheck,
+): Rejection | null {
+  if (principalOf(identity) === null) {
+    if (method?.audience !== "anyone") return loginRequired;
+    return openCalls < callsBeforeLoginMax ? null : tooManyCalls;
+  }
+  if (method === undefined) return unknownMethod;
+  const refusal = method.audience === "peers" ? checkPeer(identity) : null;
+  return refusal === null ? null : { code: status.PERMISSION_DENIED, details: refusal };
+}
+
+const loginRequired: Rejection = {
+  code: status.UNAUTHENTICATED,
+  details: "This listener requires SASL; log in with sordini.security.v1.AuthenticationService",
+};
+
+const tooManyCalls: Rejection = {
+  code: status.RESOURCE_EXHAUSTED,
+  details: `A connection may have only ${callsBeforeLoginMax} open calls until it has logged in`,
+};
+
+const unknownMethod: Rejection = {
+  code: status.UNIMPLEMENTED,
+  details: "This listener does not implement the method",
+};

@@ -1,0 +1,73 @@
+import {
+  adminService,
+  authenticationService,
+  clientService,
+  controllerService,
+  healthService,
+  type Method,
+  messageBytesMax,
+  raftService,
+  transactionPeerService,
+  transactionService,
+} from "@sordini/rpc";
+import { consumeMessageBytesMax, controlMessageBytesMax, openMessageBytesMax } from "./limits.ts";
+
+/** Who may call a method. "anyone" includes connections that have not logged in. */
+export type Audience = "anyone" | "clients" | "peers";
+
+/** What the server knows about a method before it reads a call's messages. */
+export interface RegisteredMethod {
+  readonly audience: Audience;
+  /** The size limit for a request message. */
+  readonly messageBytesMax: number;
+  /** Whether a call counts against its connection's `responsesInFlightMax`. */
+  readonly isLimited: boolean;
+}
+
+/** Describes a method that is being added to a server for `audience`. */
+export function register(method: Method, audience: "clients" | "peers"): RegisteredMethod {
+  const isUnary = !method.requestStream && !method.responseStream;
+  // A peer's own requests must not wait behind the commands that it forwards for clients.
+  const isLimited = isUnary && audience === "clients" && !commands.has(method);
+  if (openMethods.has(method)) {
+    return { audience: "anyone", messageBytesMax: openMessageBytesMax, isLimited };
+  }
+  const limit = messageLimits.get(method) ?? controlMessageBytesMax;
+  return { audience, messageBytesMax: limit, isLimited };
+}
+
+/** The only methods that need no login. Load balancers and orchestrators have no credentials. */
+const openMethods = new Set<Method>([
+  authenticationService.authenticate,
+  healthService.check,
+  healthService.watch,
+]);
+
+/** All other methods have `controlMessageBytesMax`. */
+const messageLimits = new Map<Method, number>([
+  [clientService.produce, messageBytesMax],
+  [clientService.consume, consumeMessageBytesMax],
+  [controllerService.forward, consumeMessageBytesMax],
+  [transactionPeerService.exchange, consumeMessageBytesMax],
+  [raftService.deliver, messageBytesMax],
+]);
+
+/**
+ * The unary methods that are exempt from `responsesInFlightMax`. They mostly wait for other
+ * nodes, and the broker has its own budgets for them. Under that limit, 200 concurrent calls would
+ * wait for a dozen commits in a row.
+ */
+const commands = new Set<Method>([
+  adminService.createTopics,
+  adminService.deleteTopics,
+  adminService.createPartitions,
+  adminService.alterConfigs,
+  adminService.electLeaders,
+  adminService.unregisterBroker,
+  clientService.deleteRecords,
+  clientService.initProducer,
+  adminService.finalizeMetadataVersion,
+  transactionService.initTransactions,
+  transactionService.commitOffsets,
+  transactionService.endTransaction,
+]);

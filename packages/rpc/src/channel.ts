@@ -1,0 +1,43 @@
+import { type ChannelOptions, Client, credentials } from "@grpc/grpc-js";
+import { type Endpoint, formatEndpoint } from "@sordini/base";
+import type { ClientSecurity } from "@sordini/security";
+import { channelOptions } from "./channel-options.ts";
+import { SecureCredentials } from "./secure/credentials.ts";
+import type { CertificateCheck } from "./secure/tls-handshake.ts";
+
+export type { CertificateCheck };
+
+export interface OpenChannelOptions {
+  /** Default: plaintext, without a login. */
+  readonly security?: ClientSecurity | undefined;
+  /** An additional check of the server's certificate. It has no effect without TLS. */
+  readonly checkCertificate?: CertificateCheck | undefined;
+  /** Options of grpc-js that replace or extend `channelOptions`. */
+  readonly grpcOptions?: ChannelOptions | undefined;
+}
+
+/**
+ * Opens a channel to a node. It connects on first use and reconnects after a failure. Each new
+ * connection performs the TLS handshake and the login that `security` asks for, and calls wait for
+ * both in the order in which they were made (docs/adr/0044).
+ *
+ * If a connection cannot be secured, its calls fail without having been executed: `toCallError`
+ * gives them the kind "unreachable" and a `securityProblem`. The next call tries again.
+ *
+ * @example const client = openChannel({ host, port }, { security: { tls: { ca }, sasl } });
+ */
+export function openChannel(endpoint: Endpoint, options: OpenChannelOptions = {}): Client {
+  const { security = {}, checkCertificate, grpcOptions } = options;
+  const { tls = false, sasl } = security;
+  const address = formatEndpoint(endpoint);
+  const allOptions = { ...channelOptions, ...grpcOptions };
+  if (tls === false && sasl === undefined) {
+    return new Client(address, credentials.createInsecure(), allOptions);
+  }
+  const secure: SecureCredentials = new SecureCredentials({
+    tls: tls === false ? null : { host: endpoint.host, tls, checkCertificate },
+    login: sasl === undefined ? null : { sasl, client: () => client },
+  });
+  const client = new Client(address, secure, { ...allOptions, interceptors: [secure.interceptor] });
+  return client;
+}

@@ -1,0 +1,148 @@
+import type { Socket } from "node:net";
+import {
+  CallCredentials,
+  ChannelCredentials,
+  type experimental,
+  InterceptingCall,
+  type Interceptor,
+  Metadata,
+  type StatusObject,
+  status,
+} from "@grpc/grpc-js";
+import { authenticationService } from "../authentication-service.ts";
+import { wasNeverConnected } from "../call-error.ts";
+import { ConnectError, notSentStatus } from "../security-problem.ts";
+import type { ConnectionLogin, LoginOptions } from "./login.ts";
+import type { HandshakeOptions } from "./tls-handshake.ts";
+
+export interface SecureOptions {
+  readonly tls: HandshakeOptions | null;
+  readonly login: LoginOptions | null;
+}
+
+/**
+ * The credentials of one channel that uses TLS, SASL or both. grpc-js creates a connector for each
+ * address that the host name resolves to, and reduces a connector's errors to text. `interceptor`
+ * restores the cause in the status of each call that failed for that reason.
+ */
+export class SecureCredentials extends ChannelCredentials {
+  readonly #options: SecureOptions;
+  readonly #connectors = new Set<Connector>();
+
+  constructor(options: SecureOptions) {
+    super();
+    this.#options = options;
+  }
+
+  readonly interceptor: Interceptor = (options, nextCall) =>
+    new InterceptingCall(nextCall(options), {
+      start: (metadata, _listener, start) =>
+        start(metadata, { onReceiveStatus: (ended, next) => next(this.#explain(ended)) }),
+    });
+
+  override _isSecure(): boolean {
+    return this.#options.tls !== null;
+  }
+
+  /** grpc-js shares a connection only between equal credentials, so no two channels share one. */
+  override _equals(other: ChannelCredentials): boolean {
+    return other === this;
+  }
+
+  override _createSecureConnector(): experimental.SecureConnector {
+    const connector: Connector = new Connector(this.#options, () => {
+      this.#connectors.delete(connector);
+    });
+    this.#connectors.add(connector);
+    return connector;
+  }
+
+  #explain(ended: StatusObject): StatusObject {
+    if (ended.code === status.UNAUTHENTICATED && this.#options.login !== null) {
+      // The call reached a connection whose login has just expired, or has replaced another one.
+      for (const connector of this.#connectors) connector.forgetLogin();
+      return notSentStatus(new ConnectError(null, "the connection was not logged in"));
+    }
+    if (ended.code !== status.UNAVAILABLE) return ended;
+    const isConnectFailure = wasNeverConnected(ended.details);
+    for (const { handshakeError, loginError } of this.#connectors) {
+      if (isConnectFailure && handshakeError !== null) return notSentStatus(handshakeError);
+      if (loginError !== null && ended.details.endsWith(loginIncomplete)) {
+        return notSentStatus(loginError);
+      }
+    }
+    return ended;
+  }
+}
+
+/** The text by which `#explain` recognizes a call that was waiting for a failed login. */
+const loginIncomplete = "no connection has completed a login";
+
+/** Secures the successive connections to one IP address. */
+class Connector implements experimental.SecureConnector {
+  /** Why the latest TLS handshake failed, if it did. */
+  handshakeError: ConnectError | null = null;
+  /** Why the latest failed login failed. */
+  loginError: ConnectError | null = null;
+  readonly destroy: () => void;
+  readonly #options: SecureOptions;
+  readonly #callCredentials: CallCredentials;
+  #login: ConnectionLogin | null = null;
+  #hasReachedServer = false;
+
+  constructor(options: SecureOptions, onDestroyed: () => void) {
+    this.#options = options;
+    this.destroy = onDestroyed;
+    this.#callCredentials =
+      options.login === null ? CallCredentials.createEmpty() : this.#holdCallsUntilLogin();
+  }
+
+  /** grpc-js calls this before each attempt, also one in which TCP will fail to connect. */
+  waitForReady(): Promise<void> {
+    if (!this.#hasReachedServer) this.handshakeError = null;
+    this.#hasReachedServer = false;
+    return Promise.resolve();
+  }
+
+  async connect(tcpSocket: Socket): Promise<experimental.SecureConnectResult> {
+    this.#hasReachedServer = true;
+    tcpSocket.on("error", () => undefined); // The next step finds that the socket is closed.
+    const { tls, login } = this.#options;
+    if (login !== null) {
+      const { ConnectionLogin } = await import("./login.ts");
+      this.#login = new ConnectionLogin(tcpSocket, login);
+    }
+    if (tls === null) return { socket: tcpSocket, secure: false };
+    const { startTls } = await import("./tls-handshake.ts");
+    const socket = await startTls(tcpSocket, tls, (error) => {
+      this.handshakeError = error;
+    });
+    return { socket, secure: true };
+  }
+
+  getCallCredentials(): CallCredentials {
+    return this.#callCredentials;
+  }
+
+  forgetLogin(): void {
+    this.#login?.forget();
+  }
+
+  /**
+   * grpc-js asks for a call's credentials after it has chosen the connection, and keeps enforcing
+   * the call's deadline while it waits for them. These credentials add no header; they only wait.
+   */
+  #holdCallsUntilLogin(): CallCredentials {
+    return CallCredentials.createFromMetadataGenerator(({ method_name: path }, callback) => {
+      const release = (): void => callback(null, new Metadata());
+      if (path === authenticationService.authenticate.path || this.#login === null) {
+        return release();
+      }
+      void this.#login.whenComplete().then((error) => {
+        if (error === null) return release();
+        this.loginError = error;
+        callback(Object.assign(new Error(loginIncomplete), { code: status.UNAVAILABLE }));
+      });
+    });
+  }
+}
