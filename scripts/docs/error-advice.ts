@@ -316,6 +316,10 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "A record took longer than `maxProcessingMs`. The consumer has left its group.",
     "Give the handler's calls timeouts, or raise the limit.",
   ],
+  TLS_HANDSHAKE_FAILED: [
+    "One side did not accept the other's certificate, or only one side uses TLS.",
+    "Correct the `tls` option or the certificate, as the message says.",
+  ],
   TRANSACTION_ABORTED: [
     "Nothing in the transaction was committed. The error's `cause` is the reason.",
     "If the error is `retriable`, repeat the work in a new transaction.",

@@ -29,6 +29,7 @@ function describeCode(name: ErrorCode): string {
     name === "CLIENT_CLOSED" ||
     name === "CLIENT_FAULT" ||
     name === "PROCESSING_TIMED_OUT" ||
+    name === "TLS_HANDSHAKE_FAILED" ||
     name === "TRANSACTION_ABORTED" ||
     name === "TRANSACTION_OUTCOME_UNKNOWN";
   const number = isSdkOnly ? "SDK only" : errorCode(name);

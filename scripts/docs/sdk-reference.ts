@@ -25,6 +25,7 @@ This page lists everything that \`@sordini/testing\` exports. For an example, re
 export function sdkPage(): string {
   return referencePage("packages/client", sdkIntro, {
     "Creating a client": ["./client.ts", "./types/client.ts", "./types/waiting.ts"],
+    "TLS and SASL": ["./types/security.ts"],
     Producing: ["./types/producer.ts"],
     Consuming: ["./types/consumer.ts"],
     "Consumer groups": ["./types/group.ts"],

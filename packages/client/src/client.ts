@@ -2,6 +2,7 @@ import { ClusterClient } from "./cluster-client.ts";
 import { clientIdDefault, connectTimeoutMsDefault } from "./limits.ts";
 import { checkClientOptions } from "./options.ts";
 import { systemRuntime } from "./runtime/system-runtime.ts";
+import { securityOf } from "./security-options.ts";
 import type { ClientOptions } from "./types/client.ts";
 
 /**
@@ -15,6 +16,6 @@ export class Client extends ClusterClient {
   constructor(options: ClientOptions) {
     checkClientOptions(options);
     const { clientId = clientIdDefault, connectTimeoutMs = connectTimeoutMsDefault } = options;
-    super(options, systemRuntime({ clientId, connectTimeoutMs }));
+    super(options, systemRuntime({ clientId, connectTimeoutMs, security: securityOf(options) }));
   }
 }

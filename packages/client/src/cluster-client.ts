@@ -55,7 +55,7 @@ export class ClusterClient implements ClientApi {
    * Throws INVALID_CONFIG if an option is invalid.
    * @internal Keeps `Runtime`, and with it every protobuf message, out of the published types.
    */
-  constructor(options: Omit<ClientOptions, "clientId">, given: Runtime) {
+  constructor(options: Omit<ClientOptions, "clientId" | "tls" | "sasl">, given: Runtime) {
     const { logger } = options;
     const runtime = logger === undefined ? given : { ...given, log: guardedLogger(logger) };
     const {
@@ -70,7 +70,7 @@ export class ClusterClient implements ClientApi {
     this.#requestTimeoutMs = Math.min(requestTimeoutMs, requestTimeoutMsMax);
     this.#onWaiting = options.onWaiting;
     this.#runtime = runtime;
-    this.#connections = new Connections(runtime);
+    this.#connections = new Connections(runtime, this.#requestTimeoutMs);
     const brokers = new Brokers({
       bootstrap,
       connections: this.#connections,

@@ -5,13 +5,15 @@ export type ErrorCode = ErrorName | SdkErrorCode;
 
 /**
  * CLIENT_FAULT is an unexpected exception inside the SDK. PROCESSING_TIMED_OUT means that a group
- * member spent more than `maxProcessingMs` on one record. The last two are the codes of
- * `TransactionAbortedError` and `TransactionOutcomeUnknownError`.
+ * member spent more than `maxProcessingMs` on one record. TLS_HANDSHAKE_FAILED is a code of
+ * `AuthenticationError`. The last two are the codes of `TransactionAbortedError` and
+ * `TransactionOutcomeUnknownError`.
  */
 type SdkErrorCode =
   | "CLIENT_CLOSED"
   | "CLIENT_FAULT"
   | "PROCESSING_TIMED_OUT"
+  | "TLS_HANDSHAKE_FAILED"
   | "TRANSACTION_ABORTED"
   | "TRANSACTION_OUTCOME_UNKNOWN";
 
@@ -19,6 +21,7 @@ const sdkErrorCodes: ReadonlySet<string> = new Set<SdkErrorCode>([
   "CLIENT_CLOSED",
   "CLIENT_FAULT",
   "PROCESSING_TIMED_OUT",
+  "TLS_HANDSHAKE_FAILED",
   "TRANSACTION_ABORTED",
   "TRANSACTION_OUTCOME_UNKNOWN",
 ]);
@@ -90,6 +93,20 @@ export class ConnectionError extends SordiniError {
   constructor(message: string, details: ErrorDetails = {}) {
     super("NETWORK_EXCEPTION", message, details);
   }
+}
+
+/**
+ * A connection could not be secured with TLS, or its login failed. The message names the fix. A new
+ * client fails at once. One that has worked before first retries for `requestTimeoutMs`, because a
+ * broker may be in the middle of changing a certificate or a password.
+ */
+export class AuthenticationError extends SordiniError {
+  override readonly name = "AuthenticationError";
+  /** Whether TLS failed, the login failed, or the listener does not offer the mechanism. */
+  declare readonly code:
+    | "TLS_HANDSHAKE_FAILED"
+    | "SASL_AUTHENTICATION_FAILED"
+    | "UNSUPPORTED_SASL_MECHANISM";
 }
 
 /** A key or value could not be serialized or deserialized, or does not match its schema. */

@@ -1,5 +1,6 @@
 export * from "./client.ts";
 export {
+  AuthenticationError,
   ConnectionError,
   type ErrorCode,
   type ItemResult,
@@ -19,6 +20,7 @@ export type * from "./types/diagnostics.ts";
 export type * from "./types/group.ts";
 export type * from "./types/group-admin.ts";
 export type * from "./types/producer.ts";
+export type * from "./types/security.ts";
 export type * from "./types/topic.ts";
 export type * from "./types/transaction.ts";
 export type * from "./types/transaction-admin.ts";

@@ -31,7 +31,18 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
 
 /** Advice on options that belong elsewhere or have no equivalent. */
 const advice: readonly (readonly [names: readonly string[], text: string])[] = [
-  [["ssl", "tls", "sasl"], "Sordini has no TLS or SASL yet"],
+  [["ssl"], "use new Client({ tls: true }) or new Client({ tls: { ca, cert, key } })"],
+  [["tls", "sasl"], "pass it to new Client(options)"],
+  [
+    ["security.protocol", "securityProtocol"],
+    "pass tls for SSL, sasl for SASL_PLAINTEXT, or both for SASL_SSL",
+  ],
+  [
+    ["rejectUnauthorized"],
+    "certificates are always verified, so pass the cluster's CA as ca. verifyHostname: false " +
+      "skips only the check of the host name",
+  ],
+  [["oauthBearerProvider"], "pass token, a function that returns the token as a string"],
   [
     ["transactionalId"],
     "pass it to client.producer(options) or to consumer.run(topics, handler, options)",

@@ -26,6 +26,8 @@ import type { Acks, CloseOptions, Partitioner, ProducerOptions } from "./types/p
 const clientOptionNames: readonly (keyof ClientOptions)[] = [
   "bootstrap",
   "clientId",
+  "tls",
+  "sasl",
   "connectTimeoutMs",
   "requestTimeoutMs",
   "metadataMaxAgeMs",

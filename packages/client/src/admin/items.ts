@@ -1,5 +1,6 @@
 import { inChunks } from "../cluster/chunks.ts";
 import {
+  AuthenticationError,
   ConnectionError,
   type ErrorDetails,
   errorOf,
@@ -96,6 +97,7 @@ function withItems(first: SordiniError, items: readonly ItemResult[]): SordiniEr
   const details = { topic, partition, cause, items };
   if (first instanceof TimeoutError) return new TimeoutError(message, details);
   if (first instanceof ConnectionError) return new ConnectionError(message, details);
+  if (first instanceof AuthenticationError) return new AuthenticationError(code, message, details);
   return new SordiniError(code, message, details);
 }
 

@@ -1,4 +1,9 @@
-import { ConnectionError, type SordiniError, TimeoutError } from "../errors.ts";
+import {
+  AuthenticationError,
+  ConnectionError,
+  type SordiniError,
+  TimeoutError,
+} from "../errors.ts";
 import { inSeconds } from "../waiting.ts";
 
 /** Called after each failed attempt, with the address that was tried. */
@@ -16,11 +21,15 @@ export function retriesExhausted(
   const details = { cause: errors.at(-1) };
   const time = `within ${inSeconds(afterMs)}`;
   if (errors.length === 0) return new TimeoutError(`No broker responded ${time}`);
-  if (errors.every((error) => error instanceof ConnectionError)) {
+  if (errors.every(isConnectFailure)) {
     const message = `No broker could be reached ${time}. Tried ${reasons.join("; ")}`;
     return new ConnectionError(message, details);
   }
   return new TimeoutError(`No response ${time}: ${reasons.join("; ")}`, details);
+}
+
+function isConnectFailure(error: SordiniError): boolean {
+  return error instanceof ConnectionError || error instanceof AuthenticationError;
 }
 
 function withTarget(target: string, message: string): string {

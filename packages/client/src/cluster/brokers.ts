@@ -1,6 +1,6 @@
 import { formatEndpoint } from "@sordini/base";
 import { clientService, type Method, type ReceivedResponseOf, type RequestOf } from "@sordini/rpc";
-import { SordiniError, TimeoutError } from "../errors.ts";
+import { AuthenticationError, SordiniError, TimeoutError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { pause, retryDelayMs } from "../waiting.ts";
@@ -75,6 +75,7 @@ export class Brokers {
    * Tries brokers in rotation until one responds. A non-retriable error is thrown immediately.
    * After `timeoutMs`, rejects with ConnectionError if no address was reachable and otherwise with
    * TimeoutError. A read-only call tries every address at least once, even after the deadline.
+   * An AuthenticationError concerns one broker, so it is thrown only after all have been tried.
    */
   async call<M extends Method>(
     method: M,
@@ -113,6 +114,7 @@ export class Brokers {
         // A concurrent call may already have rotated. Rotating again could return to this broker.
         if (formatEndpoint(this.#current()) === target) this.rotate();
       }
+      this.#throwIfRefused(tried);
       const afterMs = clock.monotonicMs() - startMs;
       const hasUntriedAddress = isReadOnly && attempt < this.#addresses.length;
       if (afterMs >= timeoutMs && !hasUntriedAddress) throw retriesExhausted(tried, afterMs);
@@ -159,14 +161,27 @@ export class Brokers {
     try {
       const response = await Promise.race([pending, closed.promise]);
       connections.reached(address);
+      pooled.securityFailures.clear();
       return response;
     } catch (error) {
       connections.failed(address, error);
-      throw error;
+      throw pooled.securityFailures.record(error);
     } finally {
       this.#inFlight.delete(closed.reject);
       pooled.streamCount -= 1;
     }
+  }
+
+  /**
+   * Throws once every address has been tried and has refused the client. For a new client, one
+   * refusal is enough if no other broker has responded, since its settings have never worked.
+   */
+  #throwIfRefused(tried: ReadonlyMap<string, SordiniError>): void {
+    const refusals = [...tried.values()].filter((error) => error instanceof AuthenticationError);
+    const [first] = refusals;
+    if (first === undefined) return;
+    if (this.#addresses.some((address) => !tried.has(formatEndpoint(address)))) return;
+    if (!this.#hasConnected || refusals.length === tried.size) throw first;
   }
 
   async #connect(onFailed: OnFailed | undefined): Promise<void> {
@@ -187,5 +202,5 @@ function isWorthRetrying(
   { isReadOnly }: { readonly isReadOnly: boolean },
 ): boolean {
   if (error instanceof TimeoutError) return isReadOnly;
-  return error.retriable;
+  return error.retriable || error instanceof AuthenticationError;
 }

@@ -1,6 +1,7 @@
 import { unreachable } from "@sordini/base";
 import { CallError } from "@sordini/rpc";
 import { ConnectionError, errorOf, SordiniError, TimeoutError } from "../errors.ts";
+import { describeProblem } from "./security-failures.ts";
 
 /** Converts a transport error to a SordiniError. `target` is the broker's address. */
 export function fromCallError(error: unknown, target: string): SordiniError {
@@ -10,9 +11,12 @@ export function fromCallError(error: unknown, target: string): SordiniError {
     const detail = error instanceof Error ? error.message : String(error);
     return new ConnectionError(`${target}: ${detail}`, { cause: error });
   }
-  const { kind, message, failure } = error;
+  const { kind, message, failure, securityProblem } = error;
   const details = { cause: error };
   if (failure !== null) return errorOf(failure.errorCode, message, details);
+  if (securityProblem !== null) {
+    return new ConnectionError(describeProblem(securityProblem, error, target), details);
+  }
   switch (kind) {
     case "unreachable":
     case "broken":

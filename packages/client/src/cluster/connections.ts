@@ -5,6 +5,7 @@ import type { Runtime } from "../runtime/runtime.ts";
 import type { Connection } from "../runtime/transport.ts";
 import type { Address } from "../runtime/address.ts";
 import { fromCallError } from "./call-errors.ts";
+import { SecurityFailures } from "./security-failures.ts";
 
 /**
  * Control requests use their own connection so that they never queue behind record data. Group
@@ -15,6 +16,7 @@ export type ConnectionKind = "control" | "data" | "session";
 /** A connection and its number of open streams. Each in-flight unary call counts as a stream. */
 export interface PooledConnection {
   readonly connection: Connection;
+  readonly securityFailures: SecurityFailures;
   streamCount: number;
 }
 
@@ -24,6 +26,7 @@ export interface PooledConnection {
  */
 export class Connections {
   readonly #runtime: Runtime;
+  readonly #requestTimeoutMs: number;
   readonly #pool = new Map<string, PooledConnection[]>();
   /** Addresses that have responded, with the most recent one last. */
   readonly #reached = new Set<string>();
@@ -31,8 +34,9 @@ export class Connections {
   readonly #unreachable = new Set<string>();
   #isClosed = false;
 
-  constructor(runtime: Runtime) {
+  constructor(runtime: Runtime, requestTimeoutMs: number) {
     this.#runtime = runtime;
+    this.#requestTimeoutMs = requestTimeoutMs;
   }
 
   /** Returns a connection that can take another stream. Throws CLIENT_CLOSED after `close`. */
@@ -42,7 +46,14 @@ export class Connections {
     const pool = this.#pool.get(key) ?? [];
     const known = pool.find(({ streamCount }) => streamCount < streamsPerConnectionMax / 2);
     if (known !== undefined) return known;
-    const pooled = { connection: this.#runtime.transport.connect(address), streamCount: 0 };
+    const { transport, clock } = this.#runtime;
+    const securityFailures = new SecurityFailures({
+      clock,
+      target: formatEndpoint(address),
+      // Until a broker has responded, wrong settings are far more likely than a passing failure.
+      toleranceMs: () => (this.#reached.size === 0 ? 0 : this.#requestTimeoutMs),
+    });
+    const pooled = { connection: transport.connect(address), securityFailures, streamCount: 0 };
     this.#pool.set(key, [...pool, pooled]);
     return pooled;
   }
@@ -73,7 +84,8 @@ export class Connections {
     const target = formatEndpoint(address);
     const explained = fromCallError(error, target);
     const reachable = [...this.#reached].at(-1);
-    const isUnreachable = error instanceof CallError && error.kind === "unreachable";
+    const isUnreachable =
+      error instanceof CallError && error.kind === "unreachable" && error.securityProblem === null;
     if (!isUnreachable || reachable === undefined || this.#reached.has(target)) return explained;
     const reason =
       `the cluster is reachable at ${reachable}, so this broker is either down or advertises ` +

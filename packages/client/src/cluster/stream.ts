@@ -47,7 +47,7 @@ export function openStream<M extends Method>(
     if (!isOpen) return;
     end();
     connections.failed(address, error);
-    events.onClosed(connections.explain(error, address));
+    events.onClosed(connections.explain(pooled?.securityFailures.record(error) ?? error, address));
   });
   const open = (): OpenStream<M> => {
     pooled = connections.to(address, kind);
@@ -59,6 +59,7 @@ export function openStream<M extends Method>(
       }),
       onMessage: guard.wrap((message) => {
         connections.reached(address);
+        pooled?.securityFailures.clear();
         if (isOpen) events.onMessage(message);
       }),
       onDrain: guard.wrap(() => {

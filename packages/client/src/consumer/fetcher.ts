@@ -2,7 +2,7 @@ import type { Millis, Timer } from "@sordini/base";
 import type { ConsumedPartitionMessage } from "@sordini/rpc";
 import type { Connections } from "../cluster/connections.ts";
 import type { Leader, Metadata, TopicInfo } from "../cluster/metadata.ts";
-import { errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
+import { AuthenticationError, errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
 import { consumerTickMs, waitingAfterMs } from "../limits.ts";
 import type { ConsumerSettings } from "../options.ts";
 import type { Guard } from "../runtime/guard.ts";
@@ -222,6 +222,10 @@ export class Fetcher {
   #onClosed(stream: ConsumeStream, error: SordiniError): void {
     if (this.#streams.get(stream.leader.nodeId) === stream) {
       this.#streams.delete(stream.leader.nodeId);
+    }
+    if (error instanceof AuthenticationError && stream.partitions.length > 0) {
+      this.#options.events.onFailed(error);
+      return;
     }
     for (const partition of stream.partitions) {
       partition.stream = null;

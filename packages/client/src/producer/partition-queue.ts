@@ -17,7 +17,14 @@ import type { BufferSpace } from "./buffer-space.ts";
 import type { BuilderPool } from "./builder-pool.ts";
 import { encodeBatch } from "./encode-batch.ts";
 import type { Part } from "./regroup.ts";
-import { partsOf, recordErrors, sequenceErrors, withSizeAdvice } from "./rejections.ts";
+import {
+  isDenial,
+  partsOf,
+  recordErrors,
+  sequenceErrors,
+  withDoubt,
+  withSizeAdvice,
+} from "./rejections.ts";
 import type { Sequence, TransactionSequence } from "./sequence.ts";
 
 export interface QueueContext {
@@ -225,6 +232,7 @@ export class PartitionQueue {
    * single batch is split if only some of its records may be at fault, and anything else fails.
    */
   handleRejection({ batches }: RecordSet, error: SordiniError): void {
+    if (isDenial(error) && batches[0]?.sentWith !== null) return this.#failInDoubt(error);
     this.#requeue();
     this.#recovered();
     if (sequenceErrors.has(error.code) && !this.#sequence.isTransactional) {
@@ -306,6 +314,19 @@ export class PartitionQueue {
     this.bufferedBytes += batch.bufferedBytes;
     this.#closed.push(batch);
     this.#encode(batch, builder);
+  }
+
+  /**
+   * Fails every batch with an unknown outcome. A denial does not show that they were never stored,
+   * so sending them with new sequence numbers could store them twice.
+   */
+  #failInDoubt(denial: SordiniError): void {
+    this.requeueInFlight();
+    this.failWaiting(
+      () => withDoubt(denial),
+      ({ sentWith }) => sentWith !== null,
+    );
+    this.#recovered();
   }
 
   #begin(): { readonly batch: Batch; readonly builder: BatchBuilder } {

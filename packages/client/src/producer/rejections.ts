@@ -14,6 +14,18 @@ export function withSizeAdvice(error: SordiniError): SordiniError {
   return new SordiniError(code, message, { topic, partition, cause: error });
 }
 
+/** Whether the broker denied the request before it checked the batch for a duplicate. */
+export function isDenial({ code }: SordiniError): boolean {
+  return code.endsWith("_AUTHORIZATION_FAILED");
+}
+
+/** Adds to a denial that an earlier attempt, which got no response, may have been stored. */
+export function withDoubt(error: SordiniError): SordiniError {
+  const { code, topic, partition } = error;
+  const message = `${error.message} (an earlier attempt may have stored the record)`;
+  return new SordiniError(code, message, { topic, partition, cause: error });
+}
+
 /** Errors that mean the leader expected a different sequence number or epoch. */
 export const sequenceErrors: ReadonlySet<string> = new Set([
   "OUT_OF_ORDER_SEQUENCE_NUMBER",

@@ -1,15 +1,17 @@
-import { formatEndpoint } from "@sordini/base";
-import { type ChannelOptions, Client, credentials, type ServiceError } from "@grpc/grpc-js";
+import type { Client, ServiceError } from "@grpc/grpc-js";
 import {
   CallError,
   callUnary,
-  channelOptions,
+  healthService,
   type Method,
+  openChannel,
   openStream,
   type ReceivedResponseOf,
   type RequestOf,
+  secureStepMsMax,
   toCallError,
 } from "@sordini/rpc";
+import type { ClientSecurity } from "@sordini/security";
 import type { Address } from "./address.ts";
 import { requestTimeoutMsMax } from "../limits.ts";
 import type { Connection, OpenStream, StreamHandlers, Transport } from "./transport.ts";
@@ -19,37 +21,36 @@ export interface GrpcTransportOptions {
   readonly clientId: string;
   /** A stream fails if it has no connection after this long. */
   readonly connectTimeoutMs: number;
+  /** Default: plaintext, without a login. */
+  readonly security?: ClientSecurity;
 }
 
 /** Implements `Transport` with grpc-js. */
 export class GrpcTransport implements Transport {
-  readonly #options: ChannelOptions;
-  readonly #connectTimeoutMs: number;
+  readonly #options: GrpcTransportOptions;
 
-  constructor({ clientId, connectTimeoutMs }: GrpcTransportOptions) {
-    this.#connectTimeoutMs = connectTimeoutMs;
-    this.#options = {
-      ...channelOptions,
-      "grpc.primary_user_agent": clientId,
-      "grpc.enable_retries": 0,
-    };
+  constructor(options: GrpcTransportOptions) {
+    this.#options = options;
   }
 
   connect(address: Address): Connection {
-    return new GrpcConnection(
-      new Client(formatEndpoint(address), credentials.createInsecure(), this.#options),
-      this.#connectTimeoutMs,
-    );
+    return new GrpcConnection(address, this.#options);
   }
 }
 
 class GrpcConnection implements Connection {
   readonly #client: Client;
   readonly #connectTimeoutMs: number;
+  readonly #needsLogin: boolean;
 
-  constructor(client: Client, connectTimeoutMs: number) {
-    this.#client = client;
+  constructor(
+    address: Address,
+    { clientId, connectTimeoutMs, security = {} }: GrpcTransportOptions,
+  ) {
+    const grpcOptions = { "grpc.primary_user_agent": clientId, "grpc.enable_retries": 0 };
+    this.#client = openChannel(address, { security, grpcOptions });
     this.#connectTimeoutMs = connectTimeoutMs;
+    this.#needsLogin = security.sasl !== undefined;
   }
 
   async unary<M extends Method>(
@@ -83,7 +84,10 @@ class GrpcConnection implements Connection {
     // A refused connection fails the stream, but one that a firewall drops needs this timeout.
     this.#client.waitForReady(deadlineIn(this.#connectTimeoutMs), (error) => {
       if (error === undefined || error === null) {
-        if (open) handlers.onConnected?.();
+        if (!open) return;
+        this.#afterLogin(() => {
+          if (open) handlers.onConnected?.();
+        });
         return;
       }
       close(new CallError("unreachable", `no connection within ${this.#connectTimeoutMs} ms`));
@@ -101,6 +105,14 @@ class GrpcConnection implements Connection {
 
   close(): void {
     this.#client.close();
+  }
+
+  /** The channel is ready before it has logged in, but it sends a call only afterwards. */
+  #afterLogin(callback: () => void): void {
+    if (!this.#needsLogin) return callback();
+    const timeoutMs = secureStepMsMax;
+    // If the login fails, the stream that waits for it reports the error.
+    this.unary(healthService.check, {}, { timeoutMs }).then(callback, () => undefined);
   }
 }
 

@@ -2,6 +2,7 @@ import type { Admin } from "./admin.ts";
 import type { Consumer, ConsumerOptions } from "./consumer.ts";
 import type { ClientLogger } from "./diagnostics.ts";
 import type { Producer, ProducerOptions, TransactionalProducerOptions } from "./producer.ts";
+import type { SaslOptions, TlsOptions } from "./security.ts";
 import type { TransactionalProducer } from "./transaction.ts";
 import type { OnWaiting } from "./waiting.ts";
 
@@ -11,6 +12,20 @@ export interface ClientOptions {
   readonly bootstrap: string | readonly string[];
   /** Identifies this application in the brokers' logs. Default: "sordini-client". */
   readonly clientId?: string;
+  /**
+   * Encrypts every connection. `true` trusts the CAs that Node trusts. A function is called for
+   * each new connection, so that renewed certificates apply without a restart. Default: false.
+   *
+   * @example new Client({ bootstrap, tls: { ca: readFileSync("ca.pem") } });
+   */
+  readonly tls?: boolean | TlsOptions | (() => TlsOptions) | undefined;
+  /**
+   * Logs in on every connection, and again before a login expires. A failure is an
+   * `AuthenticationError`.
+   *
+   * @example new Client({ bootstrap, tls, sasl: { mechanism: "plain", username, password } });
+   */
+  readonly sasl?: SaslOptions | undefined;
   /** How long to wait for a connection before trying again. Default: 3 s. */
   readonly connectTimeoutMs?: number;
   /**

@@ -20,8 +20,10 @@ export interface LoginOptions {
 
 /** A login is renewed after this share of its lifetime. */
 const renewalShare = 0.75;
-/** A failed renewal is repeated after this share of the lifetime, so there are five attempts. */
+/** A failed renewal is repeated after this share of the lifetime. */
 const retryShare = 0.05;
+/** A server closes a connection that renews its login more often than this. */
+const delayMsMin = 1_000;
 /** Node's timers overflow after 24 days. */
 const delayMsMax = 2 ** 31 - 1;
 
@@ -68,14 +70,14 @@ export class ConnectionLogin {
     return null;
   }
 
-  /** The attempts end when the login expires, because the server then closes the connection. */
+  /** Failed attempts are repeated until the connection closes or `forget` is called. */
   #scheduleRenewal(lifetimeMs: number, share: number): void {
     this.#cancelRenewal();
     if (this.#socket.destroyed) return;
     const renew = async (): Promise<void> => {
       if ((await this.#logIn()) !== null) this.#scheduleRenewal(lifetimeMs, retryShare);
     };
-    const delayMs = Math.min(lifetimeMs * share, delayMsMax);
+    const delayMs = Math.min(Math.max(lifetimeMs * share, delayMsMin), delayMsMax);
     this.#renewal = setTimeout(() => void renew(), delayMs).unref();
   }
 

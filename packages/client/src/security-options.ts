@@ -1,0 +1,108 @@
+import type { ClientSecurity } from "@sordini/security";
+import { checkOptionNames, checkTypes, formatValue, invalid } from "./options.ts";
+import type { ClientOptions } from "./types/client.ts";
+import type { SaslOptions, TlsOptions } from "./types/security.ts";
+
+// Validates the `tls` and `sasl` options. Unlike other options, a value that may be a secret is
+// never quoted in an error.
+
+/** Throws INVALID_CONFIG if `tls` or `sasl` is invalid. */
+export function securityOf({ tls, sasl }: Pick<ClientOptions, "tls" | "sasl">): ClientSecurity {
+  if (sasl !== undefined) checkSasl(sasl);
+  if (typeof tls === "function") return { tls: () => checkTls(tls()), sasl };
+  if (tls !== undefined && typeof tls !== "boolean") checkTls(tls);
+  return { tls, sasl };
+}
+
+const tlsOptionNames: readonly (keyof TlsOptions)[] = [
+  "ca",
+  "cert",
+  "key",
+  "passphrase",
+  "servername",
+  "verifyHostname",
+];
+
+function checkTls(tls: TlsOptions): TlsOptions {
+  if (!isObject(tls) || "then" in tls) {
+    const allowed = "true, an object such as { ca }, or a function that returns such an object";
+    throw invalid(`tls must be ${allowed}, got ${isObject(tls) ? "a promise" : typeOf(tls)}`);
+  }
+  checkOptionNames(tls, { subject: "tls", known: tlsOptionNames });
+  checkTypes(tls, { servername: "string", verifyHostname: "boolean" });
+  const { ca, cert, key, passphrase } = tls;
+  if (ca !== undefined) for (const each of [ca].flat()) checkPem(each, "ca");
+  if (cert !== undefined) checkPem(cert, "cert");
+  if (key !== undefined) checkPem(key, "key");
+  if ((cert === undefined) !== (key === undefined)) {
+    throw invalid("tls.cert and tls.key must be passed together");
+  }
+  if (passphrase !== undefined && typeof passphrase !== "string") {
+    throw invalid(`tls.passphrase must be a string, got ${typeOf(passphrase)}`);
+  }
+  return tls;
+}
+
+function checkPem(value: unknown, name: "ca" | "cert" | "key"): void {
+  if (typeof value !== "string" && !(value instanceof Uint8Array)) {
+    throw invalid(`tls.${name} must be a string or a Buffer, got ${typeOf(value)}`);
+  }
+  const text = typeof value === "string" ? value : new TextDecoder().decode(value);
+  const label = name === "key" ? "PRIVATE KEY" : "CERTIFICATE";
+  if (text.includes(`${label}-----`)) return;
+  if (typeof value === "string" && value !== "" && !value.includes("\n")) {
+    throw invalid(
+      `tls.${name} must be the contents of a PEM file, not its path. Pass readFileSync(path).`,
+    );
+  }
+  throw invalid(`tls.${name} must be in PEM format, but it has no "BEGIN ${label}" block`);
+}
+
+const mechanisms: readonly SaslOptions["mechanism"][] = [
+  "plain",
+  "scram-sha-256",
+  "scram-sha-512",
+  "oauthbearer",
+];
+
+function checkSasl(sasl: SaslOptions): void {
+  if (!isObject(sasl)) {
+    throw invalid(`sasl must be an object { mechanism, username, password }, got ${typeOf(sasl)}`);
+  }
+  checkMechanism(sasl.mechanism);
+  const subject = `sasl with the mechanism "${sasl.mechanism}"`;
+  if (sasl.mechanism === "oauthbearer") {
+    const known = ["mechanism", "token"];
+    checkOptionNames(sasl, { subject, known, required: known });
+    return checkSecret(sasl.token, "token");
+  }
+  const known = ["mechanism", "username", "password"];
+  checkOptionNames(sasl, { subject, known, required: known });
+  checkTypes(sasl, { username: "string" });
+  if (sasl.username === "") throw invalid("sasl.username must not be empty");
+  checkSecret(sasl.password, "password");
+}
+
+function checkMechanism(given: unknown): void {
+  if (mechanisms.some((mechanism) => mechanism === given)) return;
+  const normalized = String(given).toLowerCase().replaceAll("_", "-");
+  const meant = mechanisms.find((mechanism) => mechanism === normalized);
+  const hint = meant === undefined ? "" : ` (did you mean "${meant}"?)`;
+  const allowed = mechanisms.map(formatValue).join(", ");
+  throw invalid(`sasl.mechanism must be one of ${allowed}, got ${formatValue(given)}${hint}`);
+}
+
+function checkSecret(value: unknown, name: "password" | "token"): void {
+  if (value === "") throw invalid(`sasl.${name} must not be empty`);
+  if (typeof value === "string" || typeof value === "function") return;
+  throw invalid(`sasl.${name} must be a string or a function, got ${typeOf(value)}`);
+}
+
+function isObject(value: unknown): value is object {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}
+
+function typeOf(value: unknown): string {
+  if (value === null) return "null";
+  return Array.isArray(value) ? "an array" : `a value of type ${typeof value}`;
+}
