@@ -12,6 +12,7 @@ export const protoFiles = [
   "sordini/group/v1/group.proto",
   "sordini/transaction/v1/transaction.proto",
   "sordini/admin/v1/admin.proto",
+  "sordini/security/v1/user.proto",
   "sordini/peer/v1/peer.proto",
   "sordini/node/v1/node.proto",
   "sordini/security/v1/authentication.proto",

@@ -294,6 +294,14 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "The user has no such SCRAM credential.",
     "List the users to check the name.",
   ],
+  DELEGATION_TOKEN_AUTH_DISABLED: [
+    "Sordini does not support delegation tokens.",
+    "Use a SCRAM user or OAUTHBEARER instead.",
+  ],
+  DELEGATION_TOKEN_REQUEST_NOT_ALLOWED: [
+    "A client that has not logged in sent a request about delegation tokens.",
+    "Use a SCRAM user or OAUTHBEARER instead.",
+  ],
   DUPLICATE_RESOURCE: ["One request names the same user twice.", "Send separate requests."],
   UNACCEPTABLE_CREDENTIAL: [
     "A user name is empty, or a SCRAM credential is invalid.",

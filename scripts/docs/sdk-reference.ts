@@ -34,6 +34,7 @@ export function sdkPage(): string {
     Administration: ["./types/admin.ts"],
     "Group administration": ["./types/group-admin.ts"],
     "Transaction administration": ["./types/transaction-admin.ts"],
+    "User administration": ["./types/user-admin.ts"],
     "Logging and tracing": ["./types/diagnostics.ts"],
     Errors: ["./errors.ts"],
   });

@@ -65,6 +65,8 @@ const errorTable = {
   KAFKA_STORAGE_ERROR: { code: 56, retriable: true },
   SASL_AUTHENTICATION_FAILED: { code: 58, retriable: false },
   UNKNOWN_PRODUCER_ID: { code: 59, retriable: false },
+  DELEGATION_TOKEN_AUTH_DISABLED: { code: 61, retriable: false },
+  DELEGATION_TOKEN_REQUEST_NOT_ALLOWED: { code: 64, retriable: false },
   NON_EMPTY_GROUP: { code: 68, retriable: false },
   GROUP_ID_NOT_FOUND: { code: 69, retriable: false },
   FETCH_SESSION_ID_NOT_FOUND: { code: 70, retriable: true },

@@ -38,6 +38,9 @@ import { topicList } from "./commands/topic-list.ts";
 import { txnAbort } from "./commands/txn-abort.ts";
 import { txnDescribe } from "./commands/txn-describe.ts";
 import { txnList } from "./commands/txn-list.ts";
+import { userDelete } from "./commands/user-delete.ts";
+import { userList } from "./commands/user-list.ts";
+import { userSet } from "./commands/user-set.ts";
 import type { Context } from "./context.ts";
 import { oneLine } from "./errors.ts";
 
@@ -86,6 +89,11 @@ function administration(context: Context): Command[] {
       txnList(context),
       txnDescribe(context),
       txnAbort(context),
+    ]),
+    noun("user", "Manage the users that log in with a password.", [
+      userList(context),
+      userSet(context),
+      userDelete(context),
     ]),
     noun("config", "Show and change settings without a restart.", [
       configDescribe(context),

@@ -24,4 +24,5 @@ export type * from "./types/security.ts";
 export type * from "./types/topic.ts";
 export type * from "./types/transaction.ts";
 export type * from "./types/transaction-admin.ts";
+export type * from "./types/user-admin.ts";
 export type * from "./types/waiting.ts";

@@ -168,6 +168,14 @@ export const nodeSecuritySettings: Settings = {
       "also accept plaintext. With `dial-tls`, nodes also use TLS with each other. With `none`, " +
       "plaintext is refused.",
   },
+  "sordini.initial.users": secret(
+    "The SCRAM users that the controllers create if the cluster has never had a user, separated " +
+      "by commas. Each is `NAME:PASSWORD`, or `SCRAM-SHA-256=[name=NAME,password=PASSWORD]` as " +
+      "in `kafka-storage.sh --add-scram`. Set it on every controller.",
+  ),
+  "sordini.initial.users.file": text(
+    "A file with one initial user on each line, such as a Docker or Kubernetes secret.",
+  ),
   "sordini.audit.log": text(
     "Where logins, denials and changes are recorded as JSON lines: the path of a file, `stdout` " +
       "or `off`. The default is `stdout` if the node uses TLS, SASL or ACLs, and otherwise `off`.",

@@ -13,6 +13,7 @@ import {
   type CommandReply,
   emptyImage,
   type Image,
+  type InitialCredential,
   metadataVersionOf,
   type PlanContext,
   type Redirect,
@@ -20,6 +21,7 @@ import {
 } from "@sordini/metadata";
 import { currentVoters } from "@sordini/raft";
 import type { ControllerConfig } from "./config.ts";
+import { InitialUsers } from "./initial-users.ts";
 import type { MetadataState } from "./metadata-state.ts";
 import { submitInParts } from "./plan/parts.ts";
 import { Planner } from "./plan/planner.ts";
@@ -42,6 +44,7 @@ export interface ActiveControllerOptions {
   readonly log: LogSink;
   readonly config: ControllerConfig;
   readonly planDefaults: Omit<PlanContext, "rng">;
+  readonly initialUsers?: readonly InitialCredential[];
 }
 
 /**
@@ -50,6 +53,7 @@ export interface ActiveControllerOptions {
  */
 export class ActiveController {
   readonly sessions: BrokerSessions;
+  readonly initialUsers: InitialUsers;
   readonly #options: ActiveControllerOptions;
   readonly #planner: Planner;
   #rebalanceTimer: Timer | null = null;
@@ -65,6 +69,13 @@ export class ActiveController {
       proposer: node,
       committed: () => metadata.image,
       timers,
+    });
+    this.initialUsers = new InitialUsers({
+      credentials: options.initialUsers ?? [],
+      image: () => metadata.image,
+      submit: (command) => this.#planner.submit(command),
+      timers,
+      log,
     });
     this.sessions = new BrokerSessions({
       nodeId,

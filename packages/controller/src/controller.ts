@@ -16,6 +16,7 @@ import {
   type Command,
   type CommandReply,
   type Image,
+  type InitialCredential,
   metadataVersionOf,
   newestMetadataVersion,
   type PlanContext,
@@ -75,6 +76,8 @@ export interface ControllerOptions {
   readonly raft: RaftOptions;
   readonly config: ControllerConfig;
   readonly planDefaults: Omit<PlanContext, "rng">;
+  /** `sordini.initial.users`: they are created if the cluster has never had a user. */
+  readonly initialUsers?: readonly InitialCredential[];
   /** The highest metadata.version that this node supports. It defaults to the newest. */
   readonly supportedLevel?: number;
   /** Called when the controller has stopped after a fatal error. The process must exit. */
@@ -331,6 +334,7 @@ export class Controller {
   #apply(entries: readonly Entry[]): void {
     this.#metadata.apply(entries);
     this.#active?.sessions.pump();
+    this.#active?.initialUsers.onCommitted();
     this.#recordEndpoints();
   }
 
@@ -345,6 +349,7 @@ export class Controller {
     this.#active = active;
     log.info("Became the active controller", { nodeId, epoch: term });
     active.initializeNewCluster();
+    active.initialUsers.start();
     this.#recordEndpoints();
     active.sessions.start();
     this.#waiting.releaseAll((registration, sink) => active.sessions.open(registration, sink));

@@ -15,3 +15,4 @@ export { raftHandlers } from "./services/raft.ts";
 export { replicationHandlers } from "./services/replication.ts";
 export { transactionHandlers } from "./services/transaction.ts";
 export { transactionPeerHandlers } from "./services/transaction-peer.ts";
+export { userHandlers } from "./services/user.ts";

@@ -9,6 +9,7 @@ import {
   raftService,
   transactionPeerService,
   transactionService,
+  userService,
 } from "@sordini/rpc";
 import { consumeMessageBytesMax, controlMessageBytesMax, openMessageBytesMax } from "./limits.ts";
 
@@ -70,4 +71,6 @@ const commands = new Set<Method>([
   transactionService.initTransactions,
   transactionService.commitOffsets,
   transactionService.endTransaction,
+  userService.setUser,
+  userService.deleteUser,
 ]);

@@ -10,12 +10,13 @@ import type {
   ShutDownBrokerReply,
   UnfenceBrokerReply,
 } from "./broker-commands.ts";
+import type { CreateInitialUsers, CreateInitialUsersReply } from "./plan/initial-users.ts";
 
 // The commands that the active controller accepts, and their replies. `plan` turns a command into
 // records and a reply, and the controller sends the reply only after the records have committed. A
 // reply has the same `kind` as its command. A command that fails entirely returns a Failure.
 
-export type Command = AdminCommand | LeaderCommand | BrokerCommand;
+export type Command = AdminCommand | LeaderCommand | BrokerCommand | CreateInitialUsers;
 
 /** Commands that an administrator sends to any broker, which forwards them to the controller. */
 export type AdminCommand = Parameters<Definitions[AdminKind]["plan"]>[1];
@@ -31,6 +32,7 @@ export interface CommandReplies extends AdminReplies {
   readonly unfenceBroker: UnfenceBrokerReply;
   readonly fenceBroker: FenceBrokerReply;
   readonly shutDownBroker: ShutDownBrokerReply;
+  readonly createInitialUsers: CreateInitialUsersReply;
 }
 
 type Definitions = typeof definitions;

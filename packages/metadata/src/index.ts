@@ -26,6 +26,8 @@ export * from "./persistent-map.ts";
 export * from "./placement.ts";
 export type { ReplicaAssignment } from "./plan/assignments.ts";
 export { checkConfigResource } from "./plan/configs.ts";
+export { type NewCredential, newCredential } from "./plan/credentials.ts";
+export { checkInitialCredential, type InitialCredential } from "./plan/initial-users.ts";
 export type { Plan, PlanContext } from "./plan/draft.ts";
 export { plan, planInSteps } from "./planner.ts";
 export * from "./quotas/index.ts";

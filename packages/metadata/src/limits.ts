@@ -21,6 +21,13 @@ export const editedLengthPerPlanMax = 1 << 20;
 export const quotaEntitiesMax = 100_000;
 /** The maximum length of the user name in a quota, which may be a certificate's subject. */
 export const quotaUserLengthMax = 1_024;
+/** The maximum number of SCRAM users. Every node holds them all. */
+export const usersMax = 20_000;
+/** The users that one request may change. A broker computes three hashes for each. */
+export const userChangesPerRequestMax = 1_000;
+export const userNameLengthMax = 255;
+/** Kafka's tools make salts of about 25 bytes. */
+export const saltBytesMax = 256;
 /** Kafka's limit, which keeps a partition's directory name within the file name limit. */
 export const topicNameLengthMax = 249;
 /** The number of producer ids allocated at a time. Ids unused at shutdown are skipped (I29). */

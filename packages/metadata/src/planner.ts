@@ -23,6 +23,7 @@ import {
   planUnfenceBroker,
 } from "./plan/brokers.ts";
 import type { Plan, PlanContext, PlanResult } from "./plan/draft.ts";
+import { planCreateInitialUsers } from "./plan/initial-users.ts";
 import { planAlterPartition } from "./plan/partitions.ts";
 import { planAllocateProducerIds } from "./plan/producer-ids.ts";
 
@@ -94,6 +95,8 @@ function planCommand(
       return planFenceBroker(image, command, context);
     case "shutDownBroker":
       return planShutDownBroker(image, command);
+    case "createInitialUsers":
+      return planCreateInitialUsers(image, command);
     default:
       return planAdminCommand(image, command, context);
   }

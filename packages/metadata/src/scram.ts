@@ -1,4 +1,11 @@
-import { assert, type ScramMechanism, scramMechanisms } from "@sordini/base";
+import {
+  assert,
+  type Failure,
+  failure,
+  quoted,
+  type ScramMechanism,
+  scramMechanisms,
+} from "@sordini/base";
 import { PersistentMap } from "./persistent-map.ts";
 
 // This module holds the SCRAM credentials of the metadata log: their records, their part of the
@@ -61,6 +68,11 @@ export function credentialsOf({ users }: ScramImage, user: string): ScramCredent
 /** Returns the names of all users, sorted. */
 export function userNamesOf({ users }: ScramImage): string[] {
   return [...users.keys()].sort();
+}
+
+/** Returns the error for a user that has no credential. */
+export function unknownUser(user: string): Failure {
+  return failure("RESOURCE_NOT_FOUND", `User ${quoted(user)} does not exist`);
 }
 
 /** Returns the credentials of `before` that were removed, even if they have been recreated. */

@@ -20,4 +20,5 @@ export * from "./limits.ts";
 export type { SecurityProblem } from "./security-problem.ts";
 export { bytesOf } from "./serialized.ts";
 export * from "./services.ts";
+export { userService } from "./user-service.ts";
 export { grpc, sordini } from "./messages.ts";

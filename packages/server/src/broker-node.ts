@@ -14,6 +14,7 @@ import {
   replicationHandlers,
   transactionPeerHandlers,
   transactionHandlers,
+  userHandlers,
 } from "@sordini/grpc-listener";
 import {
   adminService,
@@ -24,6 +25,7 @@ import {
   replicationService,
   transactionPeerService,
   transactionService,
+  userService,
 } from "@sordini/rpc";
 import {
   type FileLock,
@@ -173,6 +175,7 @@ function addServices(
     server.add(clientService, clientHandlers(broker.api, name));
     server.add(groupService, groupHandlers(broker.api, name));
     server.add(transactionService, transactionHandlers(broker.api, name));
+    server.add(userService, userHandlers(broker.api, name));
     server.add(adminService, brokerAdminHandlers(broker.api, name));
     kafka?.open(broker.api);
   }

@@ -17,7 +17,7 @@ import {
   nodeHandlers,
   raftHandlers,
 } from "@sordini/grpc-listener";
-import { NewerRecordError } from "@sordini/metadata";
+import { type InitialCredential, NewerRecordError } from "@sordini/metadata";
 import { defaultRaftOptions } from "@sordini/raft";
 import {
   controllerService,
@@ -80,6 +80,7 @@ export class ControllerNode {
    */
   static async start(options: ControllerNodeOptions): Promise<ControllerNode> {
     const { config, clusterId, log, listenerContext } = options;
+    const initialUsers = await loadInitialUsers(config);
     const opened = await openStore(options);
     const { directoryId } = opened.store;
     logCorruption(options, opened);
@@ -92,7 +93,7 @@ export class ControllerNode {
       onConnectionFailed: (address) => controller.connectionFailed(address),
       log,
     });
-    const controller: Controller = createController(options, { opened, transport });
+    const controller: Controller = createController(options, { opened, transport, initialUsers });
     const listeners = await openListeners(config.controllerListeners, {
       listenerContext,
       audienceOf: () => "peers",
@@ -136,6 +137,14 @@ export class ControllerNode {
     this.#transport.close();
     closeListeners(this.#listeners);
   }
+}
+
+/** A controller without initial users does not load the code for SCRAM. */
+async function loadInitialUsers(config: ServerConfig): Promise<readonly InitialCredential[]> {
+  const keys = ["sordini.initial.users", "sordini.initial.users.file"];
+  if (!keys.some((key) => config.settings.has(key))) return [];
+  const { readInitialUsers } = await import("./config/initial-users.ts");
+  return readInitialUsers(config);
 }
 
 /** Starts the controller. Throws ServerError if a newer version wrote the metadata log. */
@@ -207,12 +216,15 @@ export function describeControllerFailure(error: unknown): string {
   throw error;
 }
 
+interface ControllerParts {
+  readonly opened: OpenedRaftStore;
+  readonly transport: GrpcRaftTransport;
+  readonly initialUsers: readonly InitialCredential[];
+}
+
 function createController(
   { config, rng, log, onFailed }: ControllerNodeOptions,
-  {
-    opened,
-    transport,
-  }: { readonly opened: OpenedRaftStore; readonly transport: GrpcRaftTransport },
+  { opened, transport, initialUsers }: ControllerParts,
 ): Controller {
   const electionMs = config.number("controller.quorum.election.timeout.ms");
   return new Controller({
@@ -240,6 +252,7 @@ function createController(
       rebalanceIntervalMs: config.number("leader.imbalance.check.interval.seconds") * 1000,
     },
     planDefaults: { staticConfigs: config.settings },
+    initialUsers,
     onFailed: (error) => onFailed(`The controller stopped: ${describeControllerFailure(error)}`),
   });
 }

@@ -19,6 +19,7 @@ import * as partitionOperations from "./partition-operations.ts";
 import { type Method, type PipelineOptions, RequestPipeline } from "./pipeline.ts";
 import * as quotaOperations from "./quota-operations.ts";
 import * as transactionOperations from "./transaction-operations.ts";
+import * as userOperations from "./user-operations.ts";
 
 /** The operation table: everything that a client can request from a broker (docs/adr/0034). */
 export const operations = {
@@ -26,6 +27,7 @@ export const operations = {
   ...groupOperations,
   ...transactionOperations,
   ...quotaOperations,
+  ...userOperations,
   ...metadataOperations,
   ...adminOperations,
   changeQuorum,

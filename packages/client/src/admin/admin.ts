@@ -51,12 +51,14 @@ import type {
   ResetOffset,
 } from "../types/group-admin.ts";
 import type { TransactionDescription, TransactionFilter } from "../types/transaction-admin.ts";
+import type { NewUser, UserDescription } from "../types/user-admin.ts";
 import type { OnWaiting } from "../types/waiting.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { checkArray, checkNames, checkTypes, checkOptionNames } from "../options.ts";
 import { pause, retryDelayMs } from "../waiting.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
+import type { AdminCalls } from "./calls.ts";
 import { deleteRecords } from "./delete-records.ts";
 import { describeConfigs } from "./describe-configs.ts";
 import { describeLogDirs } from "./describe-log-dirs.ts";
@@ -81,6 +83,7 @@ import {
   toEndpoint,
   toReplica,
 } from "./translate.ts";
+import { deleteUser, describeUsers, setUser } from "./users.ts";
 
 export interface AdminContext {
   readonly runtime: Runtime;
@@ -107,6 +110,11 @@ const configChunks = {
 export class ClusterAdmin implements Admin {
   readonly #context: AdminContext;
   readonly #waits: WaitReporter;
+  readonly #calls: AdminCalls = {
+    read: (method, request) => this.#call(method, request, readOnlyCall),
+    change: (method, request) =>
+      this.#call(method, { ...(request as object), timeoutMs: this.#timeoutMs } as typeof request),
+  };
 
   constructor(context: AdminContext) {
     const { runtime, onWaiting } = context;
@@ -368,6 +376,18 @@ export class ClusterAdmin implements Admin {
 
   async deleteGroups(groups: readonly string[]): Promise<void> {
     await this.#withRequestContext((context) => eachGroup(context, groups, deleteGroup));
+  }
+
+  describeUsers(names?: readonly string[]): Promise<UserDescription[]> {
+    return describeUsers(this.#calls, names);
+  }
+
+  setUser(user: NewUser): Promise<void> {
+    return setUser(this.#calls, user);
+  }
+
+  deleteUser(name: string): Promise<void> {
+    return deleteUser(this.#calls, name);
   }
 
   listTransactions(filter: TransactionFilter = {}): Promise<TransactionDescription[]> {

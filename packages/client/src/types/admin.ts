@@ -11,6 +11,7 @@ import type {
   ResetOffset,
 } from "./group-admin.ts";
 import type { TransactionDescription, TransactionFilter } from "./transaction-admin.ts";
+import type { NewUser, UserDescription } from "./user-admin.ts";
 
 /**
  * A topic to create. You can spread a typed topic into it: `{ ...orders, partitions: 3 }`. Its
@@ -366,6 +367,22 @@ export interface Admin extends AsyncDisposable {
   ): Promise<TopicPartition[]>;
   /** Deletes groups and their offsets. Rejects with `NON_EMPTY_GROUP` if a group has members. */
   deleteGroups(groups: readonly string[]): Promise<void>;
+
+  /**
+   * Describes the SCRAM users, by default all of them in sorted order. Rejects with
+   * `RESOURCE_NOT_FOUND` if a named user does not exist.
+   */
+  describeUsers(names?: readonly string[]): Promise<UserDescription[]>;
+  /**
+   * Creates a user or changes its password. The old password stops working for every mechanism,
+   * but connections that used it stay open unless their mechanism is removed.
+   */
+  setUser(user: NewUser): Promise<void>;
+  /**
+   * Deletes a user and closes its connections. Its ACLs and quotas remain. Rejects with
+   * `RESOURCE_NOT_FOUND` if the user does not exist.
+   */
+  deleteUser(name: string): Promise<void>;
 
   /** Lists the transactional ids in sorted order. Rejects instead of returning a partial list. */
   listTransactions(filter?: TransactionFilter): Promise<TransactionDescription[]>;

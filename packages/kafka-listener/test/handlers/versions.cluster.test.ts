@@ -126,11 +126,31 @@ const quotaRequests: Requests = {
   },
 };
 
+const hmac = new Uint8Array(4);
+
+const userRequests: Requests = {
+  38: () => ({
+    ownerPrincipalType: null,
+    ownerPrincipalName: null,
+    renewers: [],
+    maxLifetimeMs: 1,
+  }),
+  39: () => ({ hmac, renewPeriodMs: 1 }),
+  40: () => ({ hmac, expiryTimePeriodMs: 1 }),
+  41: () => ({ owners: null }),
+  50: () => ({ users: null }),
+  51: () => {
+    const secret = { iterations: 4096, salt: hmac, saltedPassword: new Uint8Array(32) };
+    return { deletions: [], upsertions: [{ name: "alice", mechanism: 1, ...secret }] };
+  },
+};
+
 /** A request for each API key. */
 const requests: Requests = {
   ...groupRequests,
   ...quotaRequests,
   ...transactionRequests,
+  ...userRequests,
   0: () => ({
     acks: -1,
     timeoutMs: 1000,
@@ -202,6 +222,10 @@ const expected: Readonly<Record<number, number>> = {
   13: errorCode("UNKNOWN_MEMBER_ID"),
   14: errorCode("UNKNOWN_MEMBER_ID"),
   20: errorCode("UNKNOWN_TOPIC_OR_PARTITION"),
+  38: errorCode("DELEGATION_TOKEN_REQUEST_NOT_ALLOWED"),
+  39: errorCode("DELEGATION_TOKEN_REQUEST_NOT_ALLOWED"),
+  40: errorCode("DELEGATION_TOKEN_REQUEST_NOT_ALLOWED"),
+  41: errorCode("DELEGATION_TOKEN_REQUEST_NOT_ALLOWED"),
   42: errorCode("GROUP_ID_NOT_FOUND"),
   43: errorCode("ELECTION_NOT_NEEDED"),
   64: errorCode("BROKER_ID_NOT_REGISTERED"),

@@ -3,6 +3,7 @@
 
 export * from "./alter-client-quotas.ts";
 export * from "./alter-configs.ts";
+export * from "./alter-users.ts";
 export * from "./create-partitions.ts";
 export * from "./create-topics.ts";
 export * from "./delete-topics.ts";

@@ -9693,6 +9693,801 @@ export namespace sordini {
         }
     }
 
+    /** Namespace security. */
+    namespace security {
+
+        /** Namespace v1. */
+        namespace v1 {
+
+            /**
+             * Properties of a DescribeUsersRequest.
+             * @deprecated Use sordini.security.v1.DescribeUsersRequest.$Properties instead.
+             */
+            interface IDescribeUsersRequest extends sordini.security.v1.DescribeUsersRequest.$Properties {
+            }
+
+            /** Represents a DescribeUsersRequest. */
+            class DescribeUsersRequest {
+
+                /**
+                 * Constructs a new DescribeUsersRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.DescribeUsersRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribeUsersRequest names. */
+                names: string[];
+
+                /**
+                 * Creates a new DescribeUsersRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeUsersRequest instance
+                 */
+                static create(properties: sordini.security.v1.DescribeUsersRequest.$Shape): sordini.security.v1.DescribeUsersRequest & sordini.security.v1.DescribeUsersRequest.$Shape;
+                static create(properties?: sordini.security.v1.DescribeUsersRequest.$Properties): sordini.security.v1.DescribeUsersRequest;
+
+                /**
+                 * Encodes the specified DescribeUsersRequest message. Does not implicitly {@link sordini.security.v1.DescribeUsersRequest.verify|verify} messages.
+                 * @param message DescribeUsersRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.DescribeUsersRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeUsersRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.DescribeUsersRequest & sordini.security.v1.DescribeUsersRequest.$Shape} DescribeUsersRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.DescribeUsersRequest & sordini.security.v1.DescribeUsersRequest.$Shape;
+            }
+
+            namespace DescribeUsersRequest {
+
+                /** Properties of a DescribeUsersRequest. */
+                interface $Properties {
+
+                    /** DescribeUsersRequest names */
+                    names?: (string[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeUsersRequest. */
+                type $Shape = sordini.security.v1.DescribeUsersRequest.$Properties;
+            }
+
+            /**
+             * Properties of a DescribeUsersResponse.
+             * @deprecated Use sordini.security.v1.DescribeUsersResponse.$Properties instead.
+             */
+            interface IDescribeUsersResponse extends sordini.security.v1.DescribeUsersResponse.$Properties {
+            }
+
+            /** Represents a DescribeUsersResponse. */
+            class DescribeUsersResponse {
+
+                /**
+                 * Constructs a new DescribeUsersResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.DescribeUsersResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribeUsersResponse users. */
+                users: sordini.security.v1.DescribedUser.$Properties[];
+
+                /**
+                 * Creates a new DescribeUsersResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeUsersResponse instance
+                 */
+                static create(properties: sordini.security.v1.DescribeUsersResponse.$Shape): sordini.security.v1.DescribeUsersResponse & sordini.security.v1.DescribeUsersResponse.$Shape;
+                static create(properties?: sordini.security.v1.DescribeUsersResponse.$Properties): sordini.security.v1.DescribeUsersResponse;
+
+                /**
+                 * Encodes the specified DescribeUsersResponse message. Does not implicitly {@link sordini.security.v1.DescribeUsersResponse.verify|verify} messages.
+                 * @param message DescribeUsersResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.DescribeUsersResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeUsersResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.DescribeUsersResponse & sordini.security.v1.DescribeUsersResponse.$Shape} DescribeUsersResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.DescribeUsersResponse & sordini.security.v1.DescribeUsersResponse.$Shape;
+            }
+
+            namespace DescribeUsersResponse {
+
+                /** Properties of a DescribeUsersResponse. */
+                interface $Properties {
+
+                    /** DescribeUsersResponse users */
+                    users?: (sordini.security.v1.DescribedUser.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeUsersResponse. */
+                type $Shape = sordini.security.v1.DescribeUsersResponse.$Properties;
+            }
+
+            /**
+             * Properties of a DescribedUser.
+             * @deprecated Use sordini.security.v1.DescribedUser.$Properties instead.
+             */
+            interface IDescribedUser extends sordini.security.v1.DescribedUser.$Properties {
+            }
+
+            /** Represents a DescribedUser. */
+            class DescribedUser {
+
+                /**
+                 * Constructs a new DescribedUser.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.DescribedUser.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribedUser name. */
+                name: string;
+
+                /** DescribedUser errorCode. */
+                errorCode: number;
+
+                /** DescribedUser errorMessage. */
+                errorMessage: string;
+
+                /** DescribedUser credentials. */
+                credentials: sordini.security.v1.DescribedCredential.$Properties[];
+
+                /**
+                 * Creates a new DescribedUser instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribedUser instance
+                 */
+                static create(properties: sordini.security.v1.DescribedUser.$Shape): sordini.security.v1.DescribedUser & sordini.security.v1.DescribedUser.$Shape;
+                static create(properties?: sordini.security.v1.DescribedUser.$Properties): sordini.security.v1.DescribedUser;
+
+                /**
+                 * Encodes the specified DescribedUser message. Does not implicitly {@link sordini.security.v1.DescribedUser.verify|verify} messages.
+                 * @param message DescribedUser message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.DescribedUser.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribedUser message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.DescribedUser & sordini.security.v1.DescribedUser.$Shape} DescribedUser
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.DescribedUser & sordini.security.v1.DescribedUser.$Shape;
+            }
+
+            namespace DescribedUser {
+
+                /** Properties of a DescribedUser. */
+                interface $Properties {
+
+                    /** DescribedUser name */
+                    name?: (string|null);
+
+                    /** DescribedUser errorCode */
+                    errorCode?: (number|null);
+
+                    /** DescribedUser errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** DescribedUser credentials */
+                    credentials?: (sordini.security.v1.DescribedCredential.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribedUser. */
+                type $Shape = sordini.security.v1.DescribedUser.$Properties;
+            }
+
+            /**
+             * Properties of a DescribedCredential.
+             * @deprecated Use sordini.security.v1.DescribedCredential.$Properties instead.
+             */
+            interface IDescribedCredential extends sordini.security.v1.DescribedCredential.$Properties {
+            }
+
+            /** Represents a DescribedCredential. */
+            class DescribedCredential {
+
+                /**
+                 * Constructs a new DescribedCredential.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.DescribedCredential.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribedCredential mechanism. */
+                mechanism: string;
+
+                /** DescribedCredential iterations. */
+                iterations: number;
+
+                /**
+                 * Creates a new DescribedCredential instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribedCredential instance
+                 */
+                static create(properties: sordini.security.v1.DescribedCredential.$Shape): sordini.security.v1.DescribedCredential & sordini.security.v1.DescribedCredential.$Shape;
+                static create(properties?: sordini.security.v1.DescribedCredential.$Properties): sordini.security.v1.DescribedCredential;
+
+                /**
+                 * Encodes the specified DescribedCredential message. Does not implicitly {@link sordini.security.v1.DescribedCredential.verify|verify} messages.
+                 * @param message DescribedCredential message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.DescribedCredential.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribedCredential message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.DescribedCredential & sordini.security.v1.DescribedCredential.$Shape} DescribedCredential
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.DescribedCredential & sordini.security.v1.DescribedCredential.$Shape;
+            }
+
+            namespace DescribedCredential {
+
+                /** Properties of a DescribedCredential. */
+                interface $Properties {
+
+                    /** DescribedCredential mechanism */
+                    mechanism?: (string|null);
+
+                    /** DescribedCredential iterations */
+                    iterations?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribedCredential. */
+                type $Shape = sordini.security.v1.DescribedCredential.$Properties;
+            }
+
+            /**
+             * Properties of a SetUserRequest.
+             * @deprecated Use sordini.security.v1.SetUserRequest.$Properties instead.
+             */
+            interface ISetUserRequest extends sordini.security.v1.SetUserRequest.$Properties {
+            }
+
+            /** Represents a SetUserRequest. */
+            class SetUserRequest {
+
+                /**
+                 * Constructs a new SetUserRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.SetUserRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** SetUserRequest name. */
+                name: string;
+
+                /** SetUserRequest credentials. */
+                credentials: sordini.security.v1.ScramCredential.$Properties[];
+
+                /** SetUserRequest timeoutMs. */
+                timeoutMs: number;
+
+                /**
+                 * Creates a new SetUserRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns SetUserRequest instance
+                 */
+                static create(properties: sordini.security.v1.SetUserRequest.$Shape): sordini.security.v1.SetUserRequest & sordini.security.v1.SetUserRequest.$Shape;
+                static create(properties?: sordini.security.v1.SetUserRequest.$Properties): sordini.security.v1.SetUserRequest;
+
+                /**
+                 * Encodes the specified SetUserRequest message. Does not implicitly {@link sordini.security.v1.SetUserRequest.verify|verify} messages.
+                 * @param message SetUserRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.SetUserRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a SetUserRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.SetUserRequest & sordini.security.v1.SetUserRequest.$Shape} SetUserRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.SetUserRequest & sordini.security.v1.SetUserRequest.$Shape;
+            }
+
+            namespace SetUserRequest {
+
+                /** Properties of a SetUserRequest. */
+                interface $Properties {
+
+                    /** SetUserRequest name */
+                    name?: (string|null);
+
+                    /** SetUserRequest credentials */
+                    credentials?: (sordini.security.v1.ScramCredential.$Properties[]|null);
+
+                    /** SetUserRequest timeoutMs */
+                    timeoutMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a SetUserRequest. */
+                type $Shape = sordini.security.v1.SetUserRequest.$Properties;
+            }
+
+            /**
+             * Properties of a ScramCredential.
+             * @deprecated Use sordini.security.v1.ScramCredential.$Properties instead.
+             */
+            interface IScramCredential extends sordini.security.v1.ScramCredential.$Properties {
+            }
+
+            /** Represents a ScramCredential. */
+            class ScramCredential {
+
+                /**
+                 * Constructs a new ScramCredential.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.ScramCredential.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ScramCredential mechanism. */
+                mechanism: string;
+
+                /** ScramCredential salt. */
+                salt: Uint8Array;
+
+                /** ScramCredential iterations. */
+                iterations: number;
+
+                /** ScramCredential storedKey. */
+                storedKey: Uint8Array;
+
+                /** ScramCredential serverKey. */
+                serverKey: Uint8Array;
+
+                /**
+                 * Creates a new ScramCredential instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ScramCredential instance
+                 */
+                static create(properties: sordini.security.v1.ScramCredential.$Shape): sordini.security.v1.ScramCredential & sordini.security.v1.ScramCredential.$Shape;
+                static create(properties?: sordini.security.v1.ScramCredential.$Properties): sordini.security.v1.ScramCredential;
+
+                /**
+                 * Encodes the specified ScramCredential message. Does not implicitly {@link sordini.security.v1.ScramCredential.verify|verify} messages.
+                 * @param message ScramCredential message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.ScramCredential.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ScramCredential message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.ScramCredential & sordini.security.v1.ScramCredential.$Shape} ScramCredential
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.ScramCredential & sordini.security.v1.ScramCredential.$Shape;
+            }
+
+            namespace ScramCredential {
+
+                /** Properties of a ScramCredential. */
+                interface $Properties {
+
+                    /** ScramCredential mechanism */
+                    mechanism?: (string|null);
+
+                    /** ScramCredential salt */
+                    salt?: (Uint8Array|null);
+
+                    /** ScramCredential iterations */
+                    iterations?: (number|null);
+
+                    /** ScramCredential storedKey */
+                    storedKey?: (Uint8Array|null);
+
+                    /** ScramCredential serverKey */
+                    serverKey?: (Uint8Array|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ScramCredential. */
+                type $Shape = sordini.security.v1.ScramCredential.$Properties;
+            }
+
+            /**
+             * Properties of a SetUserResponse.
+             * @deprecated Use sordini.security.v1.SetUserResponse.$Properties instead.
+             */
+            interface ISetUserResponse extends sordini.security.v1.SetUserResponse.$Properties {
+            }
+
+            /** Represents a SetUserResponse. */
+            class SetUserResponse {
+
+                /**
+                 * Constructs a new SetUserResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.SetUserResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /**
+                 * Creates a new SetUserResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns SetUserResponse instance
+                 */
+                static create(properties: sordini.security.v1.SetUserResponse.$Shape): sordini.security.v1.SetUserResponse & sordini.security.v1.SetUserResponse.$Shape;
+                static create(properties?: sordini.security.v1.SetUserResponse.$Properties): sordini.security.v1.SetUserResponse;
+
+                /**
+                 * Encodes the specified SetUserResponse message. Does not implicitly {@link sordini.security.v1.SetUserResponse.verify|verify} messages.
+                 * @param message SetUserResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.SetUserResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a SetUserResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.SetUserResponse & sordini.security.v1.SetUserResponse.$Shape} SetUserResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.SetUserResponse & sordini.security.v1.SetUserResponse.$Shape;
+            }
+
+            namespace SetUserResponse {
+
+                /** Properties of a SetUserResponse. */
+                interface $Properties {
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a SetUserResponse. */
+                type $Shape = sordini.security.v1.SetUserResponse.$Properties;
+            }
+
+            /**
+             * Properties of a DeleteUserRequest.
+             * @deprecated Use sordini.security.v1.DeleteUserRequest.$Properties instead.
+             */
+            interface IDeleteUserRequest extends sordini.security.v1.DeleteUserRequest.$Properties {
+            }
+
+            /** Represents a DeleteUserRequest. */
+            class DeleteUserRequest {
+
+                /**
+                 * Constructs a new DeleteUserRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.DeleteUserRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DeleteUserRequest name. */
+                name: string;
+
+                /** DeleteUserRequest timeoutMs. */
+                timeoutMs: number;
+
+                /**
+                 * Creates a new DeleteUserRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DeleteUserRequest instance
+                 */
+                static create(properties: sordini.security.v1.DeleteUserRequest.$Shape): sordini.security.v1.DeleteUserRequest & sordini.security.v1.DeleteUserRequest.$Shape;
+                static create(properties?: sordini.security.v1.DeleteUserRequest.$Properties): sordini.security.v1.DeleteUserRequest;
+
+                /**
+                 * Encodes the specified DeleteUserRequest message. Does not implicitly {@link sordini.security.v1.DeleteUserRequest.verify|verify} messages.
+                 * @param message DeleteUserRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.DeleteUserRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DeleteUserRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.DeleteUserRequest & sordini.security.v1.DeleteUserRequest.$Shape} DeleteUserRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.DeleteUserRequest & sordini.security.v1.DeleteUserRequest.$Shape;
+            }
+
+            namespace DeleteUserRequest {
+
+                /** Properties of a DeleteUserRequest. */
+                interface $Properties {
+
+                    /** DeleteUserRequest name */
+                    name?: (string|null);
+
+                    /** DeleteUserRequest timeoutMs */
+                    timeoutMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DeleteUserRequest. */
+                type $Shape = sordini.security.v1.DeleteUserRequest.$Properties;
+            }
+
+            /**
+             * Properties of a DeleteUserResponse.
+             * @deprecated Use sordini.security.v1.DeleteUserResponse.$Properties instead.
+             */
+            interface IDeleteUserResponse extends sordini.security.v1.DeleteUserResponse.$Properties {
+            }
+
+            /** Represents a DeleteUserResponse. */
+            class DeleteUserResponse {
+
+                /**
+                 * Constructs a new DeleteUserResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.DeleteUserResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /**
+                 * Creates a new DeleteUserResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DeleteUserResponse instance
+                 */
+                static create(properties: sordini.security.v1.DeleteUserResponse.$Shape): sordini.security.v1.DeleteUserResponse & sordini.security.v1.DeleteUserResponse.$Shape;
+                static create(properties?: sordini.security.v1.DeleteUserResponse.$Properties): sordini.security.v1.DeleteUserResponse;
+
+                /**
+                 * Encodes the specified DeleteUserResponse message. Does not implicitly {@link sordini.security.v1.DeleteUserResponse.verify|verify} messages.
+                 * @param message DeleteUserResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.DeleteUserResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DeleteUserResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.DeleteUserResponse & sordini.security.v1.DeleteUserResponse.$Shape} DeleteUserResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.DeleteUserResponse & sordini.security.v1.DeleteUserResponse.$Shape;
+            }
+
+            namespace DeleteUserResponse {
+
+                /** Properties of a DeleteUserResponse. */
+                interface $Properties {
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DeleteUserResponse. */
+                type $Shape = sordini.security.v1.DeleteUserResponse.$Properties;
+            }
+
+            /**
+             * Properties of an AuthenticateRequest.
+             * @deprecated Use sordini.security.v1.AuthenticateRequest.$Properties instead.
+             */
+            interface IAuthenticateRequest extends sordini.security.v1.AuthenticateRequest.$Properties {
+            }
+
+            /** Represents an AuthenticateRequest. */
+            class AuthenticateRequest {
+
+                /**
+                 * Constructs a new AuthenticateRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.AuthenticateRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AuthenticateRequest mechanism. */
+                mechanism: string;
+
+                /** AuthenticateRequest message. */
+                message: Uint8Array;
+
+                /**
+                 * Creates a new AuthenticateRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AuthenticateRequest instance
+                 */
+                static create(properties: sordini.security.v1.AuthenticateRequest.$Shape): sordini.security.v1.AuthenticateRequest & sordini.security.v1.AuthenticateRequest.$Shape;
+                static create(properties?: sordini.security.v1.AuthenticateRequest.$Properties): sordini.security.v1.AuthenticateRequest;
+
+                /**
+                 * Encodes the specified AuthenticateRequest message. Does not implicitly {@link sordini.security.v1.AuthenticateRequest.verify|verify} messages.
+                 * @param message AuthenticateRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.AuthenticateRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AuthenticateRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.AuthenticateRequest & sordini.security.v1.AuthenticateRequest.$Shape} AuthenticateRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.AuthenticateRequest & sordini.security.v1.AuthenticateRequest.$Shape;
+            }
+
+            namespace AuthenticateRequest {
+
+                /** Properties of an AuthenticateRequest. */
+                interface $Properties {
+
+                    /** AuthenticateRequest mechanism */
+                    mechanism?: (string|null);
+
+                    /** AuthenticateRequest message */
+                    message?: (Uint8Array|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AuthenticateRequest. */
+                type $Shape = sordini.security.v1.AuthenticateRequest.$Properties;
+            }
+
+            /**
+             * Properties of an AuthenticateResponse.
+             * @deprecated Use sordini.security.v1.AuthenticateResponse.$Properties instead.
+             */
+            interface IAuthenticateResponse extends sordini.security.v1.AuthenticateResponse.$Properties {
+            }
+
+            /** Represents an AuthenticateResponse. */
+            class AuthenticateResponse {
+
+                /**
+                 * Constructs a new AuthenticateResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.AuthenticateResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AuthenticateResponse message. */
+                message: Uint8Array;
+
+                /** AuthenticateResponse isComplete. */
+                isComplete: boolean;
+
+                /** AuthenticateResponse lifetimeMs. */
+                lifetimeMs: number;
+
+                /**
+                 * Creates a new AuthenticateResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AuthenticateResponse instance
+                 */
+                static create(properties: sordini.security.v1.AuthenticateResponse.$Shape): sordini.security.v1.AuthenticateResponse & sordini.security.v1.AuthenticateResponse.$Shape;
+                static create(properties?: sordini.security.v1.AuthenticateResponse.$Properties): sordini.security.v1.AuthenticateResponse;
+
+                /**
+                 * Encodes the specified AuthenticateResponse message. Does not implicitly {@link sordini.security.v1.AuthenticateResponse.verify|verify} messages.
+                 * @param message AuthenticateResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.AuthenticateResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AuthenticateResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.AuthenticateResponse & sordini.security.v1.AuthenticateResponse.$Shape} AuthenticateResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.AuthenticateResponse & sordini.security.v1.AuthenticateResponse.$Shape;
+            }
+
+            namespace AuthenticateResponse {
+
+                /** Properties of an AuthenticateResponse. */
+                interface $Properties {
+
+                    /** AuthenticateResponse message */
+                    message?: (Uint8Array|null);
+
+                    /** AuthenticateResponse isComplete */
+                    isComplete?: (boolean|null);
+
+                    /** AuthenticateResponse lifetimeMs */
+                    lifetimeMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AuthenticateResponse. */
+                type $Shape = sordini.security.v1.AuthenticateResponse.$Properties;
+            }
+        }
+    }
+
     /** Namespace peer. */
     namespace peer {
 
@@ -13236,162 +14031,6 @@ export namespace sordini {
 
                 /** Shape of an IdentifyResponse. */
                 type $Shape = sordini.node.v1.IdentifyResponse.$Properties;
-            }
-        }
-    }
-
-    /** Namespace security. */
-    namespace security {
-
-        /** Namespace v1. */
-        namespace v1 {
-
-            /**
-             * Properties of an AuthenticateRequest.
-             * @deprecated Use sordini.security.v1.AuthenticateRequest.$Properties instead.
-             */
-            interface IAuthenticateRequest extends sordini.security.v1.AuthenticateRequest.$Properties {
-            }
-
-            /** Represents an AuthenticateRequest. */
-            class AuthenticateRequest {
-
-                /**
-                 * Constructs a new AuthenticateRequest.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.security.v1.AuthenticateRequest.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** AuthenticateRequest mechanism. */
-                mechanism: string;
-
-                /** AuthenticateRequest message. */
-                message: Uint8Array;
-
-                /**
-                 * Creates a new AuthenticateRequest instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns AuthenticateRequest instance
-                 */
-                static create(properties: sordini.security.v1.AuthenticateRequest.$Shape): sordini.security.v1.AuthenticateRequest & sordini.security.v1.AuthenticateRequest.$Shape;
-                static create(properties?: sordini.security.v1.AuthenticateRequest.$Properties): sordini.security.v1.AuthenticateRequest;
-
-                /**
-                 * Encodes the specified AuthenticateRequest message. Does not implicitly {@link sordini.security.v1.AuthenticateRequest.verify|verify} messages.
-                 * @param message AuthenticateRequest message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.security.v1.AuthenticateRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes an AuthenticateRequest message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.security.v1.AuthenticateRequest & sordini.security.v1.AuthenticateRequest.$Shape} AuthenticateRequest
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.AuthenticateRequest & sordini.security.v1.AuthenticateRequest.$Shape;
-            }
-
-            namespace AuthenticateRequest {
-
-                /** Properties of an AuthenticateRequest. */
-                interface $Properties {
-
-                    /** AuthenticateRequest mechanism */
-                    mechanism?: (string|null);
-
-                    /** AuthenticateRequest message */
-                    message?: (Uint8Array|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of an AuthenticateRequest. */
-                type $Shape = sordini.security.v1.AuthenticateRequest.$Properties;
-            }
-
-            /**
-             * Properties of an AuthenticateResponse.
-             * @deprecated Use sordini.security.v1.AuthenticateResponse.$Properties instead.
-             */
-            interface IAuthenticateResponse extends sordini.security.v1.AuthenticateResponse.$Properties {
-            }
-
-            /** Represents an AuthenticateResponse. */
-            class AuthenticateResponse {
-
-                /**
-                 * Constructs a new AuthenticateResponse.
-                 * @param [properties] Properties to set
-                 */
-                constructor(properties?: sordini.security.v1.AuthenticateResponse.$Properties);
-
-                /** Unknown fields preserved while decoding when enabled */
-                $unknowns?: Uint8Array[];
-
-                /** AuthenticateResponse message. */
-                message: Uint8Array;
-
-                /** AuthenticateResponse isComplete. */
-                isComplete: boolean;
-
-                /** AuthenticateResponse lifetimeMs. */
-                lifetimeMs: number;
-
-                /**
-                 * Creates a new AuthenticateResponse instance using the specified properties.
-                 * @param [properties] Properties to set
-                 * @returns AuthenticateResponse instance
-                 */
-                static create(properties: sordini.security.v1.AuthenticateResponse.$Shape): sordini.security.v1.AuthenticateResponse & sordini.security.v1.AuthenticateResponse.$Shape;
-                static create(properties?: sordini.security.v1.AuthenticateResponse.$Properties): sordini.security.v1.AuthenticateResponse;
-
-                /**
-                 * Encodes the specified AuthenticateResponse message. Does not implicitly {@link sordini.security.v1.AuthenticateResponse.verify|verify} messages.
-                 * @param message AuthenticateResponse message or plain object to encode
-                 * @param [writer] Writer to encode to
-                 * @returns Writer
-                 */
-                static encode(message: sordini.security.v1.AuthenticateResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
-
-                /**
-                 * Decodes an AuthenticateResponse message from the specified reader or buffer.
-                 * @param reader Reader or buffer to decode from
-                 * @param [length] Message length if known beforehand
-                 * @returns {sordini.security.v1.AuthenticateResponse & sordini.security.v1.AuthenticateResponse.$Shape} AuthenticateResponse
-                 * @throws {Error} If the payload is not a reader or valid buffer
-                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
-                 */
-                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.AuthenticateResponse & sordini.security.v1.AuthenticateResponse.$Shape;
-            }
-
-            namespace AuthenticateResponse {
-
-                /** Properties of an AuthenticateResponse. */
-                interface $Properties {
-
-                    /** AuthenticateResponse message */
-                    message?: (Uint8Array|null);
-
-                    /** AuthenticateResponse isComplete */
-                    isComplete?: (boolean|null);
-
-                    /** AuthenticateResponse lifetimeMs */
-                    lifetimeMs?: (number|null);
-
-                    /** Unknown fields preserved while decoding when enabled */
-                    $unknowns?: Uint8Array[];
-                }
-
-                /** Shape of an AuthenticateResponse. */
-                type $Shape = sordini.security.v1.AuthenticateResponse.$Properties;
             }
         }
     }

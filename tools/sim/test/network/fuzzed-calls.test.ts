@@ -9,6 +9,7 @@ import {
   Health,
   nodeHandlers,
   transactionHandlers,
+  userHandlers,
 } from "@sordini/grpc-listener";
 import { topicByName } from "@sordini/metadata";
 import { type LocatedBatch, readBatchHeader } from "@sordini/records";
@@ -24,6 +25,7 @@ import {
   nodeService,
   sendable,
   transactionService,
+  userService,
   type UnaryHandler,
 } from "@sordini/rpc";
 import { plaintextIdentity } from "@sordini/security";
@@ -420,6 +422,27 @@ test("a coordinator responds to any request about transactions", async () => {
     endTransaction: fc.record({ transactionalId, producer, commit: fc.boolean() }),
     abortTransaction: fc.record({ transactionalId }),
     initTransactions: fc.record({ transactionalId, transactionTimeoutMs: int32, known: producer }),
+  });
+});
+
+test("a broker responds to any request about users", async () => {
+  const user = realOrForged(() => "alice", text);
+  const key = fc.oneof(fc.uint8Array({ minLength: 32, maxLength: 32 }), fc.uint8Array());
+  const credential = fc.record({
+    mechanism: realOrForged(() => "SCRAM-SHA-256", text),
+    salt: key,
+    iterations: realOrForged(() => 4_096, int32),
+    storedKey: key,
+    serverKey: key,
+  });
+  const target = () => {
+    const handlers = userHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
+    return { node: 1, service: userService, handlers };
+  };
+  await fuzz(target, {
+    setUser: fc.record({ name: user, credentials: fc.array(credential, { maxLength: 2 }) }),
+    describeUsers: fc.record({ names: few(user) }),
+    deleteUser: fc.record({ name: user }),
   });
 });
 

@@ -5,6 +5,7 @@ import {
   clientHandlers,
   groupHandlers,
   transactionHandlers,
+  userHandlers,
 } from "@sordini/grpc-listener";
 import { topicByName } from "@sordini/metadata";
 import { BatchBuilder } from "@sordini/records";
@@ -15,6 +16,7 @@ import {
   groupService,
   type Method,
   transactionService,
+  userService,
 } from "@sordini/rpc";
 import type { Api } from "@sordini/wire";
 import { Chance } from "../../src/chance.ts";
@@ -29,6 +31,7 @@ export const grpcMethods = {
   ...clientService,
   ...groupService,
   ...adminService,
+  ...userService,
   ...transactionService,
   // The transaction service has methods with the same names.
   findGroupCoordinator: groupService.findCoordinator,
@@ -118,6 +121,7 @@ export class GuardedCluster {
     server.add(clientService, clientHandlers(broker.api, listenerName, process));
     server.add(groupService, groupHandlers(broker.api, listenerName));
     server.add(transactionService, transactionHandlers(broker.api, listenerName));
+    server.add(userService, userHandlers(broker.api, listenerName));
     server.add(adminService, brokerAdminHandlers(broker.api, listenerName));
     return this.#run(process, () => {
       const { promise, resolve } = Promise.withResolvers<object>();

@@ -18,6 +18,7 @@ const topicDenied = ["TOPIC_AUTHORIZATION_FAILED"];
 const groupDenied = ["GROUP_AUTHORIZATION_FAILED"];
 const clusterDenied = ["CLUSTER_AUTHORIZATION_FAILED"];
 const idDenied = ["TRANSACTIONAL_ID_AUTHORIZATION_FAILED"];
+const noTokens = ["DELEGATION_TOKEN_REQUEST_NOT_ALLOWED"];
 const groupId = "group";
 const transactionalId = "worker";
 const producer = { producerId: 0, producerEpoch: 0 };
@@ -80,12 +81,19 @@ const kafkaCases: Record<keyof typeof apis, [number, object, readonly string[]]>
   alterConfigs: [2, { resources }, topicDenied],
   describeLogDirs: [4, { topics: null }, clusterDenied],
   createPartitions: [3, { topics: [{ name, count: 9, assignments: null }] }, topicDenied],
+  createDelegationToken: [3, {}, noTokens],
+  renewDelegationToken: [2, {}, noTokens],
+  expireDelegationToken: [2, {}, noTokens],
+  describeDelegationToken: [3, {}, noTokens],
   deleteGroups: [2, { groupsNames: [groupId] }, groupDenied],
   electLeaders: [2, { topicPartitions: null }, clusterDenied],
   incrementalAlterConfigs: [1, { resources }, topicDenied],
   offsetDelete: [0, { groupId, topics }, groupDenied],
   describeClientQuotas: [1, {}, clusterDenied],
   alterClientQuotas: [1, { entries: [{ entity: [{ entityType: "user" }] }] }, clusterDenied],
+  describeUserScramCredentials: [0, { users: null }, clusterDenied],
+  // S10: the credential is invalid, but only a caller with permission is told so.
+  alterUserScramCredentials: [0, { upsertions: [{ name: "", mechanism: 9 }] }, clusterDenied],
   describeQuorum: [1, { topics: [{ topicName: "__cluster_metadata", partitions }] }, clusterDenied],
   updateFeatures: [
     1,
@@ -140,6 +148,9 @@ const grpcCases: Record<keyof typeof grpcMethods, [(id: string) => object, reado
   addQuorumVoter: [() => ({}), clusterDenied],
   removeQuorumVoter: [() => ({}), clusterDenied],
   describeLogDirs: [() => ({}), clusterDenied],
+  describeUsers: [() => ({}), clusterDenied],
+  setUser: [() => ({}), clusterDenied],
+  deleteUser: [() => ({}), clusterDenied],
   listGroups: [() => ({}), []],
   describeGroup: [() => ({ groupId }), groupDenied],
   deleteGroup: [() => ({ groupId }), groupDenied],

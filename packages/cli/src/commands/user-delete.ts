@@ -1,0 +1,19 @@
+import type { Command } from "commander";
+import { adminCommand, withAdmin } from "../command.ts";
+import type { Context } from "../context.ts";
+import { write } from "../output/byte-sink.ts";
+
+/** `sordini user delete NAME` */
+export function userDelete(context: Context): Command {
+  return adminCommand("delete", {
+    summary: "Delete a user and close its connections. Its ACLs and quotas remain.",
+    examples: ["sordini user delete alice"],
+  })
+    .argument("<name>")
+    .action(async (name: string, _: object, command: Command) => {
+      await withAdmin(context, command, async (admin) => {
+        await admin.deleteUser(name);
+        await write(context.stdout, `deleted user ${name}\n`);
+      });
+    });
+}

@@ -1,0 +1,147 @@
+import { readFile } from "node:fs/promises";
+import { type ScramMechanism, scramMechanisms } from "@sordini/base";
+import { checkInitialCredential, type InitialCredential, newCredential } from "@sordini/metadata";
+import * as scram from "@sordini/security/sasl-client";
+import { ConfigError } from "./given-settings.ts";
+import type { ServerConfig } from "./server-config.ts";
+
+// This module turns `sordini.initial.users` into credentials. Any part of the text may be a
+// password, so an error names the entry by its position and never quotes it.
+
+const inlineKey = "sordini.initial.users";
+const fileKey = "sordini.initial.users.file";
+
+/** The text of one user, and where it was written. */
+interface Entry {
+  readonly text: string;
+  readonly location: string;
+}
+
+/** What is needed to compute one credential. */
+interface Definition {
+  readonly user: string;
+  readonly mechanism: ScramMechanism;
+  readonly salt: Uint8Array;
+  readonly iterations: number;
+  readonly secret: { readonly password: string } | { readonly saltedPassword: Uint8Array };
+}
+
+/** Returns the credentials of the configured initial users. Throws ConfigError. */
+export async function readInitialUsers(
+  config: Pick<ServerConfig, "settings" | "text">,
+): Promise<InitialCredential[]> {
+  const entries = [
+    ...(config.settings.has(inlineKey) ? inlineEntries(config.text(inlineKey)) : []),
+    ...(config.settings.has(fileKey) ? await fileEntries(config.text(fileKey)) : []),
+  ];
+  const credentials = new Map<string, InitialCredential>();
+  for (const entry of entries) {
+    for (const definition of parseEntry(entry)) {
+      const credential = await credentialOf(definition);
+      const problem = checkInitialCredential(credential);
+      if (problem !== null) throw invalid(entry, problem.message);
+      const key = `${definition.mechanism} ${definition.user}`;
+      if (credentials.has(key)) throw invalid(entry, "An earlier entry has the same user");
+      credentials.set(key, credential);
+    }
+  }
+  return [...credentials.values()];
+}
+
+/** Splits at commas, except those between the brackets of `SCRAM-SHA-256=[...]`. */
+function inlineEntries(setting: string): Entry[] {
+  const texts = setting.match(/\s*SCRAM-[\w-]+=\[(?:"[^"]*"|[^\]"])*\][^,]*|[^,]+/g) ?? [];
+  return texts.map((text, index) => ({
+    text: text.trim(),
+    location: `Entry ${index + 1} of ${inlineKey}`,
+  }));
+}
+
+async function fileEntries(path: string): Promise<Entry[]> {
+  const contents = await readFile(path, "utf8").catch((error: NodeJS.ErrnoException) => {
+    throw new ConfigError(`Cannot read ${path} (${error.code}): correct or remove ${fileKey}`);
+  });
+  const entries = contents
+    .split("\n")
+    .map((line, index) => ({ text: line.trim(), location: `Line ${index + 1} of ${path}` }))
+    .filter(({ text }) => text !== "" && !text.startsWith("#"));
+  if (entries.length > 0) return entries;
+  throw new ConfigError(`${path} lists no user: add a line NAME:PASSWORD, or remove ${fileKey}`);
+}
+
+function parseEntry(entry: Entry): Definition[] {
+  if (/^SCRAM-[\w-]+=/.test(entry.text)) return [parseAddScram(entry)];
+  const [, user, password] = /^([^:]+):(.+)$/s.exec(entry.text) ?? [];
+  if (user === undefined || password === undefined) {
+    throw invalid(entry, "Write NAME:PASSWORD, or SCRAM-SHA-256=[name=NAME,password=PASSWORD]");
+  }
+  return scramMechanisms.map((mechanism) => ({
+    user,
+    mechanism,
+    salt: scram.randomSalt(),
+    iterations: scram.scramIterationsMin,
+    secret: { password },
+  }));
+}
+
+/** Parses the argument of `kafka-storage.sh format --add-scram` (KIP-900). */
+function parseAddScram(entry: Entry): Definition {
+  const [, name, list = ""] = /^([\w-]+)=\[(.*)\]$/s.exec(entry.text) ?? [];
+  const mechanism = scramMechanisms.find((each) => each === name);
+  if (mechanism === undefined) {
+    throw invalid(entry, "Write SCRAM-SHA-256=[...] or SCRAM-SHA-512=[...]");
+  }
+  const options = parseOptions(entry, list);
+  const salt = options.get("salt");
+  const iterations = Number(options.get("iterations") ?? scram.scramIterationsMin);
+  const { scramIterationsMin: min, scramIterationsMax: max } = scram;
+  if (!Number.isInteger(iterations) || iterations < min || iterations > max) {
+    throw invalid(entry, `Use ${min} to ${max} iterations`);
+  }
+  return {
+    user: options.get("name") ?? "",
+    mechanism,
+    salt: salt === undefined ? scram.randomSalt() : Buffer.from(salt, "base64"),
+    iterations,
+    secret: secretOf(entry, options, mechanism),
+  };
+}
+
+function parseOptions(entry: Entry, list: string): ReadonlyMap<string, string> {
+  const option = /\s*(name|password|salt|saltedpassword|iterations)=(?:"([^"]*)"|([^,]*))(?:,|$)/gy;
+  const matches = [...list.matchAll(option)];
+  if (matches.map(([text]) => text).join("") !== list) {
+    throw invalid(
+      entry,
+      "Use only name, password, salt, saltedpassword and iterations, and put a value that " +
+        "contains a comma in double quotes",
+    );
+  }
+  return new Map(matches.map(([, key = "", quoted, plain = ""]) => [key, quoted ?? plain]));
+}
+
+function secretOf(
+  entry: Entry,
+  options: ReadonlyMap<string, string>,
+  mechanism: ScramMechanism,
+): Definition["secret"] {
+  const password = options.get("password") ?? "";
+  if (password !== "") return { password };
+  const saltedPassword = Buffer.from(options.get("saltedpassword") ?? "", "base64");
+  const { bytes } = scram.scramHashes[mechanism];
+  if (options.has("salt") && saltedPassword.length === bytes) return { saltedPassword };
+  throw invalid(entry, `Give a password, or a salt and a saltedpassword of ${bytes} bytes`);
+}
+
+async function credentialOf({ user, secret, ...salting }: Definition): Promise<InitialCredential> {
+  const saltedPassword =
+    "password" in secret
+      ? await scram.saltPassword({ ...salting, password: secret.password })
+      : secret.saltedPassword;
+  const credential = scram.scramCredentialOf({ ...salting, saltedPassword });
+  return { user, ...newCredential(salting.mechanism, credential) };
+}
+
+function invalid({ location }: Entry, advice: string): ConfigError {
+  return new ConfigError(`${location} is not valid. ${advice}.`);
+}
