@@ -62,7 +62,7 @@ const tlsSettings: Settings = {
   "ssl.cipher.suites": {
     type: anyText("list"),
     defaultValue: null,
-    doc: "The cipher suites to accept, by their standard names. By default, Node's are accepted.",
+    doc: "The cipher suites to accept, by Java's names. The default is AES-GCM and ChaCha20.",
   },
   "ssl.principal.mapping.rules": text(
     "The rules that turn the subject of a client's certificate into a user name, in Kafka's " +
@@ -159,6 +159,11 @@ export const nodeSecuritySettings: Settings = {
     type: integer("int", { min: 0 }),
     defaultValue: "100",
     doc: "How long the node waits before it reports a failed login.",
+  },
+  "sordini.tls.reload.interval.ms": {
+    type: integer("int", { min: 10 }),
+    defaultValue: "5000",
+    doc: "How often the node checks whether the files of its key and trust stores have changed.",
   },
   "sordini.tls.migration": {
     type: oneOf(["none", "accept-both", "dial-tls"]),

@@ -24,6 +24,11 @@ export interface ClientCertificate {
   readonly principal: string;
   /** The node that a URI in the certificate names, or null for a client's certificate. */
   readonly node: CertifiedNode | null;
+  /**
+   * True if `ssl.client.auth` is `none`, and the listener requested the certificate only to
+   * recognize other nodes. As a client, the connection is then anonymous.
+   */
+  readonly isForPeersOnly?: boolean;
 }
 
 /** A node as its certificate names it: one URI `urn:sordini:ROLE:ID` for each of its roles. */
@@ -78,5 +83,6 @@ export const plaintextIdentity: ConnectionIdentity = {
  */
 export function principalOf({ certificate, sasl }: ConnectionIdentity): string | null {
   if (sasl !== null) return sasl.login?.principal ?? null;
-  return certificate?.principal ?? anonymousPrincipal;
+  if (certificate === null || certificate.isForPeersOnly) return anonymousPrincipal;
+  return certificate.principal;
 }

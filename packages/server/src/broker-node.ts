@@ -111,10 +111,7 @@ export class BrokerNode {
       listenerContext,
       audienceOf: ({ name }) => audienceOf(config, name),
     });
-    warnAboutExposedListeners(
-      listeners.filter(({ name }) => name === config.replicationListener),
-      log,
-    );
+    warnAboutExposedListeners(listeners, listenerContext);
     const peers = createGrpcPeers(options.clusterId, log);
     const health = new Health();
     const { promise: ready, resolve: onReady } = Promise.withResolvers<void>();

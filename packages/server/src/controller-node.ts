@@ -102,7 +102,7 @@ export class ControllerNode {
       transport.close();
       throw error;
     });
-    warnAboutExposedListeners(listeners, log);
+    warnAboutExposedListeners(listeners, listenerContext);
     const health = new Health();
     for (const { server } of listeners) {
       server.add(

@@ -1,12 +1,12 @@
-import type { LogSink } from "@sordini/base";
 import type { Listener } from "@sordini/configs";
 import type { Endpoint } from "@sordini/broker";
 import { GrpcServer } from "@sordini/grpc-listener";
 import { isLoopback } from "./config/machine.ts";
 import { serveBothProtocols } from "./connections/both-protocols.ts";
-import { type ConnectionPool, Acceptor } from "./connections/acceptor.ts";
+import { Acceptor, type ConnectionPool, type Serve } from "./connections/acceptor.ts";
 import { LazyKafkaServer } from "./connections/lazy-kafka-server.ts";
 import type { ListenerContext } from "./connections/listener-context.ts";
+import { serveTls } from "./connections/serve-tls.ts";
 import { ServerError } from "./server-error.ts";
 
 /** An open listener and the servers that handle its connections. */
@@ -57,7 +57,10 @@ async function open(listener: Listener, options: ListenOptions): Promise<OpenLis
     ...(servesClients ? { idleMsMax } : { isForPeers: true }),
   });
   const kafka = servesClients ? new LazyKafkaServer({ listener: name, ...listenerContext }) : null;
-  const pools = poolsOf(audience, { server, kafka }, listenerContext);
+  const pools = poolsOf(audience, { server, kafka }, listenerContext).map(({ quota, serve }) => ({
+    quota,
+    serve: withSecurity(serve, name, listenerContext),
+  }));
   try {
     const acceptor = await Acceptor.open({ host, port: listener.port }, pools);
     const { port } = acceptor;
@@ -77,15 +80,26 @@ function poolsOf(
   shared: ListenOptions["listenerContext"],
 ): ConnectionPool[] {
   const servePeer: GrpcServer["servePeer"] = (accepted) => server.servePeer(accepted);
-  if (audience === "peers") return [{ quota: shared.peers, serve: servePeer }];
+  const peers = {
+    quota: shared.peers,
+    serve: serveBothProtocols({ grpc: { serve: servePeer }, kafka: null }, shared),
+  };
+  if (audience === "peers") return [peers];
   const clients = {
     quota: shared.clients,
     serve: serveBothProtocols({ grpc: server, kafka }, shared),
   };
   if (audience === "clients") return [clients];
   // Followers can still connect when clients have reached max.connections.
-  const serveOverflow = serveBothProtocols({ grpc: { serve: servePeer }, kafka: null }, shared);
-  return [clients, { quota: shared.peers, serve: serveOverflow }];
+  return [clients, peers];
+}
+
+/** Puts the listener's TLS handshake in front of `serve`. A connection is admitted before it. */
+function withSecurity(serve: Serve, listener: string, { tls, log, audit }: ListenerContext): Serve {
+  const server = tls.serverOf(listener);
+  if (server === null) return serve;
+  const servePlaintext = tls.acceptsPlaintext ? serve : null;
+  return serveTls({ listener, server, serveSecure: serve, servePlaintext, log, audit });
 }
 
 function listenAdvice(code: string | undefined, host: string): string {
@@ -109,15 +123,18 @@ function listenAdvice(code: string | undefined, host: string): string {
   }
 }
 
-/** Logs a warning for each of the given peer listeners that other machines can reach. */
-export function warnAboutExposedListeners(listeners: readonly OpenListener[], log: LogSink): void {
+/** Logs a warning for each listener that other machines can use without authentication. */
+export function warnAboutExposedListeners(
+  listeners: readonly OpenListener[],
+  { tls, log }: Pick<ListenerContext, "tls" | "log">,
+): void {
   for (const { name, host, port } of listeners) {
-    if (isLoopback(host)) continue;
-    log.warn("A listener for traffic between nodes is open to the network without authentication", {
+    if (isLoopback(host) || tls.requiresAuthentication(name)) continue;
+    log.warn("A listener is open to the network without authentication", {
       listener: name,
       host,
       port,
-      advice: "Allow only trusted machines to reach it",
+      advice: "Require SASL or client certificates, or allow only trusted machines to reach it",
     });
   }
 }

@@ -13,6 +13,7 @@ import { BrokerNode } from "./broker-node.ts";
 import { findClusterId } from "./cluster-identity.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import { createListenerContext } from "./connections/listener-context.ts";
+import { ListenerTls } from "./connections/listener-tls.ts";
 import { ControllerNode } from "./controller-node.ts";
 import { discoverControllers } from "./discover-controllers.ts";
 import { NodeFiles } from "./files-node.ts";
@@ -47,36 +48,43 @@ export async function startServer(
   { log, stop }: { readonly log: ServerLog; readonly stop: AbortSignal },
 ): Promise<RunningServer | null> {
   const directories = await withFileAdvice(() => acquireDirectories(config));
+  let tls: ListenerTls | null = null;
+  let server: RunningServer | null = null;
   try {
+    tls = await ListenerTls.open(config, log);
     const audit = await openAuditLog(config, log);
     const voters =
       config.voters.length > 0
         ? config.voters
         : await withFileAdvice(() => discoverControllers(config, { log, stop }));
-    const server =
-      voters && (await startRoles(directories, { ...config, voters }, { log, stop, audit }));
-    if (server === null) await directories.release();
+    server =
+      voters && (await startRoles(directories, { ...config, voters }, { log, stop, audit, tls }));
     return server;
-  } catch (error) {
-    await directories.release();
-    throw error;
+  } finally {
+    if (server === null) {
+      tls?.close();
+      await directories.release();
+    }
   }
+}
+
+interface RoleOptions {
+  readonly log: ServerLog;
+  readonly stop: AbortSignal;
+  readonly audit: OpenAuditLog;
+  readonly tls: ListenerTls;
 }
 
 async function startRoles(
   directories: NodeDirectories,
   config: ServerConfig,
-  {
-    log,
-    stop,
-    audit,
-  }: { readonly log: ServerLog; readonly stop: AbortSignal; readonly audit: OpenAuditLog },
+  { log, stop, audit, tls }: RoleOptions,
 ): Promise<RunningServer | null> {
   const { promise: failed, resolve: onFailed } = Promise.withResolvers<string>();
   const { promise: wantsRestart, resolve: onWantsRestart } = Promise.withResolvers<string>();
   spareDescriptors.fill();
   const rng = systemRng();
-  const listenerContext = createListenerContext(config, log, audit.sink);
+  const listenerContext = createListenerContext(config, { log, audit: audit.sink, tls });
   const clusterId = await withFileAdvice(() =>
     findClusterId({ config, rng, log, listenerContext, stop }),
   );
@@ -106,6 +114,7 @@ async function startRoles(
       try {
         await broker?.stop({ controlled: config.boolean("controlled.shutdown.enable") });
       } finally {
+        tls.close();
         await stopAndUnlock(controller, directories);
         await audit.close();
       }

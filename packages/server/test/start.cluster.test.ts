@@ -168,7 +168,7 @@ describe("startup fails with a one-line error", () => {
   });
 });
 
-test("warns once for each peer listener that other machines can reach", async () => {
+test("warns once for each listener that other machines can use without a login", async () => {
   const [client, controller] = await freePorts(2);
   const settings = {
     listeners: `PLAINTEXT://0.0.0.0:${client},CONTROLLER://0.0.0.0:${controller}`,
@@ -185,6 +185,7 @@ test("warns once for each peer listener that other machines can reach", async ()
   expect(warnings(cluster)).toEqual([]);
   expect(warnings(open)).toMatchObject([
     { listener: "CONTROLLER", host: "0.0.0.0", port: controller },
+    { listener: "PLAINTEXT", host: "0.0.0.0", port: client },
   ]);
 });
 

@@ -9,3 +9,4 @@ export * from "./key-store.ts";
 export * from "./principal-rules.ts";
 export * from "./protocol-options.ts";
 export { TlsConfigError, type TlsSettings } from "./settings.ts";
+export * from "./tls-server.ts";

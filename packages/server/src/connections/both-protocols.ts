@@ -7,7 +7,7 @@ import { detectProtocol } from "./detect-protocol.ts";
 import type { LazyKafkaServer } from "./lazy-kafka-server.ts";
 import { limitLogIntervalMs } from "./limits.ts";
 import type { ListenerContext } from "./listener-context.ts";
-import { type Receive, readIntoFixedBuffer } from "./socket-internals.ts";
+import { type Receive, readIntoFixedBuffer, readTlsIntoFixedBuffer } from "./socket-internals.ts";
 
 export interface ClientServers {
   readonly grpc: Pick<GrpcServer, "serve">;
@@ -93,6 +93,7 @@ async function serveKafka(
 
 /** Passes all further bytes to `receive`, and returns the stream to use from now on. */
 function startReading({ stream, onSocketReplaced }: AcceptedConnection, receive: Receive): Duplex {
+  if (readTlsIntoFixedBuffer(stream, receive)) return stream;
   const socket = readIntoFixedBuffer(stream, receive);
   if (socket !== null) {
     onSocketReplaced(socket);

@@ -12,7 +12,7 @@ const unsupported: readonly (UnsupportedProtocol & { readonly prefixes: readonly
   {
     prefixes: ["\u0016\u0003"],
     name: "TLS",
-    reason: "This listener does not support TLS. Disable TLS in the client.",
+    reason: "This listener does not use TLS. Disable TLS in the client, or use an SSL listener.",
   },
   {
     prefixes: ["GET ", "POST", "PUT ", "HEAD", "OPTI", "DELE", "PATC", "TRAC", "CONN"],

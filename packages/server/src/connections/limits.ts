@@ -13,3 +13,7 @@ export const idleMsMin = 2_000;
 export const backlogMax = 512;
 /** How long a Kafka client waits for a starting broker. Some give up if all brokers reject them. */
 export const metadataWaitMsMax = 2_000;
+/** A connection to a TLS listener is closed unless its handshake completes within this time. */
+export const handshakeMsMax = 10_000;
+/** Each TLS handshake takes 2 to 5 ms of the event loop. */
+export const handshakesPerTickMax = 2;

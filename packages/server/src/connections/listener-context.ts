@@ -1,8 +1,9 @@
-import { type AuditSink, disabledAudit, type LogSink } from "@sordini/base";
+import { type AuditSink, type LogSink } from "@sordini/base";
 import { type Budgets, createBudgets } from "@sordini/grpc-listener";
 import type { ServerConfig } from "../config/server-config.ts";
 import { descriptorShares } from "../ports/descriptors.ts";
 import { type ConnectionLimits, ConnectionQuota } from "./connection-quota.ts";
+import type { ListenerTls } from "./listener-tls.ts";
 import { peerConnectionsMax, reservedConnectionShare } from "./limits.ts";
 
 /** The quotas, budgets and settings that all listeners of a process share. */
@@ -13,6 +14,7 @@ export interface ListenerContext {
   readonly budgets: Budgets;
   readonly log: LogSink;
   readonly audit: AuditSink;
+  readonly tls: ListenerTls;
   /** `connections.max.idle.ms`, or Infinity if idle connections stay open. */
   readonly idleMsMax: number;
   /** `socket.request.max.bytes`. */
@@ -25,8 +27,7 @@ let budgets: Budgets | null = null;
 /** Creates the context from the static configuration. */
 export function createListenerContext(
   config: ServerConfig,
-  log: LogSink,
-  audit: AuditSink = disabledAudit,
+  { log, audit, tls }: Pick<ListenerContext, "log" | "audit" | "tls">,
 ): ListenerContext {
   const idleMs = config.number("connections.max.idle.ms");
   const perAddress = config.settings.get("max.connections.per.ip");
@@ -56,6 +57,7 @@ export function createListenerContext(
     budgets: (budgets ??= createBudgets()),
     log,
     audit,
+    tls,
     requestBytesMax: config.number("socket.request.max.bytes"),
     idleMsMax: idleMs < 0 ? Number.POSITIVE_INFINITY : idleMs,
   };

@@ -27,7 +27,7 @@ interface SocketInternals {
  * and `stream` becomes unusable. The caller must handle the new socket's errors.
  *
  * Returns null, and leaves `stream` untouched, unless it is an open plaintext socket with the
- * expected internals. A TLSSocket is excluded because the new socket would have no certificate.
+ * expected internals. For a TLSSocket, see `readTlsIntoFixedBuffer`.
  */
 export function readIntoFixedBuffer(stream: Duplex, receive: Receive): Socket | null {
   if (!(stream instanceof Socket) || "encrypted" in stream) return null;
@@ -42,4 +42,29 @@ export function readIntoFixedBuffer(stream: Duplex, receive: Receive): Socket | 
   };
   const options = { handle, noDelay: true, onread: { buffer, callback } };
   return new Socket(options as unknown as ConstructorParameters<typeof Socket>[0]);
+}
+
+/**
+ * Makes a TLSSocket decrypt into the fixed buffer, which halves the CPU time of receiving. Unlike a
+ * TCP socket it stays in use, because Node's TLS callbacks throw if their handle has another owner.
+ * This sets the fields that the `onread` option would set.
+ *
+ * Returns false, and leaves `stream` untouched, unless it is an open TLSSocket with the expected
+ * internals.
+ */
+export function readTlsIntoFixedBuffer(stream: Duplex, receive: Receive): boolean {
+  if (sharedBuffer === null || !("encrypted" in stream)) return false;
+  const handle = (stream as SocketInternals)._handle;
+  const symbols = Object.getOwnPropertySymbols(stream);
+  const bufferKey = symbols.find(({ description }) => description === "kBuffer");
+  const callbackKey = symbols.find(({ description }) => description === "kBufferCb");
+  if (typeof handle?.useUserBuffer !== "function" || !bufferKey || !callbackKey) return false;
+  const callback = (bytes: number): boolean => {
+    receive(sharedBuffer.subarray(0, bytes));
+    return true;
+  };
+  Object.assign(stream, { [bufferKey]: sharedBuffer, [callbackKey]: callback });
+  handle.useUserBuffer(sharedBuffer);
+  stream.resume();
+  return true;
 }

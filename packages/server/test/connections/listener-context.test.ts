@@ -1,5 +1,7 @@
+import { disabledAudit } from "@sordini/base";
 import { expect, test } from "vitest";
 import { createListenerContext } from "../../src/connections/listener-context.ts";
+import { ListenerTls } from "../../src/connections/listener-tls.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import { parseProperties } from "../../src/config/properties.ts";
 
@@ -12,16 +14,18 @@ listeners=GRPC://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093
 
 test.each(["clients", "peers"] as const)(
   "one address cannot use the whole quota for %s",
-  (kind) => {
+  async (kind) => {
     const warnings: string[] = [];
     const silent = (): void => undefined;
     const log = {
       debug: silent,
       info: silent,
+      error: silent,
       warn: (_: string, fields: unknown) => void warnings.push(JSON.stringify(fields)),
     };
     const { config } = loadConfig(parseProperties(settings, "server.properties"));
-    const quota = createListenerContext(config, { ...log, error: silent })[kind];
+    const tls = await ListenerTls.open(config, log);
+    const quota = createListenerContext(config, { log, audit: disabledAudit, tls })[kind];
     const connect = (address: string): boolean => {
       const admitted = quota.admit({ host: address, close: silent });
       admitted?.onIdle(false); // The connection has a call that never ends.

@@ -1,0 +1,73 @@
+// This module uses a TLSSocket without a `tls.Server`, and therefore three of its private members
+// (docs/adr/0042). A `tls.Server` discards the intermediate certificates that a client sends, and
+// cannot trust an intermediate CA without its root. The tests fail if Node changes those members.
+
+import type { X509Certificate } from "node:crypto";
+import type { Duplex } from "node:stream";
+import { type SecureContext, TLSSocket } from "node:tls";
+
+interface SocketInternals {
+  /** While this is true, Node's HTTP/2 server does not use the socket. */
+  secureConnecting: boolean;
+  readonly ssl: { verifyError(): Error | null };
+  /** Makes the socket report TLS errors as "error" events. */
+  _releaseControl(): void;
+}
+
+export interface HandshakeOptions {
+  readonly secureContext: SecureContext;
+  readonly requestCert: boolean;
+  /** Whether a client without a certificate receives an alert. */
+  readonly requireCert: boolean;
+}
+
+/** A completed handshake. It says nothing about the client until `untrustedReason` is checked. */
+export interface Handshake {
+  readonly socket: TLSSocket;
+  /** The client's certificate and the issuers that it sent. Empty if it sent none. */
+  readonly chain: readonly X509Certificate[];
+  /** Why OpenSSL does not trust `chain`. Null if it does, or if the chain is empty. */
+  readonly untrustedReason: string | null;
+}
+
+/**
+ * Performs the server's side of a handshake on a stream whose first bytes are unread. Any error,
+ * then or later, destroys the socket and the stream. Rejects with OpenSSL's error, or when the
+ * stream closes.
+ */
+export async function acceptHandshake(
+  stream: Duplex,
+  { secureContext, requestCert, requireCert }: HandshakeOptions,
+): Promise<Handshake> {
+  const socket = new TLSSocket(stream, {
+    isServer: true,
+    secureContext,
+    requestCert,
+    rejectUnauthorized: requireCert,
+    ALPNProtocols: ["h2"], // gRPC clients insist on it, and Kafka clients do not use ALPN.
+  });
+  const internals = socket as unknown as SocketInternals;
+  internals._releaseControl();
+  socket.disableRenegotiation();
+  socket.on("error", () => socket.destroy());
+  await whenSecure(socket);
+
+  internals.secureConnecting = false;
+  // The first bytes decide the protocol. Node would refuse HTTP/2 from a proxy that omits ALPN.
+  socket.alpnProtocol = "h2";
+  const chain: X509Certificate[] = [];
+  // Only the first call returns the issuers.
+  for (let each = socket.getPeerX509Certificate(); each; each = each.issuerCertificate) {
+    chain.push(each);
+  }
+  const error = chain.length === 0 ? null : internals.ssl.verifyError();
+  return { socket, chain, untrustedReason: error === null ? null : error.message };
+}
+
+function whenSecure(socket: TLSSocket): Promise<void> {
+  return new Promise((resolve, reject) => {
+    socket.once("secure", resolve);
+    socket.once("error", reject);
+    socket.once("close", () => reject(new Error("the connection was closed")));
+  });
+}

@@ -1,0 +1,143 @@
+import type { LogSink } from "@sordini/base";
+import type { ScopedSettings } from "@sordini/configs";
+import type * as Tls from "@sordini/security/tls";
+import type { ServerConfig } from "../config/server-config.ts";
+import { systemClock, systemTimers } from "../ports/time.ts";
+import { ServerError } from "../server-error.ts";
+
+/** The key stores and TLS servers of a node's SSL and SASL_SSL listeners (docs/adr/0042). */
+export class ListenerTls {
+  /** Whether those listeners also accept plaintext, because the cluster is migrating to TLS. */
+  readonly acceptsPlaintext: boolean;
+  readonly #config: ServerConfig;
+  readonly #log: LogSink;
+  readonly #keyStores = new Map<string, Tls.KeyStore>();
+  /** Listeners with the same settings share a store, so that it is parsed and logged only once. */
+  readonly #keyStoresBySettings = new Map<string, Tls.KeyStore>();
+  readonly #servers = new Map<string, Tls.TlsServer>();
+
+  private constructor(config: ServerConfig, log: LogSink) {
+    this.acceptsPlaintext = config.text("sordini.tls.migration") !== "none";
+    this.#config = config;
+    this.#log = log;
+  }
+
+  /** Reads and validates all stores. A node without TLS loads nothing. Throws ServerError. */
+  static async open(config: ServerConfig, log: LogSink): Promise<ListenerTls> {
+    const { protocolOf, controllerListenerName } = config.security;
+    const opened = new ListenerTls(config, log);
+    const names = new Set([...ownListenersOf(config).keys(), controllerListenerName]);
+    for (const name of names) {
+      if (!protocolOf(name).endsWith("SSL")) continue;
+      const tls = await import("@sordini/security/tls");
+      await opened.#add(name, tls).catch((error: unknown) => {
+        opened.close();
+        if (!(error instanceof tls.TlsConfigError)) throw error;
+        throw new ServerError(`Cannot set up TLS for the listener ${name}. ${error.message}`);
+      });
+    }
+    return opened;
+  }
+
+  /**
+   * Returns the stores of a listener, or null if it does not use TLS. That includes the
+   * controllers' listener on a broker that only connects to it.
+   */
+  keyStoreOf(listener: string): Tls.KeyStore | null {
+    return this.#keyStores.get(listener) ?? null;
+  }
+
+  /** Returns the TLS server of one of this node's listeners, or null if it does not use TLS. */
+  serverOf(listener: string): Tls.TlsServer | null {
+    return this.#servers.get(listener) ?? null;
+  }
+
+  /** Returns whether every connection to a listener must present a certificate or log in. */
+  requiresAuthentication(listener: string): boolean {
+    const { security, brokerListeners } = this.#config;
+    const protocol = security.protocolOf(listener);
+    if (!protocol.endsWith("SSL")) return protocol === "SASL_PLAINTEXT";
+    if (this.acceptsPlaintext) return false;
+    // Calls between nodes need a certificate whatever `ssl.client.auth` says.
+    const servesClients = brokerListeners.some(({ name }) => name === listener);
+    return protocol === "SASL_SSL" || !servesClients || this.#clientAuthOf(listener) === "required";
+  }
+
+  /** Stops watching the files. */
+  close(): void {
+    for (const keyStore of this.#keyStoresBySettings.values()) keyStore.close();
+  }
+
+  async #add(name: string, tls: typeof Tls): Promise<void> {
+    const { security, replicationListener, controllerListeners } = this.#config;
+    const settings = security.forListener(name);
+    const keyStore = await this.#openKeyStore(settings, tls);
+    this.#keyStores.set(name, keyStore);
+    const host = ownListenersOf(this.#config).get(name);
+    if (host === undefined) return;
+
+    const usesSasl = security.protocolOf(name) === "SASL_SSL";
+    const clientAuth = this.#clientAuthOf(name);
+    const server = await tls.TlsServer.create({
+      keyStore,
+      settings,
+      clientAuth,
+      servesPeers:
+        name === replicationListener || controllerListeners.some((each) => each.name === name),
+      usesSasl,
+      clock: systemClock,
+      timers: systemTimers,
+    });
+    this.#servers.set(name, server);
+
+    const checkHost = (): void => {
+      const [certificate] = tls.certificatesOf(keyStore.current().cert);
+      if (host === null || certificate === undefined || tls.certifiesHost(certificate, host))
+        return;
+      this.#log.warn("The TLS certificate does not contain the advertised host", {
+        listener: name,
+        host,
+        names: certificate.subjectAltName ?? tls.subjectOf(certificate),
+        advice: "Add the host to the certificate, or advertise a host that it contains",
+      });
+    };
+    checkHost();
+    keyStore.onChanged(checkHost);
+  }
+
+  async #openKeyStore(settings: ScopedSettings, tls: typeof Tls): Promise<Tls.KeyStore> {
+    const keys = [...tls.storeSettingKeys, ...tls.protocolSettingKeys];
+    const values = JSON.stringify(keys.map((key) => settings.optional(key)));
+    const keyStore =
+      this.#keyStoresBySettings.get(values) ??
+      (await tls.KeyStore.open({
+        settings,
+        reloadIntervalMs: this.#config.number("sordini.tls.reload.interval.ms"),
+        clock: systemClock,
+        timers: systemTimers,
+        log: this.#log,
+      }));
+    this.#keyStoresBySettings.set(values, keyStore);
+    return keyStore;
+  }
+
+  /** A SASL_SSL listener honours `ssl.client.auth` only with its prefix (KIP-684). */
+  #clientAuthOf(listener: string): Tls.ClientAuth {
+    const { security } = this.#config;
+    const settings = security.forListener(listener);
+    const key = "ssl.client.auth";
+    if (security.protocolOf(listener) === "SASL_SSL" && !settings.isPrefixed(key)) return "none";
+    const value = settings.optional(key);
+    return value === "required" || value === "requested" ? value : "none";
+  }
+}
+
+/** Returns the name of each listener that the node opens, and its advertised host if it has one. */
+function ownListenersOf(config: ServerConfig): Map<string, string | null> {
+  const { brokerListeners, controllerListeners, internalListener, ownController } = config;
+  const listeners = [...brokerListeners, ...controllerListeners];
+  if (internalListener !== null) listeners.push(internalListener);
+  const hosts = new Map(listeners.map(({ name, advertised }) => [name, advertised?.host ?? null]));
+  if (ownController !== null) hosts.set(config.security.controllerListenerName, ownController.host);
+  return hosts;
+}
