@@ -1,3 +1,4 @@
+import { devNull } from "node:os";
 import { defineConfig, type ViteUserConfig } from "vitest/config";
 
 /** `npm test` runs the quick tier, and `npm run test:full` runs the full one. */
@@ -34,6 +35,8 @@ export function configOf(tier: Tier): ViteUserConfig {
     // must therefore leave no global state behind.
     experimental: { viteModuleRunner: false, nodeLoader: false },
     isolate: false,
+    // The CLI must neither use nor change the profiles of the developer who runs the tests.
+    env: { XDG_CONFIG_HOME: devNull, SORDINI_PROFILE: "" },
     restoreMocks: true,
     unstubEnvs: true,
     // The timeouts are generous because they only have to end tests that hang.

@@ -11,16 +11,40 @@ Run it as \`npx sordini\` in the checkout, or in a project where you have
 [installed it](../start/install.md). Add \`--help\` to any command to see its section of this page.
 
 - **Cluster address:** \`-b HOST:PORT[,HOST:PORT]\`, otherwise \`SORDINI_BOOTSTRAP\`, otherwise
-  \`127.0.0.1:9092\`. List several brokers, so that commands work while one is down.
+  the profile's, otherwise \`127.0.0.1:9092\`. List several brokers, so that commands work while one
+  is down.
 - **Output:** results go to stdout, everything else to stderr. \`--debug\` adds stack traces.
 - **Exit codes:** 0 for success, 1 for an error, 2 for invalid arguments.
+`;
+
+const connectionIntro = `## Connection options
+
+Every command that connects to a cluster accepts these options, before or after its name.
+They override the environment, which overrides a profile. No option takes a password or a token,
+because other users can see the arguments of a process.
+
+A profile that is selected by \`SORDINI_PROFILE\` or \`sordini profile use\` applies only to its own
+brokers. To use it with another address, name it with \`--profile\`.
+
+With \`--command-config\`, these keys of Kafka's clients apply: \`bootstrap.servers\`,
+\`security.protocol\`, \`ssl.truststore.*\`, \`ssl.keystore.*\`, \`ssl.key.password\`,
+\`ssl.endpoint.identification.algorithm\`, \`sasl.mechanism\` and \`sasl.jaas.config\`.
 `;
 
 const commonOptions = ["--bootstrap", "--debug"];
 
 export function cliPage(): string {
-  const sections = sectionsOf(createProgram(processContext()), "sordini");
-  return [intro, generatedNote("packages/cli"), ...sections].join("\n");
+  const program = createProgram(processContext());
+  const connectionOptions = program.options
+    .filter(({ helpGroupHeading }) => helpGroupHeading === "Connection options:")
+    .map(({ flags, description }) => [code(flags), prose(description)]);
+  return [
+    intro,
+    generatedNote("packages/cli"),
+    connectionIntro,
+    table(["Option", "Meaning"], connectionOptions),
+    ...sectionsOf(program, "sordini"),
+  ].join("\n");
 }
 
 function sectionsOf(command: Command, name: string): string[] {
@@ -50,6 +74,8 @@ function epilogueOf(command: Command): string[] {
   let printed = "";
   command.configureOutput({ writeOut: (text) => (printed += text) });
   command.configureHelp({ formatHelp: () => "" }).outputHelp();
+  // The page lists the connection options at its top, so it omits each command's pointer to them.
+  printed = printed.replace(/^For TLS, logins and profiles, .*\n/m, "");
   return (printed.match(/(^ .*\n)+|(^\S.*\n)+/gm) ?? []).map((lines) =>
     lines.startsWith(" ")
       ? lines.replaceAll(/^ +(.*)/gm, (_, line: string) => `- ${code(line)}`)
@@ -64,7 +90,7 @@ export function unknownWordsIn(line: string): string[] {
     let command = createProgram(processContext());
     return rest.split(/\s+/).filter((word) => {
       if (/^--?[a-z]/i.test(word)) {
-        const options = command.createHelp().visibleOptions(command);
+        const options = [...command.options, ...command.createHelp().visibleOptions(command)];
         return !options.some(({ long, short }) => [long, short].includes(word.split("=")[0]));
       }
       if (command.commands.length === 0 || !/^[a-z-]+$/.test(word)) return false;

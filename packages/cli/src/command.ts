@@ -1,16 +1,10 @@
 import { Command } from "commander";
 import type { Admin, ClientApi } from "@sordini/client";
-import { bootstrapAddresses, duration } from "./arguments.ts";
+import { duration } from "./arguments.ts";
+import { withConnectionOptions } from "./connection/options.ts";
 import type { Context } from "./context.ts";
 import { waitingLines } from "./output/waiting.ts";
 import { type WatchOptions, watch, withWatch } from "./watch.ts";
-
-const defaultBootstrap = "127.0.0.1:9092";
-
-interface GlobalOptions {
-  readonly bootstrap?: string;
-  readonly debug?: boolean;
-}
 
 /** Creates a command whose `--help` ends with examples. */
 export function describedCommand(
@@ -29,7 +23,10 @@ export function clusterCommand(
   name: string,
   about: { readonly summary: string; readonly examples: readonly string[] },
 ): Command {
-  return withBootstrap(describedCommand(name, about));
+  return withConnectionOptions(describedCommand(name, about)).addHelpText(
+    "after",
+    "\nFor TLS, logins and profiles, see the connection options in `sordini --help`.",
+  );
 }
 
 /** Creates a command that sends admin requests and accepts `--timeout`. */
@@ -49,53 +46,27 @@ export function watchableCommand(
   return withWatch(adminCommand(name, about));
 }
 
-/**
- * Adds `--bootstrap`. Parent commands have the option too, so that it works both before and after
- * the command name.
- */
-export function withBootstrap(command: Command): Command {
-  return command.option(
-    "-b, --bootstrap <addresses>",
-    `Brokers as HOST:PORT[,...] (default: SORDINI_BOOTSTRAP, or ${defaultBootstrap})`,
-    bootstrapAddresses,
-  );
-}
-
 export function withDebug(command: Command): Command {
   return command.option("--debug", "Print the stack trace of an error");
 }
 
 export function isDebugged(command: Command): boolean {
-  return command.optsWithGlobals<GlobalOptions>().debug === true;
+  return command.optsWithGlobals<{ readonly debug?: boolean }>().debug === true;
 }
 
-/** Creates a client for the cluster given by `--bootstrap` or the environment. */
-export function connect(
+/** Creates a client from the connection options, the environment and the profile. */
+export async function connect(
   context: Context,
   command: Command,
   { timeoutMs }: { readonly timeoutMs: number | undefined },
 ): Promise<ClientApi> {
-  return context.connect(bootstrapOf(context, command), {
+  const { resolveConnection } = await import("./connection/resolve.ts");
+  const { bootstrap, ...security } = await resolveConnection(context, command);
+  return context.connect(bootstrap, {
+    ...security,
     onWaiting: waitingLines(context),
     ...(timeoutMs === undefined ? {} : { requestTimeoutMs: timeoutMs }),
   });
-}
-
-function bootstrapOf({ environment }: Context, command: Command): string {
-  const { bootstrap } = command.optsWithGlobals<GlobalOptions>();
-  if (bootstrap !== undefined) return bootstrap;
-  const fromEnvironment = environment["SORDINI_BOOTSTRAP"];
-  if (fromEnvironment === undefined || fromEnvironment === "") return defaultBootstrap;
-  return checkedEnvironment(fromEnvironment, command);
-}
-
-function checkedEnvironment(addresses: string, command: Command): string {
-  try {
-    return bootstrapAddresses(addresses);
-  } catch (error) {
-    const reason = (error as Error).message;
-    return command.error(`error: SORDINI_BOOTSTRAP '${addresses}' is invalid. ${reason}`);
-  }
 }
 
 /** Runs `action` with an admin client, repeatedly if `--watch` is set, then closes the client. */

@@ -16,7 +16,10 @@ export interface Context {
 }
 
 /** The client options that a command can set. */
-export type ConnectSettings = Pick<ClientOptions, "onWaiting" | "requestTimeoutMs">;
+export type ConnectSettings = Pick<
+  ClientOptions,
+  "onWaiting" | "requestTimeoutMs" | "tls" | "sasl"
+>;
 
 /** An output stream that may be a terminal. */
 export type Terminal = Writable & { readonly isTTY?: boolean };

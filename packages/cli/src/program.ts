@@ -1,6 +1,8 @@
 import { readFileSync } from "node:fs";
 import { Command } from "commander";
-import { withBootstrap, withDebug } from "./command.ts";
+import { withDebug } from "./command.ts";
+import { certsCreate } from "./commands/certs-create.ts";
+import { certsShow } from "./commands/certs-show.ts";
 import { clusterInfo } from "./commands/cluster-info.ts";
 import { clusterFinalize } from "./commands/cluster-finalize.ts";
 import { clusterElectLeaders } from "./commands/cluster-elect-leaders.ts";
@@ -24,6 +26,11 @@ import { logDump } from "./commands/log-dump.ts";
 import { logRepair } from "./commands/log-repair.ts";
 import { offsets } from "./commands/offsets.ts";
 import { produce } from "./commands/produce.ts";
+import { profileDelete } from "./commands/profile-delete.ts";
+import { profileList } from "./commands/profile-list.ts";
+import { profileSet } from "./commands/profile-set.ts";
+import { profileShow } from "./commands/profile-show.ts";
+import { profileUse } from "./commands/profile-use.ts";
 import { quorumAdd } from "./commands/quorum-add.ts";
 import { quorumRecover } from "./commands/quorum-recover.ts";
 import { quorumRemove } from "./commands/quorum-remove.ts";
@@ -41,6 +48,7 @@ import { txnList } from "./commands/txn-list.ts";
 import { userDelete } from "./commands/user-delete.ts";
 import { userList } from "./commands/user-list.ts";
 import { userSet } from "./commands/user-set.ts";
+import { withConnectionOptions } from "./connection/options.ts";
 import type { Context } from "./context.ts";
 import { oneLine } from "./errors.ts";
 
@@ -49,7 +57,7 @@ export function createProgram(context: Context): Command {
   const program = new Command("sordini")
     .description("Run and manage Sordini, a Kafka-compatible replicated event log.")
     .version(packageVersion(), "-V, --version");
-  withDebug(withBootstrap(program));
+  withConnectionOptions(withDebug(program), { isListed: true });
 
   program.commandsGroup("Servers:");
   program.addCommand(dev(context)).addCommand(server(context)).addCommand(health(context));
@@ -57,6 +65,8 @@ export function createProgram(context: Context): Command {
   program.addCommand(produce(context)).addCommand(consume(context)).addCommand(offsets(context));
   program.commandsGroup("Administration:");
   for (const command of administration(context)) program.addCommand(command);
+  program.commandsGroup("Setup:");
+  for (const command of setup(context)) program.addCommand(command);
 
   program.addCommand(help(program), { hidden: true });
   program.addHelpText(
@@ -118,10 +128,31 @@ function administration(context: Context): Command[] {
   ];
 }
 
+function setup(context: Context): Command[] {
+  return [
+    localNoun("certs", "Create and inspect TLS certificates.", [
+      certsCreate(context),
+      certsShow(context),
+    ]),
+    localNoun("profile", "Save the connection options of a cluster under a name.", [
+      profileSet(context),
+      profileUse(context),
+      profileList(context),
+      profileShow(context),
+      profileDelete(context),
+    ]),
+  ];
+}
+
 function noun(name: string, summary: string, verbs: readonly Command[]): Command {
+  return withConnectionOptions(localNoun(name, summary, verbs));
+}
+
+/** Groups commands that do not connect to a cluster. */
+function localNoun(name: string, summary: string, verbs: readonly Command[]): Command {
   const command = new Command(name).description(summary);
   for (const verb of verbs) command.addCommand(verb);
-  return withDebug(withBootstrap(command));
+  return withDebug(command);
 }
 
 /** Applies shared settings recursively, because commands from `addCommand` do not inherit them. */

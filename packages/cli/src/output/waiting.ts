@@ -1,6 +1,7 @@
 import type { OnWaiting } from "@sordini/client";
 import type { Context } from "../context.ts";
 import { oneLine, UserError } from "../errors.ts";
+import { withCliAdvice } from "../security-advice.ts";
 
 /**
  * Prints what the client is waiting for to stderr, so that a retrying command does not look hung.
@@ -10,7 +11,7 @@ export function waitingLines({ stderr }: Pick<Context, "stderr">): OnWaiting {
     // Stay quiet for a missing topic, because the command is about to fail with that error.
     if (partition === null && error?.code === "UNKNOWN_TOPIC_OR_PARTITION") return;
     const overProgress = stderr.isTTY === true ? "\r\x1b[K" : "";
-    stderr.write(`${overProgress}sordini: ${oneLine(message)}\n`);
+    stderr.write(`${overProgress}sordini: ${oneLine(withCliAdvice(message))}\n`);
   };
 }
 
@@ -22,6 +23,6 @@ export function waitingUntil(
   const report = waitingLines(context);
   return (waiting) => {
     if (waiting.waitedMs < timeoutMs) report(waiting);
-    else givenUp.abort(new UserError(`gave up ${oneLine(waiting.message)}`));
+    else givenUp.abort(new UserError(`gave up ${oneLine(withCliAdvice(waiting.message))}`));
   };
 }

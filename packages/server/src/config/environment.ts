@@ -4,6 +4,15 @@ import type { Property } from "./properties.ts";
 const notSettings =
   /^KAFKA_((\w+_)?OPTS|(JMX|LOG4J|TOOLS_LOG4J)_\w+|HOME|VERSION|ENABLE_KRAFT|VOLUME_DIR)$/;
 
+/** These variables configure the CLI, which may share its environment with a server. */
+const cliVariables = new Set([
+  "SORDINI_BOOTSTRAP",
+  "SORDINI_PROFILE",
+  "SORDINI_SASL_PASSWORD",
+  "SORDINI_SASL_TOKEN",
+  "SORDINI_TLS_KEY_PASSWORD",
+]);
+
 /** Bitnami's list of the initial voters, each as `id@host:port:directoryId` (KIP-853). */
 const initialControllers = "KAFKA_INITIAL_CONTROLLERS";
 
@@ -68,8 +77,7 @@ function settingOf(variable: string): string | null {
   if (notSettings.test(variable)) return null;
   if (variable.startsWith("KAFKA_CFG_")) return toKey(variable.slice("KAFKA_CFG_".length));
   if (variable.startsWith("KAFKA_")) return toKey(variable.slice("KAFKA_".length));
-  // SORDINI_BOOTSTRAP configures the CLI, not the server.
-  if (variable.startsWith("SORDINI_") && variable !== "SORDINI_BOOTSTRAP") return toKey(variable);
+  if (variable.startsWith("SORDINI_") && !cliVariables.has(variable)) return toKey(variable);
   return null;
 }
 

@@ -45,6 +45,12 @@ test("the environment wins over the file", () => {
   ).toBe("page-cache");
 });
 
+test("the CLI's variables are not settings", () => {
+  const names = ["BOOTSTRAP", "PROFILE", "SASL_PASSWORD", "SASL_TOKEN", "TLS_KEY_PASSWORD"];
+  const environment = Object.fromEntries(names.map((name) => [`SORDINI_${name}`, "x"]));
+  expect(load(minimal, environment).notices).toEqual(load(minimal).notices);
+});
+
 test.each(["CLUSTER_ID", "KAFKA_CLUSTER_ID", "KAFKA_KRAFT_CLUSTER_ID"])("%s", (variable) => {
   const { config } = load(minimal, { [variable]: "4L6g3nShT-eMCtK--X86sw" });
   expect(config.clusterId).toBe("4L6g3nShT-eMCtK--X86sw");

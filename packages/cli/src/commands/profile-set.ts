@@ -1,0 +1,63 @@
+import type { Command } from "commander";
+import { describedCommand } from "../command.ts";
+import {
+  bootstrapOption,
+  type ConnectionOptions,
+  defaultBootstrap,
+  profileName,
+  securityOptions,
+} from "../connection/options.ts";
+import { ProfileStore } from "../connection/profiles.ts";
+import { bootstrapFromEnvironment, loadProfile } from "../connection/resolve.ts";
+import type { Context } from "../context.ts";
+import { write } from "../output/byte-sink.ts";
+import { readHidden } from "../password-prompt.ts";
+
+interface Options extends ConnectionOptions {
+  readonly use?: true;
+}
+
+/** `sordini profile set NAME` */
+export function profileSet(context: Context): Command {
+  const command = describedCommand("set", {
+    summary:
+      "Create or replace a profile, in a file that only you can read.\n" +
+      "Files are saved as paths. A password from SORDINI_SASL_PASSWORD or the prompt is saved too.",
+    examples: [
+      "sordini profile set prod -b kafka-1:9092 --tls-ca ca.crt --sasl-user alice --use",
+      "sordini profile set staging -b staging:9092 --command-config client.properties",
+    ],
+  })
+    .argument("<name>", "The profile's name", profileName)
+    .option("--use", "Also make it the default profile")
+    .addOption(bootstrapOption());
+  for (const option of securityOptions()) command.addOption(option);
+  return command.action(async (name: string) => {
+    const options = command.optsWithGlobals<Options>();
+    // Loading the files now reveals a wrong path before the profile is saved.
+    const { user, secret, ...loaded } = await loadProfile(options, context);
+    const bootstrap =
+      loaded.bootstrap ?? bootstrapFromEnvironment(context, command) ?? defaultBootstrap;
+    const needsPassword = user !== undefined && secret === undefined;
+    const saslPassword = needsPassword ? await passwordToSave(context, user) : "";
+
+    const profiles = new ProfileStore(context);
+    const hasPassword = saslPassword !== "";
+    profiles.write(name, { ...options, bootstrap, ...(hasPassword ? { saslPassword } : {}) });
+    if (options.use === true) profiles.setDefault(name);
+
+    const contents = hasPassword ? `${bootstrap}, with the password of ${user}` : bootstrap;
+    const usage =
+      profiles.defaultName() === name
+        ? "It is the default profile."
+        : `Select it with --profile ${name}, SORDINI_PROFILE or \`sordini profile use ${name}\`.`;
+    await write(context.stdout, `saved profile ${name} for ${contents}\n${usage}\n`);
+  });
+}
+
+/** Returns "" if no password is to be saved. */
+async function passwordToSave(context: Context, user: string): Promise<string> {
+  const fromEnvironment = context.environment["SORDINI_SASL_PASSWORD"] ?? "";
+  if (fromEnvironment !== "" || context.stdin.isTTY !== true) return fromEnvironment;
+  return readHidden(context, `Password of ${user} (leave empty to enter it each time): `);
+}

@@ -1,0 +1,86 @@
+import { resolve } from "node:path";
+import { type Command, InvalidArgumentError, Option } from "commander";
+import { bootstrapAddresses, oneOf } from "../arguments.ts";
+
+export const defaultBootstrap = "127.0.0.1:9092";
+
+export const mechanisms = ["scram-sha-512", "scram-sha-256", "plain", "oauthbearer"] as const;
+export type Mechanism = (typeof mechanisms)[number];
+
+/** How to reach a cluster, as the command line or a profile gives it. Paths are absolute. */
+export interface ConnectionOptions {
+  readonly bootstrap?: string;
+  readonly commandConfig?: string;
+  readonly tls?: true;
+  readonly tlsCa?: string;
+  readonly tlsCert?: string;
+  readonly tlsKey?: string;
+  readonly tlsServerName?: string;
+  readonly saslUser?: string;
+  readonly saslMechanism?: Mechanism;
+  readonly saslPasswordFile?: string;
+  readonly saslTokenFile?: string;
+}
+
+/**
+ * Adds the connection options and `--profile`. Parent commands have them too, so that they work
+ * both before and after a command's name. Only `sordini --help` lists all of them.
+ */
+export function withConnectionOptions(command: Command, { isListed = false } = {}): Command {
+  const profile = new Option(
+    "--profile <name>",
+    "Use a saved profile (default: SORDINI_PROFILE, or the one from `profile use`)",
+  )
+    .argParser(profileName)
+    .conflicts("commandConfig");
+  for (const option of [bootstrapOption(), profile, ...securityOptions()]) {
+    if (isListed) option.helpGroup("Connection options:");
+    command.addOption(option.hideHelp(!isListed && option.long !== "--bootstrap"));
+  }
+  return command;
+}
+
+export function bootstrapOption(): Option {
+  return new Option(
+    "-b, --bootstrap <addresses>",
+    `Brokers as HOST:PORT[,...] (default: SORDINI_BOOTSTRAP, a profile, or ${defaultBootstrap})`,
+  ).argParser(bootstrapAddresses);
+}
+
+/** There is no option for a secret, because other users can see the arguments of a process. */
+export function securityOptions(): Option[] {
+  return [
+    new Option("--tls", "Use TLS; implied by the other --tls options"),
+    fileOption("--tls-ca", "The CA certificates to trust, as PEM (default: the public CAs)"),
+    fileOption("--tls-cert", "The client certificate for mutual TLS, as PEM"),
+    fileOption(
+      "--tls-key",
+      "Its key, if that is a separate file; an encrypted key needs SORDINI_TLS_KEY_PASSWORD",
+    ),
+    new Option("--tls-server-name <name>", "The name to expect in the brokers' certificates"),
+    new Option("--sasl-user <name>", "Log in as this user"),
+    fileOption(
+      "--sasl-password-file",
+      "Read the password from a file (default: SORDINI_SASL_PASSWORD, or a prompt)",
+    ),
+    fileOption(
+      "--sasl-token-file",
+      "Log in with the OAuth token in a file; oauthbearer otherwise uses SORDINI_SASL_TOKEN",
+    ).conflicts(["saslUser", "saslPasswordFile"]),
+    new Option(
+      "--sasl-mechanism <name>",
+      "scram-sha-512 (the default for a user), scram-sha-256, plain or oauthbearer",
+    ).argParser(oneOf(mechanisms)),
+    fileOption("--command-config", "Read the connection settings from Kafka's client.properties"),
+  ];
+}
+
+function fileOption(name: string, description: string): Option {
+  return new Option(`${name} <file>`, description).argParser((path) => resolve(path));
+}
+
+/** Validates a profile's name, which becomes a file name. */
+export function profileName(text: string): string {
+  if (/^\w[\w.-]{0,63}$/.test(text)) return text;
+  throw new InvalidArgumentError("Expected a name made of letters, digits, '.', '_' and '-'.");
+}

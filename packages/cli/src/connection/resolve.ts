@@ -1,0 +1,113 @@
+import type { Command } from "commander";
+import type { ClientSecurity, SaslOptions } from "@sordini/security";
+import { bootstrapAddresses } from "../arguments.ts";
+import type { Context } from "../context.ts";
+import { UserError } from "../errors.ts";
+import { readHidden } from "../password-prompt.ts";
+import { type ConnectionOptions, defaultBootstrap } from "./options.ts";
+import { type Profile, ProfileStore } from "./profiles.ts";
+import { overridden, type Settings, settingsOf } from "./settings.ts";
+
+export interface Connection extends ClientSecurity {
+  readonly bootstrap: string;
+}
+
+interface Options extends ConnectionOptions {
+  readonly profile?: string;
+}
+
+/**
+ * Decides how a command connects. The command line overrides the environment, which overrides a
+ * profile or `--command-config`. Prompts for the password of a user who has none.
+ */
+export async function resolveConnection(context: Context, command: Command): Promise<Connection> {
+  const { commandConfig, ...options } = command.optsWithGlobals<Options>();
+  const base = commandConfig === undefined ? chooseProfile(context, command) : { commandConfig };
+  const given = settingsOf(options, context);
+  const settings = overridden(await loadProfile(base, context), given);
+  const secret = given.secret ?? secretFromEnvironment(context, settings) ?? settings.secret;
+  return {
+    bootstrap: settings.bootstrap ?? bootstrapFromEnvironment(context, command) ?? defaultBootstrap,
+    tls: settings.tls,
+    sasl: await loginOf(context, { ...settings, secret }),
+  };
+}
+
+/** Reads the files that a profile names. Its own options override its `--command-config`. */
+export async function loadProfile(profile: Profile, context: Context): Promise<Settings> {
+  const own = settingsOf(profile, context);
+  if (profile.commandConfig === undefined) return own;
+  const { readCommandConfig } = await import("./command-config.ts");
+  return overridden(await readCommandConfig(profile.commandConfig), own);
+}
+
+/** Returns the profile that applies, or an empty one. */
+function chooseProfile(context: Context, command: Command): Profile {
+  const options = command.optsWithGlobals<Options>();
+  const profiles = new ProfileStore(context);
+  if (options.profile !== undefined) return profiles.read(options.profile);
+
+  const name = profiles.selectedName();
+  if (name === null) return {};
+  const profile = profiles.read(name);
+  const requested = options.bootstrap ?? bootstrapFromEnvironment(context, command);
+  if (requested === undefined) return profile;
+  // The user may have forgotten this profile, so its credentials go only to its own brokers.
+  const own = addressesIn(profile.bootstrap ?? defaultBootstrap);
+  const isOwn = addressesIn(requested).every((address) => own.includes(address));
+  if (isOwn) return { ...profile, bootstrap: requested };
+  context.stderr.write(
+    `sordini: ignoring profile "${name}", which is not for ${requested} ` +
+      `(add --profile ${name} to use it)\n`,
+  );
+  return {};
+}
+
+function addressesIn(bootstrap: string): string[] {
+  return bootstrap.toLowerCase().match(/[^\s,]+/g) ?? [];
+}
+
+/** Returns SORDINI_BOOTSTRAP. An invalid value ends the command as an invalid option would. */
+export function bootstrapFromEnvironment(
+  { environment }: Context,
+  command: Command,
+): string | undefined {
+  const addresses = environment["SORDINI_BOOTSTRAP"];
+  if (addresses === undefined || addresses === "") return undefined;
+  try {
+    return bootstrapAddresses(addresses);
+  } catch (error) {
+    const reason = (error as Error).message;
+    return command.error(`error: SORDINI_BOOTSTRAP '${addresses}' is invalid. ${reason}`);
+  }
+}
+
+/** A variable never turns a login on, so a cluster that needs no login never receives it. */
+function secretFromEnvironment(
+  { environment }: Context,
+  { mechanism, user }: Settings,
+): string | undefined {
+  if (mechanism === "oauthbearer") return environment["SORDINI_SASL_TOKEN"] || undefined;
+  return user === undefined ? undefined : environment["SORDINI_SASL_PASSWORD"] || undefined;
+}
+
+async function loginOf(
+  context: Context,
+  { mechanism, user, secret }: Settings,
+): Promise<SaslOptions | undefined> {
+  if (mechanism === "oauthbearer") {
+    if (secret !== undefined) return { mechanism, token: secret };
+    throw new UserError("oauthbearer needs a token: set SORDINI_SASL_TOKEN or --sasl-token-file");
+  }
+  if (user === undefined) {
+    if (mechanism === undefined && secret === undefined) return undefined;
+    throw new UserError("a login with a password also needs --sasl-user");
+  }
+  if (secret === undefined && context.stdin.isTTY !== true) {
+    throw new UserError(
+      `user "${user}" needs a password: set SORDINI_SASL_PASSWORD or --sasl-password-file`,
+    );
+  }
+  const password = secret ?? (await readHidden(context, `Password of ${user}: `));
+  return { mechanism: mechanism ?? "scram-sha-512", username: user, password };
+}

@@ -1,0 +1,85 @@
+import { readFileSync } from "node:fs";
+import type { Secret, TlsOptions } from "@sordini/security";
+import type { Context } from "../context.ts";
+import { UserError } from "../errors.ts";
+import type { Mechanism } from "./options.ts";
+import type { Profile } from "./profiles.ts";
+
+/** What one source says about a connection, with its files read. Any part may be missing. */
+export interface Settings {
+  readonly bootstrap?: string | undefined;
+  readonly tls?: TlsOptions | undefined;
+  readonly mechanism?: Mechanism | undefined;
+  readonly user?: string | undefined;
+  /** The user's password, or the token of OAUTHBEARER. */
+  readonly secret?: Secret | undefined;
+}
+
+/** Returns `base` with the values that `overrides` gives. A secret never passes to another user. */
+export function overridden(base: Settings, overrides: Settings): Settings {
+  const { user = base.user } = overrides;
+  const hadToken = base.mechanism === "oauthbearer";
+  const replacesToken = hadToken && overrides.user !== undefined;
+  const mechanism = overrides.mechanism ?? (replacesToken ? undefined : base.mechanism);
+  const isSameLogin = user === base.user && hadToken === (mechanism === "oauthbearer");
+  return {
+    bootstrap: overrides.bootstrap ?? base.bootstrap,
+    tls: overrides.tls === undefined ? base.tls : { ...base.tls, ...overrides.tls },
+    mechanism,
+    user,
+    secret: overrides.secret ?? (isSameLogin ? base.secret : undefined),
+  };
+}
+
+/** Reads the files that a command line or a profile names, except for `--command-config`. */
+export function settingsOf(options: Profile, { environment }: Context): Settings {
+  const { bootstrap, saslMechanism: mechanism, saslPasswordFile, saslTokenFile } = options;
+  const tls = tlsOf(options, environment["SORDINI_TLS_KEY_PASSWORD"]);
+  if (saslTokenFile === undefined) {
+    const secret =
+      saslPasswordFile === undefined ? options.saslPassword : readSecret(saslPasswordFile);
+    return { bootstrap, tls, mechanism, user: options.saslUser, secret };
+  }
+  if (mechanism !== undefined && mechanism !== "oauthbearer") {
+    throw new UserError(`--sasl-token-file is for oauthbearer, but the mechanism is ${mechanism}`);
+  }
+  return { bootstrap, tls, mechanism: "oauthbearer", secret: renewableToken(saslTokenFile) };
+}
+
+function tlsOf(options: Profile, passphrase: string | undefined): TlsOptions | undefined {
+  const { tlsCa, tlsCert, tlsKey, tlsServerName } = options;
+  if (tlsKey !== undefined && tlsCert === undefined) {
+    throw new UserError("--tls-key also needs --tls-cert");
+  }
+  const tls: { -readonly [Name in keyof TlsOptions]: TlsOptions[Name] } = {};
+  if (tlsCa !== undefined) tls.ca = readPem(tlsCa, "CERTIFICATE", "--tls-ca");
+  if (tlsCert !== undefined) {
+    tls.cert = readPem(tlsCert, "CERTIFICATE", "--tls-cert");
+    tls.key = readPem(tlsKey ?? tlsCert, "PRIVATE KEY", "--tls-key");
+    tls.passphrase = passphrase;
+  }
+  if (tlsServerName !== undefined) tls.servername = tlsServerName;
+  return options.tls === true || Object.keys(tls).length > 0 ? tls : undefined;
+}
+
+function readPem(file: string, label: "CERTIFICATE" | "PRIVATE KEY", option: string): string {
+  const text = readFileSync(file, "utf8");
+  if (text.includes(`${label}-----`)) return text;
+  throw new UserError(
+    `${file} contains no ${label.toLowerCase()} in PEM format. Name another file with ${option}, ` +
+      "or use --command-config for a PKCS#12 or JKS store.",
+  );
+}
+
+/** The file is read again for each login, because a token can expire while `consume` runs. */
+function renewableToken(file: string): Secret {
+  readSecret(file); // A missing file is reported before connecting.
+  return () => readSecret(file);
+}
+
+/** Reads a password or token, without the line break that editors and `echo` append. */
+function readSecret(file: string): string {
+  const secret = readFileSync(file, "utf8").replace(/\r?\n$/, "");
+  if (secret === "") throw new UserError(`${file} is empty; it must contain a password or token`);
+  return secret;
+}

@@ -1,0 +1,36 @@
+import { createInterface, type Interface } from "node:readline";
+import type { Context } from "./context.ts";
+import { Exit } from "./errors.ts";
+
+/** Reads lines from the terminal without showing them. Disposing of it restores the echo. */
+export class PasswordPrompt implements Disposable {
+  readonly #stderr: Context["stderr"];
+  readonly #reader: Interface;
+  readonly #lines: AsyncIterator<string>;
+
+  constructor({ stdin, stderr }: Pick<Context, "stdin" | "stderr">) {
+    this.#stderr = stderr;
+    // In terminal mode, readline turns off the terminal's echo, and has no output for its own.
+    this.#reader = createInterface({ input: stdin, terminal: true, historySize: 0 });
+    this.#lines = this.#reader[Symbol.asyncIterator]();
+  }
+
+  /** Throws Exit if the user presses Ctrl-C or Ctrl-D. */
+  async read(label: string): Promise<string> {
+    this.#stderr.write(label);
+    const line = await this.#lines.next();
+    this.#stderr.write("\n");
+    if (line.done === true) throw new Exit(130);
+    return line.value;
+  }
+
+  [Symbol.dispose](): void {
+    this.#reader.close();
+  }
+}
+
+/** Prompts once. */
+export async function readHidden(context: Context, label: string): Promise<string> {
+  using prompt = new PasswordPrompt(context);
+  return await prompt.read(label);
+}

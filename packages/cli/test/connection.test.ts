@@ -1,0 +1,216 @@
+import { readFileSync, statSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { PassThrough } from "node:stream";
+import type { SaslOptions } from "@sordini/security";
+import { createCa, issueClientCertificate } from "@sordini/security/certificates";
+import { beforeEach, describe, expect, test } from "vitest";
+import type { ConnectSettings } from "../src/context.ts";
+import { run } from "../src/run.ts";
+import { contextOf } from "./support/console.ts";
+import { FakeClient } from "./support/fake-client.ts";
+import { temporaryDirectory } from "./support/temporary.ts";
+
+const ca = await createCa();
+const client = await issueClientCertificate(ca, { name: "alice" });
+const alice = { mechanism: "scram-sha-512", username: "alice", password: "s3cret" };
+
+let home: string;
+beforeEach(() => {
+  home = temporaryDirectory();
+  writeFileSync(join(home, "ca.crt"), ca.cert);
+  writeFileSync(join(home, "keystore.pem"), client.key + client.cert);
+  writeFileSync(join(home, "password"), "s3cret\n");
+});
+
+/** Runs a command line in which `~` is the test's home. `typed` is the input of a terminal. */
+async function sordini(line: string, environment: Record<string, string> = {}, typed?: string) {
+  const context = contextOf({ environment: { HOME: home, ...environment } });
+  let connection: ({ bootstrap: string } & ConnectSettings) | undefined;
+  const exitCode = await run(line.replaceAll("~", home).split(" "), {
+    ...context,
+    stdin: Object.assign(new PassThrough().end(typed), { isTTY: typed !== undefined }),
+    connect: async (bootstrap, { tls, sasl }) => {
+      connection = { bootstrap, tls, sasl };
+      return new FakeClient({ admin: { listTopics: async () => [] } });
+    },
+  });
+  return { exitCode, connection, stdout: context.stdout.text, stderr: context.stderr.text };
+}
+
+async function connectionOf(options: string, environment: Record<string, string> = {}) {
+  return (await sordini(`topic list ${options}`.trim(), environment)).connection;
+}
+
+describe("connection options", () => {
+  test("work before and after the command's name", async () => {
+    const line = "--tls-ca ~/ca.crt topic --sasl-user alice list --sasl-password-file ~/password";
+    expect((await sordini(line)).connection).toEqual({
+      bootstrap: "127.0.0.1:9092",
+      tls: { ca: ca.cert },
+      sasl: alice,
+    });
+  });
+
+  test("--tls trusts the public CAs, and one file may hold a certificate and its key", async () => {
+    expect((await connectionOf("--tls"))?.tls).toEqual({});
+    const store = client.key + client.cert;
+    expect((await connectionOf("--tls-cert ~/keystore.pem"))?.tls).toEqual({
+      cert: store,
+      key: store,
+    });
+  });
+
+  test("a password in the environment is used only if a user is named", async () => {
+    const environment = { SORDINI_SASL_PASSWORD: "s3cret", SORDINI_SASL_TOKEN: "token" };
+    expect((await connectionOf("--sasl-user alice", environment))?.sasl).toEqual(alice);
+    expect(await connectionOf("", environment)).toEqual({ bootstrap: "127.0.0.1:9092" });
+  });
+
+  test("a terminal is prompted for the password, which is not shown", async () => {
+    const { connection, stderr } = await sordini("topic list --sasl-user alice", {}, "s3cret\r");
+    expect([connection?.sasl, stderr]).toEqual([alice, "Password of alice: \n"]);
+    const interrupted = await sordini("topic list --sasl-user alice", {}, "s3\x03");
+    expect(interrupted).toMatchObject({ exitCode: 130, connection: undefined });
+  });
+
+  test("a token file is read again for each login", async () => {
+    const sasl = (await connectionOf("--sasl-token-file ~/password"))?.sasl;
+    writeFileSync(join(home, "password"), "renewed\n");
+    const { mechanism, token } = sasl as Extract<SaslOptions, { mechanism: "oauthbearer" }>;
+    expect([mechanism, (token as () => string)()]).toEqual(["oauthbearer", "renewed"]);
+  });
+
+  test.each([
+    ["--sasl-user alice", "needs a password: set SORDINI_SASL_PASSWORD or --sasl-password-file"],
+    ["--sasl-mechanism PLAIN", "also needs --sasl-user"],
+    ["--sasl-mechanism oauthbearer", "needs a token: set SORDINI_SASL_TOKEN"],
+    ["--sasl-mechanism plain --sasl-token-file ~/password", "is for oauthbearer"],
+    ["--tls-ca ~/none.crt", "none.crt: no such file"],
+    ["--tls-ca ~/password", "contains no certificate in PEM format"],
+    [
+      "--tls-cert ~/ca.crt",
+      "contains no private key in PEM format. Name another file with --tls-key",
+    ],
+    ["--tls-key ~/keystore.pem", "--tls-key also needs --tls-cert"],
+    ["--profile none", 'profile "none" not found'],
+  ])("%s fails in one line without connecting", async (options, message) => {
+    const { exitCode, connection, stderr } = await sordini(`topic list ${options}`);
+    expect([exitCode, connection, stderr.split("\n").length]).toEqual([1, undefined, 2]);
+    expect(stderr).toContain(message);
+  });
+
+  test("are listed in the top-level help only", async () => {
+    expect((await sordini("--help")).stdout).toMatch(/^Connection options:\n[^]*--tls-ca/m);
+    const { stdout } = await sordini("topic list --help");
+    expect(stdout).not.toContain("--tls-ca");
+    expect(stdout).toContain("see the connection options in `sordini --help`");
+  });
+});
+
+describe("profiles", () => {
+  const prod = { bootstrap: "a:1,b:1", tls: { ca: ca.cert }, sasl: alice };
+  const file = () => join(home, ".config/sordini/profiles/prod.json");
+  beforeEach(async () => {
+    const line = "profile set prod -b a:1,b:1 --tls-ca ~/ca.crt --sasl-user alice";
+    await sordini(line, { SORDINI_SASL_PASSWORD: "s3cret" });
+  });
+
+  test("apply by option, by variable and as the default, until they are deleted", async () => {
+    const none = { bootstrap: "127.0.0.1:9092" };
+    expect(await connectionOf("")).toEqual(none);
+    expect(await connectionOf("--profile prod")).toEqual(prod);
+    expect(await connectionOf("", { SORDINI_PROFILE: "prod" })).toEqual(prod);
+    await sordini("profile use prod");
+    expect(await connectionOf("")).toEqual(prod);
+    expect((await sordini("profile list")).stdout).toMatch(/^prod +yes +a:1,b:1$/m);
+    await sordini("profile delete prod");
+    expect(await connectionOf("")).toEqual(none);
+  });
+
+  test("send their credentials to other brokers only if --profile names them", async () => {
+    await sordini("profile use prod");
+    expect(await connectionOf("-b b:1")).toEqual({ ...prod, bootstrap: "b:1" });
+    expect(await connectionOf("-b a:1,c:1")).toEqual({ bootstrap: "a:1,c:1" });
+    const environment = { SORDINI_PROFILE: "prod", SORDINI_BOOTSTRAP: "c:1" };
+    expect(await sordini("topic list", environment)).toMatchObject({
+      connection: { bootstrap: "c:1", tls: undefined, sasl: undefined },
+      stderr: expect.stringContaining('ignoring profile "prod"'),
+    });
+    writeFileSync(join(home, "other.properties"), "bootstrap.servers=c:1");
+    expect(await connectionOf("--command-config ~/other.properties")).toEqual({ bootstrap: "c:1" });
+    expect(await connectionOf("--profile prod", environment)).toEqual(prod);
+    expect(await connectionOf("--profile prod -b c:1")).toEqual({ ...prod, bootstrap: "c:1" });
+  });
+
+  test("never send their password as another user's, or as a token", async () => {
+    expect(await connectionOf("--profile prod --sasl-user bob")).toBeUndefined();
+    expect(await connectionOf("--profile prod --sasl-mechanism oauthbearer")).toBeUndefined();
+    const plain = await connectionOf("--profile prod --sasl-mechanism plain");
+    expect(plain).toEqual({ ...prod, sasl: { ...alice, mechanism: "plain" } });
+  });
+
+  test("S12: are private to their owner, and no command prints the password", async () => {
+    expect(statSync(file()).mode & 0o777).toBe(0o600);
+    for (const format of ["table", "json"]) {
+      const { stdout } = await sordini(`profile show prod -o ${format}`);
+      expect(stdout).toContain("(hidden)");
+      expect(stdout).not.toContain("s3cret");
+    }
+    writeFileSync(file(), readFileSync(file(), "utf8").replace('"s3cret"', "s3cret"));
+    const { stderr } = await sordini("topic list --profile prod --debug");
+    expect(stderr).toContain("prod.json is malformed");
+    expect(stderr).not.toContain("s3cret");
+  });
+
+  test("with a misspelled field are refused instead of connecting without TLS", async () => {
+    writeFileSync(file(), readFileSync(file(), "utf8").replace("tlsCa", "tlsCA"));
+    expect(await connectionOf("--profile prod")).toBeUndefined();
+  });
+
+  test("keep nothing of the profile that they replace", async () => {
+    await sordini("profile set prod -b c:1");
+    expect(await connectionOf("--profile prod")).toEqual({ bootstrap: "c:1" });
+  });
+});
+
+describe("--command-config", () => {
+  const jaas =
+    'sasl.jaas.config=x.ScramLoginModule required \\\n username="alice" password="s3cret"';
+  function properties(...lines: string[]): string {
+    writeFileSync(join(home, "client.properties"), lines.join("\n").replaceAll("~", home));
+    return "--command-config ~/client.properties";
+  }
+
+  test("reads the stores and the login, also through a profile", async () => {
+    const option = properties(
+      "bootstrap.servers=a:1",
+      "security.protocol=SASL_SSL",
+      "ssl.truststore.location=~/ca.crt",
+      "ssl.keystore.location=~/keystore.pem",
+      "ssl.endpoint.identification.algorithm=",
+      "sasl.mechanism=SCRAM-SHA-512",
+      `${jaas};`,
+      "acks=all",
+    );
+    const tls = { ca: ca.cert, ...client, verifyHostname: false };
+    expect(await connectionOf(option)).toEqual({ bootstrap: "a:1", tls, sasl: alice });
+    await sordini(`profile set java --use ${option}`);
+    expect(await connectionOf("")).toEqual({ bootstrap: "a:1", tls, sasl: alice });
+  });
+
+  test.each([
+    [["security.protocol=TLS"], /security\.protocol \(.*:1\) is invalid: Expected one of/],
+    [["security.protocol=SASL_SSL", "sasl.mechanism=GSSAPI"], /sasl\.mechanism .* is invalid/],
+    [["security.protocol=SASL_SSL", `${jaas};`], /needs sasl\.mechanism/],
+    [
+      ["security.protocol=SASL_SSL", "sasl.mechanism=PLAIN", jaas],
+      /sasl\.jaas\.config .* expected/,
+    ],
+    [["security.protocol=SSL", "ssl.truststore.location=~/no.jks"], /no\.jks .* does not exist/],
+  ])("%j is refused without showing the password", async (lines, message) => {
+    const { exitCode, stderr } = await sordini(`topic list ${properties(...lines)}`);
+    expect(exitCode).toBe(1);
+    expect(stderr).toMatch(message);
+    expect(stderr).not.toContain("s3cret");
+  });
+});
