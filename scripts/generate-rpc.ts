@@ -13,6 +13,7 @@ export const protoFiles = [
   "sordini/transaction/v1/transaction.proto",
   "sordini/admin/v1/admin.proto",
   "sordini/security/v1/user.proto",
+  "sordini/security/v1/acl.proto",
   "sordini/peer/v1/peer.proto",
   "sordini/node/v1/node.proto",
   "sordini/security/v1/authentication.proto",

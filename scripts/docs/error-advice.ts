@@ -3,7 +3,7 @@ import type { ErrorCode } from "@sordini/client";
 type Advice = readonly [meaning: string, whatToDo: string];
 
 const grantPermission =
-  "Grant the permission that the message names. Without an authorizer it does not occur.";
+  "Grant it with `sordini acl allow`. `sordini acl check` shows which rule decides.";
 const handled = "Nothing: clients handle it.";
 const internal = "Nothing: the cluster handles it internally.";
 const rejoins = "The client rejoins. If it repeats, look for slow or blocking handlers.";
@@ -134,8 +134,8 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     grantPermission,
   ],
   CLUSTER_AUTHORIZATION_FAILED: [
-    "The caller was not accepted as a node of this cluster.",
-    "Check the node's id, cluster id and listeners.",
+    "A client lacks a permission on the cluster, or a node was not accepted as a member of it.",
+    "For a client, see `sordini acl check`. For a node, check its id, cluster id and listeners.",
   ],
   INVALID_TIMESTAMP: [
     "A record's timestamp is outside what the topic accepts.",

@@ -50,6 +50,10 @@ export interface MetadataView {
   readonly metadataOffset: Offset;
   /** True until metadata arrives, because the broker is starting or the controllers reject it. */
   readonly isEmpty: boolean;
+  /** False until the broker has replayed what was committed when it first reached a controller. */
+  readonly isCaughtUp: boolean;
+  /** Calls `listener` after each change of the ACLs. Returns a function that removes it. */
+  onAclsChanged(listener: () => void): () => void;
   brokers(): readonly BrokerDescription[];
   /** Returns all topics, sorted by name. */
   topics(): readonly TopicState[];
@@ -293,6 +297,8 @@ export interface FetchRound
   extends Pick<FetchRequest, "minBytes" | "maxWaitMs" | "bytesMax" | "isolation"> {
   /** If true, partitions whose offsets may have changed are returned even without batches. */
   readonly includesEmpty?: boolean;
+  /** Called when the ACLs change during the round. If it returns true, the round stops waiting. */
+  readonly recheckPermissions?: (() => boolean) | undefined;
 }
 
 export interface CursorResult<P extends FetchPartition> {

@@ -15,6 +15,7 @@ import type { MatchTopics } from "./groups/resolved-patterns.ts";
 import type { MetadataView } from "./api.ts";
 import type { Peers } from "./ports.ts";
 import type { OpenLogDirectory } from "./maintenance/replica-logs.ts";
+import type { AclSettings } from "./requests/acl-authorizer.ts";
 import type { PipelineOptions } from "./requests/pipeline.ts";
 
 export interface BrokerConfig {
@@ -53,6 +54,8 @@ export interface BrokerOptions extends PipelineOptions {
   /** Matches topic names for groups that subscribe by a pattern. */
   readonly matchTopics: MatchTopics;
   readonly log: LogSink;
+  /** Enables ACLs. Without these settings or an `authorizer`, every client may do everything. */
+  readonly aclSettings?: AclSettings | undefined;
   /** Called when another process has registered with this broker's id. This one must shut down. */
   readonly onReplaced: (reason: string) => void;
   /**

@@ -46,11 +46,9 @@ type Shared = ReturnType<typeof createShared>;
 /** Creates the components that exist for the whole life of a broker. None of them does I/O yet. */
 export function createComponents(options: BrokerOptions, state: StartedState) {
   const shared = createShared(options, state);
-  return {
-    ...shared,
-    ...createRequestPaths(options, shared, state),
-    ...createReplication(options, shared, state),
-  };
+  const paths = createRequestPaths(options, shared, state);
+  shared.view.onAclsChanged(() => paths.fetch.recheckPermissions());
+  return { ...shared, ...paths, ...createReplication(options, shared, state) };
 }
 
 function createShared(options: BrokerOptions, { hasSession }: StartedState) {
@@ -134,6 +132,7 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
     verifier,
     markers,
     matchTopics: options.matchTopics,
+    aclSettings: options.aclSettings,
     topicCreator: new TopicCreator({ view, sync, groups, transactions }),
     describeDirectories: async () => state.logs()?.describe() ?? [],
   };

@@ -106,6 +106,9 @@ const hints: ReadonlyMap<string, string> = new Map([
   ["GROUP_ID_NOT_FOUND", "see `sordini group list`"],
   ["TRANSACTIONAL_ID_NOT_FOUND", "see `sordini txn list`"],
   ["NON_EMPTY_GROUP", "`sordini group describe GROUP` lists the members"],
+  ["TOPIC_AUTHORIZATION_FAILED", "`sordini acl check` shows the reason"],
+  ["GROUP_AUTHORIZATION_FAILED", "`sordini acl check` shows the reason"],
+  ["TRANSACTIONAL_ID_AUTHORIZATION_FAILED", "`sordini acl check` shows the reason"],
   ["NOT_ENOUGH_REPLICAS", "`sordini topic describe TOPIC` shows the ISR"],
 ]);
 

@@ -3,6 +3,11 @@ import { Command } from "commander";
 import { withDebug } from "./command.ts";
 import { certsCreate } from "./commands/certs-create.ts";
 import { certsShow } from "./commands/certs-show.ts";
+import { aclCheck } from "./commands/acl-check.ts";
+import { aclAllow, aclDeny } from "./commands/acl-create.ts";
+import { aclDelete } from "./commands/acl-delete.ts";
+import { aclList } from "./commands/acl-list.ts";
+import { aclSuggest } from "./commands/acl-suggest.ts";
 import { clusterInfo } from "./commands/cluster-info.ts";
 import { clusterFinalize } from "./commands/cluster-finalize.ts";
 import { clusterElectLeaders } from "./commands/cluster-elect-leaders.ts";
@@ -109,6 +114,14 @@ function administration(context: Context): Command[] {
       configDescribe(context),
       configSet(context),
       configDelete(context),
+    ]),
+    noun("acl", "Manage and explain what each principal may do.", [
+      aclList(context),
+      aclAllow(context),
+      aclDeny(context),
+      aclDelete(context),
+      aclCheck(context),
+      aclSuggest(context),
     ]),
     noun("cluster", "Inspect and manage brokers, leaders and upgrades.", [
       clusterInfo(context),

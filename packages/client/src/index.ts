@@ -13,6 +13,7 @@ export {
   TransactionOutcomeUnknownError,
 } from "./errors.ts";
 export * from "./serializers.ts";
+export type * from "./types/acl-admin.ts";
 export type * from "./types/admin.ts";
 export type * from "./types/client.ts";
 export type * from "./types/consumer.ts";

@@ -208,6 +208,13 @@ export const nodeSecuritySettings: Settings = {
     defaultValue: "false",
     doc: "Whether everyone may use a resource for which no ACL exists.",
   },
+  "sordini.acl.audit.only": {
+    type: boolean(),
+    defaultValue: "false",
+    doc:
+      "Allows every request, and writes to the audit log what the ACLs would deny. " +
+      "`sordini acl suggest` turns that log into ACLs.",
+  },
 };
 
 /** A key of `listenerSecuritySettings` with a prefix, split into its parts. */

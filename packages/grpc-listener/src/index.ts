@@ -5,6 +5,7 @@ export { identify, type NodeIdentity } from "./identify.ts";
 export { createGrpcPeers, type GrpcPeers } from "./peers/grpc-peers.ts";
 export { GrpcRaftTransport } from "./peers/raft-transport.ts";
 export { GrpcServer } from "./server.ts";
+export { aclHandlers } from "./services/acls.ts";
 export { brokerAdminHandlers } from "./services/admin.ts";
 export { clientHandlers } from "./services/client.ts";
 export { controllerHandlers, quorumHandlers } from "./services/controller.ts";

@@ -1,4 +1,5 @@
 import {
+  aclService,
   adminService,
   authenticationService,
   clientService,
@@ -59,6 +60,8 @@ const messageLimits = new Map<Method, number>([
  * wait for a dozen commits in a row.
  */
 const commands = new Set<Method>([
+  aclService.createAcls,
+  aclService.deleteAcls,
   adminService.createTopics,
   adminService.deleteTopics,
   adminService.createPartitions,

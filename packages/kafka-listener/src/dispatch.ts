@@ -1,4 +1,10 @@
-import { AssertionError, MalformedError, requestTimeoutMsDefault } from "@sordini/base";
+import {
+  AssertionError,
+  MalformedError,
+  readinessWaitMsMax,
+  requestTimeoutMsDefault,
+  retryBackoffMs,
+} from "@sordini/base";
 import type { Caller, OperationName } from "@sordini/broker";
 import {
   type Api,
@@ -18,6 +24,8 @@ import { checkTopicNameLengths } from "./translate/topic-names.ts";
 
 const produceKey = 0;
 const apiVersionsKey = 18;
+/** A client sends SaslHandshake, ApiVersions and SaslAuthenticate before it has a principal. */
+const keysWithoutAcls: ReadonlySet<number> = new Set([17, apiVersionsKey, 36]);
 
 /** The part of a request's context that all requests of one connection share. */
 export interface ConnectionContext
@@ -73,7 +81,10 @@ function handleWhenReady(
   handler: Handler,
   request: RequestOf<Api>,
   context: Context<OperationName>,
-) {
+): ReturnType<Handler["handle"]> {
+  if (!keysWithoutAcls.has(handler.api.key) && !context.broker.canAuthorize(context.caller)) {
+    return awaitAcls(context).then(() => handleWhenReady(handler, request, context));
+  }
   const topics = handler.topicsOf?.(request);
   if (topics === undefined) return handler.handle(request, context);
   checkTopicNameLengths(topics);
@@ -84,6 +95,19 @@ function handleWhenReady(
     if (context.isClosed() && handler.api.key !== produceKey) return null;
     return handler.handle(request, context);
   });
+}
+
+/**
+ * Waits until a broker that is starting has loaded the ACLs, and otherwise closes the connection.
+ * Clients differ in which errors they retry for which API, but they all reconnect.
+ */
+async function awaitAcls({ broker, caller, timers, isClosed }: Context): Promise<void> {
+  for (let waitedMs = 0; waitedMs < readinessWaitMsMax; waitedMs += retryBackoffMs) {
+    await new Promise<void>((resolve) => timers.after(retryBackoffMs, resolve));
+    if (isClosed()) break;
+    if (broker.canAuthorize(caller)) return;
+  }
+  throw new ClosingError("This broker has not loaded the ACLs yet");
 }
 
 /**

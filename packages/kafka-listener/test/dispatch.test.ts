@@ -9,7 +9,7 @@ test("a response that cannot be encoded closes only its connection", async () =>
   const groups = [
     { groupId: "€".repeat(11_000), protocolType: "", state: "Empty", type: "classic" },
   ];
-  const broker = { listGroups: () => Promise.resolve(groups) };
+  const broker = { canAuthorize: () => true, listGroups: () => Promise.resolve(groups) };
   const header = { apiVersion: 0, correlationId: 1, clientId: "" };
   const frame = Buffer.concat(encodeRequest(apis.listGroups, header, {})).subarray(4);
   const response = dispatch(frame, { broker, callerOf: () => ({}) } as never, {} as never);
@@ -38,7 +38,8 @@ test.each([
   const [, api, apiVersion, request] = row;
   const header = { apiVersion, correlationId: 1, clientId: "" };
   const frame = Buffer.concat(encodeRequest(api as Api, header, request as never)).subarray(4);
-  const connection = { broker: { awaitLeaders: () => null }, callerOf: () => ({}) };
+  const broker = { canAuthorize: () => true, awaitLeaders: () => null };
+  const connection = { broker, callerOf: () => ({}) };
   const respond = async () => dispatch(frame, connection as never, {} as never);
   await expect(respond()).rejects.toThrow(MalformedError);
 });

@@ -8,6 +8,7 @@ import {
   utf8Decode,
   utf8Encode,
 } from "@sordini/base";
+import { aclOperations, aclPatternTypes, aclPermissions, aclResourceTypes } from "./acls/acl.ts";
 import type { MetadataRecord, RecordKind } from "./records.ts";
 
 // Records have the same encoding in the Raft log, in snapshots and on the stream to brokers: a
@@ -161,6 +162,16 @@ const resource: Check = {
     ["topic", "group", "broker", "cluster"].includes(v.type as string) &&
     text.holds(v.name),
 };
+const acl: Check = {
+  expected: "an ACL with a resource pattern, principal, host, operation and permission",
+  holds: (v) =>
+    isObject(v) &&
+    [v.resourceName, v.principal, v.host].every(text.holds) &&
+    aclResourceTypes.some((each) => each === v.resourceType) &&
+    aclPatternTypes.some((each) => each === v.patternType) &&
+    aclOperations.some((each) => each === v.operation) &&
+    aclPermissions.some((each) => each === v.permission),
+};
 
 const brokerFields = { brokerId: count, brokerEpoch: count };
 const partitionFields = { topicId: uuid, partition: count };
@@ -212,6 +223,8 @@ const layouts: {
   },
   scramCredentialRemoved: { user: text, mechanism: scramMechanism },
   scramCredentialIdGiven: { lastCredentialId: count },
+  aclCreated: { acl },
+  aclDeleted: { acl },
   producerIdsGiven: { nextProducerId: count },
   featureLevel: { feature: text, level: count },
 };

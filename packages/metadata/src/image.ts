@@ -1,4 +1,5 @@
 import type { BrokerEpoch, NodeId, TopicId } from "@sordini/base";
+import { type AclIndex, noAcls } from "./acls/acl-index.ts";
 import type { PersistentList } from "./persistent-list.ts";
 import { PersistentMap } from "./persistent-map.ts";
 import type { Quotas } from "./quotas/entities.ts";
@@ -22,6 +23,8 @@ export interface Image {
   readonly replicasByBroker: PersistentMap<NodeId, ReplicaIndex>;
   /** The configs by `configResourceKey`. Resources without configs have no entry. */
   readonly configs: PersistentMap<string, ResourceConfigs>;
+  /** It stays the same object until an ACL changes. */
+  readonly acls: AclIndex;
   readonly quotas: Quotas;
   readonly scram: ScramImage;
   /** The highest broker epoch assigned so far, or 0 if no broker has registered. */
@@ -63,6 +66,7 @@ export const emptyImage: Image = {
   collidingNames: PersistentMap.empty(),
   replicasByBroker: PersistentMap.empty(),
   configs: PersistentMap.empty(),
+  acls: noAcls,
   quotas: PersistentMap.empty(),
   scram: emptyScramImage,
   lastBrokerEpoch: 0,

@@ -1,3 +1,4 @@
+export * from "./acls/index.ts";
 export type * from "./admin/index.ts";
 export type { NamedFailure } from "./admin/topic-requests.ts";
 export * from "./apply.ts";

@@ -28,6 +28,14 @@ export const userChangesPerRequestMax = 1_000;
 export const userNameLengthMax = 255;
 /** Kafka's tools make salts of about 25 bytes. */
 export const saltBytesMax = 256;
+/** The maximum number of ACLs in a cluster. Every node holds them all. */
+export const aclsMax = 100_000;
+/** The longest resource name, principal or host of an ACL, in characters. */
+export const aclFieldLengthMax = 1_000;
+/** The total length of those three fields in the ACLs that one plan creates or deletes (B23). */
+export const aclTextPerPlanMax = 1 << 20;
+/** The comparisons of filters with ACLs in one plan. Other commands wait while they run. */
+export const aclsExaminedPerPlanMax = 10 * aclsMax;
 /** Kafka's limit, which keeps a partition's directory name within the file name limit. */
 export const topicNameLengthMax = 249;
 /** The number of producer ids allocated at a time. Ids unused at shutdown are skipped (I29). */

@@ -25,6 +25,8 @@ export const levelOfKind: Readonly<Record<RecordKind, number>> = {
   partitionChanged: 1,
   topicRemoved: 1,
   configSet: 1,
+  aclCreated: securityLevel,
+  aclDeleted: securityLevel,
   quotaSet: securityLevel,
   scramCredentialSet: securityLevel,
   scramCredentialRemoved: securityLevel,

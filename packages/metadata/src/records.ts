@@ -1,5 +1,6 @@
 import type { BrokerEpoch, DirectoryId, Epoch, NodeId, TopicId, Uuid } from "@sordini/base";
 import type { ConfigResourceType } from "@sordini/configs";
+import type { Acl } from "./acls/acl.ts";
 import type { QuotaSet } from "./quotas/entities.ts";
 import type { ScramRecord } from "./scram.ts";
 
@@ -20,6 +21,8 @@ export type MetadataRecord =
   | PartitionChanged
   | TopicRemoved
   | ConfigSet
+  | AclCreated
+  | AclDeleted
   | QuotaSet
   | ScramRecord
   | ProducerIdsGiven
@@ -138,6 +141,19 @@ export interface ConfigSet {
   readonly key: string;
   /** Null resets the key to its default. */
   readonly value: string | null;
+}
+
+/** Adds an ACL that does not exist yet. */
+export interface AclCreated {
+  readonly kind: "aclCreated";
+  readonly v: 1;
+  readonly acl: Acl;
+}
+
+export interface AclDeleted {
+  readonly kind: "aclDeleted";
+  readonly v: 1;
+  readonly acl: Acl;
 }
 
 /** Marks all producer ids below `nextProducerId` as allocated (I29). */

@@ -1,4 +1,5 @@
 import { assert, type NodeId, type TopicId, unreachable } from "@sordini/base";
+import { withAcl, withoutAcl } from "./acls/acl-index.ts";
 import {
   type BrokerImage,
   compareText,
@@ -56,6 +57,10 @@ export function replay(image: Image, record: MetadataRecord): Image {
     case "scramCredentialRemoved":
     case "scramCredentialIdGiven":
       return { ...image, scram: replayScram(image.scram, record) };
+    case "aclCreated":
+      return { ...image, acls: withAcl(image.acls, record.acl) };
+    case "aclDeleted":
+      return { ...image, acls: withoutAcl(image.acls, record.acl) };
     case "producerIdsGiven":
       assert(
         record.nextProducerId > image.nextProducerId,

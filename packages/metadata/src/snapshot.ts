@@ -1,3 +1,4 @@
+import { allEntries, sortedAcls } from "./acls/acl-index.ts";
 import { encodeRecords } from "./codec.ts";
 import { brokersOf, compareText, type Image, partitionsOf, topicsOf } from "./image.ts";
 import { quotaRecords } from "./quotas/entities.ts";
@@ -61,6 +62,7 @@ function* recordsOf(image: Image): Records {
   yield* topicRecords(image);
   yield* quotaRecords(image.quotas);
   yield* configRecords(image);
+  for (const acl of sortedAcls(allEntries(image.acls))) yield { kind: "aclCreated", v: 1, acl };
   const { nextProducerId } = image;
   if (nextProducerId > 0) yield { kind: "producerIdsGiven", v: 1, nextProducerId };
 }

@@ -2,6 +2,7 @@ import { type Failure, unreachable } from "@sordini/base";
 import {
   type CommandReply,
   compareText,
+  formatAcl,
   type Image,
   type MetadataDelta,
   type MetadataRecord,
@@ -48,6 +49,10 @@ export function renderRecord(record: MetadataRecord, image: Image): string {
       return `user ${record.user} ${record.mechanism} removed`;
     case "scramCredentialIdGiven":
       return `credential id ${record.lastCredentialId} given`;
+    case "aclCreated":
+      return `acl created: ${formatAcl(record.acl)}`;
+    case "aclDeleted":
+      return `acl deleted: ${formatAcl(record.acl)}`;
     case "producerIdsGiven":
       return `producer ids below ${record.nextProducerId} given`;
     case "featureLevel":

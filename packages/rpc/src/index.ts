@@ -1,4 +1,5 @@
 export * from "./authentication-service.ts";
+export { aclService } from "./acl-service.ts";
 export type { Complete } from "./complete.ts";
 export type * from "./data-messages.ts";
 export * from "./call-error.ts";

@@ -4,6 +4,7 @@ import { Broker, type Endpoint } from "@sordini/broker";
 import { ThreadedInspector } from "@sordini/compression";
 import { rackSelector } from "@sordini/configs";
 import {
+  aclHandlers,
   brokerAdminHandlers,
   clientHandlers,
   createGrpcPeers,
@@ -17,6 +18,7 @@ import {
   userHandlers,
 } from "@sordini/grpc-listener";
 import {
+  aclService,
   adminService,
   clientService,
   groupService,
@@ -173,6 +175,7 @@ function addServices(
     server.add(groupService, groupHandlers(broker.api, name));
     server.add(transactionService, transactionHandlers(broker.api, name));
     server.add(userService, userHandlers(broker.api, name));
+    server.add(aclService, aclHandlers(broker.api, name));
     server.add(adminService, brokerAdminHandlers(broker.api, name));
     kafka?.open(broker.api);
   }
@@ -224,6 +227,7 @@ function createBroker(
     matchTopics,
     log,
     audit: listenerContext.audit,
+    aclSettings: config.acls,
     onReplaced: onFailed,
     onSpaceFreed: onWantsRestart,
     onSettings: (metadata) => {

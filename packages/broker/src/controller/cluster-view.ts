@@ -52,6 +52,8 @@ interface SortedTopics {
   readonly states: readonly TopicImage[];
 }
 
+type Unsubscribe = () => void;
+
 /** Holds the broker's latest metadata image and provides lookups in it. */
 export class ClusterView implements MetadataView {
   readonly clusterId: Uuid;
@@ -67,6 +69,7 @@ export class ClusterView implements MetadataView {
    */
   isCaughtUp = false;
   #sorted: SortedTopics | null = null;
+  readonly #aclListeners = new Set<() => void>();
 
   constructor(clusterId: Uuid, active: ActiveController, configs: ConfigDefaults) {
     this.clusterId = clusterId;
@@ -88,6 +91,16 @@ export class ClusterView implements MetadataView {
 
   get isEmpty(): boolean {
     return this.image.brokers.size === 0;
+  }
+
+  onAclsChanged(listener: () => void): Unsubscribe {
+    this.#aclListeners.add(listener);
+    return () => void this.#aclListeners.delete(listener);
+  }
+
+  /** Tells the listeners that the image has different ACLs than before. */
+  publishAclChange(): void {
+    for (const listener of this.#aclListeners) listener();
   }
 
   brokers(): readonly BrokerDescription[] {

@@ -89,7 +89,7 @@ export class MetadataSync {
     if (await this.barrier(Math.max(0, deadlineMs - clock.monotonicMs()))) return reply;
     return failure(
       "REQUEST_TIMED_OUT",
-      `This broker did not replay the result of ${command.kind} in time. Describe the topic.`,
+      `This broker did not replay the result of ${command.kind} in time. It may have succeeded.`,
     );
   }
 

@@ -45,8 +45,10 @@ export interface CursorHost {
   responseBytesMax(): number;
   /** Bounds the partitions and bytes that all cursors process in one event-loop tick. */
   readonly scheduler: FairScheduler;
-  closed(caller: string): void;
+  closed(cursor: OpenCursor): void;
 }
+
+export type OpenCursor = Pick<Cursor<FetchPartition>, "caller" | "recheckPermissions">;
 
 /** One request for data, from `next` until its response. */
 interface Round<P extends FetchPartition> extends FetchRound {
@@ -162,6 +164,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
       maxWaitMs,
       isolation,
       includesEmpty,
+      recheckPermissions: request.recheckPermissions,
       done,
       pass: null,
       needsPass: false,
@@ -189,7 +192,16 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     this.#host.assignments.release(this.caller, this.#partitions.size);
     this.#partitions.clear(); // A later `forget` must not release anything a second time.
     this.#host.bytes.release(this.caller, this.#response.sizeBytes + this.#unsentBytes);
-    this.#host.closed(this.caller);
+    this.#host.closed(this);
+  }
+
+  /** Ends the wait of the running round if the caller may no longer read one of its partitions. */
+  recheckPermissions(): void {
+    if (this.#round?.recheckPermissions === undefined) return;
+    this.#host.scheduler.enqueue(this.caller, () => {
+      this.#host.scheduler.charge(1 + this.size);
+      if (this.#round?.recheckPermissions?.() === true) this.#onDue();
+    });
   }
 
   #schedulePass(): void {

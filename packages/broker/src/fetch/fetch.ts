@@ -9,7 +9,7 @@ import {
 } from "@sordini/base";
 import type { FetchCursor, FetchPartition } from "../api.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
-import { Cursor, type CursorHost } from "./fetch-cursor.ts";
+import { Cursor, type CursorHost, type OpenCursor } from "./fetch-cursor.ts";
 import { FetchReader, type FetchReaderOptions } from "./fetch-reader.ts";
 import { clientShare, costPerTickMax, fetchCursorsMax, trackedEntriesMax } from "../limits.ts";
 
@@ -27,6 +27,7 @@ export interface FetchPathOptions extends FetchReaderOptions {
 export class FetchPath {
   readonly #reader: FetchReader;
   readonly #host: CursorHost;
+  readonly #open = new Set<OpenCursor>();
   readonly #cursors = new Budget({
     total: fetchCursorsMax,
     perClient: fetchCursorsMax * clientShare,
@@ -48,7 +49,10 @@ export class FetchPath {
       }),
       responseBytesMax: () => readerOptions.view.setting("fetch.max.bytes"),
       scheduler: new FairScheduler({ timers, costPerTick: costPerTickMax }),
-      closed: (caller) => this.#cursors.release(caller, 1),
+      closed: (cursor) => {
+        this.#open.delete(cursor);
+        this.#cursors.release(cursor.caller, 1);
+      },
     };
   }
 
@@ -66,6 +70,13 @@ export class FetchPath {
       );
     }
     this.#cursors.acquire(caller, 1);
-    return new Cursor<P>(caller, { rack, listener }, this.#host);
+    const cursor = new Cursor<P>(caller, { rack, listener }, this.#host);
+    this.#open.add(cursor);
+    return cursor;
+  }
+
+  /** Ends the waiting fetches that have lost a permission. Call it after the ACLs have changed. */
+  recheckPermissions(): void {
+    for (const cursor of this.#open) cursor.recheckPermissions();
   }
 }

@@ -32,27 +32,44 @@ const denialErrors: Readonly<Record<Resource["type"], ErrorName>> = {
   transactionalId: "TRANSACTIONAL_ID_AUTHORIZATION_FAILED",
 };
 
+/**
+ * Returns the error for a request that arrives before the broker has loaded the ACLs. Unlike a
+ * denial it is retriable, and it makes the client look up the leader or the coordinator again.
+ */
+export function aclsNotLoaded(type: Resource["type"]): Failure {
+  const hasCoordinator = type === "group" || type === "transactionalId";
+  return failure(
+    hasCoordinator ? "COORDINATOR_NOT_AVAILABLE" : "LEADER_NOT_AVAILABLE",
+    "This broker is starting and has not loaded the ACLs yet",
+  );
+}
+
 /** The permissions of one caller, for the duration of one request. */
 export class Permissions implements PermissionChecks {
   readonly metadata: MetadataView;
+  readonly caller: Caller;
+  /** True if `allows` has refused something only because the ACLs are not loaded yet. */
+  isIncomplete = false;
   readonly #authorizer: Authorizer;
-  readonly #caller: Caller;
   /** A request lists a topic once for each partition, but the authorizer is consulted only once. */
   readonly #checked = new Map<string, Failure | null>();
 
   constructor(authorizer: Authorizer, caller: Caller, metadata: MetadataView) {
     this.#authorizer = authorizer;
-    this.#caller = caller;
+    this.caller = caller;
     this.metadata = metadata;
   }
 
   allows(operation: AclOperation, resource: Resource): boolean {
-    return this.#authorizer.authorize(this.#caller, { operation, resource, isRequired: false });
+    const action = { operation, resource, isRequired: false };
+    if (this.#authorizer.authorize(this.caller, action)) return true;
+    this.isIncomplete ||= !this.metadata.isCaughtUp;
+    return false;
   }
 
   /** Returns whether the caller has the permission on at least one resource of the type. */
   allowsAny(operation: AclOperation, type: Resource["type"]): boolean {
-    return this.#authorizer.authorizeAny(this.#caller, operation, type);
+    return this.#authorizer.authorizeAny(this.caller, operation, type);
   }
 
   /** Discards the cached decisions, because the ACLs may change while a request waits. */
@@ -67,6 +84,7 @@ export class Permissions implements PermissionChecks {
   checkTopicId(operation: AclOperation, topicId: TopicId): Failure | null {
     const name = this.metadata.topicName(topicId);
     if (name === undefined) {
+      if (!this.metadata.isCaughtUp) return aclsNotLoaded("topic");
       return failure("UNKNOWN_TOPIC_ID", `Topic with id ${bounded(topicId)} not found`);
     }
     // The error shows the id, because the caller may not be allowed to know the name.
@@ -79,14 +97,17 @@ export class Permissions implements PermissionChecks {
     const known = this.#checked.get(key);
     if (known !== undefined) return known;
     const action = { operation, resource, isRequired: true };
-    const denial = this.#authorizer.authorize(this.#caller, action)
-      ? null
-      : failure(
-          denialErrors[resource.type],
-          `${this.#caller.principal} lacks the ${operation} permission on ` +
-            `${resource.type} ${bounded(shownName)}`,
-        );
+    const isAllowed = this.#authorizer.authorize(this.caller, action);
+    const denial = isAllowed ? null : this.#denialOf(action, shownName);
     this.#checked.set(key, denial);
     return denial;
+  }
+
+  #denialOf({ operation, resource: { type } }: Action, shownName: string): Failure {
+    if (!this.metadata.isCaughtUp) return aclsNotLoaded(type);
+    return failure(
+      denialErrors[type],
+      `${this.caller.principal} lacks the ${operation} permission on ${type} ${bounded(shownName)}`,
+    );
   }
 }

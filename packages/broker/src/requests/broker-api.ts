@@ -1,5 +1,10 @@
 import type { Failure } from "@sordini/base";
-import { type AclOperation, type Resource, topicResource } from "@sordini/metadata";
+import {
+  type AclOperation,
+  clusterResource,
+  type Resource,
+  topicResource,
+} from "@sordini/metadata";
 import type {
   CursorResult,
   FetchPartition,
@@ -8,6 +13,7 @@ import type {
   TopicState,
 } from "../api.ts";
 import type { Call, Caller } from "../admission/caller.ts";
+import * as aclOperations from "./acl-operations.ts";
 import { adminOperations, changeQuorum } from "./admin-operations.ts";
 import { Permissions } from "./authorizer.ts";
 import type { BrokerCore } from "./core.ts";
@@ -30,6 +36,7 @@ export const operations = {
   ...userOperations,
   ...metadataOperations,
   ...adminOperations,
+  ...aclOperations,
   changeQuorum,
 };
 
@@ -67,6 +74,11 @@ export interface ListenerSupport {
    * topic exists, and never learns its id.
    */
   resolveTopic(name: string, caller: Caller, needed: AclOperation): TopicState | Failure;
+  /**
+   * False while the broker is still loading the ACLs that it needs to authorize the caller. The
+   * caller's requests would fail with a retriable error, so a listener may prefer to delay them.
+   */
+  canAuthorize(caller: Caller): boolean;
   /** Returns whether the caller has a permission, for responses that list the permissions. */
   isAllowed(caller: Caller, operation: AclOperation, resource: Resource): boolean;
   /**
@@ -126,6 +138,8 @@ export function createBrokerApi(core: BrokerCore, options: PipelineOptions): Bro
 
 function createListenerSupport(core: BrokerCore, { authorizer }: PipelineOptions): ListenerSupport {
   const { view, waits, produceBudget, timers, fetch } = core;
+  const isAllowed: ListenerSupport["isAllowed"] = (caller, operation, resource) =>
+    authorizer?.authorize(caller, { operation, resource, isRequired: false }) ?? true;
   return {
     metadata: view,
     resolveTopic(name, caller, needed) {
@@ -133,8 +147,9 @@ function createListenerSupport(core: BrokerCore, { authorizer }: PipelineOptions
       const permissions = new Permissions(authorizer, caller, view);
       return permissions.check(needed, topicResource(name)) ?? view.topicState(name);
     },
-    isAllowed: (caller, operation, resource) =>
-      authorizer?.authorize(caller, { operation, resource, isRequired: false }) ?? true,
+    // A caller that is allowed anything before the ACLs are loaded does not depend on them.
+    canAuthorize: (caller) => view.isCaughtUp || isAllowed(caller, "describe", clusterResource),
+    isAllowed,
     awaitLeaders: (topics, call) => waits.awaitLeaders(topics, call),
     canAccept: ({ address }) => produceBudget.hasCapacity(address),
     onceAccepting: ({ address }, callback) =>

@@ -14,6 +14,7 @@ import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import type { MarkerWriter } from "../transaction-ports.ts";
 import type { TransactionsApi } from "../transactions/api.ts";
+import type { AclSettings } from "./acl-authorizer.ts";
 import type { TopicCreator } from "./topic-creator.ts";
 
 /** The components of a broker that the handlers of the operation table use. */
@@ -21,6 +22,8 @@ export interface BrokerCore {
   readonly clock: Clock;
   readonly timers: Timers;
   readonly view: ClusterView;
+  /** Undefined unless ACLs are enabled. */
+  readonly aclSettings: AclSettings | undefined;
   readonly partitions: PartitionTable;
   readonly waits: LeaderWaits;
   readonly produceBudget: Budget;

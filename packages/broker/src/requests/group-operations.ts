@@ -25,7 +25,7 @@ import type {
 } from "../groups/api.ts";
 import type { Permissions } from "./authorizer.ts";
 import { mapInSlices, type Operation, operation } from "./operation.ts";
-import { eachItem, onGroup, onTransactionalId, type Rule } from "./rules.ts";
+import { eachItem, onGroup, onTransactionalId, type Rule, whileOpen } from "./rules.ts";
 
 // The operations on consumer groups. `GroupsApi` documents their results and errors.
 
@@ -89,7 +89,7 @@ export const openMemberSession = operation<
   MemberName & { readonly events: MemberEvents },
   MemberSession
 >({
-  authorize: onGroup("read"),
+  authorize: whileOpen(onGroup("read")),
   handle: ({ events, ...member }, { core }) => core.groups.openSession(member, events),
 });
 

@@ -79,11 +79,18 @@ export const fetch = operation<
 >({
   // Every round checks all partitions, because a cursor outlives changes of the ACLs.
   authorize({ cursor, round }, permissions) {
-    const denied = cursor.assigned().flatMap((requested) => {
-      const result = permissions.checkTopicId("read", requested.topicId);
-      return result === null ? [] : [{ requested, result }];
-    });
-    for (const { requested } of denied) cursor.forget(requested);
+    const denied: CursorResult<FetchPartition>[] = [];
+    const recheckPermissions = (): boolean => {
+      permissions.clearCache();
+      for (const requested of cursor.assigned()) {
+        const result = permissions.checkTopicId("read", requested.topicId);
+        if (result === null) continue;
+        cursor.forget(requested);
+        denied.push({ requested, result });
+      }
+      return denied.length > 0;
+    };
+    const maxWaitMs = recheckPermissions() ? 0 : round.maxWaitMs;
     // The results are checked too, because the ACLs can change while the round runs, and a consume
     // stream can assign more partitions.
     const checkResult = ({ requested, result }: CursorResult<FetchPartition>) => {
@@ -94,7 +101,7 @@ export const fetch = operation<
       return { requested, result: denial };
     };
     return {
-      request: { cursor, round: denied.length === 0 ? round : { ...round, maxWaitMs: 0 } },
+      request: { cursor, round: { ...round, maxWaitMs, recheckPermissions } },
       amend(results) {
         permissions.clearCache();
         return [...results.map(checkResult), ...denied];

@@ -17,7 +17,7 @@ import {
   type Pause,
   runInTimeSlices,
 } from "../admission/large-requests.ts";
-import { type Authorizer, Permissions } from "./authorizer.ts";
+import { aclsNotLoaded, type Authorizer, Permissions } from "./authorizer.ts";
 import type { BrokerCore } from "./core.ts";
 import type { HandlerScope, Operation, RequestContext } from "./operation.ts";
 
@@ -138,7 +138,11 @@ export class RequestPipeline {
       return next({
         ...invocation,
         request,
-        encode: (response, pause) => encode(amend(response), pause),
+        encode: (response, pause) => {
+          const amended = amend(response);
+          // A client could mistake a list that was filtered without the ACLs for the whole list.
+          return permissions.isIncomplete ? aclsNotLoaded("cluster") : encode(amended, pause);
+        },
       });
     };
   }

@@ -47,6 +47,35 @@ export function onTopicOf(operation: AclOperation): ItemCheck<PartitionRef> {
   return ({ topicId }, permissions) => permissions.checkTopicId(operation, topicId);
 }
 
+/**
+ * Authorizes a request that opens a session, and ends the session as soon as a change of the ACLs
+ * makes `check` fail.
+ */
+export function whileOpen<
+  Request extends { readonly events: { onEnded(reason: Failure): void } },
+  Session extends { close(): void },
+>(check: ItemCheck<NoInfer<Request>>): Rule<Request, Session> {
+  return (request, permissions) => {
+    const watch = (session: Session): Session => {
+      const recheck = (): void => {
+        permissions.clearCache();
+        const denial = check(request, permissions);
+        if (denial === null) return;
+        unsubscribe();
+        request.events.onEnded(denial);
+      };
+      const unsubscribe = permissions.metadata.onAclsChanged(recheck);
+      recheck(); // The ACLs may have changed while the session was being opened.
+      const close = (): void => {
+        unsubscribe();
+        session.close();
+      };
+      return { ...session, close };
+    };
+    return check(request, permissions) ?? { request, amend: watch };
+  };
+}
+
 /** Checks each item of a request that is a list. A denied item has its error as its result. */
 export function eachItem<Item, Result>(
   check: ItemCheck<NoInfer<Item>>,

@@ -34,7 +34,7 @@ import type {
 import type { Permissions } from "./authorizer.ts";
 import type { BrokerCore } from "./core.ts";
 import { mapInSlices, operation } from "./operation.ts";
-import { onTransactionalId } from "./rules.ts";
+import { onTransactionalId, whileOpen } from "./rules.ts";
 
 // The operations on transactions. `TransactionsApi` documents their results and errors.
 
@@ -101,7 +101,7 @@ export const openProducerSession = operation<
   TransactionalIdentity & { readonly events: ProducerSessionEvents },
   ProducerSession
 >({
-  authorize: onTransactionalId("write"),
+  authorize: whileOpen(onTransactionalId("write")),
   handle: ({ events, ...producer }, { core, context }) =>
     core.transactions.openSession(producer, events, context),
 });

@@ -20,6 +20,7 @@ import {
 } from "../limits.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
+import type { Acl, AclCheck, AclDecision, AclFilter, NewAcl } from "../types/acl-admin.ts";
 import type {
   Admin,
   BrokerLogDirs,
@@ -58,6 +59,7 @@ import type { TopicPartition } from "../types/topic.ts";
 import { checkArray, checkNames, checkTypes, checkOptionNames } from "../options.ts";
 import { pause, retryDelayMs } from "../waiting.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
+import { checkAcl, createAcls, deleteAcls, describeAcls } from "./acls.ts";
 import type { AdminCalls } from "./calls.ts";
 import { deleteRecords } from "./delete-records.ts";
 import { describeConfigs } from "./describe-configs.ts";
@@ -336,6 +338,22 @@ export class ClusterAdmin implements Admin {
     const cluster = await this.describeCluster();
     const requested = nodeIds?.map((nodeId) => brokerIn(cluster, nodeId)) ?? cluster.brokers;
     return Promise.all(requested.map((broker) => describeLogDirs(this.#context.brokers, broker)));
+  }
+
+  createAcls(acls: readonly NewAcl[]): Promise<void> {
+    return createAcls(this.#calls, acls);
+  }
+
+  describeAcls(filter: AclFilter = {}): Promise<Acl[]> {
+    return describeAcls(this.#calls, filter);
+  }
+
+  deleteAcls(filters: readonly AclFilter[]): Promise<Acl[]> {
+    return deleteAcls(this.#calls, filters);
+  }
+
+  checkAcl(check: AclCheck): Promise<AclDecision> {
+    return checkAcl(this.#calls, check);
   }
 
   listGroups(filter: GroupFilter = {}): Promise<GroupListing[]> {

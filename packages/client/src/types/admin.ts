@@ -1,4 +1,5 @@
 import type { SordiniError } from "../errors.ts";
+import type { AclAdmin } from "./acl-admin.ts";
 import type { TopicDefinition, TopicPartition } from "./topic.ts";
 import type { StartPosition } from "./consumer.ts";
 import type {
@@ -257,7 +258,7 @@ export interface ChangeOptions {
  * first error, whose `items` lists every result. The exceptions are calls whose results have their
  * own `error` field: those resolve.
  */
-export interface Admin extends AsyncDisposable {
+export interface Admin extends AclAdmin, AsyncDisposable {
   /**
    * Creates topics, and waits up to 5 s for their partitions to have leaders. Rejects with
    * `TOPIC_ALREADY_EXISTS` if a name is taken.

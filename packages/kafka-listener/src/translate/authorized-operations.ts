@@ -1,19 +1,6 @@
 import type { Caller, ListenerSupport } from "@sordini/broker";
 import type { AclOperation, Resource } from "@sordini/metadata";
-
-/** Kafka's number of each operation, which is its bit in `authorized_operations` (KIP-430). */
-const codes: Readonly<Record<AclOperation, number>> = {
-  read: 3,
-  write: 4,
-  create: 5,
-  delete: 6,
-  alter: 7,
-  describe: 8,
-  clusterAction: 9,
-  describeConfigs: 10,
-  alterConfigs: 11,
-  idempotentWrite: 12,
-};
+import { operationCode } from "./acls.ts";
 
 const configs = ["describeConfigs", "alterConfigs"] as const;
 
@@ -25,14 +12,14 @@ const applicable: Readonly<Record<Resource["type"], readonly AclOperation[]>> = 
   transactionalId: ["write", "describe"],
 };
 
-/** Returns the bit field of the operations that the caller may perform on the resource. */
+/** Returns the operations that the caller may perform on the resource, as bits (KIP-430). */
 export function authorizedOperationsOn(
   resource: Resource,
   { broker, caller }: { readonly broker: ListenerSupport; readonly caller: Caller },
 ): number {
   let bits = 0;
   for (const operation of applicable[resource.type]) {
-    if (broker.isAllowed(caller, operation, resource)) bits |= 1 << codes[operation];
+    if (broker.isAllowed(caller, operation, resource)) bits |= 1 << operationCode(operation);
   }
   return bits;
 }

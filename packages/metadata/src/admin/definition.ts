@@ -12,7 +12,7 @@ export interface AdminCommandDefinition<Command, Reply> {
   /** Returns the records and the reply, without changing anything. The controller calls it. */
   readonly plan: (image: Image, command: Command, context: PlanContext) => PlanResult<Reply>;
   /**
-   * Whether the command creates or deletes topics or partitions. If so, the forwarding broker
+   * Whether the command creates or deletes topics, partitions or ACLs. If so, the forwarding broker
    * reports success only after it has replayed the change (`MetadataSync.submit`).
    */
   readonly changesTopics: boolean;

@@ -10339,6 +10339,948 @@ export namespace sordini {
             }
 
             /**
+             * Properties of an Acl.
+             * @deprecated Use sordini.security.v1.Acl.$Properties instead.
+             */
+            interface IAcl extends sordini.security.v1.Acl.$Properties {
+            }
+
+            /** Represents an Acl. */
+            class Acl {
+
+                /**
+                 * Constructs a new Acl.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.Acl.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Acl resourceType. */
+                resourceType: string;
+
+                /** Acl resourceName. */
+                resourceName: string;
+
+                /** Acl patternType. */
+                patternType: string;
+
+                /** Acl principal. */
+                principal: string;
+
+                /** Acl host. */
+                host: string;
+
+                /** Acl operation. */
+                operation: string;
+
+                /** Acl permission. */
+                permission: string;
+
+                /**
+                 * Creates a new Acl instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Acl instance
+                 */
+                static create(properties: sordini.security.v1.Acl.$Shape): sordini.security.v1.Acl & sordini.security.v1.Acl.$Shape;
+                static create(properties?: sordini.security.v1.Acl.$Properties): sordini.security.v1.Acl;
+
+                /**
+                 * Encodes the specified Acl message. Does not implicitly {@link sordini.security.v1.Acl.verify|verify} messages.
+                 * @param message Acl message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.Acl.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an Acl message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.Acl & sordini.security.v1.Acl.$Shape} Acl
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.Acl & sordini.security.v1.Acl.$Shape;
+            }
+
+            namespace Acl {
+
+                /** Properties of an Acl. */
+                interface $Properties {
+
+                    /** Acl resourceType */
+                    resourceType?: (string|null);
+
+                    /** Acl resourceName */
+                    resourceName?: (string|null);
+
+                    /** Acl patternType */
+                    patternType?: (string|null);
+
+                    /** Acl principal */
+                    principal?: (string|null);
+
+                    /** Acl host */
+                    host?: (string|null);
+
+                    /** Acl operation */
+                    operation?: (string|null);
+
+                    /** Acl permission */
+                    permission?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an Acl. */
+                type $Shape = sordini.security.v1.Acl.$Properties;
+            }
+
+            /**
+             * Properties of an AclFilter.
+             * @deprecated Use sordini.security.v1.AclFilter.$Properties instead.
+             */
+            interface IAclFilter extends sordini.security.v1.AclFilter.$Properties {
+            }
+
+            /** Represents an AclFilter. */
+            class AclFilter {
+
+                /**
+                 * Constructs a new AclFilter.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.AclFilter.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AclFilter resourceType. */
+                resourceType?: (string|null);
+
+                /** AclFilter resourceName. */
+                resourceName?: (string|null);
+
+                /** AclFilter patternType. */
+                patternType?: (string|null);
+
+                /** AclFilter principal. */
+                principal?: (string|null);
+
+                /** AclFilter host. */
+                host?: (string|null);
+
+                /** AclFilter operation. */
+                operation?: (string|null);
+
+                /** AclFilter permission. */
+                permission?: (string|null);
+
+                /**
+                 * Creates a new AclFilter instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AclFilter instance
+                 */
+                static create(properties: sordini.security.v1.AclFilter.$Shape): sordini.security.v1.AclFilter & sordini.security.v1.AclFilter.$Shape;
+                static create(properties?: sordini.security.v1.AclFilter.$Properties): sordini.security.v1.AclFilter;
+
+                /**
+                 * Encodes the specified AclFilter message. Does not implicitly {@link sordini.security.v1.AclFilter.verify|verify} messages.
+                 * @param message AclFilter message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.AclFilter.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AclFilter message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.AclFilter & sordini.security.v1.AclFilter.$Shape} AclFilter
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.AclFilter & sordini.security.v1.AclFilter.$Shape;
+            }
+
+            namespace AclFilter {
+
+                /** Properties of an AclFilter. */
+                interface $Properties {
+
+                    /** AclFilter resourceType */
+                    resourceType?: (string|null);
+
+                    /** AclFilter resourceName */
+                    resourceName?: (string|null);
+
+                    /** AclFilter patternType */
+                    patternType?: (string|null);
+
+                    /** AclFilter principal */
+                    principal?: (string|null);
+
+                    /** AclFilter host */
+                    host?: (string|null);
+
+                    /** AclFilter operation */
+                    operation?: (string|null);
+
+                    /** AclFilter permission */
+                    permission?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AclFilter. */
+                type $Shape = sordini.security.v1.AclFilter.$Properties;
+            }
+
+            /**
+             * Properties of a CreateAclsRequest.
+             * @deprecated Use sordini.security.v1.CreateAclsRequest.$Properties instead.
+             */
+            interface ICreateAclsRequest extends sordini.security.v1.CreateAclsRequest.$Properties {
+            }
+
+            /** Represents a CreateAclsRequest. */
+            class CreateAclsRequest {
+
+                /**
+                 * Constructs a new CreateAclsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.CreateAclsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** CreateAclsRequest acls. */
+                acls: sordini.security.v1.Acl.$Properties[];
+
+                /** CreateAclsRequest timeoutMs. */
+                timeoutMs: number;
+
+                /**
+                 * Creates a new CreateAclsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns CreateAclsRequest instance
+                 */
+                static create(properties: sordini.security.v1.CreateAclsRequest.$Shape): sordini.security.v1.CreateAclsRequest & sordini.security.v1.CreateAclsRequest.$Shape;
+                static create(properties?: sordini.security.v1.CreateAclsRequest.$Properties): sordini.security.v1.CreateAclsRequest;
+
+                /**
+                 * Encodes the specified CreateAclsRequest message. Does not implicitly {@link sordini.security.v1.CreateAclsRequest.verify|verify} messages.
+                 * @param message CreateAclsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.CreateAclsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a CreateAclsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.CreateAclsRequest & sordini.security.v1.CreateAclsRequest.$Shape} CreateAclsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.CreateAclsRequest & sordini.security.v1.CreateAclsRequest.$Shape;
+            }
+
+            namespace CreateAclsRequest {
+
+                /** Properties of a CreateAclsRequest. */
+                interface $Properties {
+
+                    /** CreateAclsRequest acls */
+                    acls?: (sordini.security.v1.Acl.$Properties[]|null);
+
+                    /** CreateAclsRequest timeoutMs */
+                    timeoutMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a CreateAclsRequest. */
+                type $Shape = sordini.security.v1.CreateAclsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a CreateAclsResponse.
+             * @deprecated Use sordini.security.v1.CreateAclsResponse.$Properties instead.
+             */
+            interface ICreateAclsResponse extends sordini.security.v1.CreateAclsResponse.$Properties {
+            }
+
+            /** Represents a CreateAclsResponse. */
+            class CreateAclsResponse {
+
+                /**
+                 * Constructs a new CreateAclsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.CreateAclsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** CreateAclsResponse results. */
+                results: sordini.security.v1.CreateAclResult.$Properties[];
+
+                /**
+                 * Creates a new CreateAclsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns CreateAclsResponse instance
+                 */
+                static create(properties: sordini.security.v1.CreateAclsResponse.$Shape): sordini.security.v1.CreateAclsResponse & sordini.security.v1.CreateAclsResponse.$Shape;
+                static create(properties?: sordini.security.v1.CreateAclsResponse.$Properties): sordini.security.v1.CreateAclsResponse;
+
+                /**
+                 * Encodes the specified CreateAclsResponse message. Does not implicitly {@link sordini.security.v1.CreateAclsResponse.verify|verify} messages.
+                 * @param message CreateAclsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.CreateAclsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a CreateAclsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.CreateAclsResponse & sordini.security.v1.CreateAclsResponse.$Shape} CreateAclsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.CreateAclsResponse & sordini.security.v1.CreateAclsResponse.$Shape;
+            }
+
+            namespace CreateAclsResponse {
+
+                /** Properties of a CreateAclsResponse. */
+                interface $Properties {
+
+                    /** CreateAclsResponse results */
+                    results?: (sordini.security.v1.CreateAclResult.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a CreateAclsResponse. */
+                type $Shape = sordini.security.v1.CreateAclsResponse.$Properties;
+            }
+
+            /**
+             * Properties of a CreateAclResult.
+             * @deprecated Use sordini.security.v1.CreateAclResult.$Properties instead.
+             */
+            interface ICreateAclResult extends sordini.security.v1.CreateAclResult.$Properties {
+            }
+
+            /** Represents a CreateAclResult. */
+            class CreateAclResult {
+
+                /**
+                 * Constructs a new CreateAclResult.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.CreateAclResult.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** CreateAclResult errorCode. */
+                errorCode: number;
+
+                /** CreateAclResult errorMessage. */
+                errorMessage: string;
+
+                /**
+                 * Creates a new CreateAclResult instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns CreateAclResult instance
+                 */
+                static create(properties: sordini.security.v1.CreateAclResult.$Shape): sordini.security.v1.CreateAclResult & sordini.security.v1.CreateAclResult.$Shape;
+                static create(properties?: sordini.security.v1.CreateAclResult.$Properties): sordini.security.v1.CreateAclResult;
+
+                /**
+                 * Encodes the specified CreateAclResult message. Does not implicitly {@link sordini.security.v1.CreateAclResult.verify|verify} messages.
+                 * @param message CreateAclResult message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.CreateAclResult.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a CreateAclResult message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.CreateAclResult & sordini.security.v1.CreateAclResult.$Shape} CreateAclResult
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.CreateAclResult & sordini.security.v1.CreateAclResult.$Shape;
+            }
+
+            namespace CreateAclResult {
+
+                /** Properties of a CreateAclResult. */
+                interface $Properties {
+
+                    /** CreateAclResult errorCode */
+                    errorCode?: (number|null);
+
+                    /** CreateAclResult errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a CreateAclResult. */
+                type $Shape = sordini.security.v1.CreateAclResult.$Properties;
+            }
+
+            /**
+             * Properties of a DescribeAclsRequest.
+             * @deprecated Use sordini.security.v1.DescribeAclsRequest.$Properties instead.
+             */
+            interface IDescribeAclsRequest extends sordini.security.v1.DescribeAclsRequest.$Properties {
+            }
+
+            /** Represents a DescribeAclsRequest. */
+            class DescribeAclsRequest {
+
+                /**
+                 * Constructs a new DescribeAclsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.DescribeAclsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribeAclsRequest filter. */
+                filter?: (sordini.security.v1.AclFilter.$Properties|null);
+
+                /**
+                 * Creates a new DescribeAclsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeAclsRequest instance
+                 */
+                static create(properties: sordini.security.v1.DescribeAclsRequest.$Shape): sordini.security.v1.DescribeAclsRequest & sordini.security.v1.DescribeAclsRequest.$Shape;
+                static create(properties?: sordini.security.v1.DescribeAclsRequest.$Properties): sordini.security.v1.DescribeAclsRequest;
+
+                /**
+                 * Encodes the specified DescribeAclsRequest message. Does not implicitly {@link sordini.security.v1.DescribeAclsRequest.verify|verify} messages.
+                 * @param message DescribeAclsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.DescribeAclsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeAclsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.DescribeAclsRequest & sordini.security.v1.DescribeAclsRequest.$Shape} DescribeAclsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.DescribeAclsRequest & sordini.security.v1.DescribeAclsRequest.$Shape;
+            }
+
+            namespace DescribeAclsRequest {
+
+                /** Properties of a DescribeAclsRequest. */
+                interface $Properties {
+
+                    /** DescribeAclsRequest filter */
+                    filter?: (sordini.security.v1.AclFilter.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeAclsRequest. */
+                type $Shape = sordini.security.v1.DescribeAclsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a DescribeAclsResponse.
+             * @deprecated Use sordini.security.v1.DescribeAclsResponse.$Properties instead.
+             */
+            interface IDescribeAclsResponse extends sordini.security.v1.DescribeAclsResponse.$Properties {
+            }
+
+            /** Represents a DescribeAclsResponse. */
+            class DescribeAclsResponse {
+
+                /**
+                 * Constructs a new DescribeAclsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.DescribeAclsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribeAclsResponse acls. */
+                acls: sordini.security.v1.Acl.$Properties[];
+
+                /**
+                 * Creates a new DescribeAclsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeAclsResponse instance
+                 */
+                static create(properties: sordini.security.v1.DescribeAclsResponse.$Shape): sordini.security.v1.DescribeAclsResponse & sordini.security.v1.DescribeAclsResponse.$Shape;
+                static create(properties?: sordini.security.v1.DescribeAclsResponse.$Properties): sordini.security.v1.DescribeAclsResponse;
+
+                /**
+                 * Encodes the specified DescribeAclsResponse message. Does not implicitly {@link sordini.security.v1.DescribeAclsResponse.verify|verify} messages.
+                 * @param message DescribeAclsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.DescribeAclsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeAclsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.DescribeAclsResponse & sordini.security.v1.DescribeAclsResponse.$Shape} DescribeAclsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.DescribeAclsResponse & sordini.security.v1.DescribeAclsResponse.$Shape;
+            }
+
+            namespace DescribeAclsResponse {
+
+                /** Properties of a DescribeAclsResponse. */
+                interface $Properties {
+
+                    /** DescribeAclsResponse acls */
+                    acls?: (sordini.security.v1.Acl.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeAclsResponse. */
+                type $Shape = sordini.security.v1.DescribeAclsResponse.$Properties;
+            }
+
+            /**
+             * Properties of a DeleteAclsRequest.
+             * @deprecated Use sordini.security.v1.DeleteAclsRequest.$Properties instead.
+             */
+            interface IDeleteAclsRequest extends sordini.security.v1.DeleteAclsRequest.$Properties {
+            }
+
+            /** Represents a DeleteAclsRequest. */
+            class DeleteAclsRequest {
+
+                /**
+                 * Constructs a new DeleteAclsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.DeleteAclsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DeleteAclsRequest filters. */
+                filters: sordini.security.v1.AclFilter.$Properties[];
+
+                /** DeleteAclsRequest timeoutMs. */
+                timeoutMs: number;
+
+                /**
+                 * Creates a new DeleteAclsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DeleteAclsRequest instance
+                 */
+                static create(properties: sordini.security.v1.DeleteAclsRequest.$Shape): sordini.security.v1.DeleteAclsRequest & sordini.security.v1.DeleteAclsRequest.$Shape;
+                static create(properties?: sordini.security.v1.DeleteAclsRequest.$Properties): sordini.security.v1.DeleteAclsRequest;
+
+                /**
+                 * Encodes the specified DeleteAclsRequest message. Does not implicitly {@link sordini.security.v1.DeleteAclsRequest.verify|verify} messages.
+                 * @param message DeleteAclsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.DeleteAclsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DeleteAclsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.DeleteAclsRequest & sordini.security.v1.DeleteAclsRequest.$Shape} DeleteAclsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.DeleteAclsRequest & sordini.security.v1.DeleteAclsRequest.$Shape;
+            }
+
+            namespace DeleteAclsRequest {
+
+                /** Properties of a DeleteAclsRequest. */
+                interface $Properties {
+
+                    /** DeleteAclsRequest filters */
+                    filters?: (sordini.security.v1.AclFilter.$Properties[]|null);
+
+                    /** DeleteAclsRequest timeoutMs */
+                    timeoutMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DeleteAclsRequest. */
+                type $Shape = sordini.security.v1.DeleteAclsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a DeleteAclsResponse.
+             * @deprecated Use sordini.security.v1.DeleteAclsResponse.$Properties instead.
+             */
+            interface IDeleteAclsResponse extends sordini.security.v1.DeleteAclsResponse.$Properties {
+            }
+
+            /** Represents a DeleteAclsResponse. */
+            class DeleteAclsResponse {
+
+                /**
+                 * Constructs a new DeleteAclsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.DeleteAclsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DeleteAclsResponse results. */
+                results: sordini.security.v1.DeleteAclsResult.$Properties[];
+
+                /**
+                 * Creates a new DeleteAclsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DeleteAclsResponse instance
+                 */
+                static create(properties: sordini.security.v1.DeleteAclsResponse.$Shape): sordini.security.v1.DeleteAclsResponse & sordini.security.v1.DeleteAclsResponse.$Shape;
+                static create(properties?: sordini.security.v1.DeleteAclsResponse.$Properties): sordini.security.v1.DeleteAclsResponse;
+
+                /**
+                 * Encodes the specified DeleteAclsResponse message. Does not implicitly {@link sordini.security.v1.DeleteAclsResponse.verify|verify} messages.
+                 * @param message DeleteAclsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.DeleteAclsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DeleteAclsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.DeleteAclsResponse & sordini.security.v1.DeleteAclsResponse.$Shape} DeleteAclsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.DeleteAclsResponse & sordini.security.v1.DeleteAclsResponse.$Shape;
+            }
+
+            namespace DeleteAclsResponse {
+
+                /** Properties of a DeleteAclsResponse. */
+                interface $Properties {
+
+                    /** DeleteAclsResponse results */
+                    results?: (sordini.security.v1.DeleteAclsResult.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DeleteAclsResponse. */
+                type $Shape = sordini.security.v1.DeleteAclsResponse.$Properties;
+            }
+
+            /**
+             * Properties of a DeleteAclsResult.
+             * @deprecated Use sordini.security.v1.DeleteAclsResult.$Properties instead.
+             */
+            interface IDeleteAclsResult extends sordini.security.v1.DeleteAclsResult.$Properties {
+            }
+
+            /** Represents a DeleteAclsResult. */
+            class DeleteAclsResult {
+
+                /**
+                 * Constructs a new DeleteAclsResult.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.DeleteAclsResult.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DeleteAclsResult errorCode. */
+                errorCode: number;
+
+                /** DeleteAclsResult errorMessage. */
+                errorMessage: string;
+
+                /** DeleteAclsResult acls. */
+                acls: sordini.security.v1.Acl.$Properties[];
+
+                /**
+                 * Creates a new DeleteAclsResult instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DeleteAclsResult instance
+                 */
+                static create(properties: sordini.security.v1.DeleteAclsResult.$Shape): sordini.security.v1.DeleteAclsResult & sordini.security.v1.DeleteAclsResult.$Shape;
+                static create(properties?: sordini.security.v1.DeleteAclsResult.$Properties): sordini.security.v1.DeleteAclsResult;
+
+                /**
+                 * Encodes the specified DeleteAclsResult message. Does not implicitly {@link sordini.security.v1.DeleteAclsResult.verify|verify} messages.
+                 * @param message DeleteAclsResult message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.DeleteAclsResult.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DeleteAclsResult message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.DeleteAclsResult & sordini.security.v1.DeleteAclsResult.$Shape} DeleteAclsResult
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.DeleteAclsResult & sordini.security.v1.DeleteAclsResult.$Shape;
+            }
+
+            namespace DeleteAclsResult {
+
+                /** Properties of a DeleteAclsResult. */
+                interface $Properties {
+
+                    /** DeleteAclsResult errorCode */
+                    errorCode?: (number|null);
+
+                    /** DeleteAclsResult errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** DeleteAclsResult acls */
+                    acls?: (sordini.security.v1.Acl.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DeleteAclsResult. */
+                type $Shape = sordini.security.v1.DeleteAclsResult.$Properties;
+            }
+
+            /**
+             * Properties of a CheckAclRequest.
+             * @deprecated Use sordini.security.v1.CheckAclRequest.$Properties instead.
+             */
+            interface ICheckAclRequest extends sordini.security.v1.CheckAclRequest.$Properties {
+            }
+
+            /** Represents a CheckAclRequest. */
+            class CheckAclRequest {
+
+                /**
+                 * Constructs a new CheckAclRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.CheckAclRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** CheckAclRequest resourceType. */
+                resourceType: string;
+
+                /** CheckAclRequest resourceName. */
+                resourceName: string;
+
+                /** CheckAclRequest operation. */
+                operation: string;
+
+                /** CheckAclRequest principal. */
+                principal?: (string|null);
+
+                /** CheckAclRequest host. */
+                host?: (string|null);
+
+                /**
+                 * Creates a new CheckAclRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns CheckAclRequest instance
+                 */
+                static create(properties: sordini.security.v1.CheckAclRequest.$Shape): sordini.security.v1.CheckAclRequest & sordini.security.v1.CheckAclRequest.$Shape;
+                static create(properties?: sordini.security.v1.CheckAclRequest.$Properties): sordini.security.v1.CheckAclRequest;
+
+                /**
+                 * Encodes the specified CheckAclRequest message. Does not implicitly {@link sordini.security.v1.CheckAclRequest.verify|verify} messages.
+                 * @param message CheckAclRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.CheckAclRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a CheckAclRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.CheckAclRequest & sordini.security.v1.CheckAclRequest.$Shape} CheckAclRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.CheckAclRequest & sordini.security.v1.CheckAclRequest.$Shape;
+            }
+
+            namespace CheckAclRequest {
+
+                /** Properties of a CheckAclRequest. */
+                interface $Properties {
+
+                    /** CheckAclRequest resourceType */
+                    resourceType?: (string|null);
+
+                    /** CheckAclRequest resourceName */
+                    resourceName?: (string|null);
+
+                    /** CheckAclRequest operation */
+                    operation?: (string|null);
+
+                    /** CheckAclRequest principal */
+                    principal?: (string|null);
+
+                    /** CheckAclRequest host */
+                    host?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a CheckAclRequest. */
+                type $Shape = sordini.security.v1.CheckAclRequest.$Properties;
+            }
+
+            /**
+             * Properties of a CheckAclResponse.
+             * @deprecated Use sordini.security.v1.CheckAclResponse.$Properties instead.
+             */
+            interface ICheckAclResponse extends sordini.security.v1.CheckAclResponse.$Properties {
+            }
+
+            /** Represents a CheckAclResponse. */
+            class CheckAclResponse {
+
+                /**
+                 * Constructs a new CheckAclResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.CheckAclResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** CheckAclResponse allowed. */
+                allowed: boolean;
+
+                /** CheckAclResponse reason. */
+                reason: string;
+
+                /** CheckAclResponse acl. */
+                acl?: (sordini.security.v1.Acl.$Properties|null);
+
+                /** CheckAclResponse rule. */
+                rule: string;
+
+                /** CheckAclResponse principal. */
+                principal: string;
+
+                /** CheckAclResponse host. */
+                host: string;
+
+                /** CheckAclResponse enforced. */
+                enforced: boolean;
+
+                /**
+                 * Creates a new CheckAclResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns CheckAclResponse instance
+                 */
+                static create(properties: sordini.security.v1.CheckAclResponse.$Shape): sordini.security.v1.CheckAclResponse & sordini.security.v1.CheckAclResponse.$Shape;
+                static create(properties?: sordini.security.v1.CheckAclResponse.$Properties): sordini.security.v1.CheckAclResponse;
+
+                /**
+                 * Encodes the specified CheckAclResponse message. Does not implicitly {@link sordini.security.v1.CheckAclResponse.verify|verify} messages.
+                 * @param message CheckAclResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.CheckAclResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a CheckAclResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.CheckAclResponse & sordini.security.v1.CheckAclResponse.$Shape} CheckAclResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.CheckAclResponse & sordini.security.v1.CheckAclResponse.$Shape;
+            }
+
+            namespace CheckAclResponse {
+
+                /** Properties of a CheckAclResponse. */
+                interface $Properties {
+
+                    /** CheckAclResponse allowed */
+                    allowed?: (boolean|null);
+
+                    /** CheckAclResponse reason */
+                    reason?: (string|null);
+
+                    /** CheckAclResponse acl */
+                    acl?: (sordini.security.v1.Acl.$Properties|null);
+
+                    /** CheckAclResponse rule */
+                    rule?: (string|null);
+
+                    /** CheckAclResponse principal */
+                    principal?: (string|null);
+
+                    /** CheckAclResponse host */
+                    host?: (string|null);
+
+                    /** CheckAclResponse enforced */
+                    enforced?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a CheckAclResponse. */
+                type $Shape = sordini.security.v1.CheckAclResponse.$Properties;
+            }
+
+            /**
              * Properties of an AuthenticateRequest.
              * @deprecated Use sordini.security.v1.AuthenticateRequest.$Properties instead.
              */

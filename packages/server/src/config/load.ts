@@ -6,6 +6,7 @@ import {
   parseProtocols,
   serverConfigs,
 } from "@sordini/configs";
+import { readAclSettings } from "./acl-settings.ts";
 import {
   impliedControllerPort,
   type NamedControllers,
@@ -159,6 +160,7 @@ function toServerConfig(
     boolean: (key) => given.typed(key) === true,
     text: (key) => given.text(key),
     settings: given.canonical,
+    acls: readAclSettings(given.canonical),
   };
 }
 

@@ -1,3 +1,4 @@
+import type { AclSettings } from "@sordini/broker";
 import type { Voter } from "@sordini/configs";
 import type { NamedControllers } from "./controllers.ts";
 import type { Listeners } from "./listeners.ts";
@@ -17,6 +18,8 @@ export interface ServerConfig extends Listeners, NamedControllers {
   /** The metadata directory. If null, it is inside the log directory. */
   readonly metadataDirectory: string | null;
   readonly rack: string | null;
+  /** Undefined unless `authorizer.class.name` is set. */
+  readonly acls: AclSettings | undefined;
   number(key: string): number;
   boolean(key: string): boolean;
   text(key: string): string;

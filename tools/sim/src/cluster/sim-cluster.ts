@@ -9,7 +9,7 @@ import {
 } from "@sordini/base";
 import { decodeMessage } from "@sordini/controller";
 import type { Controller } from "@sordini/controller";
-import type { Broker, PipelineOptions } from "@sordini/broker";
+import type { Broker, AclSettings, PipelineOptions } from "@sordini/broker";
 import { type CommittedEntry, emptyImage, type Image } from "@sordini/metadata";
 import {
   type Index,
@@ -45,8 +45,12 @@ export interface SimClusterOptions {
   readonly checkers: (view: ClusterView) => readonly StateChecker[];
   /** True to include the fields of log messages in the timeline. */
   readonly trace: boolean;
-  /** The authorizer and the request observer of every broker. Default: none. */
-  readonly pipeline?: PipelineOptions;
+  /** The authorizer, ACL settings and request observer of every broker. Default: none. */
+  readonly pipeline?: SimPipeline;
+}
+
+export interface SimPipeline extends PipelineOptions {
+  readonly aclSettings?: AclSettings;
 }
 
 /** Called when a new Raft leader is elected, and again when it first commits an entry. */

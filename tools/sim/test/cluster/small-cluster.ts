@@ -1,8 +1,7 @@
-import type { PipelineOptions } from "@sordini/broker";
 import { topicByName } from "@sordini/metadata";
 import { Chance } from "../../src/chance.ts";
 import { drawShape, type Shape } from "../../src/cluster/shape.ts";
-import { SimCluster } from "../../src/cluster/sim-cluster.ts";
+import { SimCluster, type SimPipeline } from "../../src/cluster/sim-cluster.ts";
 import { instantIo } from "../../src/cluster/sim-disk.ts";
 import { permanentTopic, Topics } from "../../src/workload/topics.ts";
 import { World } from "../../src/world/world.ts";
@@ -28,7 +27,7 @@ export class SmallCluster {
   readonly world: World;
   readonly cluster: SimCluster;
 
-  constructor(shape: Partial<Shape> = {}, pipeline: PipelineOptions = {}) {
+  constructor(shape: Partial<Shape> = {}, pipeline: SimPipeline = {}) {
     this.world = new World({ seed: 1, afterEvent: () => this.cluster.afterEvent() });
     this.cluster = new SimCluster({
       world: this.world,
@@ -42,7 +41,7 @@ export class SmallCluster {
   /** Returns a running cluster whose topic exists and has every replica in sync. */
   static async started(
     shape: Partial<Shape> = {},
-    pipeline: PipelineOptions = {},
+    pipeline: SimPipeline = {},
   ): Promise<SmallCluster> {
     const small = new SmallCluster(shape, pipeline);
     small.cluster.startFirst();

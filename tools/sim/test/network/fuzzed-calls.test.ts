@@ -1,6 +1,7 @@
 import type { Broker } from "@sordini/broker";
 import { anonymousPrincipal } from "@sordini/base";
 import {
+  aclHandlers,
   brokerAdminHandlers,
   clientHandlers,
   controllerHandlers,
@@ -14,6 +15,7 @@ import {
 import { topicByName } from "@sordini/metadata";
 import { type LocatedBatch, readBatchHeader } from "@sordini/records";
 import {
+  aclService,
   adminService,
   bytesOf,
   clientService,
@@ -473,3 +475,28 @@ function append(partition: Partition | undefined, batch: Uint8Array): void {
 function active(): number {
   return small.cluster.active?.nodeId ?? 101;
 }
+
+test("a broker with ACLs responds to any ACL request", async () => {
+  const superUsers = new Set([caller.principal]);
+  const aclSettings = { superUsers, allowsEveryoneIfNoAclFound: false, isAuditOnly: false };
+  small = await SmallCluster.started({}, { aclSettings });
+  const mostly = (...valid: string[]) =>
+    fc.oneof({ arbitrary: fc.constantFrom(...valid), weight: 9 }, { arbitrary: text, weight: 1 });
+  const fields = {
+    resourceType: mostly("topic", "cluster"),
+    resourceName: mostly("a", "ab", "*"),
+    patternType: mostly("literal", "prefixed", "match"),
+    principal: mostly("User:a", "User:*"),
+    host: mostly("*", "::1", "10.0.0.0/8", "::/999"),
+    operation: mostly("read", "all"),
+    permission: mostly("allow", "deny"),
+  };
+  const filter = fc.record(fields, { requiredKeys: [] });
+  const handlers = aclHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
+  await fuzz(() => ({ node: 1, service: aclService, handlers }), {
+    createAcls: fc.record({ acls: few(fc.record(fields)), timeoutMs }),
+    describeAcls: fc.record({ filter: fc.option(filter) }),
+    checkAcl: filter,
+    deleteAcls: fc.record({ filters: few(filter), timeoutMs }),
+  });
+});

@@ -245,6 +245,8 @@ export class ScriptedBrokers {
       transactionVersion: 0,
       metadataOffset: 1,
       isEmpty: false,
+      isCaughtUp: true,
+      onAclsChanged: () => () => undefined,
       brokers: () =>
         this.brokerIds.map((nodeId) => ({
           nodeId,

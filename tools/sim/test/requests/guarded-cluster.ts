@@ -1,6 +1,7 @@
 import { crc32c, errorName } from "@sordini/base";
 import type { Action, Caller, CompletedRequest } from "@sordini/broker";
 import {
+  aclHandlers,
   brokerAdminHandlers,
   clientHandlers,
   groupHandlers,
@@ -10,6 +11,7 @@ import {
 import { topicByName } from "@sordini/metadata";
 import { BatchBuilder } from "@sordini/records";
 import {
+  aclService,
   adminService,
   bytesOf,
   clientService,
@@ -30,6 +32,7 @@ export const clientAddress = "guarded:1";
 export const grpcMethods = {
   ...clientService,
   ...groupService,
+  ...aclService,
   ...adminService,
   ...userService,
   ...transactionService,
@@ -122,6 +125,7 @@ export class GuardedCluster {
     server.add(groupService, groupHandlers(broker.api, listenerName));
     server.add(transactionService, transactionHandlers(broker.api, listenerName));
     server.add(userService, userHandlers(broker.api, listenerName));
+    server.add(aclService, aclHandlers(broker.api, listenerName));
     server.add(adminService, brokerAdminHandlers(broker.api, listenerName));
     return this.#run(process, () => {
       const { promise, resolve } = Promise.withResolvers<object>();

@@ -1,0 +1,113 @@
+import { type Failure, failure, quoted } from "@sordini/base";
+import {
+  type Access,
+  type Acl,
+  type AclDecision,
+  type AclFilter,
+  aclOperations,
+  aclResourceTypes,
+  anyAddress,
+  checkAclFilter,
+  checkChoice,
+  checkPrincipal,
+  clusterResource,
+  decideAccess,
+  findAcls,
+  parseAddress,
+} from "@sordini/metadata";
+import type { Caller } from "../admission/caller.ts";
+import { hostOf } from "./acl-authorizer.ts";
+import { adminOperations } from "./admin-operations.ts";
+import { aclsNotLoaded } from "./authorizer.ts";
+import { type Operation, operation } from "./operation.ts";
+import { onCluster } from "./rules.ts";
+
+// The operations on ACLs. Without an authorizer they fail with SECURITY_DISABLED, as in Kafka.
+
+export const createAcls = ifAclsEnabled(adminOperations.createAcls);
+export const deleteAcls = ifAclsEnabled(adminOperations.deleteAcls);
+
+/** Lists the ACLs that a filter selects, sorted by resource and then by principal. */
+export const describeAcls = operation<AclFilter, readonly Acl[]>({
+  authorize: onCluster("describe"),
+  cost: (_, { view }) => view.image.acls.size,
+  handle(filter, { core: { view, aclSettings } }) {
+    if (aclSettings === undefined) return securityDisabled;
+    if (!view.isCaughtUp) return aclsNotLoaded("cluster");
+    return checkAclFilter(filter) ?? findAcls(view.image.acls, filter);
+  },
+});
+
+export interface AclCheck {
+  /** Null stands for the caller. */
+  readonly principal: string | null;
+  /**
+   * An IP address. Null stands for the caller's address if the check is about the caller, and
+   * otherwise for an address to which only the ACLs for the host `*` apply.
+   */
+  readonly host: string | null;
+  readonly operation: string;
+  readonly resourceType: string;
+  readonly resourceName: string;
+}
+
+export interface AclCheckResult {
+  readonly decision: AclDecision;
+  readonly principal: string;
+  readonly host: string | null;
+  /** False in audit-only mode, in which a denied request is served nevertheless. */
+  readonly isEnforced: boolean;
+}
+
+/** Returns how this broker would decide an access. Every caller may check its own access. */
+export const checkAcl = operation<AclCheck, AclCheckResult>({
+  authorize(check, permissions) {
+    if (isAbout(permissions.caller, check) && check.host === null) return null;
+    return permissions.check("describe", clusterResource);
+  },
+  handle(check, { core: { view, aclSettings }, context: { caller } }) {
+    if (aclSettings === undefined) return securityDisabled;
+    if (!view.isCaughtUp) return aclsNotLoaded("cluster");
+    const invalid = validateCheck(check);
+    if (invalid !== null) return invalid;
+    const principal = check.principal ?? caller.principal;
+    const host = check.host ?? (isAbout(caller, check) ? hostOf(caller) : null);
+    const address = parseAddress(host ?? "") ?? anyAddress;
+    const access = { ...check, principal, address } as Access;
+    const decision = decideAccess(view.image.acls, aclSettings, access);
+    return { decision, principal, host, isEnforced: !aclSettings.isAuditOnly };
+  },
+});
+
+const securityDisabled = failure(
+  "SECURITY_DISABLED",
+  "No Authorizer is configured on the broker. Set authorizer.class.name to enable ACLs.",
+);
+
+function ifAclsEnabled<Request, Response>(
+  row: Operation<Request, Response>,
+): Operation<Request, Response> {
+  return {
+    ...row,
+    handle: (request, scope) =>
+      scope.core.aclSettings === undefined ? securityDisabled : row.handle(request, scope),
+  };
+}
+
+function isAbout(caller: Caller, { principal }: AclCheck): boolean {
+  return principal === null || principal === caller.principal;
+}
+
+/** "all" is excluded, because no request needs it. */
+const singleOperations = aclOperations.filter((each) => each !== "all");
+
+function validateCheck({ principal, host, operation, resourceType }: AclCheck): Failure | null {
+  if (host !== null && parseAddress(host) === null) {
+    return failure("INVALID_REQUEST", `The host ${quoted(host)} is not an IP address`);
+  }
+  return (
+    checkChoice("operation", operation, singleOperations) ??
+    checkChoice("resource type", resourceType, aclResourceTypes) ??
+    (principal === null ? null : checkPrincipal(principal))
+  );
+}

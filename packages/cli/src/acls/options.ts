@@ -1,0 +1,78 @@
+import { isIP } from "node:net";
+import { type Command, InvalidArgumentError } from "commander";
+import type { AclOperation, AclResourceType } from "@sordini/client";
+import { collected, oneOf } from "../arguments.ts";
+
+// The arguments that the `sordini acl` commands share.
+
+export interface ResourceOptions {
+  readonly topic?: readonly string[];
+  readonly group?: readonly string[];
+  readonly transactionalId?: readonly string[];
+  readonly cluster?: boolean;
+  readonly operation?: readonly AclOperation[];
+}
+
+export interface Resource {
+  readonly resourceType: keyof typeof operationsByType;
+  readonly resourceName: string;
+}
+
+const configs = ["describeConfigs", "alterConfigs"] as const;
+
+/** The operations that apply to each type of resource. "all" applies to every type. */
+export const operationsByType = {
+  topic: ["read", "write", "create", "delete", "alter", "describe", ...configs],
+  group: ["read", "delete", "describe", ...configs],
+  transactionalId: ["write", "describe"],
+  cluster: ["create", "alter", "describe", "clusterAction", "idempotentWrite", ...configs],
+} as const satisfies Partial<Record<AclResourceType, readonly AclOperation[]>>;
+
+const operations = [...new Set(["all", ...Object.values(operationsByType).flat()] as const)];
+
+/** Adds the options of `ResourceOptions`. */
+export function withResources(command: Command): Command {
+  return command
+    .option("--topic <name>", "A topic, or '*' for all topics; repeatable", collected(topicName))
+    .option("--group <id>", "A consumer group, or '*'; repeatable", collected(nonEmpty))
+    .option(
+      "--transactional-id <id>",
+      "A transactional id, or '*'; repeatable",
+      collected(nonEmpty),
+    )
+    .option("--cluster", "The cluster itself")
+    .option(
+      "--operation <name>",
+      `One of ${operations.join(", ")}; repeatable`,
+      collected(oneOf(operations)),
+    );
+}
+
+export function resourcesOf(options: ResourceOptions): Resource[] {
+  const { topic = [], group = [], transactionalId = [] } = options;
+  const cluster = options.cluster === true ? ["kafka-cluster"] : [];
+  return Object.entries({ topic, group, transactionalId, cluster }).flatMap(([type, names]) =>
+    names.map((resourceName) => ({ resourceType: type as Resource["resourceType"], resourceName })),
+  );
+}
+
+/** Parses a principal. A name without a type, such as `alice`, stands for `User:alice`. */
+export function principalName(text: string): string {
+  return /^\w+:/.test(text) ? text : `User:${nonEmpty(text)}`;
+}
+
+/** Parses the host of a new ACL. A host name is refused, because it would match no client. */
+export function hostPattern(text: string): string {
+  if (text === "*" || isIP(text.replace(/\/\d+$/, "")) !== 0) return text;
+  throw new InvalidArgumentError("Expected an IP address, a range such as 10.0.0.0/8, or '*'.");
+}
+
+function topicName(text: string): string {
+  if (text === "*" || !text.includes("*")) return nonEmpty(text);
+  throw new InvalidArgumentError("For the topics with a prefix, omit the * and add --prefixed.");
+}
+
+function nonEmpty(text: string): string {
+  if (text !== "") return text;
+  throw new InvalidArgumentError("Expected at least one character.");
+}

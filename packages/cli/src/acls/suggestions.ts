@@ -1,0 +1,122 @@
+import type { AclOperation } from "@sordini/client";
+import { oneLine } from "../errors.ts";
+import { operationsByType, type Resource } from "./options.ts";
+
+/** The fields of a line of the audit log that the suggestions use. */
+type AuditLine = Partial<
+  Record<"type" | "result" | "principal" | "operation" | "resource" | "rule" | "detail", unknown>
+>;
+
+interface Need extends Resource {
+  readonly principal: string;
+  readonly operations: Set<AclOperation>;
+}
+
+const optionNames: Readonly<Record<Resource["resourceType"], string>> = {
+  topic: "--topic",
+  group: "--group",
+  transactionalId: "--transactional-id",
+  cluster: "--cluster",
+};
+
+/** The audit log shortens longer names. */
+const loggedLengthMax = 250;
+
+/** Collects the `wouldDeny` events of audit logs, and turns them into `sordini acl allow` lines. */
+export class Suggestions {
+  readonly #needs = new Map<string, Need>();
+  readonly #notes = new Set<string>();
+
+  /** Takes one line of a log. It ignores anything else, such as a server's other messages. */
+  add(text: string): void {
+    const line = parseLine(text);
+    const isCount = line.result === "wouldDeny" && line.operation === undefined;
+    if (line.type === "dropped" || isCount) {
+      this.#notes.add("The log omits some events. Create these ACLs, and then look again.");
+    } else if (line.result === "wouldDeny") {
+      this.#addEvent(line);
+    }
+  }
+
+  /** Returns shell commands, followed by comments on the events that need a person's judgement. */
+  lines(): string[] {
+    const needs = [...this.#needs.values()];
+    const writers = new Set(needs.filter(isTopicWrite).map(({ principal }) => principal));
+    const commands = needs.flatMap((need) => {
+      const operations = necessaryOperations(need, { writesTopics: writers.has(need.principal) });
+      return operations.length === 0 ? [] : [commandFor(need, operations)];
+    });
+    return [...commands.sort(), ...[...this.#notes].sort().map((note) => `# ${oneLine(note)}`)];
+  }
+
+  #addEvent({ principal, operation, resource, rule, detail }: AuditLine): void {
+    const [, type = "", resourceName = ""] = /^(\w+):(.*)$/s.exec(String(resource)) ?? [];
+    if (typeof principal !== "string" || !Object.hasOwn(operationsByType, type)) return;
+    const resourceType = type as Resource["resourceType"];
+    const known = operationsByType[resourceType].find((each) => each === operation);
+    if (known === undefined) return;
+    const access = `${principal} to ${known} ${resourceType}:${resourceName}`;
+    if (resourceName === "*" && detail !== undefined) {
+      this.#notes.add(`${principal} will list only each ${resourceType} that it may describe.`);
+    } else if (String(rule).startsWith("deny ")) {
+      this.#notes.add(`No ACL can allow ${access}, because of this one: ${String(rule)}`);
+    } else if (!isSafeToGrant(principal.replace(/^User:/, "")) || !isSafeToGrant(resourceName)) {
+      this.#notes.add(`An unusual name needs your review before you allow ${access}`);
+    } else {
+      const key = JSON.stringify([principal, resourceType, resourceName]);
+      const empty = { principal, resourceType, resourceName, operations: new Set<AclOperation>() };
+      const need = this.#needs.get(key) ?? empty;
+      need.operations.add(known);
+      this.#needs.set(key, need);
+    }
+  }
+}
+
+/** Tolerates a prefix before the JSON, such as the one that `docker compose logs` adds. */
+function parseLine(text: string): AuditLine {
+  if (!text.includes('"wouldDeny"') && !text.includes('"dropped"')) return {};
+  try {
+    return (JSON.parse(text.slice(text.indexOf("{"))) as AuditLine | null) ?? {};
+  } catch {
+    return {};
+  }
+}
+
+/** Clients choose these names. Asking for a topic named `*` must not earn an ACL on all topics. */
+function isSafeToGrant(name: string): boolean {
+  return name !== "" && name.length <= loggedLengthMax - "User:".length && !/[*\p{C}]/u.test(name);
+}
+
+function isTopicWrite({ resourceType, operations }: Need): boolean {
+  return resourceType === "topic" && operations.has("write");
+}
+
+/** Omits the operations that another needed operation implies. */
+function necessaryOperations(
+  { operations }: Need,
+  { writesTopics }: { readonly writesTopics: boolean },
+): AclOperation[] {
+  const hasAny = (...others: AclOperation[]) => others.some((other) => operations.has(other));
+  const isImplied: Partial<Record<AclOperation, boolean>> = {
+    describe: hasAny("read", "write", "delete", "alter"),
+    describeConfigs: hasAny("alterConfigs"),
+    idempotentWrite: writesTopics,
+  };
+  return [...operations].filter((operation) => isImplied[operation] !== true).sort();
+}
+
+function commandFor(need: Need, operations: readonly AclOperation[]): string {
+  const { principal, resourceType, resourceName } = need;
+  const name = resourceType === "cluster" ? [] : [shellWord(resourceName)];
+  return [
+    "sordini acl allow",
+    shellWord(principal),
+    optionNames[resourceType],
+    ...name,
+    ...operations.map((operation) => `--operation ${operation}`),
+  ].join(" ");
+}
+
+function shellWord(text: string): string {
+  return /^[\w.:=,@/-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
+}

@@ -1,0 +1,75 @@
+import type { Command } from "commander";
+import type { Acl } from "@sordini/client";
+import { type AccessOptions, accessesOf, withRoles } from "../acls/accesses.ts";
+import { aclColumns } from "../acls/columns.ts";
+import { hostPattern, principalName, withResources } from "../acls/options.ts";
+import { collected } from "../arguments.ts";
+import { adminCommand, withAdmin } from "../command.ts";
+import type { Context } from "../context.ts";
+import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
+
+interface Options extends AccessOptions {
+  readonly prefixed?: boolean;
+  readonly host?: readonly string[];
+  readonly output: OutputFormat;
+}
+
+/** `sordini acl allow PRINCIPAL...` */
+export function aclAllow(context: Context): Command {
+  const command = adminCommand("allow", {
+    summary: "Allow principals to use topics, groups, transactional ids or the cluster.",
+    examples: [
+      "sordini acl allow checkout --producer --topic orders",
+      "sordini acl allow billing --consumer --topic orders --group billing",
+      "sordini acl allow etl --producer --topic etl. --transactional-id etl. --prefixed",
+      "sordini acl allow ops --cluster --operation describe --host 10.0.0.0/8",
+    ],
+  });
+  return creating(context, withRoles(command), "allow");
+}
+
+/** `sordini acl deny PRINCIPAL...` */
+export function aclDeny(context: Context): Command {
+  const command = adminCommand("deny", {
+    summary: "Deny operations to principals, even if other ACLs allow them.",
+    examples: [
+      "sordini acl deny intern --topic payroll --operation all",
+      "sordini acl deny '*' --topic '*' --operation write --host 192.0.2.7",
+    ],
+  });
+  return creating(context, command, "deny");
+}
+
+function creating(context: Context, command: Command, permission: Acl["permission"]): Command {
+  return withResources(command)
+    .argument(
+      "<principal...>",
+      "A name such as alice, or '*' for everyone",
+      collected(principalName),
+    )
+    .option("--prefixed", "Treat the names as prefixes")
+    .option(
+      "--host <address>",
+      "Only from this IP address or range; repeatable",
+      collected(hostPattern),
+    )
+    .addOption(outputOption())
+    .action(async (principals: readonly string[], options: Options) => {
+      const items = patternsOf(options, command).flatMap((pattern) =>
+        principals.flatMap((principal) =>
+          (options.host ?? ["*"]).map((host) => ({ principal, ...pattern, host, permission })),
+        ),
+      );
+      await withAdmin(context, command, (admin) => admin.createAcls(items));
+      await printListing(context, options.output, { items, columns: aclColumns });
+    });
+}
+
+/** The cluster and the wildcard `*` stay literal, even with `--prefixed`. */
+function patternsOf(options: Options, command: Command) {
+  return accessesOf(options, command).map((access) => {
+    const isLiteral = access.resourceType === "cluster" || access.resourceName === "*";
+    const patternType = options.prefixed === true && !isLiteral ? "prefixed" : "literal";
+    return { ...access, patternType } as const;
+  });
+}

@@ -1,0 +1,121 @@
+// The types for the ACL methods of `Admin`.
+
+/** The kinds of resources. ACLs on the last two exist only for compatibility with Kafka. */
+export type AclResourceType =
+  | "topic"
+  | "group"
+  | "cluster"
+  | "transactionalId"
+  | "delegationToken"
+  | "user";
+
+/**
+ * Kafka's ACL operations. Allowing "read", "write", "delete" or "alter" also allows "describe", and
+ * allowing "alterConfigs" also allows "describeConfigs". A denial implies nothing else.
+ */
+export type AclOperation =
+  | "all"
+  | "read"
+  | "write"
+  | "create"
+  | "delete"
+  | "alter"
+  | "describe"
+  | "clusterAction"
+  | "describeConfigs"
+  | "alterConfigs"
+  | "idempotentWrite"
+  | "createTokens"
+  | "describeTokens"
+  | "twoPhaseCommit";
+
+/** An ACL for `createAcls`. */
+export interface NewAcl {
+  /** For example `User:alice`, or `User:*` for everyone. */
+  readonly principal: string;
+  readonly operation: AclOperation;
+  readonly resourceType: AclResourceType;
+  /** A name, a prefix, or `*` for every resource of the type. Omit it only for the cluster. */
+  readonly resourceName?: string;
+  /** Whether `resourceName` is a whole name or a prefix. Default: "literal". */
+  readonly patternType?: "literal" | "prefixed";
+  /** The client's IP address, or a range such as `10.0.0.0/8`. Default: `*`, for every address. */
+  readonly host?: string;
+  /** A denial overrides every ACL that allows the same access. Default: "allow". */
+  readonly permission?: "allow" | "deny";
+}
+
+/** A stored ACL. You can pass it to `createAcls`, or to `deleteAcls` to delete exactly this ACL. */
+export type Acl = Required<NewAcl>;
+
+/** Selects the ACLs that have all of the given values. */
+export interface AclFilter {
+  readonly principal?: string;
+  readonly operation?: AclOperation;
+  readonly resourceType?: AclResourceType;
+  readonly resourceName?: string;
+  /** "match" selects every ACL that applies to `resourceName`, including its prefixes and `*`. */
+  readonly patternType?: "literal" | "prefixed" | "match";
+  readonly host?: string;
+  readonly permission?: "allow" | "deny";
+}
+
+/** An access for `checkAcl` to decide. */
+export interface AclCheck {
+  /** Default: the principal of this client. */
+  readonly principal?: string;
+  readonly operation: Exclude<AclOperation, "all">;
+  readonly resourceType: AclResourceType;
+  /** Omit it only for the cluster. */
+  readonly resourceName?: string;
+  /**
+   * An IP address. By default this client's address is used for its own principal, and only the
+   * ACLs for the host `*` apply to any other principal.
+   */
+  readonly host?: string;
+}
+
+/** The result of `checkAcl`. */
+export interface AclDecision {
+  readonly allowed: boolean;
+  /** "allowEveryone" stands for the setting `allow.everyone.if.no.acl.found`. */
+  readonly reason: "acl" | "superUser" | "allowEveryone" | "noMatchingAcl";
+  /** The ACL that decided, if `reason` is "acl". */
+  readonly acl: Acl | null;
+  /** The deciding ACL or setting in words, as the audit log shows it. */
+  readonly rule: string;
+  /** The principal that was checked. */
+  readonly principal: string;
+  /** The address that was checked, if any. */
+  readonly host: string | null;
+  /** False if the broker has `sordini.acl.audit.only=true`, and so serves denied requests too. */
+  readonly enforced: boolean;
+}
+
+/**
+ * The methods of `Admin` that manage access control lists. They reject with SECURITY_DISABLED
+ * unless the brokers have `authorizer.class.name` set.
+ */
+export interface AclAdmin {
+  /**
+   * Creates up to 10,000 ACLs, which take effect together. An ACL that exists is not an error.
+   *
+   * @example
+   * await admin.createAcls([
+   *   { principal: "User:ada", operation: "read", resourceType: "topic", resourceName: "orders" },
+   * ]);
+   */
+  createAcls(acls: readonly NewAcl[]): Promise<void>;
+  /** Lists the ACLs that the filter selects, by default all, sorted by resource and principal. */
+  describeAcls(filter?: AclFilter): Promise<Acl[]>;
+  /**
+   * Deletes the ACLs that any of the filters selects, and returns them. An empty filter is refused,
+   * and so is a field whose value is `undefined`.
+   */
+  deleteAcls(filters: readonly AclFilter[]): Promise<Acl[]>;
+  /**
+   * Returns whether a broker would allow an access, and which rule decides. It needs the describe
+   * permission on the cluster, unless the client checks its own access.
+   */
+  checkAcl(check: AclCheck): Promise<AclDecision>;
+}

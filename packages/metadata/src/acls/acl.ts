@@ -1,0 +1,118 @@
+import { bounded, type Failure, failure, quoted } from "@sordini/base";
+import { aclFieldLengthMax } from "../limits.ts";
+import { parseNetwork } from "./addresses.ts";
+
+/** Kafka's resource types, in the order of their codes. Nothing checks the last two. */
+export const aclResourceTypes = [
+  "topic",
+  "group",
+  "cluster",
+  "transactionalId",
+  "delegationToken",
+  "user",
+] as const;
+
+export const aclPatternTypes = ["literal", "prefixed"] as const;
+
+/** Kafka's operations, in the order of their codes. Nothing checks the last three. */
+export const aclOperations = [
+  "all",
+  "read",
+  "write",
+  "create",
+  "delete",
+  "alter",
+  "describe",
+  "clusterAction",
+  "describeConfigs",
+  "alterConfigs",
+  "idempotentWrite",
+  "createTokens",
+  "describeTokens",
+  "twoPhaseCommit",
+] as const;
+
+export const aclPermissions = ["allow", "deny"] as const;
+
+/** Allows or denies one operation. An ACL has no id: two ACLs with equal fields are the same. */
+export interface Acl {
+  readonly resourceType: (typeof aclResourceTypes)[number];
+  /** A name or a prefix. The literal name `*` stands for every resource of the type. */
+  readonly resourceName: string;
+  readonly patternType: (typeof aclPatternTypes)[number];
+  /** A principal such as `User:alice`. `User:*` stands for everyone. */
+  readonly principal: string;
+  /** An IP address, a CIDR range, or `*` for every address. */
+  readonly host: string;
+  readonly operation: (typeof aclOperations)[number];
+  readonly permission: (typeof aclPermissions)[number];
+}
+
+/** An ACL as a client sent it. It is validated only after the client has been authorized. */
+export type RequestedAcl = Readonly<Record<keyof Acl, string>>;
+
+export const clusterName = "kafka-cluster";
+export const wildcardName = "*";
+export const wildcardPrincipal = "User:*";
+
+/** Returns the ACL, or INVALID_REQUEST if it may not be created. */
+export function parseAcl(requested: RequestedAcl): Acl | Failure {
+  const problem =
+    checkChoice("resource type", requested.resourceType, aclResourceTypes) ??
+    checkChoice("pattern type", requested.patternType, aclPatternTypes) ??
+    checkChoice("operation", requested.operation, aclOperations) ??
+    checkChoice("permission", requested.permission, aclPermissions) ??
+    checkNames(requested);
+  return problem ?? (requested as Acl);
+}
+
+/** Returns INVALID_REQUEST unless `value` is one of the choices. */
+export function checkChoice(
+  field: string,
+  value: string,
+  choices: readonly string[],
+): Failure | null {
+  if (choices.includes(value)) return null;
+  return invalid(`Invalid ${field} ${quoted(value)}: expected one of ${choices.join(", ")}`);
+}
+
+/** Returns INVALID_REQUEST unless the principal has a type. */
+export function checkPrincipal(principal: string): Failure | null {
+  if (principal.includes(":")) return null;
+  return invalid(`The principal ${quoted(principal)} has no type: write it as User:NAME`);
+}
+
+/** Formats an ACL for people, such as `allow User:alice to read topic:orders from host *`. */
+export function formatAcl(acl: Acl): string {
+  const { permission, principal, operation, resourceType, resourceName, host } = acl;
+  const suffix = acl.patternType === "prefixed" ? " (prefixed)" : "";
+  const resource = `${resourceType}:${bounded(resourceName)}${suffix}`;
+  const origin = `from host ${bounded(host)}`;
+  return `${permission} ${bounded(principal)} to ${operation} ${resource} ${origin}`;
+}
+
+/** Returns the number of characters in the fields whose length a client chooses. */
+export function textLengthOf({ resourceName, principal, host }: RequestedAcl): number {
+  return resourceName.length + principal.length + host.length;
+}
+
+function checkNames({ resourceType, resourceName, principal, host }: RequestedAcl): Failure | null {
+  if (resourceType === "cluster" && resourceName !== clusterName) {
+    return invalid(`The only valid name for the cluster resource is ${clusterName}`);
+  }
+  if (resourceName === "") return invalid("The resource name of an ACL must not be empty");
+  if ([resourceName, principal, host].some(({ length }) => length > aclFieldLengthMax)) {
+    return invalid(
+      `An ACL's resource name, principal and host may each have ${aclFieldLengthMax} characters`,
+    );
+  }
+  // As in Kafka, any other text is accepted as a host, and matches no client.
+  if (host.includes("/") && parseNetwork(host) === null) {
+    return invalid(`The host ${quoted(host)} is not a valid CIDR range, such as 10.0.0.0/8`);
+  }
+  return checkPrincipal(principal);
+}
+
+function invalid(message: string): Failure {
+  return failure("INVALID_REQUEST", message);
+}
