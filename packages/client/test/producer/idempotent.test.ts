@@ -71,6 +71,22 @@ test("a record waits for a producer id, and its timeout reports the cause", asyn
   expect(await sent).toMatchObject({ offset: 0 });
 });
 
+test("a denied retry stores no record twice when the permission returns", async () => {
+  const producer = client.producer({ batchBytes: 128, requestBytes: 1 });
+  await sendEach(producer, ["first"]);
+  // Both batches are stored, but their responses are lost. Then one retry is denied.
+  const denied = { error: "TOPIC_AUTHORIZATION_FAILED" } as const;
+  const left: ProduceVerdict[] = ["swallow", "appendAndDrop", denied];
+  cluster.onProduce = () => left.shift() ?? "append";
+  const sends = ["a", "b"].map((name) => producer.send("t", { value: name.repeat(100) }));
+  const results = await Promise.allSettled(sends);
+  const message = expect.stringContaining("an earlier attempt may have stored the record");
+  const failed = { reason: { code: denied.error, message } };
+  expect(results).toMatchObject([failed, failed]);
+  await sendEach(producer, ["last"]);
+  expect(stamps()).toEqual(["0/0:0", "0/0:1", "0/0:2", "0/1:0"]);
+});
+
 describe("sequence errors", () => {
   const outOfOrder = { error: "OUT_OF_ORDER_SEQUENCE_NUMBER" } as const;
 

@@ -8,6 +8,7 @@ import type { LazyKafkaServer } from "./lazy-kafka-server.ts";
 import { limitLogIntervalMs } from "./limits.ts";
 import type { ListenerContext } from "./listener-context.ts";
 import { type Receive, readIntoFixedBuffer, readTlsIntoFixedBuffer } from "./socket-internals.ts";
+import { refuseTls } from "./wrong-transport.ts";
 
 export interface ClientServers {
   readonly grpc: Pick<GrpcServer, "serve">;
@@ -53,7 +54,8 @@ export function serveBothProtocols(
           logMessage: "Rejected a connection that uses an unsupported protocol",
           fields: { address, reason: protocol.reason },
         });
-        stream.destroy();
+        if (protocol.name === "TLS") refuseTls(stream, firstBytes);
+        else stream.destroy();
       }
     };
     stream.once("readable", onReadable);

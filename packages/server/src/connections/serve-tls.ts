@@ -4,6 +4,7 @@ import type { TlsFailure, TlsServer } from "@sordini/security/tls";
 import { systemClock, systemTimers } from "../ports/time.ts";
 import type { AcceptedConnection, Serve } from "./acceptor.ts";
 import { handshakeMsMax, handshakesPerTickMax, limitLogIntervalMs } from "./limits.ts";
+import { refusePlaintext } from "./wrong-transport.ts";
 
 export interface ServeTlsOptions {
   readonly listener: string;
@@ -61,7 +62,7 @@ export function serveTls(options: ServeTlsOptions): Serve {
         servePlaintext(connection);
       } else {
         reporter.refusedPlaintext(address);
-        stream.destroy();
+        refusePlaintext(stream);
       }
     });
   };
