@@ -12,7 +12,6 @@ import type { PartitionLog } from "@sordini/storage";
 import type { MetadataView } from "./api.ts";
 import type { BrokerOptions } from "./broker-options.ts";
 import { type Components, createComponents } from "./components.ts";
-import type { ClusterView } from "./controller/cluster-view.ts";
 import { ControllerSession } from "./controller/controller-session.ts";
 import { MetadataFeed } from "./controller/metadata-feed.ts";
 import type { GroupsApi } from "./groups/api.ts";
@@ -26,7 +25,6 @@ import { startShutdownSnapshots } from "./maintenance/shutdown-snapshots.ts";
 import type { ReplicaHosts } from "./replicas/change-role.ts";
 import type { Partition, ReplicaView } from "./replicas/partition.ts";
 import type { ReplicationHello, SenderEvents, SenderStream } from "./replication-stream.ts";
-import { AclAuthorizer } from "./requests/acl-authorizer.ts";
 import { type BrokerApi, createBrokerApi } from "./requests/broker-api.ts";
 import type { CalleeEvents, CalleeStream, TransactionHello } from "./transaction-stream.ts";
 import type { TransactionsApi } from "./transactions/api.ts";
@@ -52,8 +50,7 @@ export class Broker {
       hasSession: () => this.#session?.isEstablished === true,
       logs: () => this.#logs,
     });
-    const { partitions, view } = this.#components;
-    const authorizer = options.authorizer ?? createAuthorizer(options, view);
+    const { partitions, view, authorizer } = this.#components;
     this.api = createBrokerApi(this.#components, { ...options, authorizer });
     this.#freeSpace = new FreeSpaceMonitor({
       exhausted: () => this.#logs?.exhausted ?? [],
@@ -316,8 +313,4 @@ export class Broker {
       },
     };
   }
-}
-
-function createAuthorizer({ aclSettings: settings, audit }: BrokerOptions, view: ClusterView) {
-  return settings === undefined ? undefined : new AclAuthorizer({ view, settings, audit });
 }

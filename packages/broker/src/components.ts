@@ -1,4 +1,5 @@
 import { type BrokerEpoch, Budget, FairScheduler } from "@sordini/base";
+import { topicResource } from "@sordini/metadata";
 import { DeadlineWheel } from "./admission/deadlines.ts";
 import type { BrokerOptions } from "./broker-options.ts";
 import { ActiveController } from "./controller/active-controller.ts";
@@ -9,6 +10,8 @@ import { MetadataSync } from "./controller/metadata-sync.ts";
 import { FetchPath } from "./fetch/fetch.ts";
 import { OffsetLister } from "./fetch/list-offsets.ts";
 import { Groups } from "./groups/groups.ts";
+import type { MayDescribe } from "./groups/member-permissions.ts";
+import { AclAuthorizer } from "./requests/acl-authorizer.ts";
 import { offsetsTopic } from "./groups/offsets-topic.ts";
 import {
   controllerShortTimeoutMs,
@@ -70,6 +73,7 @@ function createShared(options: BrokerOptions, { hasSession }: StartedState) {
     client,
     sync,
     credentials: new CredentialStore(view),
+    authorizer: options.authorizer ?? createAuthorizer(options, view),
     waits: new LeaderWaits({ partitions, view, timers, wheel, nodeId, sync }),
     produceBudget: new Budget({
       total: produceInFlightBytesMax,
@@ -111,7 +115,11 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
     writeMarker: (request, timeoutMs) => markers.writeMarker(request, timeoutMs),
   });
   const { coordinator: transactions, verifier } = exchange;
-  const groups = new Groups({ ...coordinatorPorts, verifier });
+  const groups = new Groups({
+    ...coordinatorPorts,
+    verifier,
+    mayDescribe: describeCheckOf(shared),
+  });
   const markers = new MarkerRouter({
     ...shared,
     data: new PartitionMarkerWriter({ ...options, ...shared }),
@@ -159,5 +167,17 @@ function createReplication(options: BrokerOptions, shared: Shared, state: Starte
       rng,
       log,
     }),
+  };
+}
+
+function createAuthorizer({ aclSettings: settings, audit }: BrokerOptions, view: ClusterView) {
+  return settings === undefined ? undefined : new AclAuthorizer({ view, settings, audit });
+}
+
+function describeCheckOf({ authorizer }: Shared): MayDescribe | undefined {
+  if (authorizer === undefined) return undefined;
+  return (caller, topic) => {
+    const resource = topicResource(topic);
+    return authorizer.authorize(caller, { operation: "describe", resource, isRequired: false });
   };
 }

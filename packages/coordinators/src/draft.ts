@@ -52,6 +52,8 @@ export interface PlanContext {
   /** The cluster metadata. */
   readonly cluster: ClusterImage;
   readonly patterns: TopicPatterns;
+  /** Undefined if the broker has no authorizer, so that every member may see every topic. */
+  readonly visibility?: TopicVisibility | undefined;
   /** The sum of `memberBytesOf` and of the pending offsets' bytes, over the whole broker. */
   readonly memberBytes: number;
 }
@@ -65,6 +67,15 @@ export interface TopicPatterns {
    * The result may lag behind the metadata. The group is woken when it changes.
    */
   topicsOf(groupId: string, pattern: string): readonly string[] | null;
+}
+
+/** Applies the ACLs to the topics that a member's pattern matches. */
+export interface TopicVisibility {
+  /**
+   * Returns those of `matched` that the member may describe, or null if that is not known yet. The
+   * group is woken when the result changes.
+   */
+  filter(groupId: string, memberId: string, matched: readonly string[]): readonly string[] | null;
 }
 
 /**

@@ -12,7 +12,7 @@ export { checkOffsetFetch } from "./consumer/check-epoch.ts";
 export * from "./consumer/group.ts";
 export { hasUpdate } from "./consumer/reconcile.ts";
 export * from "./consumer/subscribed.ts";
-export type { Plan, PlanContext, TopicPatterns } from "./draft.ts";
+export type { Plan, PlanContext, TopicPatterns, TopicVisibility } from "./draft.ts";
 export * from "./image.ts";
 export * from "./limits.ts";
 export * from "./log/records.ts";

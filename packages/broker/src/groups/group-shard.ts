@@ -1,17 +1,20 @@
 import { type Clock, type Failure, isFailure, type Rng, type Timers } from "@sordini/base";
 import {
   consumerGroupOf,
+  type ConsumerHeartbeat,
   type GroupSettings,
   groupsSubscribedTo,
   memberBytesOf,
   offsetsOfDeletedTopics,
   type PlanContext,
 } from "@sordini/coordinators";
+import type { Caller } from "../admission/caller.ts";
 import type { SettingsCache } from "../coordinator/settings-cache.ts";
 import type { Shard } from "../coordinator/shard.ts";
 import type { ShardHandler, StateChange } from "../coordinator/state-machine.ts";
 import type { GroupTypes } from "./group-state-machine.ts";
 import type { MemberMemory } from "./member-memory.ts";
+import { type MayDescribe, MemberPermissions } from "./member-permissions.ts";
 import { MemberSessions } from "./member-sessions.ts";
 import { OffsetTransactions, type OffsetTransactionsOptions } from "./offset-transactions.ts";
 import { ResolvedPatterns, type ResolvedPatternsOptions } from "./resolved-patterns.ts";
@@ -24,6 +27,8 @@ export interface GroupShardOptions
   readonly rng: Rng;
   readonly settings: SettingsCache<GroupSettings>;
   readonly memory: MemberMemory;
+  /** Undefined if the broker has no authorizer. */
+  readonly mayDescribe?: MayDescribe | undefined;
 }
 
 /**
@@ -36,6 +41,7 @@ export class GroupShard implements ShardHandler<GroupTypes> {
   readonly #shard: Shard<GroupTypes>;
   readonly #options: GroupShardOptions;
   readonly #patterns: ResolvedPatterns;
+  readonly #permissions: MemberPermissions | undefined;
   /** The bytes that each group has added to the broker's `MemberMemory`. */
   readonly #memberBytes = new Map<string, number>();
   /** The bytes that the pending offsets have added to it. */
@@ -57,6 +63,7 @@ export class GroupShard implements ShardHandler<GroupTypes> {
       ...options,
       onResolved: (groupId) => shard.wake(groupId),
     });
+    this.#permissions = options.mayDescribe && new MemberPermissions(options.mayDescribe);
   }
 
   context(): PlanContext {
@@ -68,6 +75,7 @@ export class GroupShard implements ShardHandler<GroupTypes> {
       settings: settings.current,
       cluster: view.image,
       patterns: this.#patterns,
+      visibility: this.#permissions,
       memberBytes: memory.bytes,
     };
   }
@@ -90,6 +98,7 @@ export class GroupShard implements ShardHandler<GroupTypes> {
     // A rejected heartbeat may have started to resolve a pattern too.
     if (group?.members !== previous?.members || (reply !== null && isFailure(reply))) {
       this.#patterns.retain(groupId, group);
+      this.#permissions?.retain(groupId, group);
     }
     if (group !== previous) this.sessions.onChanged(groupId);
     this.#setMemberBytes(groupId, memberBytesOf(state, groupId));
@@ -101,6 +110,23 @@ export class GroupShard implements ShardHandler<GroupTypes> {
     for (const groupId of this.#memberBytes.keys()) this.#setMemberBytes(groupId, 0);
     this.#updatePendingBytes();
     this.sessions.stop(reason);
+  }
+
+  /** Runs `submit` for a heartbeat, and applies the caller's permissions to its pattern. */
+  async withPermissions(
+    heartbeat: ConsumerHeartbeat,
+    caller: Caller,
+    submit: () => Promise<void>,
+  ): Promise<void> {
+    const { groupId, memberId, subscribedTopicRegex } = heartbeat;
+    const group = () => consumerGroupOf(this.#shard.state.image, groupId);
+    const pattern = subscribedTopicRegex ?? group()?.members.get(memberId)?.subscribedTopicRegex;
+    if (!pattern || this.#permissions === undefined) return submit();
+    const hasChanged = this.#permissions.onHeartbeat(heartbeat, caller);
+    await submit();
+    if (this.#shard.checkActive() !== null) return;
+    this.#permissions.retainMember(heartbeat, group());
+    if (hasChanged) this.#shard.wake(groupId);
   }
 
   /** Wakes the groups that may subscribe to these created, deleted or expanded topics. */

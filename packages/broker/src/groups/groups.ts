@@ -52,6 +52,7 @@ import type {
 import { GroupShard } from "./group-shard.ts";
 import { groupStateMachine, type GroupTypes } from "./group-state-machine.ts";
 import { parsePattern } from "./internal-topic-patterns.ts";
+import type { MayDescribe } from "./member-permissions.ts";
 import { MemberMemory } from "./member-memory.ts";
 import { sessionMemberPrefix } from "./member-sessions.ts";
 import { offsetsTopicSpec } from "./offsets-topic.ts";
@@ -63,6 +64,8 @@ export interface GroupsOptions extends CoordinatorPorts {
   readonly rng: Rng;
   readonly matchTopics: MatchTopics;
   readonly verifier: TransactionVerifier;
+  /** Undefined if the broker has no authorizer. */
+  readonly mayDescribe?: MayDescribe | undefined;
 }
 
 /** The group coordinator of a broker: the group state machine on the coordinator runtime. */
@@ -140,7 +143,11 @@ export class Groups implements GroupsApi, MarkerWriter {
     }
     const compiling = this.#compilePattern(command, call);
     if (compiling !== null) await compiling;
-    await this.#runtime.submit(command, call);
+    const submit = () => this.#runtime.submit(command, call);
+    if (command.kind !== "consumerHeartbeat" || !this.#options.mayDescribe) return submit();
+    const shard = await this.#runtime.shardOf(command.groupId);
+    if (isFailure<typeof shard>(shard)) return call.respond(shard);
+    await shard.handler.withPermissions(command, from.caller, submit);
   }
 
   /**

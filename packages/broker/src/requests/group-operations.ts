@@ -231,7 +231,7 @@ function readableOffsets<Command extends CommandOf<"commitOffsets" | "deleteOffs
   return { request: { ...command, offsets: allowed }, amend: ({ offsets }) => replyWith(offsets) };
 }
 
-/** A subscription pattern can match topics that the caller may not describe. They are omitted. */
+/** Omits the topics that the caller may no longer describe, until the group revokes them. */
 function withVisibleAssignment(
   reply: ConsumerHeartbeatReply,
   permissions: Permissions,

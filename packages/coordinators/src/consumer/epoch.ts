@@ -45,9 +45,11 @@ export function hasTopicChanges(draft: Draft, group: ConsumerGroup): boolean {
 type Subscriptions = ReadonlyMap<string, readonly string[]>;
 
 function subscriptionsOf({ context, groupId }: Draft, group: ConsumerGroup): Subscriptions {
-  const { cluster, patterns } = context;
+  const { cluster, patterns, visibility } = context;
   const matchedTopics = (memberId: string, pattern: string): readonly string[] => {
-    const resolved = patterns.topicsOf(groupId, pattern);
+    const matched = patterns.topicsOf(groupId, pattern);
+    const resolved =
+      matched && visibility ? visibility.filter(groupId, memberId, matched) : matched;
     if (resolved !== null) return resolved;
     // Until the pattern is resolved the member keeps its topics, so a failover revokes nothing.
     const topicIds = [...(group.targets.get(memberId)?.keys() ?? [])];

@@ -12,6 +12,8 @@ export interface CachedSession {
   readonly id: number;
   readonly session: FetchSession;
   readonly usesTopicIds: boolean;
+  /** Only the principal that created the session may continue or close it. */
+  readonly principal: string;
   /** The epoch that the next request must have. */
   epoch: number;
   /** Null after its connection has closed. */
@@ -31,15 +33,19 @@ export class FetchSessionCache {
   readonly #detached = new Set<CachedSession>();
   #detachedPartitions = 0;
 
-  get(id: number): CachedSession | undefined {
-    return this.#sessions.get(id);
+  get(id: number, principal: string): CachedSession | undefined {
+    const cached = this.#sessions.get(id);
+    return cached?.principal === principal ? cached : undefined;
   }
 
   /** Ids are random, so that an id from before a restart does not name another client's session. */
-  create(session: FetchSession, { usesTopicIds }: { usesTopicIds: boolean }): CachedSession {
+  create(
+    session: FetchSession,
+    { usesTopicIds, principal }: Pick<CachedSession, "usesTopicIds" | "principal">,
+  ): CachedSession {
     let id = randomInt(1, sessionIdMax);
     while (this.#sessions.has(id)) id = randomInt(1, sessionIdMax);
-    const cached = { id, session, usesTopicIds, epoch: 1, owner: null };
+    const cached = { id, session, usesTopicIds, principal, epoch: 1, owner: null };
     this.#sessions.set(id, cached);
     return cached;
   }

@@ -6,12 +6,12 @@ import { FetchSessionCache } from "../../src/fetch/session-cache.ts";
 import { fetchSessionUnknownPartitionsMax as countMax } from "../../src/limits.ts";
 
 /** Returns a function that fetches `count` partitions of a topic that does not exist. */
-function connect() {
+function connect(principal = "User:alice", cache = new FetchSessionCache()) {
   const broker = {
     openCursor: () => ({ hasCapacity: true, close: () => undefined }),
     resolveTopic: () => failure("UNKNOWN_TOPIC_OR_PARTITION", "No such topic"),
   };
-  const sessions = new FetchSessions(broker as never, {} as never, new FetchSessionCache());
+  const sessions = new FetchSessions(broker as never, { principal } as never, cache);
   return (session: { sessionId: number; sessionEpoch: number }, count: number) => {
     const fields = { name: "missing", topicId: "", leaderEpoch: -1, offset: 0, bytesMax: 1 };
     const wanted = Array.from({ length: count }, (_, partition) => ({ ...fields, partition }));
@@ -30,6 +30,15 @@ test("a session ends when it gains too many unknown partitions", () => {
   expect(fetch({ sessionId, sessionEpoch: 1 }, 0)).toMatchObject({ id: sessionId });
   expect(fetch({ sessionId, sessionEpoch: 2 }, countMax + 1)).toBe("FETCH_SESSION_ID_NOT_FOUND");
   expect(fetch({ sessionId, sessionEpoch: 3 }, 0)).toBe("FETCH_SESSION_ID_NOT_FOUND");
+});
+
+test("another principal can neither continue nor close a session", () => {
+  const cache = new FetchSessionCache();
+  const [owner, other] = [connect("User:alice", cache), connect("User:mallory", cache)];
+  const { id: sessionId } = owner({ sessionId: 0, sessionEpoch: 0 }, 1) as OpenSession;
+  expect(other({ sessionId, sessionEpoch: 1 }, 0)).toBe("FETCH_SESSION_ID_NOT_FOUND");
+  other({ sessionId, sessionEpoch: -1 }, 0);
+  expect(owner({ sessionId, sessionEpoch: 1 }, 0)).toMatchObject({ id: sessionId });
 });
 
 test("an incremental fetch reports a move of the last stable offset alone", async () => {

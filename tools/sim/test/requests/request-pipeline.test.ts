@@ -410,6 +410,14 @@ describe("a caller with some permissions", () => {
     };
     await expect.poll(assignedTopicIds, { timeout: 10_000 }).not.toEqual([]);
     expect(await assignedTopicIds()).toEqual([cluster.topicId]);
+
+    // The other topic is not assigned at all, so the group does not reveal that it exists.
+    allowOnly("read group pattern", "describe group pattern", `describe topic ${name}`);
+    const described = await cluster.kafka(apis.consumerGroupDescribe, 0, { groupIds: ["pattern"] });
+    expect(errorsIn(described)).toEqual([]);
+
+    allowOnly("read group pattern", `describe topic ${name}`, "describe topic hidden");
+    await expect.poll(assignedTopicIds, { timeout: 10_000 }).toHaveLength(2);
   });
 
   test("gets a producer id with Write on any topic", async () => {
