@@ -5,7 +5,7 @@ import {
   requestTimeoutMsDefault,
   retryBackoffMs,
 } from "@sordini/base";
-import type { Caller, OperationName } from "@sordini/broker";
+import type { OperationName } from "@sordini/broker";
 import {
   type Api,
   decodeRequest,
@@ -24,33 +24,30 @@ import { checkTopicNameLengths } from "./translate/topic-names.ts";
 
 const produceKey = 0;
 const apiVersionsKey = 18;
-/** A client sends SaslHandshake, ApiVersions and SaslAuthenticate before it has a principal. */
-const keysWithoutAcls: ReadonlySet<number> = new Set([17, apiVersionsKey, 36]);
 
 /** The part of a request's context that all requests of one connection share. */
-export interface ConnectionContext
-  extends Pick<
-    Context<OperationName>,
-    "broker" | "timers" | "isClosed" | "fetchSessions" | "pending"
-  > {
-  /** Returns the caller for the client id in a request's header. */
-  readonly callerOf: (clientId: string) => Caller;
-}
+export type ConnectionContext = Pick<
+  Context<OperationName>,
+  "broker" | "timers" | "isClosed" | "login" | "fetchSessions" | "pending"
+>;
 
 /**
  * Decodes a request, runs its handler and encodes the response. Throws or rejects with a
- * MalformedError if the API key, the version or the body is invalid; as in Kafka, that closes the
- * connection.
+ * MalformedError if the API key, the version or the body is invalid, and with a ClosingError if the
+ * client must log in first. As in Kafka, both close the connection.
  */
 export function dispatch(
   frame: Uint8Array,
-  { callerOf, ...shared }: ConnectionContext,
+  shared: ConnectionContext,
   pipelining: Pipelining,
 ): Promise<EncodedResponse | null> | EncodedResponse | null {
+  if (shared.login.expectsRawMessage) return shared.login.serveRawMessage(frame);
   const incoming = openRequest(frame);
   const { apiKey, apiVersion, clientId } = incoming.header;
   const handler = handlers.get(apiKey);
   if (handler === undefined) throw new MalformedError(`API key ${apiKey} is not supported`);
+  // This comes before decoding, so that a client without a login reaches only the public schemas.
+  const caller = shared.login.callerOf(clientId ?? "", handler);
   const [first, last] = handler.versions;
   if (apiVersion < first || apiVersion > last) return refuseVersion(incoming, handler);
   const request = decodeRequest(handler.api, incoming);
@@ -61,7 +58,7 @@ export function dispatch(
     version: apiVersion,
     pipelining,
     timeoutMs: requestTimeoutMsDefault,
-    caller: callerOf(clientId ?? ""),
+    caller,
     onceSent: (callback) => {
       onSent = callback;
     },
@@ -82,7 +79,7 @@ function handleWhenReady(
   request: RequestOf<Api>,
   context: Context<OperationName>,
 ): ReturnType<Handler["handle"]> {
-  if (!keysWithoutAcls.has(handler.api.key) && !context.broker.canAuthorize(context.caller)) {
+  if (!handler.isPublic === true && !context.broker.canAuthorize(context.caller)) {
     return awaitAcls(context).then(() => handleWhenReady(handler, request, context));
   }
   const topics = handler.topicsOf?.(request);

@@ -1,6 +1,4 @@
 import {
-  anonymousPrincipal,
-  bounded,
   Budget,
   type Clock,
   type LogSink,
@@ -9,9 +7,10 @@ import {
   type Timer,
   type Timers,
 } from "@sordini/base";
-import type { BrokerApi, Caller } from "@sordini/broker";
+import type { BrokerApi } from "@sordini/broker";
 import type { ConnectionIdentity } from "@sordini/security";
 import { type Budgets, Connection, type Transport } from "./connections/connection.ts";
+import { ConnectionLogin } from "./connections/login.ts";
 import { dispatch, isProduce } from "./dispatch.ts";
 import { FetchSessions } from "./fetch/fetch-sessions.ts";
 import { FetchSessionCache } from "./fetch/session-cache.ts";
@@ -96,21 +95,21 @@ export class KafkaServer {
       return { receive: ignore, closed: ignore };
     }
     const { listener, requestBytesMax, budgets, clock, timers } = this.#options;
-    const principal = identity.certificate?.principal ?? anonymousPrincipal;
-    const callerOf = callersAt({ address, listener, clientId: "", principal });
-    const caller = callerOf("");
-    const fetchSessions = new FetchSessions(broker, caller, this.#fetchSessionCache);
+    const close = (reason: string): void => connection.reject(reason);
+    const login = new ConnectionLogin({ identity, address, listener, close });
+    const fetchSessions = new FetchSessions(broker, login, this.#fetchSessionCache);
     const pending = new Set<{ cancel(): void }>();
     const isClosed = (): boolean => !this.#connections.has(served);
-    const shared = { broker, fetchSessions, pending, callerOf, timers, isClosed };
-    const connection = new Connection({
+    const shared = { broker, fetchSessions, pending, login, timers, isClosed };
+    const connection: Connection = new Connection({
       transport,
       budgets,
       requestBytesMax,
+      hasLoggedIn: () => login.hasLoggedIn,
       serve: (frame, pipelining) => dispatch(frame, shared, pipelining),
       isProduce,
-      canAccept: () => broker.canAccept(caller),
-      onceAccepting: (callback) => broker.onceAccepting(caller, callback),
+      canAccept: () => broker.canAccept(login.caller),
+      onceAccepting: (callback) => broker.onceAccepting(login.caller, callback),
       onIdle: (isIdle) => {
         served.idleSinceMs = isIdle ? clock.monotonicMs() : Number.POSITIVE_INFINITY;
         onIdle(isIdle);
@@ -157,15 +156,6 @@ interface OpenConnection {
   readonly transport: Transport;
   /** Infinity while a request is in flight. */
   idleSinceMs: number;
-}
-
-/** Returns a function that reuses one `Caller` until the client id changes. */
-function callersAt(first: Caller): (clientId: string) => Caller {
-  let caller = first;
-  return (clientId) => {
-    if (clientId !== caller.clientId) caller = { ...caller, clientId: bounded(clientId) };
-    return caller;
-  };
 }
 
 function ignore(): void {

@@ -12,7 +12,7 @@ test("a response that cannot be encoded closes only its connection", async () =>
   const broker = { canAuthorize: () => true, listGroups: () => Promise.resolve(groups) };
   const header = { apiVersion: 0, correlationId: 1, clientId: "" };
   const frame = Buffer.concat(encodeRequest(apis.listGroups, header, {})).subarray(4);
-  const response = dispatch(frame, { broker, callerOf: () => ({}) } as never, {} as never);
+  const response = dispatch(frame, { broker, login: { callerOf: () => ({}) } } as never, {} as never);
   await expect(response).rejects.toThrow(ClosingError);
   await expect(response).rejects.toThrow("ListGroups v0: a string of 33000 bytes");
 });
@@ -39,7 +39,7 @@ test.each([
   const header = { apiVersion, correlationId: 1, clientId: "" };
   const frame = Buffer.concat(encodeRequest(api as Api, header, request as never)).subarray(4);
   const broker = { canAuthorize: () => true, awaitLeaders: () => null };
-  const connection = { broker, callerOf: () => ({}) };
+  const connection = { broker, login: { callerOf: () => ({}) } };
   const respond = async () => dispatch(frame, connection as never, {} as never);
   await expect(respond()).rejects.toThrow(MalformedError);
 });

@@ -64,6 +64,8 @@ export interface ConnectionOptions {
   readonly transport: Transport;
   readonly budgets: Budgets;
   readonly requestBytesMax: number;
+  /** Until this returns true, only small requests are accepted. */
+  readonly hasLoggedIn: () => boolean;
   readonly serve: Serve;
   readonly isProduce: (frame: Uint8Array) => boolean;
   /** Calls back once the broker core accepts more requests from this client. */
@@ -127,7 +129,7 @@ export class Connection {
 
   constructor(options: ConnectionOptions) {
     this.#options = options;
-    this.#frames = new FrameReader(options.requestBytesMax);
+    this.#frames = new FrameReader(options.requestBytesMax, options.hasLoggedIn);
     const evict = (reason: string): void => this.reject(reason);
     const lease = () => createLease(this, evict);
     [this.#received, this.#inFlight, this.#unread] = [lease(), lease(), lease()];

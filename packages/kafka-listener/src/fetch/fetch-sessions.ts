@@ -27,6 +27,8 @@ export interface OpenSession {
 }
 
 type Broker = Pick<ListenerSupport, "openCursor" | "resolveTopic" | "metadata">;
+/** A connection's caller is known only after its client has logged in. */
+type Login = { readonly caller: Caller };
 
 /** The session epochs that request a full fetch. Only `initialEpoch` creates a session. */
 const initialEpoch = 0;
@@ -36,18 +38,18 @@ const epochMax = 0x7fff_ffff;
 /** The fetch sessions that read through cursors of one connection (KIP-227). */
 export class FetchSessions implements SessionOwner {
   readonly #broker: Broker;
-  readonly #caller: Caller;
+  readonly #login: Login;
   readonly #cache: FetchSessionCache;
   /** Every session that has a cursor on this connection. */
   readonly #attached = new Set<FetchSession>();
   /** The attached sessions that are also in the cache, least recently used first. */
   readonly #cached = new Map<FetchSession, CachedSession>();
   readonly #resolve = (partition: NamedPartition) =>
-    resolvePartition(this.#broker, this.#caller, partition);
+    resolvePartition(this.#broker, this.#login.caller, partition);
 
-  constructor(broker: Broker, caller: Caller, cache: FetchSessionCache) {
+  constructor(broker: Broker, login: Login, cache: FetchSessionCache) {
     this.#broker = broker;
-    this.#caller = caller;
+    this.#login = login;
     this.#cache = cache;
   }
 
@@ -114,7 +116,7 @@ export class FetchSessions implements SessionOwner {
   }
 
   #attach(session: FetchSession, { rackId }: SessionRequest): void {
-    const cursor = this.#broker.openCursor<AssignedPartition>(this.#caller, rackId);
+    const cursor = this.#broker.openCursor<AssignedPartition>(this.#login.caller, rackId);
     if (isFailure<ClientCursor<AssignedPartition>>(cursor)) throw new ClosingError(cursor.message);
     session.attach(cursor, this.#resolve);
     this.#attached.add(session);

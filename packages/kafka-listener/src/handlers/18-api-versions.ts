@@ -13,6 +13,7 @@ import { type Context, type Handler, handler } from "./handler.ts";
 export const apiVersions = handler({
   api: apis.apiVersions,
   versions: [0, 4],
+  isPublic: true,
   operations: ["describeCluster"],
   async handle({ clientSoftwareName, clientSoftwareVersion }, context) {
     const { version, handlers, broker } = context;

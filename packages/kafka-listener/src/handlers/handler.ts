@@ -8,6 +8,7 @@ import type {
 } from "@sordini/broker";
 import type { Api, RequestOf, ResponseOf } from "@sordini/wire";
 import type { Pipelining } from "../connections/connection.ts";
+import type { ConnectionLogin } from "../connections/login.ts";
 import type { FetchSessions } from "../fetch/fetch-sessions.ts";
 
 /** A range of versions, inclusive at both ends. */
@@ -26,8 +27,10 @@ export interface Handler<A extends Api = Api, Name extends OperationName = Opera
    * send.
    */
   readonly announced?: Versions;
+  /** Whether a client may send the request before it has logged in. */
+  readonly isPublic?: true;
   /** The rows of the broker's operation table that the handler calls. It can call no others. */
-  readonly operations: readonly [Name, ...Name[]];
+  readonly operations: readonly Name[];
   /**
    * The partitions that the request expects this broker to lead. `handle` is called when the broker
    * is ready for them, or has waited as long as it may (`BrokerApi.awaitLeaders`).
@@ -49,6 +52,7 @@ export interface Context<Name extends OperationName = never> extends RequestCont
   readonly isClosed: () => boolean;
   /** Only Produce uses it. Every other request runs alone until its handler has finished. */
   readonly pipelining: Pipelining;
+  readonly login: ConnectionLogin;
   readonly fetchSessions: FetchSessions;
   /** All handlers of the listener, which ApiVersions lists. */
   readonly handlers: ReadonlyMap<number, Handler>;
@@ -57,7 +61,7 @@ export interface Context<Name extends OperationName = never> extends RequestCont
 }
 
 /** Type-checks a handler against its API, and erases those types for the table of all handlers. */
-export function handler<A extends Api, Name extends OperationName>(
+export function handler<A extends Api, Name extends OperationName = never>(
   definition: Handler<A, Name>,
 ): Handler {
   return definition;

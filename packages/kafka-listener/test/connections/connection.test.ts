@@ -41,6 +41,7 @@ class TestConnection {
       },
       budgets: { received: this.received, inFlight: this.inFlight, unread: this.unread, inbound },
       requestBytesMax: 1_000,
+      hasLoggedIn: () => true,
       serve: (frame, pipelining) => this.#serve(Buffer.from(frame).toString(), pipelining),
       isProduce: (frame) => !otherRequests.includes(String.fromCharCode(frame[0] ?? 0)),
       canAccept: () => this.accepts,

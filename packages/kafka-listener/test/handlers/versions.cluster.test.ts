@@ -172,6 +172,7 @@ const requests: Requests = {
     topics: [{ ...inTopic, partitions: [{ ...offset, timestamp: -1 }] }],
   }),
   3: () => ({ topics: [{ name: "plain" }] }),
+  17: () => ({ mechanism: "PLAIN" }),
   18: () => ({ clientSoftwareName: "conversation", clientSoftwareVersion: "1" }),
   19: () => ({
     topics: [{ name: "new", numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }],
@@ -191,6 +192,7 @@ const requests: Requests = {
   }),
   33: () => ({ resources: [{ ...settings, configs: [] }], validateOnly: true }),
   35: () => ({ topics: null }),
+  36: () => ({ authBytes: new Uint8Array(0) }),
   37: () => ({
     topics: [{ ...inTopic, count: 2, assignments: null }],
     timeoutMs: 1000,
@@ -224,6 +226,7 @@ const expected: Readonly<Record<number, number>> = {
   12: errorCode("UNKNOWN_MEMBER_ID"),
   13: errorCode("UNKNOWN_MEMBER_ID"),
   14: errorCode("UNKNOWN_MEMBER_ID"),
+  17: errorCode("ILLEGAL_SASL_STATE"),
   20: errorCode("UNKNOWN_TOPIC_OR_PARTITION"),
   38: errorCode("DELEGATION_TOKEN_REQUEST_NOT_ALLOWED"),
   39: errorCode("DELEGATION_TOKEN_REQUEST_NOT_ALLOWED"),
@@ -232,6 +235,7 @@ const expected: Readonly<Record<number, number>> = {
   29: errorCode("SECURITY_DISABLED"),
   30: errorCode("SECURITY_DISABLED"),
   31: errorCode("SECURITY_DISABLED"),
+  36: errorCode("ILLEGAL_SASL_STATE"),
   42: errorCode("GROUP_ID_NOT_FOUND"),
   43: errorCode("ELECTION_NOT_NEEDED"),
   64: errorCode("BROKER_ID_NOT_REGISTERED"),

@@ -47,8 +47,12 @@ const produceTo = (topic: string, timestampMs = 0) => ({
 });
 const voter = { voterId: 7, voterDirectoryId: "AAAAAAAAAAAAAAAAAAAAAQ" };
 
+/** A login needs no permission, and calls no operation of the broker. */
+const loginApis = ["saslHandshake", "saslAuthenticate"] as const;
+type GuardedApi = Exclude<keyof typeof apis, (typeof loginApis)[number]>;
+
 /** For each API: a version, a request, and its errors if the caller has no permissions. */
-const kafkaCases: Record<keyof typeof apis, [number, object, readonly string[]]> = {
+const kafkaCases: Record<GuardedApi, [number, object, readonly string[]]> = {
   produce: [9, { acks: -1, topicData: [produceTo(name)] }, topicDenied],
   fetch: [12, { maxWaitMs: 10_000, minBytes: 1, topics }, topicDenied],
   listOffsets: [7, { topics }, topicDenied],
@@ -189,7 +193,7 @@ describe("a caller without permissions", () => {
 
   test("is tested with every API key that the listener announces", async () => {
     const response = await cluster.kafka(apis.apiVersions, 2, {});
-    const tested = Object.keys(kafkaCases).map((api) => apis[api as keyof typeof apis].key);
+    const tested = [...Object.keys(kafkaCases), ...loginApis].map((api) => apis[api as keyof typeof apis].key);
     expect(new Set(response?.apiKeys.map(({ apiKey }) => apiKey))).toEqual(new Set(tested));
   });
 

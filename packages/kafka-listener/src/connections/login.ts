@@ -1,0 +1,88 @@
+import { anonymousPrincipal, assert, bounded, isFailure } from "@sordini/base";
+import type { Caller } from "@sordini/broker";
+import { type ConnectionIdentity, principalOf, type SaslSession } from "@sordini/security";
+import { ClosingError } from "./closing-error.ts";
+import type { EncodedResponse } from "./connection.ts";
+import { lengthBytes } from "./frames.ts";
+
+export interface LoginOptions extends Pick<Caller, "address" | "listener"> {
+  readonly identity: ConnectionIdentity;
+  /** Closes the connection immediately, and logs the reason. */
+  readonly close: (reason: string) => void;
+}
+
+/**
+ * Says who sends the requests of one connection. It is the only source of a `Caller`, which every
+ * operation of the broker needs, so no handler can run for a client that has not logged in.
+ */
+export class ConnectionLogin {
+  /** Null if the listener does not use SASL. */
+  readonly session: SaslSession | null;
+  readonly close: (reason: string) => void;
+  readonly #identity: ConnectionIdentity;
+  #caller: Caller;
+  #hasLoggedIn = false;
+  #expectsRawMessage = false;
+
+  constructor({ identity, address, listener, close }: LoginOptions) {
+    this.session = identity.sasl;
+    this.close = close;
+    this.#identity = identity;
+    const principal = principalOf(identity) ?? anonymousPrincipal;
+    this.#caller = { address, listener, clientId: "", principal };
+  }
+
+  /** The caller of the latest request. */
+  get caller(): Caller {
+    return this.#caller;
+  }
+
+  /** Whether the client has ever logged in, or does not need to. It stays true after an expiry. */
+  get hasLoggedIn(): boolean {
+    this.#hasLoggedIn ||= principalOf(this.#identity) !== null;
+    return this.#hasLoggedIn;
+  }
+
+  /** Whether the next frame is a SASL message without a request header. */
+  get expectsRawMessage(): boolean {
+    return this.#expectsRawMessage;
+  }
+
+  /**
+   * Returns the caller of a request that is starting, and reuses the object while nothing changes.
+   * Throws ClosingError if the request needs a login that the client does not have, as in Kafka.
+   */
+  callerOf(clientId: string, request: RequestKind): Caller {
+    const loggedIn = principalOf(this.#identity);
+    if (loggedIn === null && request.isPublic !== true) {
+      const problem = this.hasLoggedIn ? "after its SASL login had ended" : "without a SASL login";
+      throw new ClosingError(`The client sent ${request.api.name} ${problem}`);
+    }
+    const principal = loggedIn ?? anonymousPrincipal;
+    if (clientId !== this.#caller.clientId || principal !== this.#caller.principal) {
+      this.#caller = { ...this.#caller, clientId: bounded(clientId), principal };
+    }
+    return this.#caller;
+  }
+
+  /** Treats all frames as SASL messages until the login is complete, after SaslHandshake v0. */
+  expectRawMessages(): void {
+    this.#expectsRawMessage = true;
+  }
+
+  /** A raw reply cannot carry an error, so a failure rejects with a ClosingError. */
+  async serveRawMessage(message: Uint8Array): Promise<EncodedResponse> {
+    assert(this.session !== null, "a raw message must follow a successful handshake");
+    const reply = await this.session.authenticate(message);
+    if (isFailure(reply)) throw new ClosingError(reply.message);
+    this.#expectsRawMessage = !reply.isComplete;
+    const frame = Buffer.concat([Buffer.alloc(lengthBytes), reply.message]);
+    frame.writeInt32BE(reply.message.length);
+    return { parts: [frame] };
+  }
+}
+
+interface RequestKind {
+  readonly api: { readonly name: string };
+  readonly isPublic?: boolean;
+}
