@@ -79,7 +79,7 @@ function handleWhenReady(
   request: RequestOf<Api>,
   context: Context<OperationName>,
 ): ReturnType<Handler["handle"]> {
-  if (!handler.isPublic === true && !context.broker.canAuthorize(context.caller)) {
+  if (handler.isPublic !== true && !context.broker.canAuthorize(context.caller)) {
     return awaitAcls(context).then(() => handleWhenReady(handler, request, context));
   }
   const topics = handler.topicsOf?.(request);

@@ -12,7 +12,11 @@ test("a response that cannot be encoded closes only its connection", async () =>
   const broker = { canAuthorize: () => true, listGroups: () => Promise.resolve(groups) };
   const header = { apiVersion: 0, correlationId: 1, clientId: "" };
   const frame = Buffer.concat(encodeRequest(apis.listGroups, header, {})).subarray(4);
-  const response = dispatch(frame, { broker, login: { callerOf: () => ({}) } } as never, {} as never);
+  const response = dispatch(
+    frame,
+    { broker, login: { callerOf: () => ({}) } } as never,
+    {} as never,
+  );
   await expect(response).rejects.toThrow(ClosingError);
   await expect(response).rejects.toThrow("ListGroups v0: a string of 33000 bytes");
 });

@@ -122,6 +122,7 @@ export class BrokerNode {
       if (!fenced) onReady();
     };
     const broker = createBroker(options, { peers, listeners, onFencing });
+    listenerContext.sasl.setUsers(broker.scramUsers);
     for (const listener of listeners) addServices(listener, { ...options, broker, health });
     if (config.boolean("sordini.grpc.reflection")) {
       for (const { server } of listeners) await server.addReflection();

@@ -94,8 +94,10 @@ function poolsOf(
   return [clients, peers];
 }
 
-/** Puts the listener's TLS handshake in front of `serve`. A connection is admitted before it. */
-function withSecurity(serve: Serve, listener: string, { tls, log, audit }: ListenerContext): Serve {
+/** After its admission, a connection passes the TLS handshake and then gets its SASL session. */
+function withSecurity(serveProtocols: Serve, listener: string, context: ListenerContext): Serve {
+  const { tls, sasl, log, audit } = context;
+  const serve = sasl.withSessions(listener, serveProtocols);
   const server = tls.serverOf(listener);
   if (server === null) return serve;
   const servePlaintext = tls.acceptsPlaintext ? serve : null;

@@ -85,11 +85,13 @@ async function startRoles(
   spareDescriptors.fill();
   const rng = systemRng();
   const listenerContext = createListenerContext(config, { log, audit: audit.sink, tls });
+  await listenerContext.sasl.prepareControllerListeners();
   const clusterId = await withFileAdvice(() =>
     findClusterId({ config, rng, log, listenerContext, stop }),
   );
   if (clusterId === null) return null;
   if (config.isBroker) await validateLogDirectory(config, clusterId);
+  await listenerContext.sasl.prepareBrokerListeners(clusterId);
   const shared = { config, clusterId, rng, log, listenerContext, onFailed };
   const controller = config.isController
     ? await ControllerNode.start({ ...shared, directory: directories.metadata })

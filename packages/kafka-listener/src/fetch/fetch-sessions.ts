@@ -76,20 +76,23 @@ export class FetchSessions implements SessionOwner {
   }
 
   #openFull(request: SessionRequest, { wanted }: Change): OpenSession {
-    const previous = this.#cache.get(request.sessionId, this.#caller.principal);
+    const previous = this.#cache.get(request.sessionId, this.#login.caller.principal);
     if (previous !== undefined) this.#cache.remove(previous);
     const session = new FetchSession(this.#resolve);
     this.#attach(session, request);
     this.#update(session, { wanted, forgotten: [] });
     if (request.sessionEpoch === finalEpoch || !mayBeKept(session)) return { id: 0, session };
-    const cached = this.#cache.create(session, { ...request, principal: this.#caller.principal });
+    const cached = this.#cache.create(session, {
+      ...request,
+      principal: this.#login.caller.principal,
+    });
     this.#cache.transfer(cached, this);
     this.#touch(cached);
     return cached;
   }
 
   #openIncremental(request: SessionRequest, change: Change): OpenSession | ErrorName {
-    const cached = this.#cache.get(request.sessionId, this.#caller.principal);
+    const cached = this.#cache.get(request.sessionId, this.#login.caller.principal);
     if (cached === undefined) return "FETCH_SESSION_ID_NOT_FOUND";
     const { session } = cached;
     if (cached.epoch !== request.sessionEpoch) return "INVALID_FETCH_SESSION_EPOCH";

@@ -11,7 +11,7 @@ function connect(principal = "User:alice", cache = new FetchSessionCache()) {
     openCursor: () => ({ hasCapacity: true, close: () => undefined }),
     resolveTopic: () => failure("UNKNOWN_TOPIC_OR_PARTITION", "No such topic"),
   };
-  const sessions = new FetchSessions(broker as never, { principal } as never, cache);
+  const sessions = new FetchSessions(broker as never, { caller: { principal } as never }, cache);
   return (session: { sessionId: number; sessionEpoch: number }, count: number) => {
     const fields = { name: "missing", topicId: "", leaderEpoch: -1, offset: 0, bytesMax: 1 };
     const wanted = Array.from({ length: count }, (_, partition) => ({ ...fields, partition }));

@@ -3,6 +3,7 @@ import { type Budgets, createBudgets } from "@sordini/grpc-listener";
 import type { ServerConfig } from "../config/server-config.ts";
 import { descriptorShares } from "../ports/descriptors.ts";
 import { type ConnectionLimits, ConnectionQuota } from "./connection-quota.ts";
+import { ListenerSasl } from "./listener-sasl.ts";
 import type { ListenerTls } from "./listener-tls.ts";
 import { peerConnectionsMax, reservedConnectionShare } from "./limits.ts";
 
@@ -15,6 +16,7 @@ export interface ListenerContext {
   readonly log: LogSink;
   readonly audit: AuditSink;
   readonly tls: ListenerTls;
+  readonly sasl: ListenerSasl;
   /** `connections.max.idle.ms`, or Infinity if idle connections stay open. */
   readonly idleMsMax: number;
   /** `socket.request.max.bytes`. */
@@ -58,6 +60,7 @@ export function createListenerContext(
     log,
     audit,
     tls,
+    sasl: new ListenerSasl(config, log, audit),
     requestBytesMax: config.number("socket.request.max.bytes"),
     idleMsMax: idleMs < 0 ? Number.POSITIVE_INFINITY : idleMs,
   };

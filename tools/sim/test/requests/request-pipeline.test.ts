@@ -193,7 +193,9 @@ describe("a caller without permissions", () => {
 
   test("is tested with every API key that the listener announces", async () => {
     const response = await cluster.kafka(apis.apiVersions, 2, {});
-    const tested = [...Object.keys(kafkaCases), ...loginApis].map((api) => apis[api as keyof typeof apis].key);
+    const tested = [...Object.keys(kafkaCases), ...loginApis].map(
+      (api) => apis[api as keyof typeof apis].key,
+    );
     expect(new Set(response?.apiKeys.map(({ apiKey }) => apiKey))).toEqual(new Set(tested));
   });
 

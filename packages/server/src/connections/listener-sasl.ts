@@ -1,0 +1,168 @@
+import { randomBytes } from "node:crypto";
+import {
+  assert,
+  type AuditEvent,
+  type AuditSink,
+  type LogSink,
+  RateLimitedLogger,
+  type ScramUsers,
+  type Uuid,
+} from "@sordini/base";
+import type { Listener } from "@sordini/configs";
+import type { SaslListener, SaslListenerPorts, SaslSettings } from "@sordini/security/sasl";
+import { isLoopback } from "../config/machine.ts";
+import type { ServerConfig } from "../config/server-config.ts";
+import { systemClock, systemTimers } from "../ports/time.ts";
+import { ServerError } from "../server-error.ts";
+import type { AcceptedConnection, Serve } from "./acceptor.ts";
+import { limitLogIntervalMs } from "./limits.ts";
+
+/**
+ * The mechanisms of a node's SASL_PLAINTEXT and SASL_SSL listeners (docs/adr/0043). A listener is
+ * prepared before it opens, so that an invalid setting stops the start. Without such listeners,
+ * nothing is loaded.
+ */
+export class ListenerSasl {
+  readonly #config: ServerConfig;
+  readonly #log: LogSink;
+  readonly #audit: AuditSink;
+  readonly #warnings: RateLimitedLogger;
+  readonly #listeners = new Map<string, SaslListener>();
+  #users: ScramUsers | null = null;
+
+  constructor(config: ServerConfig, log: LogSink, audit: AuditSink) {
+    this.#config = config;
+    this.#log = log;
+    this.#audit = audit;
+    const now = (): number => systemClock.monotonicMs();
+    this.#warnings = new RateLimitedLogger({ log, now, pauseMs: limitLogIntervalMs });
+  }
+
+  /** Controllers have no stored users, whose salts a decoy must resemble. Throws ServerError. */
+  async prepareControllerListeners(): Promise<void> {
+    for (const listener of this.#config.controllerListeners) {
+      await this.#prepare(listener, { users: null, saltKey: randomBytes(32) });
+    }
+  }
+
+  /** Logins of stored users wait until `setUsers` has been called. Throws ServerError. */
+  async prepareBrokerListeners(clusterId: Uuid): Promise<void> {
+    const { brokerListeners, internalListener } = this.#config;
+    const ports = { users: deferredUsers(() => this.#users), saltKey: Buffer.from(clusterId) };
+    for (const listener of brokerListeners) await this.#prepare(listener, ports);
+    if (internalListener !== null) await this.#prepare(internalListener, ports);
+  }
+
+  /** The broker is created after its listeners have opened, and then provides its users. */
+  setUsers(users: ScramUsers): void {
+    this.#users = users;
+  }
+
+  /** Returns a function that gives each connection a SASL session, if the listener uses SASL. */
+  withSessions(listener: string, serve: Serve): Serve {
+    const protocol = this.#config.security.protocolOf(listener);
+    if (!protocol.startsWith("SASL")) return serve;
+    const sasl = this.#listeners.get(listener);
+    assert(sasl !== undefined, "a SASL listener must be prepared before it opens");
+    // During a migration to TLS, the clients that still use plaintext have no credentials either.
+    const exemptsPlaintext =
+      protocol === "SASL_SSL" && this.#config.text("sordini.tls.migration") !== "none";
+    return (connection) => {
+      if (exemptsPlaintext && !connection.identity.isEncrypted) serve(connection);
+      else if (!connection.stream.destroyed) serve(this.#withSession(connection, listener, sasl));
+    };
+  }
+
+  #withSession(
+    connection: AcceptedConnection,
+    listener: string,
+    sasl: SaslListener,
+  ): AcceptedConnection {
+    // The closures do not capture `connection`, so that a replaced socket can be garbage collected.
+    const { address, identity, onIdle, onSocketReplaced } = connection;
+    let { stream } = connection;
+    const session = sasl.open({
+      address,
+      close: (reason) => {
+        stream.destroy();
+        const logMessage = "Closed a connection that has no valid SASL login";
+        this.#warnings.report(reason, { logMessage, fields: { listener, address, reason } });
+      },
+    });
+    const onClose = (): void => session.closed();
+    stream.once("close", onClose);
+    return {
+      ...connection,
+      identity: { ...identity, sasl: session },
+      onIdle: (isIdle) => {
+        session.setIdle(isIdle);
+        onIdle(isIdle);
+      },
+      onSocketReplaced: (replacement) => {
+        stream.off("close", onClose);
+        stream = replacement.once("close", onClose);
+        onSocketReplaced(replacement);
+      },
+    };
+  }
+
+  async #prepare(
+    listener: Listener,
+    ports: Pick<SaslListenerPorts, "users" | "saltKey">,
+  ): Promise<void> {
+    const { security, replicationListener, controllerListeners } = this.#config;
+    const { name } = listener;
+    if (!security.protocolOf(name).startsWith("SASL")) return;
+    const sasl = await import("@sordini/security/sasl");
+    try {
+      const settings = sasl.readSaslSettings(
+        { listener: name, settingsOf: (mechanism) => security.forListener(name, mechanism) },
+        { servesNodes: name === replicationListener || controllerListeners.includes(listener) },
+      );
+      this.#warnAboutExposedSecrets(listener, settings);
+      const audit = { record: (event: AuditEvent) => this.#record(event) };
+      const shared = { audit, log: this.#log, clock: systemClock, timers: systemTimers };
+      this.#listeners.set(name, await sasl.SaslListener.create(settings, { ...ports, ...shared }));
+    } catch (error) {
+      if (!(error instanceof sasl.SaslConfigError)) throw error;
+      throw new ServerError(`Cannot set up SASL for the listener ${name}. ${error.message}`);
+    }
+  }
+
+  #warnAboutExposedSecrets({ name, host }: Listener, settings: SaslSettings): void {
+    if (this.#config.security.protocolOf(name) === "SASL_SSL" || isLoopback(host)) return;
+    const mechanisms = settings.mechanisms
+      .map(({ mechanism }) => mechanism)
+      .filter((mechanism) => mechanism === "PLAIN" || mechanism === "OAUTHBEARER");
+    if (mechanisms.length === 0) return;
+    this.#log.warn("Passwords or tokens cross the network without encryption", {
+      listener: name,
+      mechanisms,
+      advice: "Use SASL_SSL for this listener, or enable only SCRAM",
+    });
+  }
+
+  /** A failure also goes to the server's log, because the audit log may be disabled. */
+  #record(event: AuditEvent): void {
+    this.#audit.record(event);
+    if (event.result !== "failure") return;
+    const { listener, address, principal, operation: mechanism, detail: reason } = event;
+    const fields = { listener, address, principal, mechanism, reason };
+    this.#warnings.report("failed", { logMessage: "A SASL login failed", fields });
+  }
+}
+
+/** Returns users that count as not loaded while `current` returns null. */
+function deferredUsers(current: () => ScramUsers | null): ScramUsers {
+  return {
+    get isLoaded() {
+      return current()?.isLoaded ?? false;
+    },
+    credentialOf: (user, mechanism) => current()?.credentialOf(user, mechanism),
+    onRemoved(listener) {
+      const users = current();
+      assert(users !== null, "only a stored user that has logged in is watched");
+      return users.onRemoved(listener);
+    },
+  };
+}
