@@ -209,7 +209,7 @@ const requests: Requests = {
     validateOnly: true,
   }),
   55: () => ({ topics: [{ topicName: "__cluster_metadata", partitions: [offset] }] }),
-  57: () => ({ featureUpdates: [{ feature: "sordini.metadata.version", maxVersionLevel: 3 }] }),
+  57: () => ({ featureUpdates: [{ feature: "sordini.metadata.version", maxVersionLevel: 4 }] }),
   60: () => ({ includeClusterAuthorizedOperations: true }),
   61: () => ({ topics: [{ ...inTopic, partitionIndexes: [0] }] }),
   64: () => ({ brokerId: 7 }),
