@@ -14,6 +14,7 @@ export const protoFiles = [
   "sordini/admin/v1/admin.proto",
   "sordini/security/v1/user.proto",
   "sordini/security/v1/acl.proto",
+  "sordini/security/v1/quota.proto",
   "sordini/peer/v1/peer.proto",
   "sordini/node/v1/node.proto",
   "sordini/security/v1/authentication.proto",

@@ -36,6 +36,7 @@ export function sdkPage(): string {
     "Group administration": ["./types/group-admin.ts"],
     "Transaction administration": ["./types/transaction-admin.ts"],
     "User administration": ["./types/user-admin.ts"],
+    "Quota administration": ["./types/quota-admin.ts"],
     "Logging and tracing": ["./types/diagnostics.ts"],
     Errors: ["./errors.ts"],
   });

@@ -27,6 +27,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Docker Compose": "operations/compose",
     "Sizing and disks": "operations/sizing",
     "Consumer groups": "operations/groups",
+    Quotas: "operations/quotas",
     "Restart and upgrade": "operations/restart",
     "Back up and restore": "operations/backup",
     "Disk failures": "operations/disk-failures",

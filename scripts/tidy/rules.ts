@@ -114,7 +114,7 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
     ["produce", "fetch", "replicate", "groups", "transactions"],
     ["coordinator"],
     ["replicas"],
-    ["controller"],
+    ["controller", "quotas"],
     ["admission"],
   ],
   client: [

@@ -133,6 +133,7 @@ export class Broker {
           this.#components.credentials.onMetadata(change.image);
           groups.onMetadata(change);
           exchange.onMetadata();
+          this.#components.quotas.onMetadata();
           const { configs } = change.delta;
           if (configs.every(({ resource }) => resource.type === "topic")) return;
           this.#cleaner.onSettings();

@@ -24,6 +24,7 @@ import type { ReplicaLogs } from "./maintenance/replica-logs.ts";
 import { PartitionMarkerWriter } from "./produce/marker-writer.ts";
 import { ProducePath } from "./produce/produce.ts";
 import { ProducerIds } from "./produce/producer-ids.ts";
+import { ClientQuotas } from "./quotas/client-quotas.ts";
 import { RecordDeleter } from "./replicas/delete-records.ts";
 import { LeaderWaits } from "./replicas/leader-waits.ts";
 import { PartitionTable } from "./replicas/partition-table.ts";
@@ -75,6 +76,7 @@ function createShared(options: BrokerOptions, { hasSession }: StartedState) {
     credentials: new CredentialStore(view),
     authorizer: options.authorizer ?? createAuthorizer(options, view),
     waits: new LeaderWaits({ partitions, view, timers, wheel, nodeId, sync }),
+    quotas: new ClientQuotas({ view, clock, timers }),
     produceBudget: new Budget({
       total: produceInFlightBytesMax,
       perClient: produceInFlightBytesMax * produceCallerShare,

@@ -5,6 +5,7 @@ export * from "./admission/caller.ts";
 export { admitCommand, controllerCommandLimits } from "./admission/admin-commands.ts";
 export type { Pause } from "./admission/large-requests.ts";
 export type * from "./ports.ts";
+export { Throttle } from "./quotas/throttle.ts";
 export * from "./limits.ts";
 export type * from "./groups/api.ts";
 export type * from "./transactions/api.ts";

@@ -13,9 +13,10 @@ import { VirtualTime } from "./virtual-time.ts";
 const context = callFrom("client:1");
 const allowAll: Authorizer = { authorize: () => true, authorizeAny: () => true };
 const never = () => new Promise<object>(() => undefined);
+const quotas = { isEmpty: true };
 
 function pipelineIn(time: VirtualTime, options: PipelineOptions = {}): RequestPipeline {
-  return new RequestPipeline({ clock: time, timers: time } as never, options);
+  return new RequestPipeline({ clock: time, timers: time, quotas } as never, options);
 }
 
 test("an operation without a cost reaches its handler synchronously (I49)", () => {
@@ -101,7 +102,10 @@ test.each<[string, object, (broker: BrokerApi, call: RequestContext) => Promise<
 ])("%s do not block large Metadata requests", async (_, components, send) => {
   const time = new VirtualTime();
   const view = { topics: () => [{ partitions: { size: entriesPerStepMax + 1 } }] };
-  const broker = createBrokerApi({ clock: time, timers: time, view, ...components } as never, {});
+  const broker = createBrokerApi(
+    { clock: time, timers: time, view, quotas, ...components } as never,
+    {},
+  );
   for (let i = 0; i < slowRequestsRunningMax; i++) void send(broker, callFrom(`other:${i}`));
   const onResponse = vi.fn();
   void broker.describeTopics({ topics: null }, context).then(onResponse);
@@ -113,7 +117,7 @@ test("a group request is pending on its connection only until it completes", asy
   const completed = { reply: Promise.resolve({ kind: "done" }), cancel: vi.fn() };
   const waiting = { reply: new Promise(() => undefined), cancel: vi.fn() };
   const submit = vi.fn().mockReturnValueOnce(completed).mockReturnValueOnce(waiting);
-  const broker = createBrokerApi({ groups: { submit } } as never, {});
+  const broker = createBrokerApi({ quotas, groups: { submit } } as never, {});
   const pending = new Set<{ cancel(): void }>();
   const command = { kind: "deleteGroup", groupId: "group" } as const;
   await broker.deleteGroup(command, { ...context, pending });
@@ -130,6 +134,9 @@ test("a permission on a topic name does not cover a topic with that id", async (
     authorize: (_, { resource }) => resource.name === topicId,
   };
   const command = { kind: "deleteTopics", names: [topicId], topicIds: [topicId] } as const;
-  await createBrokerApi(core as never, { authorizer }).deleteTopics(command, context);
+  await createBrokerApi({ ...core, quotas } as never, { authorizer }).deleteTopics(
+    command,
+    context,
+  );
   expect(submit).toHaveBeenCalledWith({ ...command, topicIds: [] }, context);
 });

@@ -40,6 +40,9 @@ import { quorumAdd } from "./commands/quorum-add.ts";
 import { quorumRecover } from "./commands/quorum-recover.ts";
 import { quorumRemove } from "./commands/quorum-remove.ts";
 import { quorumStatus } from "./commands/quorum-status.ts";
+import { quotaDelete } from "./commands/quota-delete.ts";
+import { quotaList } from "./commands/quota-list.ts";
+import { quotaSet } from "./commands/quota-set.ts";
 import { server } from "./commands/server.ts";
 import { topicAlter } from "./commands/topic-alter.ts";
 import { topicCreate } from "./commands/topic-create.ts";
@@ -122,6 +125,11 @@ function administration(context: Context): Command[] {
       aclDelete(context),
       aclCheck(context),
       aclSuggest(context),
+    ]),
+    noun("quota", "Limit the throughput and request rates of clients.", [
+      quotaList(context),
+      quotaSet(context),
+      quotaDelete(context),
     ]),
     noun("cluster", "Inspect and manage brokers, leaders and upgrades.", [
       clusterInfo(context),

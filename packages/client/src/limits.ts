@@ -56,6 +56,8 @@ export const batchesPerRequestMax = 256;
 export const spareBuildersMax = 32;
 /** How often the sender checks for expired batches and silent leaders. */
 export const senderTickMs = 50;
+/** How often a producer logs that a quota throttles it. */
+export const throttleLogIntervalMs = 60_000;
 
 export const fetchBytesDefault = 16 << 20;
 /** The consumer returns credit once it has used this fraction of a stream's credit. */

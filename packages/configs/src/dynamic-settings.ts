@@ -81,6 +81,13 @@ export const dynamicSettings = {
     type: double({ min: 1 }),
     doc: "The maximum number of bytes per second that the log cleaner reads and writes.",
   }),
+  "max.connection.creation.rate": define("per-broker", {
+    defaultValue: "2147483647",
+    type: integer("int", { min: 1 }),
+    doc:
+      "The maximum number of new client connections per second, averaged over ten seconds. " +
+      "The broker closes further connections at once. Other nodes can still connect.",
+  }),
   "max.connections": define("per-broker", {
     defaultValue: "16384",
     type: integer("int", { min: 1 }),

@@ -24,7 +24,6 @@ export const ignoredDynamicSettings: IgnoredSettings = {
   "log.cleaner.io.buffer.load.factor": [double({ min: 0 }), "0.9"],
   "log.cleaner.io.buffer.size": [integer("int", { min: 0 }), "524288"],
   "log.cleaner.threads": [integer("int", { min: 0 }), "1"],
-  "max.connection.creation.rate": [integer("int", { min: 0 }), "2147483647"],
   "metric.reporters": [anyText("list"), ""],
   "num.io.threads": [integer("int", { min: 1 }), "8"],
   "num.network.threads": [integer("int", { min: 1 }), "3"],

@@ -12,6 +12,7 @@ export { controllerHandlers, quorumHandlers } from "./services/controller.ts";
 export { groupHandlers } from "./services/group.ts";
 export { Health } from "./services/health.ts";
 export { nodeHandlers } from "./services/node.ts";
+export { quotaHandlers } from "./services/quotas.ts";
 export { raftHandlers } from "./services/raft.ts";
 export { replicationHandlers } from "./services/replication.ts";
 export { transactionHandlers } from "./services/transaction.ts";

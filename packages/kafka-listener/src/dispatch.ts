@@ -28,7 +28,7 @@ const apiVersionsKey = 18;
 /** The part of a request's context that all requests of one connection share. */
 export type ConnectionContext = Pick<
   Context<OperationName>,
-  "broker" | "timers" | "isClosed" | "login" | "fetchSessions" | "pending"
+  "broker" | "timers" | "isClosed" | "login" | "fetchSessions" | "pending" | "throttle"
 >;
 
 /**
@@ -65,7 +65,7 @@ export function dispatch(
   };
   return handleWhenReady(handler, request, context).then((response) => {
     if (response === null) return null;
-    const parts = encodeOrClose(handler.api, incoming, response);
+    const parts = encodeOrClose(handler.api, incoming, withThrottleTime(response, context));
     return onSent === undefined ? { parts } : { parts, onSent };
   });
 }
@@ -92,6 +92,11 @@ function handleWhenReady(
     if (context.isClosed() && handler.api.key !== produceKey) return null;
     return handler.handle(request, context);
   });
+}
+
+/** Tells the client for how long its connection will not be read, if the API can (KIP-219). */
+function withThrottleTime(response: ResponseOf<Api>, { throttle }: Context): ResponseOf<Api> {
+  return throttle?.isActive ? { ...response, throttleTimeMs: throttle.remainingMs } : response;
 }
 
 /**

@@ -11,6 +11,7 @@ import type { BrokerApi } from "@sordini/broker";
 import type { ConnectionIdentity } from "@sordini/security";
 import { type Budgets, Connection, type Transport } from "./connections/connection.ts";
 import { ConnectionLogin } from "./connections/login.ts";
+import { RequestGate } from "./connections/request-gate.ts";
 import { dispatch, isProduce } from "./dispatch.ts";
 import { FetchSessions } from "./fetch/fetch-sessions.ts";
 import { FetchSessionCache } from "./fetch/session-cache.ts";
@@ -100,7 +101,9 @@ export class KafkaServer {
     const fetchSessions = new FetchSessions(broker, login, this.#fetchSessionCache);
     const pending = new Set<{ cancel(): void }>();
     const isClosed = (): boolean => !this.#connections.has(served);
-    const shared = { broker, fetchSessions, pending, login, timers, isClosed };
+    const gate = new RequestGate(broker, login);
+    const { throttle } = gate;
+    const shared = { broker, fetchSessions, pending, login, throttle, timers, isClosed };
     const connection: Connection = new Connection({
       transport,
       budgets,
@@ -108,8 +111,8 @@ export class KafkaServer {
       hasLoggedIn: () => login.hasLoggedIn,
       serve: (frame, pipelining) => dispatch(frame, shared, pipelining),
       isProduce,
-      canAccept: () => broker.canAccept(login.caller),
-      onceAccepting: (callback) => broker.onceAccepting(login.caller, callback),
+      canAccept: (next) => gate.canAccept(next),
+      onceAccepting: (callback) => gate.onceAccepting(callback),
       onIdle: (isIdle) => {
         served.idleSinceMs = isIdle ? clock.monotonicMs() : Number.POSITIVE_INFINITY;
         onIdle(isIdle);
@@ -119,6 +122,7 @@ export class KafkaServer {
         this.#warnings.report("closed", { logMessage, fields: { listener, address, reason } });
       },
       onClosed: () => {
+        throttle.close();
         fetchSessions.close();
         for (const request of pending) request.cancel();
         this.#connections.delete(served);

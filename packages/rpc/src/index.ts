@@ -19,6 +19,7 @@ export { refusalOf } from "./entries.ts";
 export type * from "./handlers.ts";
 export * from "./limits.ts";
 export type { SecurityProblem } from "./security-problem.ts";
+export { quotaService } from "./quota-service.ts";
 export { bytesOf } from "./serialized.ts";
 export * from "./services.ts";
 export { userService } from "./user-service.ts";

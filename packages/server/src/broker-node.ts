@@ -12,6 +12,7 @@ import {
   type GrpcPeers,
   Health,
   nodeHandlers,
+  quotaHandlers,
   replicationHandlers,
   transactionPeerHandlers,
   transactionHandlers,
@@ -24,6 +25,7 @@ import {
   groupService,
   healthService,
   nodeService,
+  quotaService,
   replicationService,
   transactionPeerService,
   transactionService,
@@ -123,6 +125,7 @@ export class BrokerNode {
     };
     const broker = createBroker(options, { peers, listeners, onFencing });
     listenerContext.sasl.setUsers(broker.scramUsers);
+    listenerContext.clients.limitRate((host) => broker.api.admitConnection(host));
     for (const listener of listeners) addServices(listener, { ...options, broker, health });
     if (config.boolean("sordini.grpc.reflection")) {
       for (const { server } of listeners) await server.addReflection();
@@ -178,6 +181,7 @@ function addServices(
     server.add(userService, userHandlers(broker.api, name));
     server.add(aclService, aclHandlers(broker.api, name));
     server.add(adminService, brokerAdminHandlers(broker.api, name));
+    server.add(quotaService, quotaHandlers(broker.api, name));
     kafka?.open(broker.api);
   }
   // Client-only listeners must not expose the services for other brokers.

@@ -35,6 +35,8 @@ export interface SizedRequest {
   readonly entries: number;
   /** How long the request may be queued. By default there is no limit. */
   readonly withinMs?: Millis | undefined;
+  /** Called whenever the request is given a time slice. */
+  readonly onSlice?: (() => void) | undefined;
 }
 
 /** A handler awaits this between steps. It returns a promise if the time slice is used up. */
@@ -93,7 +95,7 @@ export async function runInTimeSlices<T extends object>(
     hasSlot = false;
   };
   try {
-    const pause = createPause(limits, caller);
+    const pause = createPause(limits, request);
     await pause();
     return await handler({ pause, releaseSlot, waitedMs: limits.clock.monotonicMs() - queuedAtMs });
   } finally {
@@ -123,7 +125,10 @@ function waitForSlot(limits: LargeRequestLimits, request: SizedRequest): Promise
 }
 
 /** Steps are counted as well as timed, because the simulator's clock stands still during work. */
-function createPause({ clock, slices }: LargeRequestLimits, caller: CallerId): Pause {
+function createPause(
+  { clock, slices }: LargeRequestLimits,
+  { caller, onSlice }: SizedRequest,
+): Pause {
   let stepsLeft = 0;
   let sliceEndMs = 0;
   return () => {
@@ -133,6 +138,7 @@ function createPause({ clock, slices }: LargeRequestLimits, caller: CallerId): P
       slices.enqueue(caller, () => {
         stepsLeft = costPerTickMax;
         sliceEndMs = clock.monotonicMs() + timeSliceMs;
+        onSlice?.();
         resolve();
       });
     });

@@ -6,6 +6,7 @@ import {
   type ReplyTo,
 } from "@sordini/metadata";
 import { type Operation, operation } from "./operation.ts";
+import { mutationRules } from "./quota-rules.ts";
 import { onCluster } from "./rules.ts";
 
 // The operations that the broker forwards to the active controller. Each completes when this
@@ -24,7 +25,7 @@ const forwarding: Omit<Operation<AdminCommand, ReplyTo<AdminCommand>>, "authoriz
 export const adminOperations = Object.fromEntries(
   Object.entries(adminCommands).map(([kind, { authorize }]) => [
     kind,
-    { ...forwarding, authorize },
+    { ...forwarding, quota: mutationRules[kind], authorize },
   ]),
 ) as unknown as AdminOperations;
 

@@ -13,6 +13,8 @@ import type {
   TopicState,
 } from "../api.ts";
 import type { Call, Caller } from "../admission/caller.ts";
+import type { ConnectionRateLimit } from "../quotas/client-quotas.ts";
+import type { Throttle } from "../quotas/throttle.ts";
 import * as aclOperations from "./acl-operations.ts";
 import { adminOperations, changeQuorum } from "./admin-operations.ts";
 import { Permissions } from "./authorizer.ts";
@@ -101,6 +103,13 @@ export interface ListenerSupport {
    */
   onceAccepting(caller: Caller, callback: () => void): void;
   /**
+   * Returns how many bytes the caller's quota lets it produce now, which is Infinity without a
+   * quota. If the caller is in debt, it returns 0 and activates `throttle`.
+   */
+  produceAllowance(caller: Caller, throttle: Throttle): number;
+  /** Counts a new connection from this IP address, or returns the limit that it would exceed. */
+  admitConnection(host: string): ConnectionRateLimit | null;
+  /**
    * Opens a cursor for the `fetch` operation. `rack` is the consumer's rack (KIP-392). Returns
    * THROTTLING_QUOTA_EXCEEDED if the connection or the broker has too many cursors.
    */
@@ -154,6 +163,13 @@ function createListenerSupport(core: BrokerCore, { authorizer }: PipelineOptions
     canAccept: ({ address }) => produceBudget.hasCapacity(address),
     onceAccepting: ({ address }, callback) =>
       produceBudget.onceAvailable(address, () => timers.soon(callback)),
+    produceAllowance(caller, throttle) {
+      if (throttle.isActive) return 0;
+      const account = core.quotas.accountOf({ caller, throttle }, "producer_byte_rate");
+      if (account === null) return Number.POSITIVE_INFINITY;
+      return account.pauseIfInDebt() ? 0 : Math.max(1, Math.floor(account.balance()));
+    },
+    admitConnection: (host) => core.quotas.admitConnection(host),
     openCursor: (caller, rack) => fetch.openCursor(caller, rack),
   };
 }

@@ -9,6 +9,7 @@ import type { GroupsApi } from "../groups/api.ts";
 import type { MatchTopics } from "../groups/resolved-patterns.ts";
 import type { ProduceTarget } from "../produce/produce-slices.ts";
 import type { ProducerIds } from "../produce/producer-ids.ts";
+import type { ClientQuotas } from "../quotas/client-quotas.ts";
 import type { RecordDeleter } from "../replicas/delete-records.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
@@ -26,6 +27,7 @@ export interface BrokerCore {
   readonly aclSettings: AclSettings | undefined;
   readonly partitions: PartitionTable;
   readonly waits: LeaderWaits;
+  readonly quotas: ClientQuotas;
   readonly produceBudget: Budget;
   readonly produce: ProduceTarget;
   readonly producerIds: ProducerIds;

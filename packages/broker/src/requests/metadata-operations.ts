@@ -12,6 +12,7 @@ import {
 import type { BrokerDescription, DirectoryDescription, MetadataView, TopicState } from "../api.ts";
 import { entriesPerStepMax, internalTimeoutMs } from "../limits.ts";
 import { mapInSlices, operation } from "./operation.ts";
+import { autoCreatedPartitions } from "./quota-rules.ts";
 import { anyone, eachItem, onCluster } from "./rules.ts";
 
 // The operations that read the cluster's metadata and the state of this broker.
@@ -104,6 +105,7 @@ export const autoCreateTopics = operation<readonly string[], readonly (Failure |
       ? null
       : permissions.check("create", topicResource(name));
   }),
+  quota: autoCreatedPartitions,
   async handle(names, { core, context }) {
     await core.topicCreator.create(names, context.caller);
     return names.map(() => null);

@@ -1,6 +1,9 @@
 import type { Failure } from "@sordini/base";
+import type { ClientQuotaKey, Decision } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
 import type { Pause } from "../admission/large-requests.ts";
+import type { QuotaAccount } from "../quotas/client-quotas.ts";
+import type { Throttle } from "../quotas/throttle.ts";
 import type { BrokerCore } from "./core.ts";
 import type { Rule } from "./rules.ts";
 
@@ -11,12 +14,21 @@ export interface RequestContext extends Call {
    * cancels them when the connection closes, and their promises then never settle.
    */
   readonly pending?: Set<{ cancel(): void }>;
+  /**
+   * Tells the listener to pause the connection or stream when its client exceeds a quota. Without
+   * one, the broker enforces `request_percentage` by delaying the response.
+   */
+  readonly throttle?: Throttle | undefined;
+  /** If true, a command over the mutation quota runs, and only pauses the connection (KIP-599). */
+  readonly predatesQuotaErrors?: boolean;
 }
 
 /** One row of the operation table (docs/adr/0034). */
 export interface Operation<Request, Response> {
   /** The permissions that the request needs. */
   readonly authorize: Rule<Request, Response>;
+  /** The quota that the request counts against, in addition to `request_percentage`. */
+  readonly quota?: QuotaRule<Request, Response> | undefined;
   /**
    * The size of the request or of its response, in entries such as partitions. A large request
    * waits for admission and runs in time slices. Omit it if the work is small, or if the component
@@ -27,6 +39,17 @@ export interface Operation<Request, Response> {
     request: Request,
     scope: HandlerScope,
   ) => Response | Failure | Promise<Response | Failure>;
+}
+
+/** Charges a request to a quota, and decides which part of it may run (docs/adr/0047). */
+export interface QuotaRule<Request, Response> {
+  readonly key: ClientQuotaKey;
+  /** It is called only if the caller has this quota. */
+  readonly apply: (
+    request: Request,
+    account: QuotaAccount,
+    scope: HandlerScope,
+  ) => Decision<Request, Response>;
 }
 
 /** The arguments that a handler receives in addition to its request. */

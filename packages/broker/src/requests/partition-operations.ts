@@ -21,6 +21,7 @@ import { scheduleProduce } from "../produce/produce-slices.ts";
 import { findLeaderReplica } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import { chunksOf, mapInSlices, operation } from "./operation.ts";
+import { fetchedBytes, producedBytes } from "./quota-rules.ts";
 import { eachItem, onTopicOf, onTransactionalId } from "./rules.ts";
 
 // The operations on the partitions of this broker. Those that take a list of partitions return one
@@ -48,6 +49,7 @@ export const produce = operation<AppendRequest, object>({
     const onAllowed: ProduceDone = (index, result) => onResult(allowedIndexes[index] ?? -1, result);
     return { request: { ...request, partitions: allowed, onResult: onAllowed } };
   },
+  quota: producedBytes(),
   handle({ acks, partitions, transaction, onResult }, { core, context: { caller, timeoutMs } }) {
     let remaining = partitions.length;
     if (remaining === 0) return completed;
@@ -108,6 +110,7 @@ export const fetch = operation<
       },
     };
   },
+  quota: fetchedBytes(),
   handle({ cursor, round }) {
     const { promise, resolve } = Promise.withResolvers<readonly CursorResult<FetchPartition>[]>();
     (cursor as FetchCursor<FetchPartition>).next(round, resolve);

@@ -5,6 +5,7 @@ import {
   isFailure,
   type Millis,
 } from "@sordini/base";
+import type { Decision } from "@sordini/metadata";
 import type { Caller } from "../admission/caller.ts";
 import {
   admitCommand,
@@ -17,6 +18,7 @@ import {
   type Pause,
   runInTimeSlices,
 } from "../admission/large-requests.ts";
+import { RequestTimer } from "../quotas/request-timer.ts";
 import { aclsNotLoaded, type Authorizer, Permissions } from "./authorizer.ts";
 import type { BrokerCore } from "./core.ts";
 import type { HandlerScope, Operation, RequestContext } from "./operation.ts";
@@ -62,6 +64,8 @@ export type Encoder<Response, Encoded> = (
 interface Invocation extends HandlerScope {
   readonly request: unknown;
   readonly encode: Encoder<object, object> | undefined;
+  /** Called whenever a large request is given a time slice. */
+  readonly onSlice?: () => void;
 }
 
 type Invoke = (invocation: Invocation) => Promise<object>;
@@ -94,10 +98,11 @@ export class RequestPipeline {
     operation: Operation<Request, Response>,
   ): Method<Request, Response> {
     const row = operation as unknown as Row;
-    // The outermost step comes first. Quotas belong between `authorize` and `admit`.
+    // The outermost step comes first.
     const steps = [
       (next: Invoke) => this.#measure(name, next),
       (next: Invoke) => this.#authorize(row, next),
+      (next: Invoke) => this.#applyQuotas(row, next),
       (next: Invoke) => this.#admit(row, next),
     ];
     const invoke = steps.reduceRight((next, step) => step(next), handle(row));
@@ -128,22 +133,30 @@ export class RequestPipeline {
     const { authorizer } = this.#options;
     if (authorizer === undefined) return next;
     return async (invocation) => {
-      const { core, context, encode = (response) => response } = invocation;
+      const { core, context } = invocation;
       const permissions = new Permissions(authorizer, context.caller, core.view);
       const decision = row.authorize(invocation.request, permissions);
-      if (decision === null) return next(invocation);
-      if ("error" in decision) return decision;
-      if ("response" in decision) return encode(decision.response, invocation.pause);
-      const { request, amend = (response) => response } = decision;
-      return next({
-        ...invocation,
-        request,
-        encode: (response, pause) => {
-          const amended = amend(response);
-          // A client could mistake a list that was filtered without the ACLs for the whole list.
-          return permissions.isIncomplete ? aclsNotLoaded("cluster") : encode(amended, pause);
-        },
-      });
+      if (decision === null || !("request" in decision)) return follow(decision, invocation, next);
+      // A client could mistake a list that was filtered without the ACLs for the whole list.
+      const { encode = (response) => response } = invocation;
+      const encodeIfComplete: Encoder<object, object> = (response, pause) =>
+        permissions.isIncomplete ? aclsNotLoaded("cluster") : encode(response, pause);
+      return follow(decision, { ...invocation, encode: encodeIfComplete }, next);
+    };
+  }
+
+  #applyQuotas({ quota }: Row, next: Invoke): Invoke {
+    const { quotas } = this.#core;
+    const applyRule: Invoke = (invocation) => {
+      const account = quota && quotas.accountOf(invocation.context, quota.key);
+      if (!quota || !account) return next(invocation);
+      return follow(quota.apply(invocation.request, account, invocation), invocation, next);
+    };
+    return (invocation) => {
+      if (quotas.isEmpty) return next(invocation);
+      const account = quotas.accountOf(invocation.context, "request_percentage");
+      if (account === null) return applyRule(invocation);
+      return runTimed(new RequestTimer(account, this.#core), invocation, applyRule);
     };
   }
 
@@ -151,8 +164,8 @@ export class RequestPipeline {
     if (cost === undefined) return next;
     if (cost === "command") return this.#admitCommand(next);
     return (invocation) => {
-      const { request, core, context } = invocation;
-      const sized = { caller: context.caller.address, entries: cost(request, core) };
+      const { request, core, context, onSlice } = invocation;
+      const sized = { caller: context.caller.address, entries: cost(request, core), onSlice };
       return runInTimeSlices(this.#largeRequests, sized, ({ pause, releaseSlot }) =>
         next({ ...invocation, pause, releaseSlot }),
       );
@@ -168,6 +181,37 @@ export class RequestPipeline {
       );
     };
   }
+}
+
+/** Refuses the request, responds at once, or runs the part of it that `decision` allows. */
+async function follow(
+  decision: Decision<unknown, object>,
+  invocation: Invocation,
+  next: Invoke,
+): Promise<object> {
+  const { encode = (response) => response } = invocation;
+  if (decision === null) return next(invocation);
+  if ("error" in decision) return decision;
+  if ("response" in decision) return encode(decision.response, invocation.pause);
+  const { request, amend = (response) => response } = decision;
+  return next({
+    ...invocation,
+    request,
+    encode: (response, pause) => encode(amend(response), pause),
+  });
+}
+
+/** Charges the request's time. Only its response can be delayed, so requests keep their order. */
+async function runTimed(timer: RequestTimer, invocation: Invocation, next: Invoke) {
+  const { encode, context } = invocation;
+  const timed: Invocation = {
+    ...invocation,
+    encode: encode && ((response, pause) => timer.measure(() => encode(response, pause))),
+    onSlice: () => timer.onSlice(),
+  };
+  const response = await timer.measure(() => next(timed));
+  if (context.throttle === undefined) await timer.delayResponse();
+  return response;
 }
 
 function handle(row: Row): Invoke {

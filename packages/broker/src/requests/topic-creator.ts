@@ -30,9 +30,13 @@ export class TopicCreator {
 
   /** Resolves when this broker knows the topics, or their creation has failed. Never rejects. */
   async create(names: readonly string[], caller: Caller): Promise<void> {
-    if (!this.#options.view.setting("auto.create.topics.enable")) return;
-    const missing = names.filter((name) => this.#isMissing(name));
-    await Promise.all(missing.map((name) => this.#createOnce(name, caller)));
+    await Promise.all(this.creatable(names).map((name) => this.#createOnce(name, caller)));
+  }
+
+  /** Returns the names that `create` would try to create. */
+  creatable(names: readonly string[]): readonly string[] {
+    if (!this.#options.view.setting("auto.create.topics.enable")) return [];
+    return names.filter((name) => this.#isMissing(name));
   }
 
   #isMissing(name: string): boolean {

@@ -51,6 +51,7 @@ import type {
   GroupReset,
   ResetOffset,
 } from "../types/group-admin.ts";
+import type { QuotaChange, QuotaDescription, QuotaEntity } from "../types/quota-admin.ts";
 import type { TransactionDescription, TransactionFilter } from "../types/transaction-admin.ts";
 import type { NewUser, UserDescription } from "../types/user-admin.ts";
 import type { OnWaiting } from "../types/waiting.ts";
@@ -68,6 +69,7 @@ import { deleteGroupOffsets, describeLag, isCommitted, storedOffsets } from "./g
 import { deleteGroup, describeGroup, eachGroup, listGroups } from "./groups.ts";
 import { sendInChunks, type Outcome, throwIfFailed, valuesOf } from "./items.ts";
 import { expandPartitions, toTopicPartition } from "../cluster/topic-partitions.ts";
+import { alterQuotas, describeQuotas } from "./quotas.ts";
 import { resetOffsets } from "./reset-offsets.ts";
 import { abortTransaction, describeTransaction, listTransactions } from "./transactions.ts";
 import {
@@ -406,6 +408,14 @@ export class ClusterAdmin implements Admin {
 
   deleteUser(name: string): Promise<void> {
     return deleteUser(this.#calls, name);
+  }
+
+  describeQuotas(filter: QuotaEntity = {}): Promise<QuotaDescription[]> {
+    return this.#withRequestContext((context) => describeQuotas(context, filter));
+  }
+
+  alterQuotas(changes: readonly QuotaChange[], options: ChangeOptions = {}): Promise<void> {
+    return this.#withRequestContext((context) => alterQuotas(context, changes, options));
   }
 
   listTransactions(filter: TransactionFilter = {}): Promise<TransactionDescription[]> {

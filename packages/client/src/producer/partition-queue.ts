@@ -141,7 +141,8 @@ export class PartitionQueue {
   }
 
   /** Records that the queue is waiting for a response or for credit from its leader. */
-  markWaiting(): void {
+  markWaiting(reason?: SordiniError | null): void {
+    if (reason) this.lastError = reason;
     this.#stuckSinceMs ??= this.#context.clock.monotonicMs();
   }
 

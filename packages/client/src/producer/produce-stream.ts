@@ -2,7 +2,7 @@ import type { Clock } from "@sordini/base";
 import { clientService, type ReceivedResponseOf } from "@sordini/rpc";
 import type { Leader, TopicInfo } from "../cluster/metadata.ts";
 import { openStream, type StreamContext } from "../cluster/stream.ts";
-import type { SordiniError } from "../errors.ts";
+import { SordiniError } from "../errors.ts";
 import type { OpenStream } from "../runtime/transport.ts";
 import type { RecordSet } from "./partition-queue.ts";
 
@@ -20,6 +20,8 @@ export interface ProduceStreamEvents {
   onResult(sent: AddressedRecordSet, result: ProduceResult): void;
   /** Called for an error about a record set that is no longer awaited. */
   onUnexpectedError(): void;
+  /** Called when a quota makes the broker withhold credit for about this long. */
+  onThrottled(throttleTimeMs: number): void;
   /** Called when the stream may be able to send again. */
   onReady(): void;
   /** Called when the stream breaks. The outcome of `unanswered` is unknown. */
@@ -49,6 +51,7 @@ export class ProduceStream {
   readonly #stream: OpenStream<ProduceMethod>;
   readonly #unanswered = new Map<number, Unanswered>();
   #creditBytes = 0;
+  #throttledBy: SordiniError | null = null;
   #isDrained = true;
   #nextRequestId = 1;
 
@@ -71,6 +74,11 @@ export class ProduceStream {
   /** Whether flow control allows another request. That request may overdraw the credit. */
   get isReady(): boolean {
     return this.#isDrained && this.#creditBytes > 0;
+  }
+
+  /** Explains why the stream has no credit, if the reason is a quota. */
+  get throttledBy(): SordiniError | null {
+    return this.#throttledBy;
   }
 
   /** When the oldest unanswered request was sent, if there is one. */
@@ -119,8 +127,11 @@ export class ProduceStream {
     return this.#forgetAll();
   }
 
-  #onResponse({ creditBytes, results }: ReceivedResponseOf<ProduceMethod>): void {
-    this.#creditBytes += creditBytes;
+  #onResponse(response: ReceivedResponseOf<ProduceMethod>): void {
+    const { creditBytes, revokedBytes, throttleTimeMs, results } = response;
+    this.#creditBytes += creditBytes - revokedBytes;
+    if (creditBytes > 0) this.#throttledBy = null;
+    if (throttleTimeMs > 0) this.#onThrottled(throttleTimeMs);
     for (const result of results) {
       const key = `${result.topicId}:${result.partition}`;
       const sent = this.#unanswered.get(result.requestId)?.recordSets.get(key);
@@ -133,6 +144,12 @@ export class ProduceStream {
       this.#events.onResult(sent, result);
     }
     this.#events.onReady();
+  }
+
+  #onThrottled(throttleTimeMs: number): void {
+    const message = `Broker ${this.leader.nodeId} is throttling this client because of a quota`;
+    this.#throttledBy = new SordiniError("THROTTLING_QUOTA_EXCEEDED", message);
+    this.#events.onThrottled(throttleTimeMs);
   }
 
   #markAnswered(requestId: number, key: string): void {

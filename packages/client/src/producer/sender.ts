@@ -2,7 +2,7 @@ import type { Clock, Millis, Timer } from "@sordini/base";
 import type { Connections } from "../cluster/connections.ts";
 import type { Leader, Metadata, TopicInfo } from "../cluster/metadata.ts";
 import { ConnectionError, errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
-import { senderTickMs, silentBrokerMs } from "../limits.ts";
+import { senderTickMs, silentBrokerMs, throttleLogIntervalMs } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { retryDelayMs } from "../waiting.ts";
@@ -64,6 +64,7 @@ export class Sender {
   #ticking: Timer | null = null;
   /** The number of running flushes. Batches do not linger while it is above 0. */
   #flushCount = 0;
+  #throttleLogDueMs = Number.NEGATIVE_INFINITY;
   #isClosed = false;
 
   constructor(options: SenderOptions) {
@@ -208,7 +209,7 @@ export class Sender {
     if (leader === undefined) return this.#backOff(queue, noLeader(queue), now);
     if (!queue.hasProducerId) return this.#awaitProducerId(queue, now);
     const stream = this.#streamTo(leader, now);
-    if (stream === null || !stream.isReady) return queue.markWaiting();
+    if (stream === null || !stream.isReady) return queue.markWaiting(stream?.throttledBy);
     const { requestBytes } = this.#options;
     const recordSet = queue.takeRecordSet(requestBytes);
     if (recordSet === null) return; // The next batch is still being compressed.
@@ -262,6 +263,7 @@ export class Sender {
     const events = {
       onResult: (sent: AddressedRecordSet, result: ProduceResult) => this.#onResult(sent, result),
       onUnexpectedError: () => this.#options.metadata.refreshSoon(),
+      onThrottled: (throttleTimeMs: number) => this.#logThrottled(leader.nodeId, throttleTimeMs),
       onReady: () => this.#onReady(leader.nodeId),
       onClosed: (error: SordiniError, unanswered: readonly AddressedRecordSet[]) =>
         this.#onClosed(stream, error, unanswered),
@@ -270,6 +272,17 @@ export class Sender {
     const stream: ProduceStream = new ProduceStream({ ...context, leader, acks, events });
     this.#streams.set(leader.nodeId, stream);
     return stream;
+  }
+
+  #logThrottled(nodeId: number, throttleTimeMs: number): void {
+    const now = this.#clock.monotonicMs();
+    if (now < this.#throttleLogDueMs) return;
+    this.#throttleLogDueMs = now + throttleLogIntervalMs;
+    const { log } = this.#options.runtime;
+    log?.warn(
+      { nodeId, throttleTimeMs },
+      "A broker is throttling this producer because of a quota",
+    );
   }
 
   #onReady(nodeId: number): void {

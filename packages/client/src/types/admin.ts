@@ -1,5 +1,6 @@
 import type { SordiniError } from "../errors.ts";
 import type { AclAdmin } from "./acl-admin.ts";
+import type { QuotaChange, QuotaDescription, QuotaEntity } from "./quota-admin.ts";
 import type { TopicDefinition, TopicPartition } from "./topic.ts";
 import type { StartPosition } from "./consumer.ts";
 import type {
@@ -384,6 +385,11 @@ export interface Admin extends AclAdmin, AsyncDisposable {
    * `RESOURCE_NOT_FOUND` if the user does not exist.
    */
   deleteUser(name: string): Promise<void>;
+
+  /** Lists the quotas of the entities that have every field of `filter`, or of all entities. */
+  describeQuotas(filter?: QuotaEntity): Promise<QuotaDescription[]>;
+  /** Sets and removes quotas. They take effect at once, also on open connections. */
+  alterQuotas(changes: readonly QuotaChange[], options?: ChangeOptions): Promise<void>;
 
   /** Lists the transactional ids in sorted order. Rejects instead of returning a partial list. */
   listTransactions(filter?: TransactionFilter): Promise<TransactionDescription[]>;

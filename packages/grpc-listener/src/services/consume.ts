@@ -6,14 +6,15 @@ import {
   type Offset,
   quickRetryMs,
 } from "@sordini/base";
-import type {
-  BrokerApi,
-  ClientCursor,
-  CursorResult,
-  FetchedPartition,
-  FetchPartition,
-  Isolation,
-  RequestContext,
+import {
+  type BrokerApi,
+  type ClientCursor,
+  type CursorResult,
+  type FetchedPartition,
+  type FetchPartition,
+  type Isolation,
+  type RequestContext,
+  Throttle,
 } from "@sordini/broker";
 import {
   type clientService,
@@ -60,6 +61,7 @@ export class ConsumeSession {
   readonly #failed: FailureFields;
   readonly #stream: ConsumeStream;
   readonly #cursor: ClientCursor<Assigned> | Failure;
+  readonly #throttle = new Throttle();
   /** Null until the first request has set it. */
   #isolation: Isolation | null = null;
   #isFetching = false;
@@ -74,7 +76,7 @@ export class ConsumeSession {
 
   constructor({ broker, failed }: ConsumeOptions, stream: ConsumeStream, context: RequestContext) {
     this.#broker = broker;
-    this.#context = context;
+    this.#context = { ...context, throttle: this.#throttle };
     this.#failed = failed;
     this.#stream = stream;
     this.#cursor = broker.openCursor<Assigned>(context.caller);
@@ -123,6 +125,10 @@ export class ConsumeSession {
   #next(cursor: ClientCursor<Assigned>): void {
     if (!this.#open || this.#isFetching || this.#isBehind) return;
     if (this.#creditBytes <= 0 || cursor.size === 0 || this.#isolation === null) return;
+    if (this.#throttle.isActive) {
+      this.#throttle.onceOver(() => this.#next(cursor));
+      return;
+    }
     this.#isFetching = true;
     const round = {
       minBytes: this.#minBytes,
@@ -172,6 +178,7 @@ export class ConsumeSession {
 
   #close(): void {
     this.#open = false;
+    this.#throttle.close();
     if (!isFailure<ClientCursor<Assigned>>(this.#cursor)) this.#cursor.close();
   }
 }

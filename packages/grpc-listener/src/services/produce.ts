@@ -2,26 +2,30 @@ import {
   Budget,
   createLease,
   type FairScheduler,
+  failure,
+  type Failure,
   type Lease,
   pendingBytesMax,
 } from "@sordini/base";
-import type {
-  BrokerApi,
-  Caller,
-  PartitionFailure,
-  ProduceDone,
-  ProduceSuccess,
+import {
+  type BrokerApi,
+  type Caller,
+  type PartitionFailure,
+  type ProduceDone,
+  type ProduceSuccess,
+  Throttle,
 } from "@sordini/broker";
 import type { clientService, ProduceRequestMessage, ResponseOf, ServerStream } from "@sordini/rpc";
 import { clientShare, entryOverheadBytes, produceWindowBytesMax } from "../limits.ts";
-import { refuse } from "../translate/refuse.ts";
+import { refuseWith } from "../translate/refuse.ts";
 import { type FailureFields, success } from "../translate/results.ts";
+import { ProduceCredit } from "./produce-credit.ts";
 
 type ProduceStream = ServerStream<typeof clientService.produce>;
 type ProduceResult = NonNullable<ResponseOf<typeof clientService.produce>["results"]>[number];
 
 export interface ProduceContext {
-  readonly broker: Pick<BrokerApi, "produce" | "canAccept" | "onceAccepting">;
+  readonly broker: Pick<BrokerApi, "produce" | "canAccept" | "onceAccepting" | "produceAllowance">;
   /** Bounds the results that one event-loop tick encodes, for all streams of the listener. */
   readonly scheduler: FairScheduler;
   readonly failed: FailureFields;
@@ -39,7 +43,8 @@ type PartitionId = { readonly topicId: string; readonly partition: number };
 /**
  * Serves one produce stream. Requests go to the broker in the order of their arrival. Results are
  * sent as they become known, and those of one event-loop tick share a message. The client regains
- * the credit for a request when its last partition has a result.
+ * the credit for a request when its last partition has a result. Under a quota it holds no more
+ * credit than the quota allows at once, and none while it is throttled.
  *
  * Only one message is in flight at a time, and a request counts as unacknowledged until its results
  * have been sent. A client that sends without reading therefore runs into the limits.
@@ -49,12 +54,17 @@ export class ProduceSession {
   readonly #stream: ProduceStream;
   readonly #caller: Caller;
   #results: ProduceResult[] = [];
-  #creditBytes = produceWindowBytesMax;
+  readonly #credit = new ProduceCredit();
+  readonly #throttle = new Throttle();
+  /** Whether the client has been told about the current pause. */
+  #isPauseReported = false;
   #unacknowledgedBytes = 0;
   /** The bytes of the completed requests whose results have not been written yet. */
   #completedBytes = 0;
   #isSending = false;
   readonly #lease: Lease<string>;
+  /** True if a flush was requested while a message was in flight. */
+  #isFlushWanted = false;
   #isFlushQueued = false;
   #isWaitingForCapacity = false;
   #open = true;
@@ -83,6 +93,10 @@ export class ProduceSession {
       this.#refuse(`More than ${2 * produceWindowBytesMax} bytes of batches are unacknowledged`);
       return;
     }
+    if (!this.#credit.onRequest(bytes) && this.#allowanceBytes() === 0) {
+      this.#fail(failure("THROTTLING_QUOTA_EXCEEDED", "A throttled client sent without credit"));
+      return;
+    }
     this.#unacknowledgedBytes += bytes;
     this.#countResults(partitions.length);
     if (!this.#open) return; // The budget has evicted this stream.
@@ -101,17 +115,19 @@ export class ProduceSession {
     const appends = partitions.map(({ topicId, partition, leaderEpoch, recordSets }) => {
       return { topicId, partition, leaderEpoch, batches: recordSets[0] ?? noBytes };
     });
-    const context = { caller: this.#caller, timeoutMs };
+    const context = { caller: this.#caller, timeoutMs, throttle: this.#throttle };
     const transaction = transactionalId ? ({ transactionalId, version: 2 } as const) : undefined;
     void this.#context.broker.produce(
       { acks, partitions: appends, transaction, onResult },
       context,
     );
+    // The client should stop now, and not only when this request has its results.
+    if (this.#throttle.isActive) this.#flushSoon();
   }
 
   #onCompleted(bytes: number): void {
     this.#completedBytes += bytes;
-    this.#creditBytes += bytes;
+    this.#credit.onCompleted(bytes);
   }
 
   #countResults(change: number): void {
@@ -119,6 +135,7 @@ export class ProduceSession {
   }
 
   #flushSoon(): void {
+    this.#isFlushWanted = this.#isSending;
     if (this.#isSending || this.#isFlushQueued) return;
     this.#isFlushQueued = true;
     const { scheduler } = this.#context;
@@ -139,18 +156,19 @@ export class ProduceSession {
     const count = results.length;
     // Credit is granted only with the message that carries the last pending result.
     const hasMore = this.#results.length > 0;
-    const granted = hasMore ? 0 : this.#grantedCredit();
-    if (count === 0 && granted === 0) return 0;
+    const change = hasMore ? 0 : this.#adjustCredit();
+    const throttleTimeMs = this.#unreportedPauseMs();
+    if (count === 0 && change === 0 && throttleTimeMs === 0) return 0;
     const completedBytes = hasMore ? 0 : this.#completedBytes;
     this.#completedBytes -= completedBytes;
-    this.#creditBytes -= granted;
     this.#isSending = true;
-    this.#stream.write({ creditBytes: granted, results }, () => {
+    const credit = { creditBytes: Math.max(0, change), revokedBytes: Math.max(0, -change) };
+    this.#stream.write({ ...credit, throttleTimeMs, results }, () => {
       this.#isSending = false;
       if (!this.#open) return;
       this.#unacknowledgedBytes -= completedBytes;
       this.#countResults(-count);
-      if (this.#results.length > 0 || this.#creditBytes > 0) this.#flushSoon();
+      if (this.#isFlushWanted || this.#results.length > 0) this.#flushSoon();
     });
     return count;
   }
@@ -162,10 +180,28 @@ export class ProduceSession {
     return all;
   }
 
-  #grantedCredit(): number {
-    const granted = this.#context.broker.canAccept(this.#caller) ? this.#creditBytes : 0;
-    if (this.#creditBytes > granted) this.#waitForCapacity();
-    return granted;
+  /** Returns the credit to grant, or a negative number to revoke credit. */
+  #adjustCredit(): number {
+    const allowanceBytes = this.#allowanceBytes();
+    if (allowanceBytes === 0) return this.#credit.revoke();
+    if (this.#context.broker.canAccept(this.#caller)) return this.#credit.adjustTo(allowanceBytes);
+    this.#waitForCapacity();
+    return 0;
+  }
+
+  #allowanceBytes(): number {
+    return this.#context.broker.produceAllowance(this.#caller, this.#throttle);
+  }
+
+  /** Returns the length of a pause once, and arranges for credit to be granted at its end. */
+  #unreportedPauseMs(): number {
+    if (!this.#throttle.isActive || this.#isPauseReported) return 0;
+    this.#isPauseReported = true;
+    this.#throttle.onceOver(() => {
+      this.#isPauseReported = false;
+      this.#flushSoon();
+    });
+    return this.#throttle.remainingMs;
   }
 
   #waitForCapacity(): void {
@@ -178,13 +214,18 @@ export class ProduceSession {
   }
 
   #refuse(reason: string): void {
+    this.#fail(failure("INVALID_REQUEST", reason));
+  }
+
+  #fail(reason: Failure): void {
     this.#close();
-    refuse(this.#stream, reason);
+    refuseWith(this.#stream, reason);
   }
 
   #close(): void {
     if (!this.#open) return;
     this.#open = false;
+    this.#throttle.close();
     this.#results = [];
     this.#context.resultBudget.resize(this.#lease, 0);
   }

@@ -1,5 +1,5 @@
 import { type Budget, FairScheduler, pendingBytesMax } from "@sordini/base";
-import type { BrokerApi, ProduceDone } from "@sordini/broker";
+import type { ProduceDone } from "@sordini/broker";
 import type { clientService, ProduceRequestMessage, ResponseOf } from "@sordini/rpc";
 import { plaintextIdentity } from "@sordini/security";
 import { expect, test } from "vitest";
@@ -10,7 +10,11 @@ import {
   produceWindowBytesMax,
 } from "../../src/limits.ts";
 import { contextsOn } from "../../src/services/request-context.ts";
-import { createResultBudget, ProduceSession } from "../../src/services/produce.ts";
+import {
+  createResultBudget,
+  type ProduceContext,
+  ProduceSession,
+} from "../../src/services/produce.ts";
 
 type Response = ResponseOf<typeof clientService.produce>;
 
@@ -29,12 +33,13 @@ class Client {
 
   constructor(resultBudget = createResultBudget(), peer = "client:1") {
     this.resultBudget = resultBudget;
-    const broker: Pick<BrokerApi, "produce" | "canAccept" | "onceAccepting"> = {
+    const broker: ProduceContext["broker"] = {
       produce: ({ onResult }: { onResult: ProduceDone }) => {
         this.pending.push(onResult);
         return new Promise<never>(() => undefined);
       },
       canAccept: () => true,
+      produceAllowance: () => Number.POSITIVE_INFINITY,
       onceAccepting: () => undefined,
     };
     const timers = { soon: (callback: () => void) => void this.#soon.push(callback) };

@@ -70,7 +70,8 @@ export interface ConnectionOptions {
   readonly isProduce: (frame: Uint8Array) => boolean;
   /** Calls back once the broker core accepts more requests from this client. */
   readonly onceAccepting: (callback: () => void) => void;
-  readonly canAccept: () => boolean;
+  /** Whether the next request may start. It is null if that request has not been read yet. */
+  readonly canAccept: (next: Uint8Array | null) => boolean;
   /**
    * Called with true when the connection becomes idle, and with false when it has a request in
    * flight again. It starts idle.
@@ -250,7 +251,7 @@ export class Connection {
       return false;
     if (!this.#hasCapacity(budgets.unread)) return false;
     if (chargedBytes > 0 && !this.#hasCapacity(budgets.inFlight)) return false;
-    if (canAccept()) return true;
+    if (canAccept(this.#next)) return true;
     this.#waitForCapacity(onceAccepting);
     return false;
   }

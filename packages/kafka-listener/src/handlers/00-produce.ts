@@ -71,7 +71,7 @@ const noRecords = new Uint8Array(0);
 function append(
   entries: readonly (ProducePartition | Failure)[],
   request: ProduceRequest,
-  { broker, caller, version }: Context<"produce">,
+  { broker, caller, version, throttle }: Context<"produce">,
 ): Promise<readonly Result[]> {
   const { promise, resolve, reject } = Promise.withResolvers<readonly Result[]>();
   const results: Result[] = [];
@@ -98,7 +98,7 @@ function append(
   const { acks, timeoutMs } = completionOf(request);
   const onResult = (index: number, result: Result) => finish(positions[index] as number, result);
   const transaction = transactionOf(request, version);
-  void broker.produce({ acks, partitions, transaction, onResult }, { caller, timeoutMs });
+  void broker.produce({ acks, partitions, transaction, onResult }, { caller, timeoutMs, throttle });
   return promise;
 }
 

@@ -23,7 +23,10 @@ export const createTopics = handler({
     const refusedNames = new Set(refused.map(({ name }) => name));
     const accepted = topics.filter(({ name }) => !refusedNames.has(name)).map(toNewTopic);
     const command = { kind: "createTopics", validateOnly, topics: accepted } as const;
-    const reply = await context.broker.createTopics(command, withTimeout(context, timeoutMs));
+    const reply = await context.broker.createTopics(command, {
+      ...withTimeout(context, timeoutMs),
+      predatesQuotaErrors: context.version < quotaErrorsSince,
+    });
     if (isFailure(reply)) {
       return { topics: topics.map(({ name }) => ({ name, ...outcomeOf(reply) })) };
     }
@@ -41,6 +44,8 @@ export const createTopics = handler({
     };
   },
 });
+
+const quotaErrorsSince = 6;
 
 /** Replaces the details of a new topic if the caller may not describe its configs. */
 const hiddenConfigs = {

@@ -24,10 +24,10 @@ export const deleteTopics = handler({
     const names = valid.flatMap(({ name }) => name ?? []);
     const topicIds = valid.flatMap(({ name, topicId }) => (name === null ? topicId : []));
     const command = { kind: "deleteTopics", names, topicIds } as const;
-    const reply = await context.broker.deleteTopics(
-      command,
-      withTimeout(context, request.timeoutMs),
-    );
+    const reply = await context.broker.deleteTopics(command, {
+      ...withTimeout(context, request.timeoutMs),
+      predatesQuotaErrors: context.version < quotaErrorsSince,
+    });
     const results = isFailure(reply) ? valid.map((each) => ({ ...each, ...reply })) : reply.topics;
     const refused = ambiguous.map((each) => ({ ...each, ...nameOrId }));
     const responses = [...results, ...refused].map(toResponse);
@@ -36,6 +36,8 @@ export const deleteTopics = handler({
     };
   },
 });
+
+const quotaErrorsSince = 5;
 
 const byIdSince = 6;
 

@@ -20,13 +20,18 @@ export const createPartitions = handler({
       .filter(({ assignments }) => assignments?.length !== 0)
       .map(toNewPartitions);
     const command = { kind: "createPartitions", validateOnly, topics: grown } as const;
-    const reply = await context.broker.createPartitions(command, withTimeout(context, timeoutMs));
+    const reply = await context.broker.createPartitions(command, {
+      ...withTimeout(context, timeoutMs),
+      predatesQuotaErrors: context.version < quotaErrorsSince,
+    });
     const results = isFailure(reply) ? grown.map(({ name }) => ({ name, ...reply })) : reply.topics;
     const refused = unassigned.map(({ name }) => ({ name, ...noAssignments }));
     const unique = uniqueBy([...results, ...refused], ({ name }) => name);
     return { results: unique.map((each) => ({ name: each.name, ...outcomeOf(each) })) };
   },
 });
+
+const quotaErrorsSince = 3;
 
 const noAssignments = failure(
   "INVALID_REPLICA_ASSIGNMENT",

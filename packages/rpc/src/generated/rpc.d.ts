@@ -291,6 +291,12 @@ export namespace sordini {
                 /** ProduceResponse results. */
                 results: sordini.client.v1.ProduceResult.$Properties[];
 
+                /** ProduceResponse revokedBytes. */
+                revokedBytes: number;
+
+                /** ProduceResponse throttleTimeMs. */
+                throttleTimeMs: number;
+
                 /**
                  * Creates a new ProduceResponse instance using the specified properties.
                  * @param [properties] Properties to set
@@ -328,6 +334,12 @@ export namespace sordini {
 
                     /** ProduceResponse results */
                     results?: (sordini.client.v1.ProduceResult.$Properties[]|null);
+
+                    /** ProduceResponse revokedBytes */
+                    revokedBytes?: (number|null);
+
+                    /** ProduceResponse throttleTimeMs */
+                    throttleTimeMs?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -11278,6 +11290,645 @@ export namespace sordini {
 
                 /** Shape of a CheckAclResponse. */
                 type $Shape = sordini.security.v1.CheckAclResponse.$Properties;
+            }
+
+            /**
+             * Properties of a QuotaEntityPart.
+             * @deprecated Use sordini.security.v1.QuotaEntityPart.$Properties instead.
+             */
+            interface IQuotaEntityPart extends sordini.security.v1.QuotaEntityPart.$Properties {
+            }
+
+            /** Represents a QuotaEntityPart. */
+            class QuotaEntityPart {
+
+                /**
+                 * Constructs a new QuotaEntityPart.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.QuotaEntityPart.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** QuotaEntityPart type. */
+                type: string;
+
+                /** QuotaEntityPart name. */
+                name: string;
+
+                /** QuotaEntityPart isDefault. */
+                isDefault: boolean;
+
+                /**
+                 * Creates a new QuotaEntityPart instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns QuotaEntityPart instance
+                 */
+                static create(properties: sordini.security.v1.QuotaEntityPart.$Shape): sordini.security.v1.QuotaEntityPart & sordini.security.v1.QuotaEntityPart.$Shape;
+                static create(properties?: sordini.security.v1.QuotaEntityPart.$Properties): sordini.security.v1.QuotaEntityPart;
+
+                /**
+                 * Encodes the specified QuotaEntityPart message. Does not implicitly {@link sordini.security.v1.QuotaEntityPart.verify|verify} messages.
+                 * @param message QuotaEntityPart message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.QuotaEntityPart.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a QuotaEntityPart message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.QuotaEntityPart & sordini.security.v1.QuotaEntityPart.$Shape} QuotaEntityPart
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.QuotaEntityPart & sordini.security.v1.QuotaEntityPart.$Shape;
+            }
+
+            namespace QuotaEntityPart {
+
+                /** Properties of a QuotaEntityPart. */
+                interface $Properties {
+
+                    /** QuotaEntityPart type */
+                    type?: (string|null);
+
+                    /** QuotaEntityPart name */
+                    name?: (string|null);
+
+                    /** QuotaEntityPart isDefault */
+                    isDefault?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a QuotaEntityPart. */
+                type $Shape = sordini.security.v1.QuotaEntityPart.$Properties;
+            }
+
+            /**
+             * Properties of a QuotaValue.
+             * @deprecated Use sordini.security.v1.QuotaValue.$Properties instead.
+             */
+            interface IQuotaValue extends sordini.security.v1.QuotaValue.$Properties {
+            }
+
+            /** Represents a QuotaValue. */
+            class QuotaValue {
+
+                /**
+                 * Constructs a new QuotaValue.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.QuotaValue.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** QuotaValue key. */
+                key: string;
+
+                /** QuotaValue value. */
+                value: number;
+
+                /**
+                 * Creates a new QuotaValue instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns QuotaValue instance
+                 */
+                static create(properties: sordini.security.v1.QuotaValue.$Shape): sordini.security.v1.QuotaValue & sordini.security.v1.QuotaValue.$Shape;
+                static create(properties?: sordini.security.v1.QuotaValue.$Properties): sordini.security.v1.QuotaValue;
+
+                /**
+                 * Encodes the specified QuotaValue message. Does not implicitly {@link sordini.security.v1.QuotaValue.verify|verify} messages.
+                 * @param message QuotaValue message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.QuotaValue.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a QuotaValue message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.QuotaValue & sordini.security.v1.QuotaValue.$Shape} QuotaValue
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.QuotaValue & sordini.security.v1.QuotaValue.$Shape;
+            }
+
+            namespace QuotaValue {
+
+                /** Properties of a QuotaValue. */
+                interface $Properties {
+
+                    /** QuotaValue key */
+                    key?: (string|null);
+
+                    /** QuotaValue value */
+                    value?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a QuotaValue. */
+                type $Shape = sordini.security.v1.QuotaValue.$Properties;
+            }
+
+            /**
+             * Properties of a DescribeQuotasRequest.
+             * @deprecated Use sordini.security.v1.DescribeQuotasRequest.$Properties instead.
+             */
+            interface IDescribeQuotasRequest extends sordini.security.v1.DescribeQuotasRequest.$Properties {
+            }
+
+            /** Represents a DescribeQuotasRequest. */
+            class DescribeQuotasRequest {
+
+                /**
+                 * Constructs a new DescribeQuotasRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.DescribeQuotasRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribeQuotasRequest filter. */
+                filter: sordini.security.v1.QuotaEntityPart.$Properties[];
+
+                /**
+                 * Creates a new DescribeQuotasRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeQuotasRequest instance
+                 */
+                static create(properties: sordini.security.v1.DescribeQuotasRequest.$Shape): sordini.security.v1.DescribeQuotasRequest & sordini.security.v1.DescribeQuotasRequest.$Shape;
+                static create(properties?: sordini.security.v1.DescribeQuotasRequest.$Properties): sordini.security.v1.DescribeQuotasRequest;
+
+                /**
+                 * Encodes the specified DescribeQuotasRequest message. Does not implicitly {@link sordini.security.v1.DescribeQuotasRequest.verify|verify} messages.
+                 * @param message DescribeQuotasRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.DescribeQuotasRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeQuotasRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.DescribeQuotasRequest & sordini.security.v1.DescribeQuotasRequest.$Shape} DescribeQuotasRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.DescribeQuotasRequest & sordini.security.v1.DescribeQuotasRequest.$Shape;
+            }
+
+            namespace DescribeQuotasRequest {
+
+                /** Properties of a DescribeQuotasRequest. */
+                interface $Properties {
+
+                    /** DescribeQuotasRequest filter */
+                    filter?: (sordini.security.v1.QuotaEntityPart.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeQuotasRequest. */
+                type $Shape = sordini.security.v1.DescribeQuotasRequest.$Properties;
+            }
+
+            /**
+             * Properties of a DescribeQuotasResponse.
+             * @deprecated Use sordini.security.v1.DescribeQuotasResponse.$Properties instead.
+             */
+            interface IDescribeQuotasResponse extends sordini.security.v1.DescribeQuotasResponse.$Properties {
+            }
+
+            /** Represents a DescribeQuotasResponse. */
+            class DescribeQuotasResponse {
+
+                /**
+                 * Constructs a new DescribeQuotasResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.DescribeQuotasResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribeQuotasResponse entities. */
+                entities: sordini.security.v1.EntityQuotas.$Properties[];
+
+                /**
+                 * Creates a new DescribeQuotasResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeQuotasResponse instance
+                 */
+                static create(properties: sordini.security.v1.DescribeQuotasResponse.$Shape): sordini.security.v1.DescribeQuotasResponse & sordini.security.v1.DescribeQuotasResponse.$Shape;
+                static create(properties?: sordini.security.v1.DescribeQuotasResponse.$Properties): sordini.security.v1.DescribeQuotasResponse;
+
+                /**
+                 * Encodes the specified DescribeQuotasResponse message. Does not implicitly {@link sordini.security.v1.DescribeQuotasResponse.verify|verify} messages.
+                 * @param message DescribeQuotasResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.DescribeQuotasResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeQuotasResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.DescribeQuotasResponse & sordini.security.v1.DescribeQuotasResponse.$Shape} DescribeQuotasResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.DescribeQuotasResponse & sordini.security.v1.DescribeQuotasResponse.$Shape;
+            }
+
+            namespace DescribeQuotasResponse {
+
+                /** Properties of a DescribeQuotasResponse. */
+                interface $Properties {
+
+                    /** DescribeQuotasResponse entities */
+                    entities?: (sordini.security.v1.EntityQuotas.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeQuotasResponse. */
+                type $Shape = sordini.security.v1.DescribeQuotasResponse.$Properties;
+            }
+
+            /**
+             * Properties of an EntityQuotas.
+             * @deprecated Use sordini.security.v1.EntityQuotas.$Properties instead.
+             */
+            interface IEntityQuotas extends sordini.security.v1.EntityQuotas.$Properties {
+            }
+
+            /** Represents an EntityQuotas. */
+            class EntityQuotas {
+
+                /**
+                 * Constructs a new EntityQuotas.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.EntityQuotas.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** EntityQuotas entity. */
+                entity: sordini.security.v1.QuotaEntityPart.$Properties[];
+
+                /** EntityQuotas values. */
+                values: sordini.security.v1.QuotaValue.$Properties[];
+
+                /**
+                 * Creates a new EntityQuotas instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns EntityQuotas instance
+                 */
+                static create(properties: sordini.security.v1.EntityQuotas.$Shape): sordini.security.v1.EntityQuotas & sordini.security.v1.EntityQuotas.$Shape;
+                static create(properties?: sordini.security.v1.EntityQuotas.$Properties): sordini.security.v1.EntityQuotas;
+
+                /**
+                 * Encodes the specified EntityQuotas message. Does not implicitly {@link sordini.security.v1.EntityQuotas.verify|verify} messages.
+                 * @param message EntityQuotas message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.EntityQuotas.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an EntityQuotas message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.EntityQuotas & sordini.security.v1.EntityQuotas.$Shape} EntityQuotas
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.EntityQuotas & sordini.security.v1.EntityQuotas.$Shape;
+            }
+
+            namespace EntityQuotas {
+
+                /** Properties of an EntityQuotas. */
+                interface $Properties {
+
+                    /** EntityQuotas entity */
+                    entity?: (sordini.security.v1.QuotaEntityPart.$Properties[]|null);
+
+                    /** EntityQuotas values */
+                    values?: (sordini.security.v1.QuotaValue.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an EntityQuotas. */
+                type $Shape = sordini.security.v1.EntityQuotas.$Properties;
+            }
+
+            /**
+             * Properties of an AlterQuotasRequest.
+             * @deprecated Use sordini.security.v1.AlterQuotasRequest.$Properties instead.
+             */
+            interface IAlterQuotasRequest extends sordini.security.v1.AlterQuotasRequest.$Properties {
+            }
+
+            /** Represents an AlterQuotasRequest. */
+            class AlterQuotasRequest {
+
+                /**
+                 * Constructs a new AlterQuotasRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.AlterQuotasRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AlterQuotasRequest alterations. */
+                alterations: sordini.security.v1.QuotaAlteration.$Properties[];
+
+                /** AlterQuotasRequest validateOnly. */
+                validateOnly: boolean;
+
+                /** AlterQuotasRequest timeoutMs. */
+                timeoutMs: number;
+
+                /**
+                 * Creates a new AlterQuotasRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AlterQuotasRequest instance
+                 */
+                static create(properties: sordini.security.v1.AlterQuotasRequest.$Shape): sordini.security.v1.AlterQuotasRequest & sordini.security.v1.AlterQuotasRequest.$Shape;
+                static create(properties?: sordini.security.v1.AlterQuotasRequest.$Properties): sordini.security.v1.AlterQuotasRequest;
+
+                /**
+                 * Encodes the specified AlterQuotasRequest message. Does not implicitly {@link sordini.security.v1.AlterQuotasRequest.verify|verify} messages.
+                 * @param message AlterQuotasRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.AlterQuotasRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AlterQuotasRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.AlterQuotasRequest & sordini.security.v1.AlterQuotasRequest.$Shape} AlterQuotasRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.AlterQuotasRequest & sordini.security.v1.AlterQuotasRequest.$Shape;
+            }
+
+            namespace AlterQuotasRequest {
+
+                /** Properties of an AlterQuotasRequest. */
+                interface $Properties {
+
+                    /** AlterQuotasRequest alterations */
+                    alterations?: (sordini.security.v1.QuotaAlteration.$Properties[]|null);
+
+                    /** AlterQuotasRequest validateOnly */
+                    validateOnly?: (boolean|null);
+
+                    /** AlterQuotasRequest timeoutMs */
+                    timeoutMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AlterQuotasRequest. */
+                type $Shape = sordini.security.v1.AlterQuotasRequest.$Properties;
+            }
+
+            /**
+             * Properties of a QuotaAlteration.
+             * @deprecated Use sordini.security.v1.QuotaAlteration.$Properties instead.
+             */
+            interface IQuotaAlteration extends sordini.security.v1.QuotaAlteration.$Properties {
+            }
+
+            /** Represents a QuotaAlteration. */
+            class QuotaAlteration {
+
+                /**
+                 * Constructs a new QuotaAlteration.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.QuotaAlteration.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** QuotaAlteration entity. */
+                entity: sordini.security.v1.QuotaEntityPart.$Properties[];
+
+                /** QuotaAlteration setValues. */
+                setValues: sordini.security.v1.QuotaValue.$Properties[];
+
+                /** QuotaAlteration removedKeys. */
+                removedKeys: string[];
+
+                /**
+                 * Creates a new QuotaAlteration instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns QuotaAlteration instance
+                 */
+                static create(properties: sordini.security.v1.QuotaAlteration.$Shape): sordini.security.v1.QuotaAlteration & sordini.security.v1.QuotaAlteration.$Shape;
+                static create(properties?: sordini.security.v1.QuotaAlteration.$Properties): sordini.security.v1.QuotaAlteration;
+
+                /**
+                 * Encodes the specified QuotaAlteration message. Does not implicitly {@link sordini.security.v1.QuotaAlteration.verify|verify} messages.
+                 * @param message QuotaAlteration message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.QuotaAlteration.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a QuotaAlteration message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.QuotaAlteration & sordini.security.v1.QuotaAlteration.$Shape} QuotaAlteration
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.QuotaAlteration & sordini.security.v1.QuotaAlteration.$Shape;
+            }
+
+            namespace QuotaAlteration {
+
+                /** Properties of a QuotaAlteration. */
+                interface $Properties {
+
+                    /** QuotaAlteration entity */
+                    entity?: (sordini.security.v1.QuotaEntityPart.$Properties[]|null);
+
+                    /** QuotaAlteration setValues */
+                    setValues?: (sordini.security.v1.QuotaValue.$Properties[]|null);
+
+                    /** QuotaAlteration removedKeys */
+                    removedKeys?: (string[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a QuotaAlteration. */
+                type $Shape = sordini.security.v1.QuotaAlteration.$Properties;
+            }
+
+            /**
+             * Properties of an AlterQuotasResponse.
+             * @deprecated Use sordini.security.v1.AlterQuotasResponse.$Properties instead.
+             */
+            interface IAlterQuotasResponse extends sordini.security.v1.AlterQuotasResponse.$Properties {
+            }
+
+            /** Represents an AlterQuotasResponse. */
+            class AlterQuotasResponse {
+
+                /**
+                 * Constructs a new AlterQuotasResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.AlterQuotasResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AlterQuotasResponse results. */
+                results: sordini.security.v1.QuotaAlterationResult.$Properties[];
+
+                /**
+                 * Creates a new AlterQuotasResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AlterQuotasResponse instance
+                 */
+                static create(properties: sordini.security.v1.AlterQuotasResponse.$Shape): sordini.security.v1.AlterQuotasResponse & sordini.security.v1.AlterQuotasResponse.$Shape;
+                static create(properties?: sordini.security.v1.AlterQuotasResponse.$Properties): sordini.security.v1.AlterQuotasResponse;
+
+                /**
+                 * Encodes the specified AlterQuotasResponse message. Does not implicitly {@link sordini.security.v1.AlterQuotasResponse.verify|verify} messages.
+                 * @param message AlterQuotasResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.AlterQuotasResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AlterQuotasResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.AlterQuotasResponse & sordini.security.v1.AlterQuotasResponse.$Shape} AlterQuotasResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.AlterQuotasResponse & sordini.security.v1.AlterQuotasResponse.$Shape;
+            }
+
+            namespace AlterQuotasResponse {
+
+                /** Properties of an AlterQuotasResponse. */
+                interface $Properties {
+
+                    /** AlterQuotasResponse results */
+                    results?: (sordini.security.v1.QuotaAlterationResult.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AlterQuotasResponse. */
+                type $Shape = sordini.security.v1.AlterQuotasResponse.$Properties;
+            }
+
+            /**
+             * Properties of a QuotaAlterationResult.
+             * @deprecated Use sordini.security.v1.QuotaAlterationResult.$Properties instead.
+             */
+            interface IQuotaAlterationResult extends sordini.security.v1.QuotaAlterationResult.$Properties {
+            }
+
+            /** Represents a QuotaAlterationResult. */
+            class QuotaAlterationResult {
+
+                /**
+                 * Constructs a new QuotaAlterationResult.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.QuotaAlterationResult.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** QuotaAlterationResult errorCode. */
+                errorCode: number;
+
+                /** QuotaAlterationResult errorMessage. */
+                errorMessage: string;
+
+                /**
+                 * Creates a new QuotaAlterationResult instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns QuotaAlterationResult instance
+                 */
+                static create(properties: sordini.security.v1.QuotaAlterationResult.$Shape): sordini.security.v1.QuotaAlterationResult & sordini.security.v1.QuotaAlterationResult.$Shape;
+                static create(properties?: sordini.security.v1.QuotaAlterationResult.$Properties): sordini.security.v1.QuotaAlterationResult;
+
+                /**
+                 * Encodes the specified QuotaAlterationResult message. Does not implicitly {@link sordini.security.v1.QuotaAlterationResult.verify|verify} messages.
+                 * @param message QuotaAlterationResult message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.QuotaAlterationResult.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a QuotaAlterationResult message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.QuotaAlterationResult & sordini.security.v1.QuotaAlterationResult.$Shape} QuotaAlterationResult
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.QuotaAlterationResult & sordini.security.v1.QuotaAlterationResult.$Shape;
+            }
+
+            namespace QuotaAlterationResult {
+
+                /** Properties of a QuotaAlterationResult. */
+                interface $Properties {
+
+                    /** QuotaAlterationResult errorCode */
+                    errorCode?: (number|null);
+
+                    /** QuotaAlterationResult errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a QuotaAlterationResult. */
+                type $Shape = sordini.security.v1.QuotaAlterationResult.$Properties;
             }
 
             /**

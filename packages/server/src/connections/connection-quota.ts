@@ -27,6 +27,9 @@ export interface ConnectionSlot {
   readonly release: () => void;
 }
 
+/** Counts a new connection from an IP address, or returns the name of the rate that it exceeds. */
+export type CheckRate = (host: string) => string | null;
+
 interface Entry {
   readonly connection: QuotaMember;
   idleSinceMs: number;
@@ -44,6 +47,7 @@ export class ConnectionQuota {
   readonly #countByHost = new Map<string, number>();
   /** The idle connections, in the order in which they became idle. */
   readonly #idle = new Set<Entry>();
+  #checkRate: CheckRate = () => null;
   #count = 0;
 
   constructor(options: ConnectionQuotaOptions, log: LogSink, now = () => performance.now()) {
@@ -57,6 +61,11 @@ export class ConnectionQuota {
     this.#options = { ...this.#options, ...limits };
   }
 
+  /** Also limits the rate of new connections from now on. */
+  limitRate(checkRate: CheckRate): void {
+    this.#checkRate = checkRate;
+  }
+
   /** The number of open connections. */
   get count(): number {
     return this.#count;
@@ -66,6 +75,14 @@ export class ConnectionQuota {
   admit(connection: QuotaMember): ConnectionSlot | null {
     const { connectionsMax, connectionsPerAddressMax } = this.#options;
     const { host } = connection;
+    const exceededRate = this.#checkRate(host);
+    if (exceededRate !== null) {
+      this.#warnings.report("rate", {
+        logMessage: "Rejected a connection because new connections arrive too quickly",
+        fields: { address: host, limit: exceededRate },
+      });
+      return null;
+    }
     if (this.#countOf(host) >= connectionsPerAddressMax && !this.#evictIdle(host)) {
       return this.#reject(host, "connectionsPerAddressMax");
     }

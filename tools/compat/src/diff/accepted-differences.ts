@@ -12,7 +12,7 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     request: "ApiVersions",
     kafka: "Lists all of Kafka's APIs and features",
     sordini:
-      "Omits ACLs, quotas, reassignment, share and streams groups, " +
+      "Omits ACLs, reassignment, share and streams groups, " +
       "eligible leader replicas, Fetch v18, and AddPartitionsToTxn v4 and v5",
     reason: "These features are missing. Only Kafka's brokers send the omitted versions.",
     patterns: [

@@ -6,9 +6,16 @@ import {
   brokerAdminHandlers,
   clientHandlers,
   groupHandlers,
+  quotaHandlers,
   transactionHandlers,
 } from "@sordini/grpc-listener";
-import { adminService, clientService, groupService, transactionService } from "@sordini/rpc";
+import {
+  adminService,
+  clientService,
+  groupService,
+  quotaService,
+  transactionService,
+} from "@sordini/rpc";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { listenerName } from "../cluster/sim-node.ts";
 import { inMemoryTransport, type Link } from "../network/in-memory-rpc.ts";
@@ -53,6 +60,7 @@ function serverOf(cluster: SimCluster, nodeId: NodeId): InMemoryServer | undefin
   server.add(clientService, clientHandlers(broker.api, listenerName, process));
   server.add(groupService, groupHandlers(broker.api, listenerName));
   server.add(transactionService, transactionHandlers(broker.api, listenerName));
+  server.add(quotaService, quotaHandlers(broker.api, listenerName));
   server.add(adminService, brokerAdminHandlers(broker.api, listenerName));
   servers.set(broker, server);
   return server;

@@ -3,6 +3,7 @@ import { anonymousPrincipal } from "@sordini/base";
 import {
   aclHandlers,
   brokerAdminHandlers,
+  quotaHandlers,
   clientHandlers,
   controllerHandlers,
   InputGuard,
@@ -17,6 +18,7 @@ import { type LocatedBatch, readBatchHeader } from "@sordini/records";
 import {
   aclService,
   adminService,
+  quotaService,
   bytesOf,
   clientService,
   controllerService,
@@ -305,6 +307,25 @@ describe("a node responds to any request", () => {
         alterGroupOffsets: fc.record({ groupId: name, offsets: few(groupOffset) }),
         deleteGroupOffsets: fc.record({ groupId: name, partitions: few(groupOffset) }),
         describeConfigs: fc.record({ resources: few(resource) }),
+      },
+    );
+  });
+
+  test("about quotas", async () => {
+    const type = fc.constantFrom("user", "client-id", "ip", "");
+    const entity = few(fc.record({ type, name, isDefault: fc.boolean() }));
+    const quota = fc.constantFrom("producer_byte_rate", "connection_creation_rate", "constructor");
+    const setValues = few(fc.record({ key: quota, value: fc.double() }));
+    const alterations = few(fc.record({ entity, setValues, removedKeys: few(quota) }));
+    await fuzz(
+      () => {
+        const handlers = quotaHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
+        return { node: 1, service: quotaService, handlers };
+      },
+      {
+        describeQuotas: fc.record({ filter: entity }),
+        // A quota that took effect would throttle the other tests.
+        alterQuotas: fc.record({ alterations, validateOnly: fc.constant(true), timeoutMs }),
       },
     );
   });

@@ -5,6 +5,7 @@ import {
   brokerAdminHandlers,
   clientHandlers,
   groupHandlers,
+  quotaHandlers,
   transactionHandlers,
   userHandlers,
 } from "@sordini/grpc-listener";
@@ -17,6 +18,7 @@ import {
   clientService,
   groupService,
   type Method,
+  quotaService,
   transactionService,
   userService,
 } from "@sordini/rpc";
@@ -35,6 +37,7 @@ export const grpcMethods = {
   ...aclService,
   ...adminService,
   ...userService,
+  ...quotaService,
   ...transactionService,
   // The transaction service has methods with the same names.
   findGroupCoordinator: groupService.findCoordinator,
@@ -126,6 +129,7 @@ export class GuardedCluster {
     server.add(transactionService, transactionHandlers(broker.api, listenerName));
     server.add(userService, userHandlers(broker.api, listenerName));
     server.add(aclService, aclHandlers(broker.api, listenerName));
+    server.add(quotaService, quotaHandlers(broker.api, listenerName));
     server.add(adminService, brokerAdminHandlers(broker.api, listenerName));
     return this.#run(process, () => {
       const { promise, resolve } = Promise.withResolvers<object>();

@@ -1,0 +1,39 @@
+import type { Command } from "commander";
+import { collected } from "../arguments.ts";
+import { adminCommand, withAdmin } from "../command.ts";
+import type { Context } from "../context.ts";
+import { write } from "../output/byte-sink.ts";
+import {
+  describeEntity,
+  keyOfQuota,
+  type QuotaName,
+  quotaName,
+  quotaNames,
+  requiredEntityOf,
+  withEntityOptions,
+} from "../quotas.ts";
+
+/** `sordini quota delete [QUOTA...]` */
+export function quotaDelete(context: Context): Command {
+  return withEntityOptions(
+    adminCommand("delete", {
+      summary: "Remove the named quotas of an entity, or all of them.",
+      examples: [
+        "sordini quota delete --user alice producer_byte_rate",
+        "sordini quota delete --default-client-id",
+      ],
+    }),
+  )
+    .argument("[quota...]", "The quotas to remove (default: all)", collected(quotaName))
+    .action(async (named: readonly QuotaName[], _: object, command: Command) => {
+      const entity = requiredEntityOf(command);
+      const subject = describeEntity(entity);
+      const selected = named.length > 0 ? named : quotaNames;
+      await withAdmin(context, command, async (admin) => {
+        const limits = Object.fromEntries(selected.map((name) => [name, null]));
+        await admin.alterQuotas([{ entity, limits }]);
+        const removed = named.length > 0 ? named.map(keyOfQuota).join(", ") : "all quotas";
+        await write(context.stdout, `removed ${removed} for ${subject}\n`);
+      });
+    });
+}

@@ -1,0 +1,105 @@
+import { type Command, InvalidArgumentError, Option } from "commander";
+import type { QuotaEntity, QuotaLimits } from "@sordini/client";
+import { wholeNumber } from "./arguments.ts";
+
+// The options and names that the `sordini quota` commands share.
+
+export type QuotaName = keyof QuotaLimits;
+
+/** Kafka's name of each quota, and the parser of its value. */
+const quotas: Readonly<Record<QuotaName, { key: string; parse: (text: string) => number }>> = {
+  producerByteRate: { key: "producer_byte_rate", parse: byteRate },
+  consumerByteRate: { key: "consumer_byte_rate", parse: byteRate },
+  requestPercentage: { key: "request_percentage", parse: positiveNumber },
+  controllerMutationRate: { key: "controller_mutation_rate", parse: positiveNumber },
+  connectionCreationRate: { key: "connection_creation_rate", parse: wholeNumber(1) },
+};
+
+export const quotaNames = Object.keys(quotas) as readonly QuotaName[];
+
+/** Returns Kafka's name of a quota. */
+export function keyOfQuota(name: QuotaName): string {
+  return quotas[name].key;
+}
+
+/** Parses Kafka's name of a quota. */
+export function quotaName(text: string): QuotaName {
+  const name = quotaNames.find((each) => keyOfQuota(each) === text);
+  if (name !== undefined) return name;
+  throw new InvalidArgumentError(`Expected one of ${quotaNames.map(keyOfQuota).join(", ")}.`);
+}
+
+/** Parses `producer_byte_rate=5MB`. */
+export function quotaSetting(text: string): readonly [name: QuotaName, value: number] {
+  const [, key, value] = /^([^=]+)=(.*)$/.exec(text) ?? [];
+  if (key === undefined || value === undefined) {
+    throw new InvalidArgumentError("Expected QUOTA=VALUE, such as producer_byte_rate=5MB.");
+  }
+  const name = quotaName(key);
+  return [name, quotas[name].parse(value)];
+}
+
+/** Parses bytes per second: `5000000`, `5MB`, `1.5MiB` or `5MB/s`. */
+function byteRate(text: string): number {
+  const pattern = /^(\d+(?:\.\d+)?) ?(?:([kKMG])(i)?)?B?(?:\/s)?$/;
+  const [, amount, prefix, binary] = pattern.exec(text) ?? [];
+  const exponent = prefix === undefined ? 0 : "KMG".indexOf(prefix.toUpperCase()) + 1;
+  const bytes = Math.round(Number(amount) * (binary === undefined ? 1000 : 1024) ** exponent);
+  if (bytes >= 1) return bytes;
+  throw new InvalidArgumentError("Expected bytes per second, such as 500kB, 5MB or 1GiB.");
+}
+
+function positiveNumber(text: string): number {
+  if (/^\d+(\.\d+)?$/.test(text) && Number(text) > 0) return Number(text);
+  throw new InvalidArgumentError("Expected a number greater than 0.");
+}
+
+interface EntityOptions {
+  readonly user?: string;
+  readonly clientId?: string;
+  readonly ip?: string;
+  readonly defaultUser?: boolean;
+  readonly defaultClientId?: boolean;
+  readonly defaultIp?: boolean;
+}
+
+/** Adds the options that `entityOf` reads. */
+export function withEntityOptions(command: Command): Command {
+  const clientOptions = ["user", "defaultUser", "clientId", "defaultClientId"];
+  const options = [
+    new Option("--user <name>", "A user, without the prefix User:"),
+    new Option("--default-user", "Each user without a quota of its own").conflicts("user"),
+    new Option("--client-id <id>", "A client id"),
+    new Option("--default-client-id", "Each client id without its own").conflicts("clientId"),
+    new Option("--ip <address>", "An IP address").conflicts(clientOptions),
+    new Option("--default-ip", "Each address without its own").conflicts(["ip", ...clientOptions]),
+  ];
+  for (const option of options) command.addOption(option);
+  return command;
+}
+
+/** Returns the entity that the command's options name, which may be empty. */
+export function entityOf(command: Command): QuotaEntity {
+  const { user, clientId, ip, ...defaults } = command.opts<EntityOptions>();
+  return {
+    user: defaults.defaultUser === true ? null : user,
+    clientId: defaults.defaultClientId === true ? null : clientId,
+    ip: defaults.defaultIp === true ? null : ip,
+  };
+}
+
+/** Like `entityOf`, but ends the command with a usage error if no entity is named. */
+export function requiredEntityOf(command: Command): QuotaEntity {
+  const entity = entityOf(command);
+  if (Object.values(entity).some((name) => name !== undefined)) return entity;
+  return command.error("error: give --user, --client-id, --ip or one of their --default- options");
+}
+
+/** Formats an entity: `user alice, default client id`. */
+export function describeEntity({ user, clientId, ip }: QuotaEntity): string {
+  const parts = Object.entries({ user, "client id": clientId, IP: ip });
+  return parts
+    .filter(([, name]) => name !== undefined)
+    .map(([type, name]) => (name === null ? `default ${type}` : `${type} ${name}`))
+    .join(", ");
+}
