@@ -60,6 +60,8 @@ function prepare({ host, tls, checkCertificate }: HandshakeOptions) {
         cert: cert === undefined ? undefined : toNodePem(cert),
         key: key === undefined ? undefined : toNodePem(key),
         passphrase,
+        // As in Java, an intermediate CA in `ca` is trusted without its root.
+        allowPartialTrustChain: ca !== undefined,
       }),
       host: servername,
       // RFC 6066 does not allow an IP address as the server name.

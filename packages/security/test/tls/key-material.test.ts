@@ -118,7 +118,10 @@ describe("errors", () => {
     [/Cannot parse .*half\.p12/, keystore(file("half.p12", halfOf("keytool-rsa.p12")), right)],
   ])("%s", async (message, values) => {
     const error = (await read(values).catch((thrown: unknown) => thrown)) as Error;
-    expect(error).toMatchObject({ name: "TlsConfigError", message: expect.stringMatching(message) });
+    expect(error).toMatchObject({
+      name: "TlsConfigError",
+      message: expect.stringMatching(message),
+    });
     expect(error.message).not.toMatch(/-secret|BEGIN/);
   });
 });

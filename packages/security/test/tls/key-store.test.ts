@@ -83,13 +83,14 @@ test("each bad file is logged once, and leaves the previous material in force", 
   const files = new Files().write(first);
   const store = await files.open();
   const before = store.current();
+  const expired = await validDuring(0, 1);
   for (const damage of [
     () => files.write({ key: "", cert: "" }),
     () => files.write({ key: first.key, cert: second.cert }),
     () => rmSync(files.path),
-    async () => files.write(await validDuring(0, 1)),
+    () => files.write(expired),
   ]) {
-    await damage();
+    damage();
     expect(await files.pollOn(2)).toEqual([refused]);
     expect(await files.pollOn(2)).toEqual([]);
     expect(store.current()).toBe(before);

@@ -23,7 +23,10 @@ describe("certifiedNodeOf", () => {
   test("reads the id and the roles", async () => {
     const options = { nodeId: 7, roles: ["controller"], hosts: ["a", "::1"] } as const;
     const { cert } = await issueNodeCertificate(await createCa(), options);
-    expect(certifiedNodeOf(new X509Certificate(cert))).toEqual({ nodeId: 7, roles: ["controller"] });
+    expect(certifiedNodeOf(new X509Certificate(cert))).toEqual({
+      nodeId: 7,
+      roles: ["controller"],
+    });
   });
 
   test.each([

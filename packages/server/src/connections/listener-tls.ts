@@ -5,6 +5,12 @@ import type { ServerConfig } from "../config/server-config.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";
 import { ServerError } from "../server-error.ts";
 
+interface AdvertisedHost {
+  readonly listener: string;
+  readonly host: string;
+  readonly keyStore: Tls.KeyStore;
+}
+
 /** The key stores and TLS servers of a node's SSL and SASL_SSL listeners (docs/adr/0042). */
 export class ListenerTls {
   /** Whether those listeners also accept plaintext, because the cluster is migrating to TLS. */
@@ -78,6 +84,12 @@ export class ListenerTls {
 
     const usesSasl = security.protocolOf(name) === "SASL_SSL";
     const clientAuth = this.#clientAuthOf(name);
+    if (usesSasl && clientAuth !== settings.optional("ssl.client.auth")) {
+      this.#log.warn("Ignoring ssl.client.auth on a SASL_SSL listener, as Kafka does", {
+        listener: name,
+        advice: "To request certificates there, set listener.name.NAME.ssl.client.auth",
+      });
+    }
     const server = await tls.TlsServer.create({
       keyStore,
       settings,
@@ -89,20 +101,23 @@ export class ListenerTls {
       timers: systemTimers,
     });
     this.#servers.set(name, server);
+    if (host !== null) this.#watchHost({ listener: name, host, keyStore }, tls);
+  }
 
-    const checkHost = (): void => {
+  /** Warns, now and after each reload, if the certificate does not contain the host. */
+  #watchHost({ listener, host, keyStore }: AdvertisedHost, tls: typeof Tls): void {
+    const check = (): void => {
       const [certificate] = tls.certificatesOf(keyStore.current().cert);
-      if (host === null || certificate === undefined || tls.certifiesHost(certificate, host))
-        return;
+      if (certificate === undefined || tls.certifiesHost(certificate, host)) return;
       this.#log.warn("The TLS certificate does not contain the advertised host", {
-        listener: name,
+        listener,
         host,
         names: certificate.subjectAltName ?? tls.subjectOf(certificate),
         advice: "Add the host to the certificate, or advertise a host that it contains",
       });
     };
-    checkHost();
-    keyStore.onChanged(checkHost);
+    check();
+    keyStore.onChanged(check);
   }
 
   async #openKeyStore(settings: ScopedSettings, tls: typeof Tls): Promise<Tls.KeyStore> {

@@ -80,6 +80,7 @@ describe("client certificates", () => {
     const protocols = { "listener.security.protocol.map": "CLIENT:SASL_SSL,CONTROLLER:SSL" };
     const plain = await open({ ...protocols, ...required });
     expect(await plain.principalOf()).not.toBeNull();
+    expect(plain.linesWith("Ignoring ssl.client.auth")[0]).toMatchObject({ listener: "CLIENT" });
     const prefixed = await open({
       ...protocols,
       "listener.name.client.ssl.client.auth": "REQUIRED",
