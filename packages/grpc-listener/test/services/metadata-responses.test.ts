@@ -31,7 +31,12 @@ class ScriptedMetadata {
         this.states.get(name) ?? failure("UNKNOWN_TOPIC_OR_PARTITION", `there is no "${name}"`),
       partitionsOf: (topic: TopicState) => this.#describe(topic),
     };
-    const core = { view: metadata, clock: realClock, timers: realTimers };
+    const core = {
+      view: metadata,
+      quotas: { isEmpty: true },
+      clock: realClock,
+      timers: realTimers,
+    };
     this.#responses = new MetadataResponses(createBrokerApi(core as never, {}));
   }
 

@@ -22,7 +22,7 @@ export class RequestGate {
 
   /** `next` is the request that would start, or null if it has not been read yet. */
   canAccept(next: Uint8Array | null): boolean {
-    if (next !== null && !this.#hasProduced) this.#inheritDebt(next);
+    if (next !== null && !this.#hasProduced && this.#login.hasLoggedIn) this.#inheritDebt(next);
     return !this.throttle.isActive && this.#broker.canAccept(this.#login.caller);
   }
 

@@ -15,6 +15,7 @@ test("many names are looked up in time slices, and only a few become topics", as
       callback();
     });
   const core = {
+    quotas: { isEmpty: true },
     clock: { monotonicMs: () => 0 },
     timers: { soon, after: (_: number, callback: () => void) => soon(callback) },
     topicCreator: { create: (missing: readonly string[]) => void (created = missing) },

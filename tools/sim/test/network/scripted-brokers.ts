@@ -129,6 +129,7 @@ export class ScriptedBrokers {
       producerIds: { init: () => ({ producerId: this.#producers++, producerEpoch: 0 }) },
       fetch: { openCursor: () => this.#openCursor(brokerId) },
       offsets: { list },
+      quotas: { isEmpty: true, accountOf: () => null },
       sync: { submit: () => new Promise(() => {}) },
     };
     return createBrokerApi(core as never, {});
