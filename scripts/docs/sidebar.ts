@@ -33,6 +33,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Disk failures": "operations/disk-failures",
     "Replace a controller": "operations/replace-a-controller",
     "Recover a lost quorum": "recover-a-quorum",
+    "The audit log": "operations/audit-log",
     "Log messages": "operations/log-messages",
   },
   Reference: {

@@ -43,8 +43,11 @@ export const disabledAudit: AuditSink = { record: () => undefined };
 /** One line of the audit log, without its time. No field may contain a secret. */
 export interface AuditEvent {
   readonly type: "authentication" | "authorization" | "change";
-  /** "wouldDeny" is a denial that was not enforced, because ACLs are in audit-only mode. */
-  readonly result: "success" | "failure" | "denied" | "wouldDeny";
+  /**
+   * "wouldDeny" is a denial that was not enforced, because ACLs are in audit-only mode. "unknown"
+   * is a change that timed out or lost its connection, and may have taken effect.
+   */
+  readonly result: "success" | "failure" | "denied" | "wouldDeny" | "unknown";
   /** After a failed login, this is the name that the client claimed, or null if there was none. */
   readonly principal: string | null;
   /** The client's `host:port`. */
@@ -58,4 +61,8 @@ export interface AuditEvent {
   readonly rule?: string;
   /** The reason for a failure, or a description of a change. */
   readonly detail?: string;
+  /** The name of the error with which a change failed. */
+  readonly error?: string;
+  /** If true, a successful change is counted with its repeats, as all other events are. */
+  readonly isRoutine?: boolean;
 }

@@ -143,7 +143,7 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
     markers,
     matchTopics: options.matchTopics,
     aclSettings: options.aclSettings,
-    topicCreator: new TopicCreator({ view, sync, groups, transactions }),
+    topicCreator: new TopicCreator({ view, sync, groups, transactions, audit: options.audit }),
     describeDirectories: async () => state.logs()?.describe() ?? [],
   };
 }

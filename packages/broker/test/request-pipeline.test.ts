@@ -140,3 +140,21 @@ test("a permission on a topic name does not cover a topic with that id", async (
   );
   expect(submit).toHaveBeenCalledWith({ ...command, topicIds: [] }, context);
 });
+
+test("a change is audited even if its connection closes before it completes", () => {
+  const [record, cancel] = [vi.fn(), vi.fn()];
+  const row = operation<null, object>({
+    authorize: anyone,
+    audit: () => [{ resource: "group:g" }],
+    handle(_request, scope) {
+      scope.context.pending?.add({ cancel });
+      return never();
+    },
+  });
+  const pending: RequestContext["pending"] = new Set();
+  const method = pipelineIn(new VirtualTime(), { audit: { record } }).methodOf("row", row);
+  void method(null, { ...context, pending });
+  for (const call of pending) call.cancel();
+  expect(cancel).toHaveBeenCalledOnce();
+  expect(record.mock.calls).toMatchObject([[{ resource: "group:g", result: "unknown" }]]);
+});

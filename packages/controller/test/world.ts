@@ -7,6 +7,7 @@ import {
   type NodeId,
   Prng,
 } from "@sordini/base";
+import type { InitialCredential } from "@sordini/metadata";
 import type { Message, Peer, RaftOptions } from "@sordini/raft";
 import { MemoryKeyValueStoreLocation } from "@sordini/storage-testing";
 import { type ControllerConfig, defaultControllerConfig } from "../src/config.ts";
@@ -38,6 +39,7 @@ export interface WorldOptions {
   readonly config?: Partial<ControllerConfig>;
   /** The highest metadata.version that all controllers support initially. */
   readonly supportedLevel?: number;
+  readonly initialUsers?: readonly InitialCredential[];
 }
 
 /** A cluster of controllers in virtual time, with simulated disk and network latency. */
@@ -62,6 +64,7 @@ export class World {
           voters: nodeId > controllers ? voters : voters.slice(0, controllers),
           config: { ...defaultControllerConfig, rebalanceLeaders: false, ...config },
           supportedLevel,
+          initialUsers: options.initialUsers ?? [],
         }),
     );
   }
@@ -147,6 +150,7 @@ interface NodeOptions {
   readonly voters: readonly ControllerAddress[];
   readonly config: ControllerConfig;
   readonly supportedLevel: number;
+  readonly initialUsers: readonly InitialCredential[];
 }
 
 export class Node {
@@ -224,6 +228,7 @@ export class Node {
       raft,
       config,
       supportedLevel: this.supportedLevel,
+      initialUsers: this.#options.initialUsers,
       planDefaults: { staticConfigs: new Map() },
       onFailed: (error) => {
         if (this.#timers === timers) this.failure = error;

@@ -2,6 +2,7 @@ export * from "./acls/index.ts";
 export type * from "./admin/index.ts";
 export type { NamedFailure } from "./admin/topic-requests.ts";
 export * from "./apply.ts";
+export * from "./audited-changes.ts";
 export * from "./authorization.ts";
 export * from "./broker-commands.ts";
 export * from "./codec.ts";

@@ -1,6 +1,7 @@
 import {
   type AdminCommand,
   adminCommands,
+  auditedCluster,
   type QuorumChange,
   type QuorumVoters,
   type ReplyTo,
@@ -17,6 +18,11 @@ type AdminOperations = {
 };
 
 const forwarding: Omit<Operation<AdminCommand, ReplyTo<AdminCommand>>, "authorize"> = {
+  audit(command, reply) {
+    if ("validateOnly" in command && command.validateOnly) return [];
+    // The compiler cannot tell that the definition for `command.kind` accepts this command.
+    return adminCommands[command.kind].audit(command as never, reply as never);
+  },
   cost: "command",
   handle: (command, { core, context }) => core.sync.submit(command, context),
 };
@@ -32,5 +38,11 @@ export const adminOperations = Object.fromEntries(
 /** Adds a voter to the controller quorum, or removes one (KIP-853). */
 export const changeQuorum = operation<QuorumChange, QuorumVoters>({
   authorize: onCluster("alter"),
+  audit: ({ kind, peer }) => [
+    {
+      resource: auditedCluster,
+      detail: `${kind === "addVoter" ? "add" : "remove"} voter ${peer.nodeId}`,
+    },
+  ],
   handle: (change, { core, context }) => core.client.changeQuorum(change, context),
 });

@@ -24,7 +24,8 @@ import type {
   ReplyOf,
 } from "../groups/api.ts";
 import type { Permissions } from "./authorizer.ts";
-import { mapInSlices, type Operation, operation } from "./operation.ts";
+import { auditCommit, auditDeletion } from "./offset-audit.ts";
+import { type AuditDescription, mapInSlices, type Operation, operation } from "./operation.ts";
 import { eachItem, onGroup, onTransactionalId, type Rule, whileOpen } from "./rules.ts";
 
 // The operations on consumer groups. `GroupsApi` documents their results and errors.
@@ -60,7 +61,9 @@ export const joinGroup = groupCommand<"joinGroup">(onGroup("read"));
 export const syncGroup = groupCommand<"syncGroup">(onGroup("read"));
 export const heartbeat = groupCommand<"heartbeat">(onGroup("read"));
 export const leaveGroup = groupCommand<"leaveGroup">(onGroup("read"));
-export const deleteGroup = groupCommand<"deleteGroup">(onGroup("delete"));
+export const deleteGroup = groupCommand<"deleteGroup">(onGroup("delete"), ({ groupId }) => [
+  { resource: `group:${groupId}` },
+]);
 
 export const consumerHeartbeat = groupCommand<"consumerHeartbeat">(
   (request, permissions) =>
@@ -76,12 +79,14 @@ export const commitOffsets = groupCommand<"commitOffsets">(
     authorizeTransaction(command, permissions) ??
     permissions.check("read", groupResource(command.groupId)) ??
     readableOffsets(command, permissions),
+  auditCommit,
 );
 
 export const deleteOffsets = groupCommand<"deleteOffsets">(
   (command, permissions) =>
     permissions.check("delete", groupResource(command.groupId)) ??
     readableOffsets(command, permissions),
+  auditDeletion,
 );
 
 /** Binds a member of a consumer group to a stream (`GroupsApi.openSession`). */
@@ -186,9 +191,11 @@ type CommandOf<Kind> = Extract<GroupRequest, { readonly kind: Kind }>;
 /** Returns the row of a command that the group's coordinator runs. */
 function groupCommand<Kind extends GroupRequest["kind"]>(
   authorize: Rule<CommandOf<Kind>, ReplyOf<CommandOf<Kind>>>,
+  audit?: AuditDescription<CommandOf<Kind>, ReplyOf<CommandOf<Kind>>>,
 ): Operation<CommandOf<Kind>, ReplyOf<CommandOf<Kind>>> {
   return {
     authorize,
+    audit,
     async handle(command, { core, context }) {
       const call = core.groups.submit(command, context);
       context.pending?.add(call);

@@ -1,5 +1,5 @@
 import type { Failure } from "@sordini/base";
-import type { ClientQuotaKey, Decision } from "@sordini/metadata";
+import type { AuditedChange, ClientQuotaKey, Decision } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
 import type { Pause } from "../admission/large-requests.ts";
 import type { QuotaAccount } from "../quotas/client-quotas.ts";
@@ -35,6 +35,8 @@ export interface Operation<Request, Response> {
    * behind the handler has its own budget. "command" admits the request as an admin command.
    */
   readonly cost?: ((request: Request, core: BrokerCore) => number) | "command";
+  /** The entries for the audit log, if an administrator can change something with the request. */
+  readonly audit?: AuditDescription<Request, Response> | undefined;
   readonly handle: (
     request: Request,
     scope: HandlerScope,
@@ -51,6 +53,16 @@ export interface QuotaRule<Request, Response> {
     scope: HandlerScope,
   ) => Decision<Request, Response>;
 }
+
+/**
+ * Describes each item that a request changes. `response` is null before the request has run, and if
+ * it has failed as a whole. A request that has no changes at that point is not recorded.
+ */
+export type AuditDescription<Request, Response> = (
+  request: Request,
+  response: Response | null,
+  core: BrokerCore,
+) => readonly AuditedChange[];
 
 /** The arguments that a handler receives in addition to its request. */
 export interface HandlerScope {

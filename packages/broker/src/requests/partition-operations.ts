@@ -169,6 +169,12 @@ export const deleteRecords = operation<
   readonly DeletedRecords[]
 >({
   authorize: eachItem(onTopicOf("delete")),
+  audit: (partitions, results, { view }) =>
+    partitions.map(({ topicId, partition, beforeOffset }, index) => ({
+      resource: `topic:${view.topicName(topicId) ?? topicId}`,
+      detail: `partition ${partition}, before ${beforeOffset === -1 ? "the end" : beforeOffset}`,
+      result: results?.[index],
+    })),
   cost: (partitions) => partitions.length,
   async handle(partitions, { core, context, pause, releaseSlot }) {
     const deleteChunk = async (chunk: readonly DeleteRecordsPartition[]) => {

@@ -1,5 +1,6 @@
 import {
   type AuditSink,
+  disabledAudit,
   type ErrorName,
   type Failure,
   isFailure,
@@ -20,6 +21,7 @@ import {
 } from "../admission/large-requests.ts";
 import { RequestTimer } from "../quotas/request-timer.ts";
 import { aclsNotLoaded, type Authorizer, Permissions } from "./authorizer.ts";
+import { recordChanges, reportingCancellation } from "./audit.ts";
 import type { BrokerCore } from "./core.ts";
 import type { HandlerScope, Operation, RequestContext } from "./operation.ts";
 
@@ -101,6 +103,7 @@ export class RequestPipeline {
     // The outermost step comes first.
     const steps = [
       (next: Invoke) => this.#measure(name, next),
+      (next: Invoke) => this.#audit(name, row, next),
       (next: Invoke) => this.#authorize(row, next),
       (next: Invoke) => this.#applyQuotas(row, next),
       (next: Invoke) => this.#admit(row, next),
@@ -126,6 +129,33 @@ export class RequestPipeline {
         error: isFailure(response) ? response.error : null,
       });
       return response;
+    };
+  }
+
+  /** Comes before `authorize`, so that it also sees the items that were denied. */
+  #audit(operation: string, { audit: describe }: Row, next: Invoke): Invoke {
+    const { audit: sink = disabledAudit } = this.#options;
+    if (describe === undefined || sink === disabledAudit) return next;
+    return (invocation) => {
+      const { core, request, context, encode = (response) => response } = invocation;
+      const attempted = describe(request, null, core);
+      if (attempted.length === 0) return next(invocation);
+      const { caller } = context;
+      const fail = (failure: Failure) =>
+        recordChanges(sink, { operation, caller, changes: attempted, failure });
+      let isRecorded = false;
+      // The inner steps return only the encoded response, so it is recorded on its way there.
+      const recordAndEncode: Encoder<object, object> = (response, pause) => {
+        const changes = describe(request, response, core);
+        recordChanges(sink, { operation, caller, changes, failure: null });
+        isRecorded = true;
+        return encode(response, pause);
+      };
+      return reportingCancellation(context, fail, async (watched) => {
+        const result = await next({ ...invocation, context: watched, encode: recordAndEncode });
+        if (!isRecorded && isFailure(result)) fail(result);
+        return result;
+      });
     };
   }
 

@@ -1,5 +1,5 @@
-import { isFailure } from "@sordini/base";
-import { checkTopicName } from "@sordini/metadata";
+import { type AuditSink, disabledAudit, isFailure } from "@sordini/base";
+import { adminCommands, checkTopicName } from "@sordini/metadata";
 import type { MetadataView, TopicState } from "../api.ts";
 import type { Caller } from "../admission/caller.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
@@ -8,12 +8,14 @@ import { offsetsTopic } from "../groups/offsets-topic.ts";
 import { controllerShortTimeoutMs, topicCreationsMax } from "../limits.ts";
 import type { TransactionsApi } from "../transactions/api.ts";
 import { transactionStateTopic } from "../transactions/state-topic.ts";
+import { recordChanges } from "./audit.ts";
 
 export interface TopicCreatorOptions {
   readonly view: Pick<MetadataView, "setting" | "topicState">;
   readonly sync: Pick<MetadataSync, "submit">;
   readonly groups: Pick<GroupsApi, "coordinatorOf">;
   readonly transactions: Pick<TransactionsApi, "coordinatorOf">;
+  readonly audit?: AuditSink | undefined;
 }
 
 /**
@@ -67,6 +69,14 @@ export class TopicCreator {
     const topic = { name, partitions: -1, replicationFactor: -1, assignments: [], configs: [] };
     const command = { kind: "createTopics", topics: [topic], validateOnly: false } as const;
     // The caller reads the outcome from the metadata, which shows it when this resolves.
-    await this.#options.sync.submit(command, call);
+    const { sync, audit = disabledAudit } = this.#options;
+    const reply = await sync.submit(command, call);
+    // Concurrent requests share this command, so it is recorded here and not once for each.
+    recordChanges(audit, {
+      operation: "autoCreateTopics",
+      caller,
+      changes: adminCommands.createTopics.audit(command, isFailure(reply) ? null : reply),
+      failure: isFailure(reply) ? reply : null,
+    });
   }
 }

@@ -92,6 +92,7 @@ export const abortTransaction = operation<
   { readonly wasOpen: boolean }
 >({
   authorize: onTransactionalId("write"),
+  audit: ({ transactionalId }) => [{ resource: `transactionalId:${transactionalId}` }],
   handle: ({ transactionalId }, { core, context }) =>
     core.transactions.abort(transactionalId, context),
 });
@@ -115,6 +116,12 @@ export const abortInPartitions = operation<readonly AbortRequest[], PartitionOut
     permissions.allows("clusterAction", clusterResource)
       ? null
       : permissions.check("alter", clusterResource),
+  audit: (requests, results) =>
+    requests.map(({ topic, partition, producerId }, index) => ({
+      resource: `topic:${topic}`,
+      detail: `partition ${partition}, producer id ${producerId}`,
+      result: results?.[index],
+    })),
   cost: (requests) => requests.length,
   async handle(requests, { core, context, pause, releaseSlot }) {
     const writes: Promise<Failure | null>[] = [];

@@ -6,6 +6,7 @@ import {
   quoted,
   quotedLengthMax,
 } from "@sordini/base";
+import { type AuditedChange } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
 import { quotaEntitiesMax, quotaUserLengthMax } from "../limits.ts";
@@ -61,6 +62,7 @@ export const alterClientQuotas: AdminCommandDefinition<AlterClientQuotas, AlterC
       validateOnly: boolean,
     },
     authorize: (_, permissions) => permissions.check("alterConfigs", clusterResource),
+    audit: auditAlterClientQuotas,
     plan: planAlterClientQuotas,
     changesTopics: false,
   };
@@ -163,4 +165,17 @@ function addChanges(
 
 function invalid(message: string): Failure {
   return failure("INVALID_REQUEST", message);
+}
+
+function auditAlterClientQuotas(
+  { alterations }: AlterClientQuotas,
+  reply: AlterClientQuotasReply | null,
+): AuditedChange[] {
+  return alterations.map(({ entity, changes }, index) => ({
+    resource: entity.map(({ type, name }) => `${type}:${name ?? "<default>"}`).join(),
+    detail: changes
+      .map(({ key, value }) => (value === null ? `remove ${key}` : `${key}=${value}`))
+      .join(", "),
+    result: reply?.failures[index],
+  }));
 }

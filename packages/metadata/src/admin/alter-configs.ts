@@ -1,5 +1,6 @@
 import { entriesPerRequestMax, type Failure, failure, isFailure } from "@sordini/base";
 import { checkConfig, configTypeOf, parseList, storedValue } from "@sordini/configs";
+import { type AuditedChange, auditedCluster, describeConfigPair } from "../audited-changes.ts";
 import { type Decision, type PermissionChecks, resourceOfConfig } from "../authorization.ts";
 import { effectiveListValue } from "../effective-configs.ts";
 import { configResourceKey, configsOf, type Image } from "../image.ts";
@@ -71,6 +72,7 @@ export const alterConfigs: AdminCommandDefinition<AlterConfigs, AlterConfigsRepl
     validateOnly: boolean,
   },
   authorize: authorizeAlterConfigs,
+  audit: auditAlterConfigs,
   plan: planAlterConfigs,
   changesTopics: false,
 };
@@ -233,4 +235,25 @@ function setConfig(draft: Draft, resource: ConfigResource, { key, value }: Confi
   const before = configsOf(draft.image, resource).get(key) ?? null;
   if (before === value) return;
   draft.add({ kind: "configSet", v: 1, resource, key, value });
+}
+
+function auditAlterConfigs(
+  command: AlterConfigs,
+  reply: AlterConfigsReply | null,
+): AuditedChange[] {
+  const results = new Map(reply?.results.map((each) => [configResourceKey(each.resource), each]));
+  const describe = (resource: ConfigResource) => ({
+    resource: resource.type === "cluster" ? auditedCluster : configResourceKey(resource),
+    result: results.get(configResourceKey(resource)),
+  });
+  const replacements = (command.replaced ?? []).map((resource) => ({
+    ...describe(resource),
+    detail: "reset all configs that the request does not set",
+  }));
+  const changes = command.changes.map((change) => {
+    const { resource, result } = describe(change.resource);
+    const pair = describeConfigPair(change, result);
+    return { resource, result, detail: change.items ? `${change.items} ${pair}` : pair };
+  });
+  return [...replacements, ...changes];
 }

@@ -1,4 +1,5 @@
 import { type Failure, failure, quoted, scramMechanisms } from "@sordini/base";
+import { type AuditedChange } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
 import { userChangesPerRequestMax, usersMax } from "../limits.ts";
@@ -60,6 +61,7 @@ export const alterUsers: AdminCommandDefinition<AlterUsers, AlterUsersReply> = {
     ),
   },
   authorize: (_, permissions) => permissions.check("alter", clusterResource),
+  audit: auditAlterUsers,
   plan: planAlterUsers,
   changesTopics: false,
 };
@@ -117,4 +119,16 @@ function changedTwice(user: string): Failure {
     "DUPLICATE_RESOURCE",
     `User ${quoted(user)} cannot be altered twice in the same request: send separate requests`,
   );
+}
+
+function auditAlterUsers({ changes }: AlterUsers, reply: AlterUsersReply | null): AuditedChange[] {
+  const results = new Map(reply?.results.map((result) => [result.user, result]));
+  return changes.map(({ user, set, remove }) => {
+    const removeRest = set.length === 0 ? "delete the user" : "remove any other credential";
+    const steps = [
+      ...set.map(({ mechanism }) => `set ${mechanism}`),
+      ...(remove?.map((mechanism) => `remove ${mechanism}`) ?? [removeRest]),
+    ];
+    return { resource: `user:${user}`, detail: steps.join(", "), result: results.get(user) };
+  });
 }

@@ -8,6 +8,7 @@ import {
 } from "@sordini/base";
 import { type Acl, parseAcl, type RequestedAcl, textLengthOf } from "../acls/acl.ts";
 import { hasAcl } from "../acls/acl-index.ts";
+import { describeAcl } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
 import { aclsMax, aclTextPerPlanMax } from "../limits.ts";
@@ -40,6 +41,8 @@ const aclShape = struct<RequestedAcl>({
 export const createAcls: AdminCommandDefinition<CreateAcls, CreateAclsReply> = {
   fields: { acls: list(aclShape, entriesPerRequestMax) },
   authorize: (_, permissions) => permissions.check("alter", clusterResource),
+  audit: ({ acls }, reply) =>
+    acls.map((acl, index) => ({ ...describeAcl(acl), result: reply?.results[index] })),
   plan: planCreateAcls,
   changesTopics: true,
 };

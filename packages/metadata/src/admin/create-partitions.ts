@@ -64,6 +64,12 @@ export const createPartitions: AdminCommandDefinition<CreatePartitions, CreatePa
   },
   authorize: (command, permissions) =>
     eachTopic(command, (name) => permissions.check("alter", topicResource(name))),
+  audit: ({ topics }, reply) =>
+    topics.map(({ name, count }, index) => ({
+      resource: `topic:${name}`,
+      detail: `partitions=${count}`,
+      result: reply?.topics[index],
+    })),
   plan: planCreatePartitions,
   changesTopics: true,
 };

@@ -9,6 +9,7 @@ import {
   type TopicId,
 } from "@sordini/base";
 import { storedValue } from "@sordini/configs";
+import { type AuditedChange, describeConfigPair } from "../audited-changes.ts";
 import { clusterResource, topicResource } from "../authorization.ts";
 import { serverConfigValue } from "../effective-configs.ts";
 import type { Image } from "../image.ts";
@@ -83,6 +84,7 @@ export const createTopics: AdminCommandDefinition<CreateTopics, CreateTopicsRepl
     permissions.allows("create", clusterResource)
       ? null
       : eachTopic(command, (name) => permissions.check("create", topicResource(name))),
+  audit: auditCreateTopics,
   plan: planCreateTopics,
   changesTopics: true,
 };
@@ -207,4 +209,21 @@ function* addTopic(
     assignment.map((replicas, partition) => newPartition(image, { topicId, partition }, replicas)),
   );
   return topicId;
+}
+
+function auditCreateTopics(
+  command: CreateTopics,
+  reply: CreateTopicsReply | null,
+): AuditedChange[] {
+  return command.topics.map(({ name, configs }, index) => {
+    const result = reply?.topics[index];
+    const resource = `topic:${name}`;
+    if (result === undefined || isFailure(result)) return { resource, result };
+    const settings = [
+      `partitions=${result.partitions}`,
+      `replication.factor=${result.replicationFactor}`,
+      ...configs.map((pair) => describeConfigPair(pair, result)),
+    ];
+    return { resource, detail: settings.join(", "), result };
+  });
 }

@@ -1,3 +1,4 @@
+import type { AuditedChange } from "../audited-changes.ts";
 import type { Decision, PermissionChecks } from "../authorization.ts";
 import type { Image } from "../image.ts";
 import type { PlanContext, PlanResult } from "../plan/draft.ts";
@@ -9,6 +10,8 @@ export interface AdminCommandDefinition<Command, Reply> {
   readonly fields: Fields<Omit<Command, "kind">>;
   /** Decides which part of the command the caller may run. The forwarding broker calls it. */
   readonly authorize: (command: Command, permissions: PermissionChecks) => Decision<Command, Reply>;
+  /** Describes each item for the audit log. `reply` is null if the command failed as a whole. */
+  readonly audit: (command: Command, reply: Reply | null) => readonly AuditedChange[];
   /** Returns the records and the reply, without changing anything. The controller calls it. */
   readonly plan: (image: Image, command: Command, context: PlanContext) => PlanResult<Reply>;
   /**

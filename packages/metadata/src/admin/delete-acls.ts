@@ -9,6 +9,7 @@ import {
 import { type Acl, textLengthOf } from "../acls/acl.ts";
 import { type AclEntry, type AclIndex, hasAcl, sortedAcls } from "../acls/acl-index.ts";
 import { type AclFilter, candidatesFor, checkAclFilter, selects } from "../acls/filter.ts";
+import { type AuditedChange, describeAcl } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
 import { aclsExaminedPerPlanMax, aclTextPerPlanMax } from "../limits.ts";
@@ -45,6 +46,7 @@ const filterShape = struct<AclFilter>({
 export const deleteAcls: AdminCommandDefinition<DeleteAcls, DeleteAclsReply> = {
   fields: { filters: list(filterShape, entriesPerRequestMax) },
   authorize: (_, permissions) => permissions.check("alter", clusterResource),
+  audit: auditDeleteAcls,
   plan: planDeleteAcls,
   changesTopics: true,
 };
@@ -104,3 +106,14 @@ const tooBroad = failure(
   "INVALID_REQUEST",
   "The request has too many filters that name no resource; send several requests",
 );
+
+/** Describes the ACLs that each filter has deleted, or the filter itself if it has failed. */
+function auditDeleteAcls({ filters }: DeleteAcls, reply: DeleteAclsReply | null): AuditedChange[] {
+  return filters.flatMap((filter, index): AuditedChange[] => {
+    const result = reply?.results[index];
+    if (result !== undefined && "acls" in result) return result.acls.map(describeAcl);
+    const { resourceName, principal, host } = filter;
+    const names = { resourceName: resourceName ?? "any", principal: principal ?? "any" };
+    return [{ ...describeAcl({ ...filter, ...names, host: host ?? "any" }), result }];
+  });
+}

@@ -1,4 +1,5 @@
 import { bounded, entriesPerRequestMax, type Failure, failure, type TopicId } from "@sordini/base";
+import { type AuditedChange } from "../audited-changes.ts";
 import {
   clusterResource,
   type Decision,
@@ -39,6 +40,7 @@ export interface DeleteTopicFailure extends Failure {
 export const deleteTopics: AdminCommandDefinition<DeleteTopics, DeleteTopicsReply> = {
   fields: { names: list(text, entriesPerRequestMax), topicIds: list(text, entriesPerRequestMax) },
   authorize: authorizeDeleteTopics,
+  audit: auditDeleteTopics,
   plan: planDeleteTopics,
   changesTopics: true,
 };
@@ -134,4 +136,14 @@ function unknownTopic({ name, topicId }: TopicReference): Failure {
   return name === null
     ? failure("UNKNOWN_TOPIC_ID", `Topic id ${bounded(topicId ?? "")} does not exist`)
     : unknownTopicName(name);
+}
+
+function auditDeleteTopics(
+  command: DeleteTopics,
+  reply: DeleteTopicsReply | null,
+): AuditedChange[] {
+  return [...command.names, ...command.topicIds].map((nameOrId, index) => {
+    const result = reply?.topics[index];
+    return { resource: `topic:${result?.name ?? nameOrId}`, result };
+  });
 }

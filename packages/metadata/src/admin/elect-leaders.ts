@@ -7,6 +7,7 @@ import {
   quoted,
   type Steps,
 } from "@sordini/base";
+import { type AuditedChange, auditedCluster } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import { type Image, isLive, partitionsOf, topicByName, topicsOf } from "../image.ts";
 import { changesPerPlanMax, partitionsPerPlanMax } from "../limits.ts";
@@ -46,6 +47,7 @@ export const electLeaders: AdminCommandDefinition<ElectLeaders, ElectLeadersRepl
     partitions: nullable(list(struct({ topic: text, partition: int32 }), entriesPerRequestMax)),
   },
   authorize: (_, permissions) => permissions.check("alter", clusterResource),
+  audit: auditElectLeaders,
   plan: planElectLeaders,
   changesTopics: false,
 };
@@ -137,4 +139,17 @@ function electAny(
   if (unclean !== null) return unclean;
   const message = `None of the replicas is available: ${replicas.join(", ")}`;
   return failure("ELIGIBLE_LEADERS_NOT_AVAILABLE", message);
+}
+
+function auditElectLeaders(
+  command: ElectLeaders,
+  reply: ElectLeadersReply | null,
+): AuditedChange[] {
+  const election = `${command.election} election`;
+  if (reply === null) return [{ resource: auditedCluster, detail: election }];
+  return reply.results.map((result) => {
+    const winner = "leader" in result ? `, won by broker ${result.leader}` : "";
+    const detail = `${election} in partition ${result.partition}${winner}`;
+    return { resource: `topic:${result.topic}`, detail, result };
+  });
 }

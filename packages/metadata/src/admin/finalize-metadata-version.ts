@@ -1,4 +1,5 @@
 import type { Failure } from "@sordini/base";
+import { auditedCluster } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
 import { Draft, type Plan } from "../plan/draft.ts";
@@ -26,6 +27,9 @@ export const finalizeMetadataVersion: AdminCommandDefinition<
 > = {
   fields: { level: uint32, validateOnly: optional(boolean) },
   authorize: (_, permissions) => permissions.check("alter", clusterResource),
+  audit: ({ level }, reply) => [
+    { resource: auditedCluster, detail: `metadata.version=${reply?.level ?? (level || "newest")}` },
+  ],
   plan: planFinalizeMetadataVersion,
   changesTopics: false,
 };

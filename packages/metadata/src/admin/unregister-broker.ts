@@ -21,6 +21,7 @@ export interface UnregisterBrokerReply extends Progress {
 export const unregisterBroker: AdminCommandDefinition<UnregisterBroker, UnregisterBrokerReply> = {
   fields: { brokerId: int32 },
   authorize: (_, permissions) => permissions.check("alter", clusterResource),
+  audit: ({ brokerId }) => [{ resource: `broker:${brokerId}` }],
   plan: planUnregisterBroker,
   changesTopics: false,
 };

@@ -1,4 +1,5 @@
 import { type Failure, failure } from "@sordini/base";
+import { type AuditedChange, auditedCluster } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
 import { metadataVersionOf, transactionsLevel } from "../metadata-version.ts";
@@ -42,6 +43,7 @@ export const updateFeatures: AdminCommandDefinition<UpdateFeatures, UpdateFeatur
     validateOnly: boolean,
   },
   authorize: (_, permissions) => permissions.check("alter", clusterResource),
+  audit: auditUpdateFeatures,
   plan: planUpdateFeatures,
   changesTopics: false,
 };
@@ -91,4 +93,14 @@ function checkTransactionVersion(image: Image, command: UpdateFeatures): Failure
   const finalized = transactionVersionOf(image);
   if (level >= finalized || allowsDowngrade) return null;
   return invalid(`The current version is ${finalized}. To lower it, request a downgrade.`);
+}
+
+function auditUpdateFeatures(command: UpdateFeatures): AuditedChange[] {
+  const levels = {
+    "metadata.version": command.metadataVersion,
+    "transaction.version": command.transactionVersion?.level,
+  };
+  return Object.entries(levels)
+    .filter(([, level]) => level !== undefined)
+    .map(([feature, level]) => ({ resource: auditedCluster, detail: `${feature}=${level}` }));
 }

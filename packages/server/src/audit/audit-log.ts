@@ -15,6 +15,9 @@ export const foldLimits: FoldLimits = { linesPerSourceMax: 100, linesPerCategory
 /** The capacity of an output's queue. It holds the lines of the largest admin request. */
 export const queuedBytesMax = 16 << 20;
 
+/** A description has several parts, such as the principal and the resource of an ACL. */
+const descriptionLengthMax = 1_000;
+
 /** The destination of the audit log. It has a bounded queue, and never blocks or throws. */
 export interface AuditOutput {
   write(line: string): void;
@@ -46,9 +49,7 @@ export class AuditLog implements AuditSink {
   record(event: AuditEvent): void {
     if (this.#isClosed) return;
     const entry = withBoundedText(event);
-    // The order of changes matters, so even equal ones get a line each.
-    const isChange = event.type === "change" && event.result === "success";
-    if (isChange || this.#admit(entry)) this.#write(entry);
+    if (needsOwnLine(event) || this.#admit(entry)) this.#write(entry);
   }
 
   /** Writes the pending counts and the queued lines. Later events are ignored. */
@@ -76,6 +77,11 @@ export class AuditLog implements AuditSink {
   }
 }
 
+/** No change that may have taken effect is folded, because the order of changes matters. */
+function needsOwnLine({ type, result, isRoutine = false }: AuditEvent): boolean {
+  return type === "change" && (result === "success" || result === "unknown") && !isRoutine;
+}
+
 /** Copies only the known fields, in a fixed order, and shortens those that a client can choose. */
 function withBoundedText(event: AuditEvent): AuditEvent {
   const { type, result, principal, address, listener, operation, resource, rule, detail } = event;
@@ -87,7 +93,13 @@ function withBoundedText(event: AuditEvent): AuditEvent {
     listener,
     operation: bounded(operation),
     ...(resource === undefined ? {} : { resource: bounded(resource) }),
-    ...(rule === undefined ? {} : { rule: bounded(rule) }),
-    ...(detail === undefined ? {} : { detail: bounded(detail) }),
+    ...(rule === undefined ? {} : { rule: shortened(rule) }),
+    ...(detail === undefined ? {} : { detail: shortened(detail) }),
+    ...(event.error === undefined ? {} : { error: event.error }),
   };
+}
+
+function shortened(description: string): string {
+  if (description.length <= descriptionLengthMax) return description;
+  return `${description.slice(0, descriptionLengthMax).toWellFormed()}...`;
 }

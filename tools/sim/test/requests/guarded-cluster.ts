@@ -1,4 +1,4 @@
-import { crc32c, errorName } from "@sordini/base";
+import { type AuditEvent, crc32c, errorName } from "@sordini/base";
 import type { Action, Caller, CompletedRequest } from "@sordini/broker";
 import {
   aclHandlers,
@@ -50,6 +50,8 @@ export class GuardedCluster {
   allows: (action: Action) => boolean = () => true;
   /** What the observer has seen of the latest request. */
   completed: CompletedRequest[] = [];
+  /** The audit events of the latest request. */
+  audited: AuditEvent[] = [];
   #small!: SmallCluster;
 
   static async start(): Promise<GuardedCluster> {
@@ -64,6 +66,13 @@ export class GuardedCluster {
             isOther(caller) ||
             guarded.allows({ operation, resource: { type, name: "*" }, isRequired: false }),
         },
+        // This enables the requests that manage ACLs. The authorizer above still decides.
+        aclSettings: {
+          superUsers: new Set(),
+          allowsEveryoneIfNoAclFound: true,
+          isAuditOnly: false,
+        },
+        audit: { record: (event) => void guarded.audited.push(event) },
         observer: {
           onCompleted: (request) => {
             if (!isOther(request.caller)) guarded.completed.push(request);
@@ -158,6 +167,7 @@ export class GuardedCluster {
 
   async #run<T>(process: { run(task: () => void): unknown }, send: () => Promise<T>): Promise<T> {
     this.completed = [];
+    this.audited = [];
     const responses: T[] = [];
     process.run(() => void send().then((response) => responses.push(response)));
     await this.#small.until(() => responses.length > 0);

@@ -1,0 +1,63 @@
+import { type AuditEvent, type AuditSink, type Failure, failure, isFailure } from "@sordini/base";
+import type { AuditedChange } from "@sordini/metadata";
+import type { Caller } from "../admission/caller.ts";
+
+/** A request that has tried to change something. */
+export interface AuditedRequest {
+  /** The name of the row in the operation table. */
+  readonly operation: string;
+  readonly caller: Caller;
+  readonly changes: readonly AuditedChange[];
+  /** The error of the request as a whole, which applies to each of its changes. */
+  readonly failure: Failure | null;
+}
+
+/**
+ * Writes one event for each change. An error is recorded by its name only, because its message may
+ * quote a value from the request.
+ */
+export function recordChanges(sink: AuditSink, request: AuditedRequest): void {
+  const { operation, caller, changes } = request;
+  const { principal, address, listener } = caller;
+  for (const { result, ...change } of changes) {
+    const outcome = outcomeOf(request.failure ?? result ?? {});
+    sink.record({ type: "change", principal, address, listener, operation, ...change, ...outcome });
+  }
+}
+
+/** The part of a `RequestContext` through which a listener cancels a request. */
+interface Cancellable {
+  readonly pending?: Set<{ cancel(): void }>;
+}
+
+/**
+ * Runs a request, and calls `onCancelled` if its connection closes while it waits in
+ * `context.pending`. Its promise then never settles, although the change may still take effect, so
+ * a client could otherwise avoid the audit log by disconnecting.
+ */
+export async function reportingCancellation<Context extends Cancellable, T>(
+  context: Context,
+  onCancelled: (reason: Failure) => void,
+  run: (context: Context) => Promise<T>,
+): Promise<T> {
+  const pending = new Set<{ cancel(): void }>();
+  const watcher = {
+    cancel(): void {
+      if (pending.size > 0) onCancelled(failure("NETWORK_EXCEPTION", "The connection closed"));
+      for (const call of pending) call.cancel();
+    },
+  };
+  context.pending?.add(watcher);
+  const result = await run({ ...context, pending });
+  context.pending?.delete(watcher);
+  return result;
+}
+
+function outcomeOf(result: object): Pick<AuditEvent, "result" | "error"> {
+  if (!isFailure(result)) return { result: "success" };
+  const { error } = result;
+  if (error === "REQUEST_TIMED_OUT" || error === "NETWORK_EXCEPTION") {
+    return { result: "unknown", error };
+  }
+  return { result: error.endsWith("_AUTHORIZATION_FAILED") ? "denied" : "failure", error };
+}
