@@ -105,7 +105,7 @@ test("a function supplies the options of each new connection", async () => {
   const client = open(await listen(mutual), { security: { tls: () => options } });
   expect(await outcomeOf(client)).toBe("clientCertificateRejected");
   options = { ca, ...alice };
-  await expect.poll(() => outcomeOf(client)).toBe("ok");
+  await expect.poll(() => outcomeOf(client), { timeout: 10_000 }).toBe("ok");
 });
 
 // A container's published port behaves like this while the server in it is starting.

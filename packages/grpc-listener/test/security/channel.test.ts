@@ -79,7 +79,7 @@ test("a new connection logs in again", async () => {
   const client = open(plain("alice"));
   await call(client);
   sockets[0]?.destroy();
-  await expect.poll(() => call(client)).toBe("User:alice");
+  await expect.poll(() => call(client), { timeout: 10_000 }).toBe("User:alice");
   expect(logins).toEqual(["success", "success"]);
 });
 

@@ -1,4 +1,5 @@
 import type { Socket } from "node:net";
+import { setTimeout as sleep } from "node:timers/promises";
 import {
   CallCredentials,
   ChannelCredentials,
@@ -78,6 +79,9 @@ export class SecureCredentials extends ChannelCredentials {
 /** The text by which `#explain` recognizes a call that was waiting for a failed login. */
 const loginIncomplete = "no connection has completed a login";
 
+/** grpc-js would repeat a refused handshake five times a second, at a cost to the server. */
+const refusedHandshakeDelayMs = 1_000;
+
 /** Secures the successive connections to one IP address. */
 class Connector implements experimental.SecureConnector {
   /** Why the latest TLS handshake failed, if it did. */
@@ -98,10 +102,10 @@ class Connector implements experimental.SecureConnector {
   }
 
   /** grpc-js calls this before each attempt, also one in which TCP will fail to connect. */
-  waitForReady(): Promise<void> {
+  async waitForReady(): Promise<void> {
     if (!this.#hasReachedServer) this.handshakeError = null;
     this.#hasReachedServer = false;
-    return Promise.resolve();
+    if (this.handshakeError?.problem) await sleep(refusedHandshakeDelayMs, null, { ref: false });
   }
 
   async connect(tcpSocket: Socket): Promise<experimental.SecureConnectResult> {
