@@ -1,35 +1,44 @@
 import { formatEndpoint } from "@sordini/base";
-import { clientService } from "@sordini/rpc";
+import { CallError, clientService } from "@sordini/rpc";
 import { expect, test } from "vitest";
 import { Brokers } from "../../src/cluster/brokers.ts";
-import type { Connections } from "../../src/cluster/connections.ts";
+import { Connections } from "../../src/cluster/connections.ts";
 import { SordiniError } from "../../src/errors.ts";
 import type { Address } from "../../src/runtime/address.ts";
 import { systemRuntime } from "../../src/runtime/system-runtime.ts";
+import type { Connection } from "../../src/runtime/transport.ts";
+
+/** Returns the brokers h:1 and h:2, whose unary calls are handled by `respond`. */
+function twoBrokers(respond: (address: Address) => object): Brokers {
+  const connect = (address: Address) =>
+    ({ unary: async () => respond(address) }) as unknown as Connection;
+  const system = systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 });
+  const runtime = { ...system, transport: { connect } };
+  return new Brokers({
+    bootstrap: [1, 2].map((port) => ({ host: "h", port })),
+    connections: new Connections(runtime, 1_000),
+    runtime,
+    requestTimeoutMs: 1_000,
+  });
+}
+
+test("a new client whose login one broker refuses uses another", async () => {
+  const brokers = twoBrokers(({ port }) => {
+    if (port === 2) return { clusterId: "reached" };
+    throw new CallError("unreachable", "the login failed", { securityProblem: "loginFailed" });
+  });
+  expect(await brokers.call(clientService.getMetadata, {})).toEqual({ clusterId: "reached" });
+});
 
 // An unregistered broker serves neither producer ids nor metadata. Each failure used to rotate the
 // client, so two concurrent failures brought it back to the same broker.
 test("a rejected call tries another broker even if a concurrent call already rotated", async () => {
   const requested: string[] = [];
   let onRequest = (): void => undefined;
-  const connections = {
-    reached: () => undefined,
-    to: (address: Address) => ({
-      streamCount: 0,
-      connection: {
-        unary: async () => {
-          requested.push(formatEndpoint(address));
-          onRequest();
-          return { producer: address.port === 1 ? null : { producerId: 7 } };
-        },
-      },
-    }),
-  };
-  const brokers = new Brokers({
-    bootstrap: [1, 2].map((port) => ({ host: "h", port })),
-    connections: connections as unknown as Connections,
-    runtime: systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 }),
-    requestTimeoutMs: 1_000,
+  const brokers = twoBrokers((address) => {
+    requested.push(formatEndpoint(address));
+    onRequest();
+    return { producer: address.port === 1 ? null : { producerId: 7 } };
   });
   onRequest = () => {
     if (requested.length === 1) brokers.rotate();
