@@ -1,6 +1,7 @@
 import { type AuditEvent, type AuditSink, bounded } from "@sordini/base";
 import {
   type AclDecision,
+  type AclIndex,
   type AclOperation,
   type AclPolicy,
   type AddressBits,
@@ -10,9 +11,11 @@ import {
   formatRule,
   parseAddress,
   type Resource,
+  topicByName,
 } from "@sordini/metadata";
 import type { Caller } from "../admission/caller.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
+import { allowedTopicsCachedMax } from "../limits.ts";
 import type { Action, Authorizer } from "./authorizer.ts";
 
 export interface AclSettings extends AclPolicy {
@@ -28,17 +31,21 @@ export interface AclAuthorizerOptions {
 
 interface CallerState {
   readonly address: AddressBits;
+  /** The topics on which the caller was allowed the two operations of the data path. */
+  readonly allowedTopics: Partial<Record<AclOperation, Set<string>>>;
   /** The types of resources for which a filtered list has been reported in audit-only mode. */
   readonly reportedLists: Set<Resource["type"]>;
 }
 
 /**
- * Authorizes requests with the ACLs in the broker's current image (docs/adr/0046). It caches no
- * decision, so a change takes effect as soon as the broker has replayed it.
+ * Authorizes requests with the ACLs in the broker's current image (docs/adr/0046). A change takes
+ * effect as soon as the broker has replayed it.
  */
 export class AclAuthorizer implements Authorizer {
   readonly #options: AclAuthorizerOptions;
-  readonly #callers = new WeakMap<Caller, CallerState>();
+  /** The ACLs from which the states of the callers were derived. */
+  #acls: AclIndex | null = null;
+  #callers = new WeakMap<Caller, CallerState>();
 
   constructor(options: AclAuthorizerOptions) {
     this.#options = options;
@@ -47,14 +54,21 @@ export class AclAuthorizer implements Authorizer {
   authorize(caller: Caller, action: Action): boolean {
     const { view, settings, audit } = this.#options;
     if (!view.isCaughtUp) return this.#isAllowedWithoutAcls(caller);
+    const { operation, resource } = action;
+    const { address, allowedTopics } = this.#stateOf(caller);
+    const cache = resource.type === "topic" ? allowedTopics[operation] : undefined;
+    if (cache?.has(resource.name) === true) return true;
     const decision = decideAccess(view.image.acls, settings, {
       principal: caller.principal,
-      address: this.#stateOf(caller).address,
-      operation: action.operation,
-      resourceType: action.resource.type,
-      resourceName: action.resource.name,
+      address,
+      operation,
+      resourceType: resource.type,
+      resourceName: resource.name,
     });
-    if (decision.isAllowed) return true;
+    if (decision.isAllowed) {
+      if (cache !== undefined) this.#remember(cache, resource.name);
+      return true;
+    }
     if (settings.isAuditOnly) return this.#observe(caller, action, decision);
     if (action.isRequired) audit?.record(denialEvent(caller, action, decision));
     return false;
@@ -68,6 +82,12 @@ export class AclAuthorizer implements Authorizer {
     const { address } = this.#stateOf(caller);
     const access = { principal, address, operation, resourceType };
     return allowsAnyResource(view.image.acls, settings, access);
+  }
+
+  /** Only topics that exist are cached, so that a client cannot fill memory with names. */
+  #remember(cache: Set<string>, name: string): void {
+    const topic = topicByName(this.#options.view.image, name);
+    if (topic !== undefined && cache.size < allowedTopicsCachedMax) cache.add(topic.name);
   }
 
   /** A partly replayed image may lack a deny ACL, or still have a deleted one (KAFKA-13649). */
@@ -99,10 +119,18 @@ export class AclAuthorizer implements Authorizer {
   }
 
   #stateOf(caller: Caller): CallerState {
+    const { acls } = this.#options.view.image;
+    if (acls !== this.#acls) {
+      this.#acls = acls;
+      this.#callers = new WeakMap();
+    }
     const known = this.#callers.get(caller);
     if (known !== undefined) return known;
-    const address = parseAddress(hostOf(caller)) ?? anyAddress;
-    const state: CallerState = { address, reportedLists: new Set() };
+    const state: CallerState = {
+      address: parseAddress(hostOf(caller)) ?? anyAddress,
+      allowedTopics: { read: new Set(), write: new Set() },
+      reportedLists: new Set(),
+    };
     this.#callers.set(caller, state);
     return state;
   }

@@ -53,6 +53,8 @@ export class Permissions implements PermissionChecks {
   readonly #authorizer: Authorizer;
   /** A request lists a topic once for each partition, but the authorizer is consulted only once. */
   readonly #checked = new Map<string, Failure | null>();
+  /** The partitions of a topic are usually adjacent, so this saves most lookups by id. */
+  #lastTopic: { operation: AclOperation; topicId: TopicId; denial: Failure | null } | null = null;
 
   constructor(authorizer: Authorizer, caller: Caller, metadata: MetadataView) {
     this.#authorizer = authorizer;
@@ -75,6 +77,7 @@ export class Permissions implements PermissionChecks {
   /** Discards the cached decisions, because the ACLs may change while a request waits. */
   clearCache(): void {
     this.#checked.clear();
+    this.#lastTopic = null;
   }
 
   /**
@@ -82,13 +85,17 @@ export class Permissions implements PermissionChecks {
    * a topic that was never authorized.
    */
   checkTopicId(operation: AclOperation, topicId: TopicId): Failure | null {
+    const last = this.#lastTopic;
+    if (last?.topicId === topicId && last.operation === operation) return last.denial;
     const name = this.metadata.topicName(topicId);
     if (name === undefined) {
       if (!this.metadata.isCaughtUp) return aclsNotLoaded("topic");
       return failure("UNKNOWN_TOPIC_ID", `Topic with id ${bounded(topicId)} not found`);
     }
     // The error shows the id, because the caller may not be allowed to know the name.
-    return this.check(operation, topicResource(name), topicId);
+    const denial = this.check(operation, topicResource(name), topicId);
+    this.#lastTopic = { operation, topicId, denial };
+    return denial;
   }
 
   /** The error message refers to the resource as `shownName`. */

@@ -60,7 +60,7 @@ export class Suggestions {
       this.#notes.add(`${principal} will list only each ${resourceType} that it may describe.`);
     } else if (String(rule).startsWith("deny ")) {
       this.#notes.add(`No ACL can allow ${access}, because of this one: ${String(rule)}`);
-    } else if (!isSafeToGrant(principal.replace(/^User:/, "")) || !isSafeToGrant(resourceName)) {
+    } else if (![principal, String(resource)].every(isSafeToGrant)) {
       this.#notes.add(`An unusual name needs your review before you allow ${access}`);
     } else {
       const key = JSON.stringify([principal, resourceType, resourceName]);
@@ -82,9 +82,12 @@ function parseLine(text: string): AuditLine {
   }
 }
 
-/** Clients choose these names. Asking for a topic named `*` must not earn an ACL on all topics. */
-function isSafeToGrant(name: string): boolean {
-  return name !== "" && name.length <= loggedLengthMax - "User:".length && !/[*\p{C}]/u.test(name);
+/**
+ * Checks a principal or resource in the form `type:name`. Clients choose these names, and a request
+ * for a topic named `*` must not lead to an ACL on all topics.
+ */
+function isSafeToGrant(text: string): boolean {
+  return text.length <= loggedLengthMax && /^\w+:[^*\p{C}]+$/u.test(text);
 }
 
 function isTopicWrite({ resourceType, operations }: Need): boolean {

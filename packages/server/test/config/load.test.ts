@@ -144,6 +144,7 @@ describe("the error for an invalid value names its source, key, value and allowe
     ["tls.type=PEM", "Bitnami's variables for TLS"],
     ["certificate.password=x", "password=[hidden]: Bitnami's variables for TLS"],
     ["delegation.token.secret.key=x", "key=[hidden]: delegation tokens are not supported"],
+    ["sordini.acl.audit.only=true", "would record nothing: set authorizer.class.name"],
     ["authorizer.class.name=com.acme.Authorizer", "is not supported: use org.apache.kafka"],
     ["principal.builder.class=com.acme.Builder", "use ssl.principal.mapping.rules"],
     ["listener.name.a.plain.sasl.server.callback.handler.class=a.B", "custom Java classes"],

@@ -12,12 +12,12 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     request: "ApiVersions",
     kafka: "Lists all of Kafka's APIs and features",
     sordini:
-      "Omits ACLs, reassignment, share and streams groups, " +
+      "Omits reassignment, share and streams groups, " +
       "eligible leader replicas, Fetch v18, and AddPartitionsToTxn v4 and v5",
     reason: "These features are missing. Only Kafka's brokers send the omitted versions.",
     patterns: [
       "ApiVersions v* | valid | apiKeys.24.maxVersion: 5 -> 3",
-      "ApiVersions v* | valid | apiKeys.{29,30,31,38,39,40,41,50,51}: * -> absent",
+      "ApiVersions v* | valid | apiKeys.{38,39,40,41,50,51}: * -> absent",
       "ApiVersions v* | valid | apiKeys.{34,45,46,48,49}: * -> absent",
       "ApiVersions v* | valid | apiKeys.{76,77,78,79,83,84,85,86,87,88,89,90,91,92}: * -> absent",
       "ApiVersions v* | valid | apiKeys.1.maxVersion: 18 -> 17",

@@ -10,6 +10,7 @@ const supported: Readonly<Record<string, string>> = {
   "Retention and log compaction": "",
   "Topic, config and group administration": "",
   "Preferred leader election": "",
+  ACLs: "With CIDR hosts and an audit-only mode",
   "Client quotas": "",
   "Adding and removing controllers (KIP-853)": "",
 };
@@ -19,7 +20,6 @@ const missing: Readonly<Record<string, string>> = {
   TLS: "Use a private network",
   "SASL authentication": "",
   "Delegation tokens": "",
-  ACLs: "",
   "Partition reassignment": "A topic's replicas and replication factor cannot be changed",
   "Share groups (KIP-932)": "",
   "Streams groups (KIP-1071)": "",
