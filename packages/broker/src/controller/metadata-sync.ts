@@ -69,7 +69,7 @@ export class MetadataSync {
    * Forwards a command to the active controller, and resolves when this broker has replayed its
    * effect, so that the client's next request sees it. Never rejects.
    *
-   * A command that changes topics fails with REQUEST_TIMED_OUT if it is not replayed within
+   * A change of topics or ACLs fails with REQUEST_TIMED_OUT if it is not replayed within
    * `timeoutMs`. If it reported success instead, the client could still write to a topic that it
    * has just deleted. Other commands wait only as long as `catchUp` does, because operators send
    * them to repair a broker that has no session.
@@ -82,7 +82,7 @@ export class MetadataSync {
     const deadlineMs = clock.monotonicMs() + timeoutMs;
     const reply = await client.submit(command, timeoutMs, caller);
     if (isFailure(reply) || ("validateOnly" in command && command.validateOnly)) return reply;
-    if (!adminCommands[command.kind].changesTopics) {
+    if (!adminCommands[command.kind].awaitsReplay) {
       await this.catchUp();
       return reply;
     }

@@ -64,7 +64,7 @@ export const alterClientQuotas: AdminCommandDefinition<AlterClientQuotas, AlterC
     authorize: (_, permissions) => permissions.check("alterConfigs", clusterResource),
     audit: auditAlterClientQuotas,
     plan: planAlterClientQuotas,
-    changesTopics: false,
+    awaitsReplay: false,
   };
 
 /** An invalid entity, key or value fails its alteration with INVALID_REQUEST, as in Kafka. */

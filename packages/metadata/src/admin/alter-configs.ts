@@ -74,7 +74,7 @@ export const alterConfigs: AdminCommandDefinition<AlterConfigs, AlterConfigsRepl
   authorize: authorizeAlterConfigs,
   audit: auditAlterConfigs,
   plan: planAlterConfigs,
-  changesTopics: false,
+  awaitsReplay: false,
 };
 
 function authorizeAlterConfigs(

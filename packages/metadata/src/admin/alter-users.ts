@@ -63,7 +63,7 @@ export const alterUsers: AdminCommandDefinition<AlterUsers, AlterUsersReply> = {
   authorize: (_, permissions) => permissions.check("alter", clusterResource),
   audit: auditAlterUsers,
   plan: planAlterUsers,
-  changesTopics: false,
+  awaitsReplay: false,
 };
 
 function planAlterUsers(image: Image, command: AlterUsers): Plan<AlterUsersReply> {

@@ -44,7 +44,7 @@ export const createAcls: AdminCommandDefinition<CreateAcls, CreateAclsReply> = {
   audit: ({ acls }, reply) =>
     acls.map((acl, index) => ({ ...describeAcl(acl), result: reply?.results[index] })),
   plan: planCreateAcls,
-  changesTopics: true,
+  awaitsReplay: true,
 };
 
 /** A request that exceeds a limit fails as a whole, because it might otherwise lose its denials. */

@@ -71,7 +71,7 @@ export const createPartitions: AdminCommandDefinition<CreatePartitions, CreatePa
       result: reply?.topics[index],
     })),
   plan: planCreatePartitions,
-  changesTopics: true,
+  awaitsReplay: true,
 };
 
 /** Adds partitions to topics. The number of partitions can never decrease. */

@@ -86,7 +86,7 @@ export const createTopics: AdminCommandDefinition<CreateTopics, CreateTopicsRepl
       : eachTopic(command, (name) => permissions.check("create", topicResource(name))),
   audit: auditCreateTopics,
   plan: planCreateTopics,
-  changesTopics: true,
+  awaitsReplay: true,
 };
 
 /**

@@ -15,8 +15,8 @@ export interface AdminCommandDefinition<Command, Reply> {
   /** Returns the records and the reply, without changing anything. The controller calls it. */
   readonly plan: (image: Image, command: Command, context: PlanContext) => PlanResult<Reply>;
   /**
-   * Whether the command creates or deletes topics, partitions or ACLs. If so, the forwarding broker
-   * reports success only after it has replayed the change (`MetadataSync.submit`).
+   * If true, the forwarding broker reports success only after it has replayed the change
+   * (`MetadataSync.submit`). The commands that create or delete topics, partitions or ACLs set it.
    */
-  readonly changesTopics: boolean;
+  readonly awaitsReplay: boolean;
 }

@@ -48,7 +48,7 @@ export const deleteAcls: AdminCommandDefinition<DeleteAcls, DeleteAclsReply> = {
   authorize: (_, permissions) => permissions.check("alter", clusterResource),
   audit: auditDeleteAcls,
   plan: planDeleteAcls,
-  changesTopics: true,
+  awaitsReplay: true,
 };
 
 /** As in Kafka, a request that selects too many ACLs fails as a whole and deletes nothing. */

@@ -42,7 +42,7 @@ export const deleteTopics: AdminCommandDefinition<DeleteTopics, DeleteTopicsRepl
   authorize: authorizeDeleteTopics,
   audit: auditDeleteTopics,
   plan: planDeleteTopics,
-  changesTopics: true,
+  awaitsReplay: true,
 };
 
 function authorizeDeleteTopics(

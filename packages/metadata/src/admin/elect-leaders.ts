@@ -49,7 +49,7 @@ export const electLeaders: AdminCommandDefinition<ElectLeaders, ElectLeadersRepl
   authorize: (_, permissions) => permissions.check("alter", clusterResource),
   audit: auditElectLeaders,
   plan: planElectLeaders,
-  changesTopics: false,
+  awaitsReplay: false,
 };
 
 type Election = ElectLeaders["election"];

@@ -31,7 +31,7 @@ export const finalizeMetadataVersion: AdminCommandDefinition<
     { resource: auditedCluster, detail: `metadata.version=${reply?.level ?? (level || "newest")}` },
   ],
   plan: planFinalizeMetadataVersion,
-  changesTopics: false,
+  awaitsReplay: false,
 };
 
 /** Finalizes `level`, or returns INVALID_UPDATE_VERSION if a broker does not support it. */

@@ -23,7 +23,7 @@ export const unregisterBroker: AdminCommandDefinition<UnregisterBroker, Unregist
   authorize: (_, permissions) => permissions.check("alter", clusterResource),
   audit: ({ brokerId }) => [{ resource: `broker:${brokerId}` }],
   plan: planUnregisterBroker,
-  changesTopics: false,
+  awaitsReplay: false,
 };
 
 /**

@@ -45,7 +45,7 @@ export const updateFeatures: AdminCommandDefinition<UpdateFeatures, UpdateFeatur
   authorize: (_, permissions) => permissions.check("alter", clusterResource),
   audit: auditUpdateFeatures,
   plan: planUpdateFeatures,
-  changesTopics: false,
+  awaitsReplay: false,
 };
 
 /** Returns INVALID_UPDATE_VERSION if either update is not allowed. */

@@ -7,10 +7,10 @@ export default {
   edits: [
     {
       file: "packages/broker/src/controller/metadata-sync.ts",
-      fragment: "if (!adminCommands[command.kind].changesTopics) {",
+      fragment: "if (!adminCommands[command.kind].awaitsReplay) {",
       replacement:
-        "if (adminCommands[command.kind].changesTopics) return reply;\n    " +
-        "if (!adminCommands[command.kind].changesTopics) {",
+        "if (adminCommands[command.kind].awaitsReplay) return reply;\n    " +
+        "if (!adminCommands[command.kind].awaitsReplay) {",
     },
   ],
 } satisfies Mutant;
