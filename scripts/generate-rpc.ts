@@ -18,6 +18,7 @@ export const protoFiles = [
   "sordini/peer/v1/peer.proto",
   "sordini/node/v1/node.proto",
   "sordini/security/v1/authentication.proto",
+  "sordini/security/v1/connection.proto",
   "grpc/health/v1/health.proto",
 ] as const;
 

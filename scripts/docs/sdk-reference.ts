@@ -37,6 +37,7 @@ export function sdkPage(): string {
     "Transaction administration": ["./types/transaction-admin.ts"],
     "User administration": ["./types/user-admin.ts"],
     "Quota administration": ["./types/quota-admin.ts"],
+    Connections: ["./types/connection-admin.ts"],
     "Logging and tracing": ["./types/diagnostics.ts"],
     Errors: ["./errors.ts"],
   });

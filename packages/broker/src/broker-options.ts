@@ -13,7 +13,7 @@ import type { BrokerEndpoint } from "@sordini/metadata";
 import type { RecordInspector } from "@sordini/storage";
 import type { MatchTopics } from "./groups/resolved-patterns.ts";
 import type { MetadataView } from "./api.ts";
-import type { Peers } from "./ports.ts";
+import type { ConnectionTable, Peers } from "./ports.ts";
 import type { OpenLogDirectory } from "./maintenance/replica-logs.ts";
 import type { AclSettings } from "./requests/acl-authorizer.ts";
 import type { PipelineOptions } from "./requests/pipeline.ts";
@@ -46,6 +46,8 @@ export interface BrokerOptions extends PipelineOptions {
   readonly config: BrokerConfig;
   readonly directories: readonly OpenLogDirectory[];
   readonly peers: Peers;
+  /** Omit it if the broker runs without sockets, as it does in the simulator. */
+  readonly connections?: ConnectionTable;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly rng: Rng;

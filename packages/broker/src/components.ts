@@ -144,6 +144,7 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
     matchTopics: options.matchTopics,
     aclSettings: options.aclSettings,
     topicCreator: new TopicCreator({ view, sync, groups, transactions, audit: options.audit }),
+    connections: options.connections ?? { count: 0, describe: () => [] },
     describeDirectories: async () => state.logs()?.describe() ?? [],
   };
 }

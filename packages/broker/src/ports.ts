@@ -83,3 +83,24 @@ export interface SessionEvents {
   onHeartbeatReply(reply: HeartbeatReply): void;
   onClosed(reason: string): void;
 }
+
+/** The connections that the listeners of this process have accepted, including a controller's. */
+export interface ConnectionTable {
+  readonly count: number;
+  /** Returns the open connections, and the plaintext ones that have closed recently. */
+  describe(): readonly ConnectionDescription[];
+}
+
+export interface ConnectionDescription {
+  /** The client's `host:port`. */
+  readonly address: string;
+  readonly listener: string;
+  readonly protocol: "kafka" | "grpc";
+  readonly clientId: string;
+  /** Null if the client has not logged in. */
+  readonly principal: string | null;
+  readonly isEncrypted: boolean;
+  readonly isOpen: boolean;
+  /** When the connection was last in use, by the wall clock. */
+  readonly lastSeenMs: Millis;
+}

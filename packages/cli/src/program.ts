@@ -10,6 +10,7 @@ import { aclList } from "./commands/acl-list.ts";
 import { aclSuggest } from "./commands/acl-suggest.ts";
 import { clusterInfo } from "./commands/cluster-info.ts";
 import { clusterFinalize } from "./commands/cluster-finalize.ts";
+import { clusterConnections } from "./commands/cluster-connections.ts";
 import { clusterElectLeaders } from "./commands/cluster-elect-leaders.ts";
 import { clusterLogDirs } from "./commands/cluster-log-dirs.ts";
 import { clusterUnregister } from "./commands/cluster-unregister.ts";
@@ -134,6 +135,7 @@ function administration(context: Context): Command[] {
     noun("cluster", "Inspect and manage brokers, leaders and upgrades.", [
       clusterInfo(context),
       clusterLogDirs(context),
+      clusterConnections(context),
       clusterElectLeaders(context),
       clusterWait(context),
       clusterUnregister(context),

@@ -217,6 +217,12 @@ test("creating an existing topic fails unless --if-not-exists is given", async (
   await refused("topic create wide --replication-factor 9 --if-not-exists", "9");
 });
 
+test("cluster connections lists clients and other nodes", async () => {
+  const rows = (await outputOf("cluster connections --plaintext --broker 1")).join("\n");
+  expect(rows).toMatch(/^1 PLAINTEXT \S+ grpc no open \S+Z User:ANONYMOUS \S+$/m);
+  expect(rows).toMatch(/^1 CONTROLLER \S+ grpc no open \S+Z User:ANONYMOUS sordini-node-\d$/m);
+});
+
 test("cluster log-dirs shows a topic's disk usage", async () => {
   const [, ...rows] = await outputOf("cluster log-dirs --topic orders");
   expect(rows.join("\n")).toMatch(/^(\d online 2 [1-9]\d+ [1-9]\d+ \S+data\n?){3}$/);

@@ -16,6 +16,7 @@ export * from "./serializers.ts";
 export type * from "./types/acl-admin.ts";
 export type * from "./types/admin.ts";
 export type * from "./types/client.ts";
+export type * from "./types/connection-admin.ts";
 export type * from "./types/consumer.ts";
 export type * from "./types/diagnostics.ts";
 export type * from "./types/group.ts";

@@ -195,6 +195,24 @@ export const nodeSecuritySettings: Settings = {
     defaultValue: "5",
     doc: "How many renamed files of the audit log are kept.",
   },
+  "sordini.tls.allow.downgrade": {
+    type: boolean(),
+    defaultValue: "false",
+    doc:
+      "Lets the node start although a listener on which it has required TLS would accept " +
+      "plaintext again. One start with this setting is enough.",
+  },
+  "sordini.node.principals": text(
+    "The principals that may act as nodes although their certificate names no node, separated by " +
+      "semicolons. The default is this node's own principal and `super.users`, or no principal " +
+      "if this node's certificate names a node, as those of `sordini certs` do.",
+  ),
+  "sordini.node.keystore.location": text(
+    "A key store with the certificate that this node presents when it connects to other nodes. " +
+      "Set it if the listener's certificate is valid only for servers (KIP-1354).",
+  ),
+  "sordini.node.keystore.password": secret("The password of `sordini.node.keystore.location`."),
+  "sordini.node.key.password": secret("The password of the private key in that key store."),
   "authorizer.class.name": {
     type: authorizerClass(),
     defaultValue: null,

@@ -3,13 +3,12 @@ import { type ConnectionIdentity, principalOf } from "@sordini/security";
 import type { Rejection } from "./connections/stream-guard.ts";
 import { callsBeforeLoginMax } from "./limits.ts";
 import type { RegisteredMethod } from "./methods.ts";
-
-/** Returns null if the connection may call the services for nodes, and otherwise the reason. */
-export type PeerCheck = (identity: ConnectionIdentity) => string | null;
+import { initialClaimOf, type PeerCheck } from "./node-claims.ts";
 
 /** The facts about a connection that decide whether it may start a call. */
 export interface CallingConnection {
   readonly identity: ConnectionIdentity;
+  readonly address: string;
   /** The number of its calls that were admitted and are still open. */
   readonly openCalls: number;
 }
@@ -23,15 +22,22 @@ export interface CallingConnection {
  */
 export function checkCall(
   method: RegisteredMethod | undefined,
-  { identity, openCalls }: CallingConnection,
-  checkPeer: PeerCheck,
+  { identity, address, openCalls }: CallingConnection,
+  checkPeer: PeerCheck | null,
 ): Rejection | null {
   if (principalOf(identity) === null) {
     if (method?.audience !== "anyone") return loginRequired;
     return openCalls < callsBeforeLoginMax ? null : tooManyCalls;
   }
   if (method === undefined) return unknownMethod;
-  const refusal = method.audience === "peers" ? checkPeer(identity) : null;
+  if (method.audience !== "peers" || checkPeer === null) return null;
+  const { definition } = method;
+  const refusal = checkPeer({
+    identity,
+    address,
+    method: definition,
+    claim: initialClaimOf(definition),
+  });
   return refusal === null ? null : { code: status.PERMISSION_DENIED, details: refusal };
 }
 

@@ -1,6 +1,6 @@
 import type { NodeId, Uuid } from "@sordini/base";
 import type { Endpoint } from "@sordini/broker";
-import { nodeService } from "@sordini/rpc";
+import { nodeService, type OpenChannelOptions } from "@sordini/rpc";
 import { callOnce } from "./call-once.ts";
 
 /** The role that a listener belongs to. */
@@ -17,9 +17,10 @@ export interface NodeIdentity {
 export async function identify(
   endpoint: Endpoint,
   timeoutMs: number,
+  channel: OpenChannelOptions,
 ): Promise<NodeIdentity & { readonly offlineLogDirs: readonly string[] }> {
   const { identify: method } = nodeService;
-  const response = await callOnce(endpoint, { method, request: {}, timeoutMs });
+  const response = await callOnce(endpoint, { method, request: {}, timeoutMs }, channel);
   const { nodeId, clusterId, role, offlineLogDirs } = response;
   return {
     nodeId,

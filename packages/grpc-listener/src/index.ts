@@ -1,13 +1,16 @@
 export { type Budgets, createBudgets } from "./connections/budgets.ts";
-export type { PeerCheck } from "./gate.ts";
 export { InputGuard } from "./input-guard.ts";
-export { identify, type NodeIdentity } from "./identify.ts";
+export { identify, type NodeIdentity, type NodeRole } from "./identify.ts";
+export type { PeerCheck } from "./node-claims.ts";
+export type { ChannelTo } from "./peers/channels.ts";
 export { createGrpcPeers, type GrpcPeers } from "./peers/grpc-peers.ts";
 export { GrpcRaftTransport } from "./peers/raft-transport.ts";
+export { describeCallFailure } from "./peers/security-advice.ts";
 export { GrpcServer } from "./server.ts";
 export { aclHandlers } from "./services/acls.ts";
 export { brokerAdminHandlers } from "./services/admin.ts";
 export { clientHandlers } from "./services/client.ts";
+export { connectionHandlers } from "./services/connections.ts";
 export { controllerHandlers, quorumHandlers } from "./services/controller.ts";
 export { groupHandlers } from "./services/group.ts";
 export { Health } from "./services/health.ts";

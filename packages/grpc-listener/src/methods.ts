@@ -19,6 +19,7 @@ export type Audience = "anyone" | "clients" | "peers";
 
 /** What the server knows about a method before it reads a call's messages. */
 export interface RegisteredMethod {
+  readonly definition: Method;
   readonly audience: Audience;
   /** The size limit for a request message. */
   readonly messageBytesMax: number;
@@ -32,10 +33,15 @@ export function register(method: Method, audience: "clients" | "peers"): Registe
   // A peer's own requests must not wait behind the commands that it forwards for clients.
   const isLimited = isUnary && audience === "clients" && !commands.has(method);
   if (openMethods.has(method)) {
-    return { audience: "anyone", messageBytesMax: openMessageBytesMax, isLimited };
+    return {
+      definition: method,
+      audience: "anyone",
+      messageBytesMax: openMessageBytesMax,
+      isLimited,
+    };
   }
   const limit = messageLimits.get(method) ?? controlMessageBytesMax;
-  return { audience, messageBytesMax: limit, isLimited };
+  return { definition: method, audience, messageBytesMax: limit, isLimited };
 }
 
 /** The only methods that need no login. Load balancers and orchestrators have no credentials. */

@@ -28,7 +28,7 @@ import { type Budgets, createBudgets } from "./connections/budgets.ts";
 import { type Accepted, Connection } from "./connections/connection.ts";
 import { installHttp2Hooks } from "./connections/internals.ts";
 import { compressionUnsupported, type Rejection, StreamGuard } from "./connections/stream-guard.ts";
-import { checkCall, type PeerCheck } from "./gate.ts";
+import { checkCall } from "./gate.ts";
 import { InputGuard, silentLog } from "./input-guard.ts";
 import {
   headerBytesMax,
@@ -38,7 +38,9 @@ import {
   streamsPerPeerMax,
 } from "./limits.ts";
 import { type RegisteredMethod, register } from "./methods.ts";
+import { guardClaims, type PeerCheck } from "./node-claims.ts";
 import { authenticationHandlers } from "./services/authentication.ts";
+import { clientIdIn } from "./services/request-context.ts";
 
 // The server logs errors itself, so grpc-js must not print them a second time.
 setLogVerbosity(logVerbosity.NONE);
@@ -53,7 +55,7 @@ export interface GrpcServerOptions {
   /** Whether only other nodes connect. Their messages are never queued. Default: false. */
   readonly isForPeers?: boolean;
   /** Decides who may call the services for other nodes. Default: every connection may. */
-  readonly checkPeer?: PeerCheck;
+  readonly checkPeer?: PeerCheck | undefined;
 }
 
 /** A call that has passed the gate. */
@@ -70,7 +72,7 @@ export class GrpcServer {
   readonly #inputGuard: InputGuard;
   readonly #budgets: Budgets;
   readonly #isForPeers: boolean;
-  readonly #checkPeer: PeerCheck;
+  readonly #checkPeer: PeerCheck | null;
   /** The methods by their exact path. A call to any other path never reaches grpc-js. */
   readonly #methods = new Map<string, RegisteredMethod>();
   readonly #connections = new Map<ServerHttp2Session, Connection>();
@@ -86,7 +88,7 @@ export class GrpcServer {
     this.#inputGuard = new InputGuard(log);
     this.#budgets = budgets;
     this.#isForPeers = isForPeers;
-    this.#checkPeer = options.checkPeer ?? (() => null);
+    this.#checkPeer = options.checkPeer ?? null;
     this.#server = new Server({
       "grpc.max_receive_message_length": messageBytesMax,
       "grpc.max_send_message_length": -1,
@@ -163,15 +165,20 @@ export class GrpcServer {
     handlers: Handlers<Service>,
     audience: "clients" | "peers",
   ): void {
-    for (const method of Object.values(service)) {
-      this.#methods.set(method.path, register(method, audience));
-    }
-    const guarded = this.#inputGuard.guard(service, this.#closeOnError(service, handlers));
+    const checkPeer = this.#checkPeer;
+    const entries = Object.entries(service).map(([name, method]) => {
+      const registered = register(method, audience);
+      this.#methods.set(method.path, registered);
+      const isChecked = registered.audience === "peers" && checkPeer !== null;
+      return [name, isChecked ? guardClaims(method, handlers[name], checkPeer) : handlers[name]];
+    });
+    const checked = Object.fromEntries(entries) as Handlers<Service>;
+    const guarded = this.#inputGuard.guard(service, this.#closeOnError(service, checked));
     this.#server.addService(service as never, implementation(service, guarded, admissionOf));
   }
 
-  #inject({ stream, identity, onIdle }: Accepted, isPeer: boolean): void {
-    this.#accepted = { stream, identity, onIdle, isPeer };
+  #inject({ stream, identity, onIdle, onClientId }: Accepted, isPeer: boolean): void {
+    this.#accepted = { stream, identity, onIdle, onClientId, isPeer };
     this.#injector.injectConnection(stream);
     this.#accepted = null;
   }
@@ -203,6 +210,9 @@ export class GrpcServer {
     session.setLocalWindowSize(receiveWindowBytes);
     this.#connections.set(session, connection);
     session.once("close", () => this.#connections.delete(session));
+    session.once("stream", (_, headers) => {
+      accepted.onClientId?.(clientIdIn(headers["user-agent"] ?? ""));
+    });
   }
 
   #onStream(stream: ServerHttp2Stream, headers: IncomingHttpHeaders, serve: () => void): void {
@@ -214,9 +224,11 @@ export class GrpcServer {
     if (connection.isPeer && !isPeerCall && method?.audience !== "anyone") {
       return stream.session?.destroy();
     }
+    const rejection = checkCall(method, connection, this.#checkPeer) ?? checkEncoding(headers);
+    const bypassesScheduler = isPeerCall && rejection === null;
     const { received, unread, unaryCalls } = this.#budgets;
     const scheduleInput = (bytes: number, deliver: () => boolean): boolean =>
-      isPeerCall ? deliver() : connection.scheduleInput(bytes, deliver);
+      bypassesScheduler ? deliver() : connection.scheduleInput(bytes, deliver);
     const guard = new StreamGuard(stream, connection, {
       messageBytesMax: method?.messageBytesMax ?? 0,
       received,
@@ -225,7 +237,6 @@ export class GrpcServer {
     });
     const { identity } = connection;
     const principal = principalOf(identity);
-    const rejection = checkCall(method, connection, this.#checkPeer) ?? checkEncoding(headers);
     if (rejection === null) {
       connection.onCallOpened();
       stream.once("close", () => connection.onCallClosed());

@@ -133,7 +133,7 @@ test("a malformed response closes the client's stream", async () => {
   const listener = await serving(server);
   const { port } = listener;
   closing.push(() => listener[Symbol.dispose]());
-  const channels = new Channels();
+  const channels = new Channels("controller");
   closing.push(
     () => channels.close(),
     () => server.close(),
@@ -144,7 +144,7 @@ test("a malformed response closes the client's stream", async () => {
   const reason = await new Promise((resolve) => {
     openSessionStream(
       { channels, inputGuard: new InputGuard(log) },
-      { host: "127.0.0.1", port },
+      { nodeId: 1, host: "127.0.0.1", port },
       {
         registration: {
           clusterId: "c",

@@ -56,6 +56,8 @@ export interface Accepted {
    * flight again. It starts idle.
    */
   readonly onIdle: (isIdle: boolean) => void;
+  /** Called with the client id of each request. */
+  readonly onClientId?: (clientId: string) => void;
 }
 
 /** Serves the Kafka protocol over any transport. */
@@ -89,6 +91,7 @@ export class KafkaServer {
     address,
     identity,
     onIdle,
+    onClientId,
   }: Accepted): Pick<Connection, "receive" | "closed"> {
     const broker = this.#broker;
     if (broker === null) {
@@ -109,7 +112,11 @@ export class KafkaServer {
       budgets,
       requestBytesMax,
       hasLoggedIn: () => login.hasLoggedIn,
-      serve: (frame, pipelining) => dispatch(frame, shared, pipelining),
+      serve: (frame, pipelining) => {
+        const response = dispatch(frame, shared, pipelining);
+        onClientId?.(login.caller.clientId);
+        return response;
+      },
       isProduce,
       canAccept: (next) => gate.canAccept(next),
       onceAccepting: (callback) => gate.onceAccepting(callback),

@@ -28,7 +28,7 @@ export function toServiceError(failure: CallFailure): ServiceError {
 
 /** Returns the error that a handler throws to end a call with a plain gRPC status. */
 export function toStatusError(
-  code: "UNAVAILABLE" | "NOT_FOUND" | "ABORTED",
+  code: "UNAVAILABLE" | "NOT_FOUND" | "ABORTED" | "PERMISSION_DENIED",
   message: string,
 ): Error {
   const details = message.toWellFormed();

@@ -5,6 +5,7 @@ export type * from "./data-messages.ts";
 export * from "./call-error.ts";
 export * from "./calls.ts";
 export * from "./channel.ts";
+export { connectionService } from "./connection-service.ts";
 export { channelOptions } from "./channel-options.ts";
 export { readDescriptorSet } from "./descriptors.ts";
 export {

@@ -1,2 +1,3 @@
 export type * from "./client-options.ts";
 export * from "./identity.ts";
+export * from "./nodes.ts";

@@ -7,6 +7,7 @@ import {
   aclHandlers,
   brokerAdminHandlers,
   clientHandlers,
+  connectionHandlers,
   createGrpcPeers,
   groupHandlers,
   type GrpcPeers,
@@ -22,6 +23,7 @@ import {
   aclService,
   adminService,
   clientService,
+  connectionService,
   groupService,
   healthService,
   nodeService,
@@ -116,19 +118,22 @@ export class BrokerNode {
       audienceOf: ({ name }) => audienceOf(config, name),
     });
     warnAboutExposedListeners(listeners, listenerContext);
-    const peers = createGrpcPeers(options.clusterId, log);
-    const health = new Health();
+    const peers = createGrpcPeers(options.clusterId, {
+      log,
+      channelTo: listenerContext.nodes.channelTo,
+    });
+    const health = new Health(() => broker.offlineDirectories.length === 0);
     const { promise: ready, resolve: onReady } = Promise.withResolvers<void>();
     const onFencing = (fenced: boolean): void => {
       health.setServing(!fenced);
       if (!fenced) onReady();
     };
-    const broker = createBroker(options, { peers, listeners, onFencing });
+    const broker: Broker = createBroker(options, { peers, listeners, onFencing });
     listenerContext.sasl.setUsers(broker.scramUsers);
     listenerContext.clients.limitRate((host) => broker.api.admitConnection(host));
     for (const listener of listeners) addServices(listener, { ...options, broker, health });
     if (config.boolean("sordini.grpc.reflection")) {
-      for (const { server } of listeners) await server.addReflection();
+      for (const { server, kafka } of listeners) if (kafka !== null) await server.addReflection();
     }
     const failed = await broker.start();
     if (failed !== null) {
@@ -182,6 +187,7 @@ function addServices(
     server.add(aclService, aclHandlers(broker.api, name));
     server.add(adminService, brokerAdminHandlers(broker.api, name));
     server.add(quotaService, quotaHandlers(broker.api, name));
+    server.add(connectionService, connectionHandlers(broker.api, name));
     kafka?.open(broker.api);
   }
   // Client-only listeners must not expose the services for other brokers.
@@ -224,6 +230,7 @@ function createBroker(
     },
     directories: [(events) => openDirectory(options, events)],
     peers,
+    connections: listenerContext.connections,
     clock: systemClock,
     timers: systemTimers,
     rng,

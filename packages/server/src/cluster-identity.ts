@@ -8,8 +8,13 @@ import {
   type Uuid,
 } from "@sordini/base";
 import { nextIdentityStep } from "@sordini/controller";
-import { identify, nodeHandlers } from "@sordini/grpc-listener";
-import { nodeService, toCallError } from "@sordini/rpc";
+import {
+  type ChannelTo,
+  describeCallFailure,
+  identify,
+  nodeHandlers,
+} from "@sordini/grpc-listener";
+import { nodeService } from "@sordini/rpc";
 import type { Voter } from "@sordini/configs";
 import type { ServerConfig } from "./config/server-config.ts";
 import type { ListenerContext } from "./connections/listener-context.ts";
@@ -62,7 +67,10 @@ async function negotiateClusterId(options: ClusterIdOptions): Promise<Uuid | nul
   });
   try {
     while (!stop.aborted) {
-      const { responses, unreachable } = await pollControllers(config);
+      const { responses, unreachable } = await pollControllers(
+        config,
+        listenerContext.nodes.channelTo,
+      );
       const step = nextIdentityStep({ nodeId, voters, responses });
       if (step.kind === "adopt") return step.clusterId;
       if (step.kind === "generate") return randomUuid(rng);
@@ -90,9 +98,16 @@ interface PollResult {
   readonly unreachable: readonly string[];
 }
 
-async function pollControllers({ nodeId, voters }: ServerConfig): Promise<PollResult> {
+async function pollControllers(
+  { nodeId, voters }: ServerConfig,
+  channelTo: ChannelTo,
+): Promise<PollResult> {
   const others = voters.filter((voter) => voter.nodeId !== nodeId);
-  const results = await Promise.allSettled(others.map((each) => identify(each, requestTimeoutMs)));
+  const results = await Promise.allSettled(
+    others.map((each) =>
+      identify(each, requestTimeoutMs, channelTo({ role: "controller", nodeId: each.nodeId })),
+    ),
+  );
   const responses = new Map<NodeId, Uuid | null>();
   const unreachable: string[] = [];
   for (const [index, result] of results.entries()) {
@@ -103,7 +118,7 @@ async function pollControllers({ nodeId, voters }: ServerConfig): Promise<PollRe
     }
     const reason =
       result.status === "rejected"
-        ? toCallError(result.reason as Error).message
+        ? describeCallFailure(result.reason as Error)
         : `node ${result.value.nodeId} responded instead`;
     unreachable.push(`${expectedId} at ${host}:${port}: ${reason}`);
   }

@@ -91,6 +91,7 @@ export class ControllerNode {
       directoryId,
       endpoint: advertisedEndpoint(config),
       onConnectionFailed: (address) => controller.connectionFailed(address),
+      channelTo: listenerContext.nodes.channelTo,
       log,
     });
     const controller: Controller = createController(options, { opened, transport, initialUsers });

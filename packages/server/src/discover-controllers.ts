@@ -6,14 +6,19 @@ import {
   type LogSink,
 } from "@sordini/base";
 import type { Voter } from "@sordini/configs";
-import { identify } from "@sordini/grpc-listener";
-import { toCallError } from "@sordini/rpc";
+import { type ChannelTo, describeCallFailure, identify } from "@sordini/grpc-listener";
 import type { ServerConfig } from "./config/server-config.ts";
 import { systemClock } from "./ports/time.ts";
 import { storedCluster, storedVoters } from "./stored-cluster.ts";
 
 const responseMsMax = 1_000;
 const retryPauseMs = 100;
+
+interface DiscoveryOptions {
+  readonly log: LogSink;
+  readonly stop: AbortSignal;
+  readonly channelTo: ChannelTo;
+}
 
 /**
  * Finds the node ids of the controllers in `controller.quorum.bootstrap.servers` (KIP-853).
@@ -27,7 +32,7 @@ const retryPauseMs = 100;
  */
 export async function discoverControllers(
   config: ServerConfig,
-  { log, stop }: { readonly log: LogSink; readonly stop: AbortSignal },
+  { log, stop, channelTo }: DiscoveryOptions,
 ): Promise<readonly Voter[] | null> {
   const knowsVoters = config.isController && (await storedCluster(config)) !== null;
   const stored = config.isController ? [] : await storedVoters(config);
@@ -38,7 +43,7 @@ export async function discoverControllers(
   });
   while (!stop.aborted) {
     const results = await Promise.all(
-      config.bootstrapServers.map((server) => identifyController(server, config.nodeId)),
+      config.bootstrapServers.map((server) => identifyController(server, config.nodeId, channelTo)),
     );
     const found = results.filter((result) => typeof result !== "string");
     if (found.length === 0 && stored.length > 0) return stored;
@@ -61,15 +66,20 @@ export async function discoverControllers(
 }
 
 /** Returns the other controller that listens at `server`, or the reason why there is none. */
-async function identifyController(server: Endpoint, ownId: number): Promise<Voter | string> {
+async function identifyController(
+  server: Endpoint,
+  ownId: number,
+  channelTo: ChannelTo,
+): Promise<Voter | string> {
   const address = formatEndpoint(server);
   try {
-    const { nodeId, clusterId, role } = await identify(server, responseMsMax);
+    const channel = channelTo({ role: "controller", nodeId: null });
+    const { nodeId, clusterId, role } = await identify(server, responseMsMax, channel);
     if (role !== "controller") return `${address} is a broker listener`;
     if (nodeId === ownId) return `${address} has the same node.id as this node`;
     if (clusterId === null) return `${address} does not belong to a cluster yet`;
     return { nodeId, ...server };
   } catch (error) {
-    return `${address}: ${toCallError(error as Error).message}`;
+    return `${address}: ${describeCallFailure(error as Error)}`;
   }
 }

@@ -6,6 +6,7 @@ import { ConfigError } from "./config/load.ts";
 import { PropertiesError } from "./config/properties.ts";
 import { type ConfigSources, readConfig } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
+import { localSecurityOf } from "./peers/local-security.ts";
 import { ServerError } from "./server-error.ts";
 import { storedCluster } from "./stored-cluster.ts";
 
@@ -23,17 +24,17 @@ export async function checkServerHealth(
     const { config } = readConfig(sources);
     const clusterId = await clusterIdOf(config);
     const problems = await Promise.all(
-      listenersOfRoles(config).map(([role, listener]) =>
-        checkHealth(
-          localAddressOf(listener),
-          { nodeId: config.nodeId, clusterId, role },
-          timeoutMs,
-        ),
-      ),
+      listenersOfRoles(config).map(async ([role, listener]) => {
+        const address = localAddressOf(listener);
+        const security = await localSecurityOf(config, { listener: listener.name, role });
+        const expected = { nodeId: config.nodeId, clusterId, role };
+        return checkHealth(address, expected, { timeoutMs, security });
+      }),
     );
     return problems.find((problem) => problem !== null) ?? null;
   } catch (error) {
-    if (!(error instanceof ConfigError) && !(error instanceof PropertiesError)) throw error;
+    const isInvalidConfig = error instanceof ConfigError || error instanceof PropertiesError;
+    if (!isInvalidConfig && !(error instanceof ServerError)) throw error;
     return error.message;
   }
 }
@@ -51,8 +52,15 @@ async function clusterIdOf(config: ServerConfig): Promise<Uuid | null> {
 
 /** Returns one listener for each role, since all listeners of a role report the same health. */
 function listenersOfRoles(config: ServerConfig): (readonly [NodeRole, Listener])[] {
+  const { brokerListeners, replicationListener, security } = config;
+  // The node's own credentials are certain to work only on these listeners.
+  const accessible = brokerListeners.filter(
+    ({ name }) => security.protocolOf(name) === "PLAINTEXT" || name === replicationListener,
+  );
   return [
-    ...config.brokerListeners.slice(0, 1).map((listener) => ["broker", listener] as const),
+    ...[...accessible, ...brokerListeners]
+      .slice(0, 1)
+      .map((listener) => ["broker", listener] as const),
     ...config.controllerListeners.slice(0, 1).map((listener) => ["controller", listener] as const),
   ];
 }

@@ -2,11 +2,12 @@ import type { Listener } from "@sordini/configs";
 import type { Endpoint } from "@sordini/broker";
 import { GrpcServer } from "@sordini/grpc-listener";
 import { isLoopback } from "./config/machine.ts";
-import { serveBothProtocols } from "./connections/both-protocols.ts";
+import { type ClientServers, serveBothProtocols } from "./connections/both-protocols.ts";
 import { Acceptor, type ConnectionPool, type Serve } from "./connections/acceptor.ts";
 import { LazyKafkaServer } from "./connections/lazy-kafka-server.ts";
 import type { ListenerContext } from "./connections/listener-context.ts";
 import { serveTls } from "./connections/serve-tls.ts";
+import { createPeerCheck } from "./peers/peer-check.ts";
 import { ServerError } from "./server-error.ts";
 
 /** An open listener and the servers that handle its connections. */
@@ -51,16 +52,20 @@ async function open(listener: Listener, options: ListenOptions): Promise<OpenLis
   const audience = audienceOf(listener);
   const servesClients = audience !== "peers";
   const { budgets, log, idleMsMax } = listenerContext;
+  const policy = listenerContext.nodes.policyOf(name);
   const server = new GrpcServer({
     log,
     budgets,
+    checkPeer: policy === null ? undefined : createPeerCheck(name, policy, listenerContext),
     ...(servesClients ? { idleMsMax } : { isForPeers: true }),
   });
   const kafka = servesClients ? new LazyKafkaServer({ listener: name, ...listenerContext }) : null;
-  const pools = poolsOf(audience, { server, kafka }, listenerContext).map(({ quota, serve }) => ({
-    quota,
-    serve: withSecurity(serve, name, listenerContext),
-  }));
+  const pools = poolsOf(audience, { name, server, kafka }, listenerContext).map(
+    ({ quota, serve }) => ({
+      quota,
+      serve: withSecurity(serve, name, listenerContext),
+    }),
+  );
   try {
     const acceptor = await Acceptor.open({ host, port: listener.port }, pools);
     const { port } = acceptor;
@@ -76,18 +81,20 @@ async function open(listener: Listener, options: ListenOptions): Promise<OpenLis
 
 function poolsOf(
   audience: Audience,
-  { server, kafka }: Pick<OpenListener, "server" | "kafka">,
+  { name, server, kafka }: Pick<OpenListener, "name" | "server" | "kafka">,
   shared: ListenOptions["listenerContext"],
 ): ConnectionPool[] {
+  const register: ClientServers["register"] = (connection) =>
+    shared.connections.add({ ...connection, listener: name });
   const servePeer: GrpcServer["servePeer"] = (accepted) => server.servePeer(accepted);
   const peers = {
     quota: shared.peers,
-    serve: serveBothProtocols({ grpc: { serve: servePeer }, kafka: null }, shared),
+    serve: serveBothProtocols({ grpc: { serve: servePeer }, kafka: null, register }, shared),
   };
   if (audience === "peers") return [peers];
   const clients = {
     quota: shared.clients,
-    serve: serveBothProtocols({ grpc: server, kafka }, shared),
+    serve: serveBothProtocols({ grpc: server, kafka, register }, shared),
   };
   if (audience === "clients") return [clients];
   // Followers can still connect when clients have reached max.connections.

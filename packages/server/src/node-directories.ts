@@ -8,6 +8,8 @@ import { ServerError } from "./server-error.ts";
 export interface NodeDirectories {
   /** The directory of the metadata log. */
   readonly metadata: string;
+  /** The log directory, unless the node is a controller that has only a metadata directory. */
+  readonly first: string;
   /** The lock on the first directory, which on a broker is the log directory. */
   readonly logLock: FileLock;
   /** Releases the locks. Call it only after the last write has completed. */
@@ -36,7 +38,7 @@ export async function lockNodeDirectories(config: ServerConfig): Promise<NodeDir
     await release();
     throw error;
   }
-  return { metadata, logLock: locks[0] as FileLock, release };
+  return { metadata, first: directories[0] as string, logLock: locks[0] as FileLock, release };
 }
 
 /** Returns the directory in which a controller with these settings stores the metadata log. */

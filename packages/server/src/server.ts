@@ -12,12 +12,15 @@ import { type OpenAuditLog, openAuditLog } from "./audit/open-audit-log.ts";
 import { BrokerNode } from "./broker-node.ts";
 import { findClusterId } from "./cluster-identity.ts";
 import type { ServerConfig } from "./config/server-config.ts";
-import { createListenerContext } from "./connections/listener-context.ts";
+import { createListenerContext, type NodeSecurity } from "./connections/listener-context.ts";
 import { ListenerTls } from "./connections/listener-tls.ts";
 import { ControllerNode } from "./controller-node.ts";
 import { discoverControllers } from "./discover-controllers.ts";
 import { NodeFiles } from "./files-node.ts";
 import { lockNodeDirectories, type NodeDirectories } from "./node-directories.ts";
+import { openNodeSecurity } from "./peers/node-security.ts";
+import { checkRequiredTls, requiredTlsOf } from "./peers/required-tls.ts";
+import { warnAboutOpenPeers } from "./peers/security-warnings.ts";
 import type { ServerLog } from "./ports/log.ts";
 import { systemRng } from "./ports/random.ts";
 import { spareDescriptors } from "./ports/spare-descriptors.ts";
@@ -52,13 +55,20 @@ export async function startServer(
   let server: RunningServer | null = null;
   try {
     tls = await ListenerTls.open(config, log);
+    const nodes = await openNodeSecurity(config, tls);
+    const storeRequiredTls = await withFileAdvice(() =>
+      checkRequiredTls(requiredTlsOf(config, directories.first)),
+    );
+    warnAboutOpenPeers(config, log);
     const audit = await openAuditLog(config, log);
     const voters =
       config.voters.length > 0
         ? config.voters
-        : await withFileAdvice(() => discoverControllers(config, { log, stop }));
-    server =
-      voters && (await startRoles(directories, { ...config, voters }, { log, stop, audit, tls }));
+        : await withFileAdvice(() =>
+            discoverControllers(config, { log, stop, channelTo: nodes.channelTo }),
+          );
+    const options = { log, stop, audit, tls, nodes, storeRequiredTls };
+    server = voters && (await startRoles(directories, { ...config, voters }, options));
     return server;
   } finally {
     if (server === null) {
@@ -73,18 +83,20 @@ interface RoleOptions {
   readonly stop: AbortSignal;
   readonly audit: OpenAuditLog;
   readonly tls: ListenerTls;
+  readonly nodes: NodeSecurity;
+  readonly storeRequiredTls: () => Promise<void>;
 }
 
 async function startRoles(
   directories: NodeDirectories,
   config: ServerConfig,
-  { log, stop, audit, tls }: RoleOptions,
+  { log, stop, audit, tls, nodes, storeRequiredTls }: RoleOptions,
 ): Promise<RunningServer | null> {
   const { promise: failed, resolve: onFailed } = Promise.withResolvers<string>();
   const { promise: wantsRestart, resolve: onWantsRestart } = Promise.withResolvers<string>();
   spareDescriptors.fill();
   const rng = systemRng();
-  const listenerContext = createListenerContext(config, { log, audit: audit.sink, tls });
+  const listenerContext = createListenerContext(config, { log, audit: audit.sink, tls, nodes });
   await listenerContext.sasl.prepareControllerListeners();
   const clusterId = await withFileAdvice(() =>
     findClusterId({ config, rng, log, listenerContext, stop }),
@@ -92,6 +104,7 @@ async function startRoles(
   if (clusterId === null) return null;
   if (config.isBroker) await validateLogDirectory(config, clusterId);
   await listenerContext.sasl.prepareBrokerListeners(clusterId);
+  await withFileAdvice(storeRequiredTls);
   const shared = { config, clusterId, rng, log, listenerContext, onFailed };
   const controller = config.isController
     ? await ControllerNode.start({ ...shared, directory: directories.metadata })

@@ -18,6 +18,7 @@ import type { Throttle } from "../quotas/throttle.ts";
 import * as aclOperations from "./acl-operations.ts";
 import { adminOperations, changeQuorum } from "./admin-operations.ts";
 import { Permissions } from "./authorizer.ts";
+import { listConnections } from "./connection-operations.ts";
 import type { BrokerCore } from "./core.ts";
 import * as groupOperations from "./group-operations.ts";
 import * as metadataOperations from "./metadata-operations.ts";
@@ -40,6 +41,7 @@ export const operations = {
   ...adminOperations,
   ...aclOperations,
   changeQuorum,
+  listConnections,
 };
 
 export type OperationName = keyof typeof operations;

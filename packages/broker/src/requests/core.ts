@@ -7,6 +7,7 @@ import type { FetchPath } from "../fetch/fetch.ts";
 import type { OffsetLister } from "../fetch/list-offsets.ts";
 import type { GroupsApi } from "../groups/api.ts";
 import type { MatchTopics } from "../groups/resolved-patterns.ts";
+import type { ConnectionTable } from "../ports.ts";
 import type { ProduceTarget } from "../produce/produce-slices.ts";
 import type { ProducerIds } from "../produce/producer-ids.ts";
 import type { ClientQuotas } from "../quotas/client-quotas.ts";
@@ -41,5 +42,6 @@ export interface BrokerCore {
   readonly client: ControllerClient;
   readonly sync: MetadataSync;
   readonly topicCreator: TopicCreator;
+  readonly connections: ConnectionTable;
   readonly describeDirectories: () => Promise<readonly DirectoryDescription[]>;
 }

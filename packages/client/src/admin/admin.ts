@@ -23,6 +23,7 @@ import type { Runtime } from "../runtime/runtime.ts";
 import type { Acl, AclCheck, AclDecision, AclFilter, NewAcl } from "../types/acl-admin.ts";
 import type {
   Admin,
+  BrokerDescription,
   BrokerLogDirs,
   ChangeOptions,
   ClusterDescription,
@@ -42,6 +43,7 @@ import type {
   TopicDescription,
   TopicListing,
 } from "../types/admin.ts";
+import type { BrokerConnections, ConnectionFilter } from "../types/connection-admin.ts";
 import type {
   GroupDescription,
   GroupFilter,
@@ -65,6 +67,7 @@ import type { AdminCalls } from "./calls.ts";
 import { deleteRecords } from "./delete-records.ts";
 import { describeConfigs } from "./describe-configs.ts";
 import { describeLogDirs } from "./describe-log-dirs.ts";
+import { listConnections } from "./list-connections.ts";
 import { deleteGroupOffsets, describeLag, isCommitted, storedOffsets } from "./group-offsets.ts";
 import { deleteGroup, describeGroup, eachGroup, listGroups } from "./groups.ts";
 import { sendInChunks, type Outcome, throwIfFailed, valuesOf } from "./items.ts";
@@ -336,10 +339,22 @@ export class ClusterAdmin implements Admin {
   }
 
   async describeLogDirs(nodeIds?: readonly number[]): Promise<BrokerLogDirs[]> {
+    const requested = await this.#describeBrokers(nodeIds);
+    return Promise.all(requested.map((broker) => describeLogDirs(this.#context.brokers, broker)));
+  }
+
+  async listConnections(filter: ConnectionFilter = {}): Promise<BrokerConnections[]> {
+    const { nodeIds, plaintextOnly = false } = filter;
+    const { brokers } = this.#context;
+    const requested = await this.#describeBrokers(nodeIds);
+    return Promise.all(requested.map((each) => listConnections(brokers, each, { plaintextOnly })));
+  }
+
+  /** Returns the brokers with these ids, or all brokers. */
+  async #describeBrokers(nodeIds?: readonly number[]): Promise<readonly BrokerDescription[]> {
     if (nodeIds !== undefined) checkArray(nodeIds, "brokers");
     const cluster = await this.describeCluster();
-    const requested = nodeIds?.map((nodeId) => brokerIn(cluster, nodeId)) ?? cluster.brokers;
-    return Promise.all(requested.map((broker) => describeLogDirs(this.#context.brokers, broker)));
+    return nodeIds?.map((nodeId) => brokerIn(cluster, nodeId)) ?? cluster.brokers;
   }
 
   createAcls(acls: readonly NewAcl[]): Promise<void> {

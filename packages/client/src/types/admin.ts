@@ -1,6 +1,7 @@
 import type { SordiniError } from "../errors.ts";
 import type { AclAdmin } from "./acl-admin.ts";
 import type { QuotaChange, QuotaDescription, QuotaEntity } from "./quota-admin.ts";
+import type { BrokerConnections, ConnectionFilter } from "./connection-admin.ts";
 import type { TopicDefinition, TopicPartition } from "./topic.ts";
 import type { StartPosition } from "./consumer.ts";
 import type {
@@ -337,6 +338,11 @@ export interface Admin extends AclAdmin, AsyncDisposable {
   deleteRecords(deletions: readonly RecordDeletion[]): Promise<DeletedRecords[]>;
   /** Returns the disk usage of brokers, by default all. Each result has its own `error`. */
   describeLogDirs(nodeIds?: readonly number[]): Promise<BrokerLogDirs[]>;
+  /**
+   * Lists who is connected to each broker, and who has used plaintext recently. Each result has its
+   * own `error`.
+   */
+  listConnections(filter?: ConnectionFilter): Promise<BrokerConnections[]>;
 
   /** Lists consumer groups by name. Rejects instead of returning a partial list. */
   listGroups(filter?: GroupFilter): Promise<GroupListing[]>;

@@ -14,12 +14,16 @@ export interface Accepted {
    * again. It starts idle.
    */
   readonly onIdle: (isIdle: boolean) => void;
+  /** Called once, with the name that the client reports in its first call. */
+  readonly onClientId?: ((clientId: string) => void) | undefined;
 }
 
 /** One HTTP/2 connection. Decides when its input is processed and when its unary calls start. */
 export class Connection {
   /** Whether it was admitted as the connection of another node. */
   readonly isPeer: boolean;
+  /** The client's `host:port`. */
+  readonly address: string;
   readonly #session: ServerHttp2Session;
   readonly #budgets: Budgets;
   readonly #accepted: Accepted;
@@ -35,6 +39,7 @@ export class Connection {
     accepted: Accepted & { readonly isPeer: boolean },
   ) {
     this.isPeer = accepted.isPeer;
+    this.address = `${session.socket.remoteAddress}:${session.socket.remotePort}`;
     this.#session = session;
     this.#budgets = budgets;
     this.#accepted = accepted;

@@ -1,12 +1,5 @@
 import type { Client } from "@grpc/grpc-js";
-import {
-  type ErrorName,
-  errorName,
-  failure,
-  type LogSink,
-  type Millis,
-  type Uuid,
-} from "@sordini/base";
+import { type ErrorName, errorName, failure, type Millis, type Uuid } from "@sordini/base";
 import type { ControllerRequest, Peers } from "@sordini/broker";
 import type { Redirect } from "@sordini/metadata";
 import {
@@ -23,7 +16,7 @@ import { InputGuard, silentLog } from "../input-guard.ts";
 import { decodeReply, encodeCommand, type ForwardedReply } from "../translate/forwarding.ts";
 import { toAlterPartitionReply } from "../translate/leader-commands.ts";
 import { toQuorumDescription } from "../translate/quorum.ts";
-import { Channels } from "./channels.ts";
+import { Channels, type ChannelsOptions } from "./channels.ts";
 import { openReplication } from "./replication-stream.ts";
 import { openSessionStream } from "./session-stream.ts";
 import { openTransactionStream } from "./transaction-stream.ts";
@@ -31,16 +24,17 @@ import { openTransactionStream } from "./transaction-stream.ts";
 export type GrpcPeers = Peers & { close(): void };
 
 /** Creates the broker's gRPC connections to other nodes. `close` ends all of them. */
-export function createGrpcPeers(clusterId: Uuid, log: LogSink = silentLog): GrpcPeers {
-  const inputGuard = new InputGuard(log);
-  const bulk = new Channels();
-  const control = new Channels();
+export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}): GrpcPeers {
+  const inputGuard = new InputGuard(options.log ?? silentLog);
+  const bulk = new Channels("broker", options);
+  const transactions = new Channels("broker", options);
+  const control = new Channels("controller", options);
 
   return {
     openReplication: (target, hello, events) =>
       openReplication({ channels: bulk, inputGuard }, target, { hello, events }),
     openTransactionStream: (target, hello, events) =>
-      openTransactionStream({ channels: control, inputGuard }, target, { hello, events }),
+      openTransactionStream({ channels: transactions, inputGuard }, target, { hello, events }),
     openSession: (controller, registration, events) =>
       openSessionStream({ channels: control, inputGuard }, controller, { registration, events }),
     forward: (controller, request, timeoutMs) =>
@@ -52,6 +46,7 @@ export function createGrpcPeers(clusterId: Uuid, log: LogSink = silentLog): Grpc
       ),
     close: () => {
       bulk.close();
+      transactions.close();
       control.close();
     },
   };

@@ -7,10 +7,10 @@ import {
 } from "@sordini/base";
 import { raftAddressesMax } from "@sordini/controller";
 import { newestMetadataVersion } from "@sordini/metadata";
-import { type ClientStream, openStream, raftService, toCallError } from "@sordini/rpc";
+import { type ClientStream, raftService, toCallError } from "@sordini/rpc";
 import { InputGuard } from "../input-guard.ts";
 import { raftQueuedMessagesMax } from "../limits.ts";
-import { Channels } from "./channels.ts";
+import { Channels, type ChannelTo } from "./channels.ts";
 import { watchStream } from "./stream-events.ts";
 
 type RaftStream = ClientStream<typeof raftService.deliver>;
@@ -24,6 +24,8 @@ export interface RaftTransportOptions {
   /** Called when the stream to an address broke or could not be opened. */
   readonly onConnectionFailed: (address: ControllerAddress) => void;
   readonly log: LogSink;
+  /** Default: plaintext, without a login. */
+  readonly channelTo?: ChannelTo;
 }
 
 /** The state of the transport for one controller at one address. */
@@ -41,13 +43,14 @@ interface Link {
 export class GrpcRaftTransport {
   readonly #options: RaftTransportOptions;
   readonly #inputGuard: InputGuard;
-  readonly #channels = new Channels();
+  readonly #channels: Channels;
   /** The least recently used link comes first. */
   readonly #links = new Map<string, Link>();
 
   constructor(options: RaftTransportOptions) {
     this.#options = options;
     this.#inputGuard = new InputGuard(options.log);
+    this.#channels = new Channels("controller", options);
   }
 
   send(to: ControllerAddress, message: Uint8Array): void {
@@ -86,7 +89,7 @@ export class GrpcRaftTransport {
   #open(link: Link): RaftStream {
     const { clusterId, nodeId, directoryId, endpoint, onConnectionFailed } = this.#options;
     const { address } = link;
-    const stream = openStream(this.#channels.to(address), raftService.deliver);
+    const stream = this.#channels.openStream(address, raftService.deliver);
     watchStream(stream, {
       inputGuard: this.#inputGuard,
       from: { path: raftService.deliver.path, peer: `controller ${address.nodeId}` },

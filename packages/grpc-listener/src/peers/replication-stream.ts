@@ -6,12 +6,7 @@ import type {
   ReceiverEvents,
   ReceiverStream,
 } from "@sordini/broker";
-import {
-  openStream,
-  type ReplicaPushMessage,
-  type RequestOf,
-  replicationService,
-} from "@sordini/rpc";
+import { type ReplicaPushMessage, type RequestOf, replicationService } from "@sordini/rpc";
 import { offsetOrNone, quantity } from "../translate/quantities.ts";
 import type { Connections } from "./channels.ts";
 import { watchStream } from "./stream-events.ts";
@@ -24,7 +19,8 @@ export function openReplication(
   target: Endpoint,
   { hello, events }: { readonly hello: ReplicationHello; readonly events: ReceiverEvents },
 ): ReceiverStream {
-  const stream = openStream(channels.to(target), replicationService.replicate);
+  const leader = { ...target, nodeId: hello.leaderId };
+  const stream = channels.openStream(leader, replicationService.replicate);
   const cancel = watchStream(stream, {
     inputGuard,
     from: { path: replicationService.replicate.path, peer: `leader ${hello.leaderId}` },

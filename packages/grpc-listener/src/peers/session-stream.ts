@@ -1,10 +1,10 @@
 import { errorName, isValidEndpoint, MalformedError } from "@sordini/base";
-import type { ControllerSessionStream, Endpoint, SessionEvents } from "@sordini/broker";
+import type { ControllerSessionStream, SessionEvents } from "@sordini/broker";
 import type { HeartbeatReply, Registration, SessionAccepted } from "@sordini/metadata";
-import { controllerService, openStream, type ReceivedResponseOf } from "@sordini/rpc";
+import { controllerService, type ReceivedResponseOf } from "@sordini/rpc";
 import { sessionIntervalMsMax, sessionIntervalMsMin } from "../limits.ts";
 import { quantity, quantityWithin } from "../translate/quantities.ts";
-import type { Connections } from "./channels.ts";
+import type { Connections, NodeAddress } from "./channels.ts";
 import { watchStream } from "./stream-events.ts";
 
 type SessionResponse = ReceivedResponseOf<typeof controllerService.session>;
@@ -12,10 +12,10 @@ type SessionResponse = ReceivedResponseOf<typeof controllerService.session>;
 /** Opens the broker's end of its session with one controller. */
 export function openSessionStream(
   { channels, inputGuard }: Connections,
-  target: Endpoint,
+  target: NodeAddress,
   { registration, events }: { readonly registration: Registration; readonly events: SessionEvents },
 ): ControllerSessionStream {
-  const stream = openStream(channels.to(target), controllerService.session);
+  const stream = channels.openStream(target, controllerService.session);
   const cancel = watchStream(stream, {
     inputGuard,
     from: {

@@ -1,5 +1,5 @@
 import type { CallerEvents, CallerStream, Endpoint, TransactionHello } from "@sordini/broker";
-import { openStream, transactionPeerService } from "@sordini/rpc";
+import { transactionPeerService } from "@sordini/rpc";
 import { fromResultMessage, toCallMessage } from "../translate/peer-calls.ts";
 import type { Connections } from "./channels.ts";
 import { watchStream } from "./stream-events.ts";
@@ -11,9 +11,10 @@ export function openTransactionStream(
   { hello, events }: { readonly hello: TransactionHello; readonly events: CallerEvents },
 ): CallerStream {
   const method = transactionPeerService.exchange;
+  const broker = { ...target, nodeId: hello.toBrokerId };
   // The caller has a backoff of its own, and its metadata says that the target is up.
-  channels.retry(target);
-  const stream = openStream(channels.to(target), method);
+  channels.retry(broker);
+  const stream = channels.openStream(broker, method);
   const close = watchStream(stream, {
     inputGuard,
     from: { path: method.path, peer: `broker ${hello.toBrokerId}` },

@@ -9,12 +9,18 @@ import {
 
 const { ServingStatus } = grpc.health.v1.HealthCheckResponse;
 
-/**
- * Implements the standard gRPC health service. It reports only on the whole server (service "").
- */
+/** The service that is serving while all log directories can be written. It cannot be watched. */
+export const storageServiceName = "sordini.storage";
+
+/** Implements the standard gRPC health service. The service "" is the whole server. */
 export class Health {
+  readonly #isWritable: () => boolean;
   #serving = false;
   readonly #watchers = new Set<ServerCall<typeof healthService.watch>>();
+
+  constructor(isWritable: () => boolean = () => true) {
+    this.#isWritable = isWritable;
+  }
 
   setServing(serving: boolean): void {
     if (serving === this.#serving) return;
@@ -26,6 +32,9 @@ export class Health {
     return {
       check: ({ service }) => {
         if (service === "") return { status: this.#status };
+        if (service === storageServiceName) {
+          return { status: this.#isWritable() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING };
+        }
         const details = `Unknown service ${quoted(service)}; use the empty name for the server`;
         throw toStatusError("NOT_FOUND", details);
       },

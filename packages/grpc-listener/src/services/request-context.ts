@@ -29,9 +29,13 @@ function principalOfCall({ principal }: Origin): string {
   return principal;
 }
 
-/** gRPC libraries put the application's name before their own in the user agent. */
 function clientIdOf({ metadata }: Origin): string {
   const [agent = ""] = metadata.get("user-agent");
+  return clientIdIn(String(agent));
+}
+
+/** gRPC libraries put the application's name before their own in the user agent. */
+export function clientIdIn(userAgent: string): string {
   // Without the {1,32} limit, 16 KiB of repeated "grpc-" would take 50 ms to match on every call.
-  return bounded(String(agent).replace(/ ?grpc-[a-z-]{1,32}\/.*$/, ""));
+  return bounded(userAgent.replace(/ ?grpc-[a-z-]{1,32}\/.*$/, ""));
 }

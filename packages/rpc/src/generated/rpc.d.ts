@@ -12078,6 +12078,249 @@ export namespace sordini {
                 /** Shape of an AuthenticateResponse. */
                 type $Shape = sordini.security.v1.AuthenticateResponse.$Properties;
             }
+
+            /**
+             * Properties of a ListConnectionsRequest.
+             * @deprecated Use sordini.security.v1.ListConnectionsRequest.$Properties instead.
+             */
+            interface IListConnectionsRequest extends sordini.security.v1.ListConnectionsRequest.$Properties {
+            }
+
+            /** Represents a ListConnectionsRequest. */
+            class ListConnectionsRequest {
+
+                /**
+                 * Constructs a new ListConnectionsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.ListConnectionsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ListConnectionsRequest plaintextOnly. */
+                plaintextOnly: boolean;
+
+                /**
+                 * Creates a new ListConnectionsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ListConnectionsRequest instance
+                 */
+                static create(properties: sordini.security.v1.ListConnectionsRequest.$Shape): sordini.security.v1.ListConnectionsRequest & sordini.security.v1.ListConnectionsRequest.$Shape;
+                static create(properties?: sordini.security.v1.ListConnectionsRequest.$Properties): sordini.security.v1.ListConnectionsRequest;
+
+                /**
+                 * Encodes the specified ListConnectionsRequest message. Does not implicitly {@link sordini.security.v1.ListConnectionsRequest.verify|verify} messages.
+                 * @param message ListConnectionsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.ListConnectionsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ListConnectionsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.ListConnectionsRequest & sordini.security.v1.ListConnectionsRequest.$Shape} ListConnectionsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.ListConnectionsRequest & sordini.security.v1.ListConnectionsRequest.$Shape;
+            }
+
+            namespace ListConnectionsRequest {
+
+                /** Properties of a ListConnectionsRequest. */
+                interface $Properties {
+
+                    /** ListConnectionsRequest plaintextOnly */
+                    plaintextOnly?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ListConnectionsRequest. */
+                type $Shape = sordini.security.v1.ListConnectionsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a ListConnectionsResponse.
+             * @deprecated Use sordini.security.v1.ListConnectionsResponse.$Properties instead.
+             */
+            interface IListConnectionsResponse extends sordini.security.v1.ListConnectionsResponse.$Properties {
+            }
+
+            /** Represents a ListConnectionsResponse. */
+            class ListConnectionsResponse {
+
+                /**
+                 * Constructs a new ListConnectionsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.ListConnectionsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ListConnectionsResponse connections. */
+                connections: sordini.security.v1.ListedConnection.$Properties[];
+
+                /** ListConnectionsResponse omittedCount. */
+                omittedCount: number;
+
+                /**
+                 * Creates a new ListConnectionsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ListConnectionsResponse instance
+                 */
+                static create(properties: sordini.security.v1.ListConnectionsResponse.$Shape): sordini.security.v1.ListConnectionsResponse & sordini.security.v1.ListConnectionsResponse.$Shape;
+                static create(properties?: sordini.security.v1.ListConnectionsResponse.$Properties): sordini.security.v1.ListConnectionsResponse;
+
+                /**
+                 * Encodes the specified ListConnectionsResponse message. Does not implicitly {@link sordini.security.v1.ListConnectionsResponse.verify|verify} messages.
+                 * @param message ListConnectionsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.ListConnectionsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ListConnectionsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.ListConnectionsResponse & sordini.security.v1.ListConnectionsResponse.$Shape} ListConnectionsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.ListConnectionsResponse & sordini.security.v1.ListConnectionsResponse.$Shape;
+            }
+
+            namespace ListConnectionsResponse {
+
+                /** Properties of a ListConnectionsResponse. */
+                interface $Properties {
+
+                    /** ListConnectionsResponse connections */
+                    connections?: (sordini.security.v1.ListedConnection.$Properties[]|null);
+
+                    /** ListConnectionsResponse omittedCount */
+                    omittedCount?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ListConnectionsResponse. */
+                type $Shape = sordini.security.v1.ListConnectionsResponse.$Properties;
+            }
+
+            /**
+             * Properties of a ListedConnection.
+             * @deprecated Use sordini.security.v1.ListedConnection.$Properties instead.
+             */
+            interface IListedConnection extends sordini.security.v1.ListedConnection.$Properties {
+            }
+
+            /** Represents a ListedConnection. */
+            class ListedConnection {
+
+                /**
+                 * Constructs a new ListedConnection.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.security.v1.ListedConnection.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ListedConnection address. */
+                address: string;
+
+                /** ListedConnection listener. */
+                listener: string;
+
+                /** ListedConnection protocol. */
+                protocol: string;
+
+                /** ListedConnection clientId. */
+                clientId: string;
+
+                /** ListedConnection principal. */
+                principal: string;
+
+                /** ListedConnection isEncrypted. */
+                isEncrypted: boolean;
+
+                /** ListedConnection isOpen. */
+                isOpen: boolean;
+
+                /** ListedConnection lastSeenMs. */
+                lastSeenMs: number;
+
+                /**
+                 * Creates a new ListedConnection instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ListedConnection instance
+                 */
+                static create(properties: sordini.security.v1.ListedConnection.$Shape): sordini.security.v1.ListedConnection & sordini.security.v1.ListedConnection.$Shape;
+                static create(properties?: sordini.security.v1.ListedConnection.$Properties): sordini.security.v1.ListedConnection;
+
+                /**
+                 * Encodes the specified ListedConnection message. Does not implicitly {@link sordini.security.v1.ListedConnection.verify|verify} messages.
+                 * @param message ListedConnection message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.security.v1.ListedConnection.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ListedConnection message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.security.v1.ListedConnection & sordini.security.v1.ListedConnection.$Shape} ListedConnection
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.security.v1.ListedConnection & sordini.security.v1.ListedConnection.$Shape;
+            }
+
+            namespace ListedConnection {
+
+                /** Properties of a ListedConnection. */
+                interface $Properties {
+
+                    /** ListedConnection address */
+                    address?: (string|null);
+
+                    /** ListedConnection listener */
+                    listener?: (string|null);
+
+                    /** ListedConnection protocol */
+                    protocol?: (string|null);
+
+                    /** ListedConnection clientId */
+                    clientId?: (string|null);
+
+                    /** ListedConnection principal */
+                    principal?: (string|null);
+
+                    /** ListedConnection isEncrypted */
+                    isEncrypted?: (boolean|null);
+
+                    /** ListedConnection isOpen */
+                    isOpen?: (boolean|null);
+
+                    /** ListedConnection lastSeenMs */
+                    lastSeenMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ListedConnection. */
+                type $Shape = sordini.security.v1.ListedConnection.$Properties;
+            }
         }
     }
 

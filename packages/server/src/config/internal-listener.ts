@@ -1,9 +1,9 @@
 import type { Listener, ListenerEndpoint } from "@sordini/configs";
 import { isLoopback } from "./machine.ts";
 
-// This module chooses the default addresses for traffic between nodes. These listeners trust the
-// node id that a peer claims (docs/adr/0021), so they bind loopback unless a remote host is
-// configured.
+// This module chooses the default addresses for traffic between nodes. Without TLS or SASL, these
+// listeners trust the node id that a peer claims (docs/adr/0021), so they bind loopback unless a
+// remote host is configured.
 
 /** The name of the default inter-broker listener. The configuration may not use it. */
 export const internalListenerName = "INTER.BROKER";
@@ -38,4 +38,14 @@ export function internalListener(hosts: KnownHosts, listeners: readonly Listener
     port: 0,
     advertised: { host: isLoopback(advertisedHost) ? "127.0.0.1" : advertisedHost, port: 0 },
   };
+}
+
+/**
+ * Adjusts the default inter-broker listener for TLS. If the other listeners advertise `localhost`,
+ * it must do so too, because the certificate may not contain 127.0.0.1.
+ */
+export function withCertifiedHost(internal: Listener, others: readonly Listener[]): Listener {
+  const usesName = others.some(({ advertised }) => advertised?.host === "localhost");
+  if (!usesName || internal.advertised?.host !== "127.0.0.1") return internal;
+  return { ...internal, advertised: { ...internal.advertised, host: "localhost" } };
 }

@@ -15,6 +15,7 @@ import {
   withStandaloneVoter,
 } from "./controllers.ts";
 import { ConfigError, GivenSettings, showSetting } from "./given-settings.ts";
+import { withCertifiedHost } from "./internal-listener.ts";
 import { ListenerConflict, type Listeners, resolveListeners } from "./listeners.ts";
 import { type Machine, thisMachine } from "./machine.ts";
 import {
@@ -25,7 +26,7 @@ import {
   noticesOfVoters,
 } from "./notices.ts";
 import type { Property } from "./properties.ts";
-import { readSecurity } from "./security.ts";
+import { readSecurity, type SecurityConfig } from "./security.ts";
 import type { ServerConfig } from "./server-config.ts";
 
 export { ConfigError };
@@ -152,6 +153,7 @@ function toServerConfig(
     ...controllers,
     ownController: ownController(controllers, { ...identity, ...listeners }),
     ...listeners,
+    internalListener: securedInternalListener(listeners, security),
     security,
     logDirectory: given.typed("log.dirs") as string,
     metadataDirectory: given.optional("metadata.log.dir"),
@@ -162,6 +164,15 @@ function toServerConfig(
     settings: given.canonical,
     acls: readAclSettings(given.canonical),
   };
+}
+
+function securedInternalListener(
+  { internalListener, brokerListeners }: Listeners,
+  { protocolOf }: SecurityConfig,
+): Listeners["internalListener"] {
+  if (internalListener === null) return null;
+  const usesTls = protocolOf(internalListener.name).endsWith("SSL");
+  return usesTls ? withCertifiedHost(internalListener, brokerListeners) : internalListener;
 }
 
 function readListeners(

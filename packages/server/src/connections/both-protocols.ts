@@ -3,6 +3,7 @@ import { RateLimitedLogger, type Timer } from "@sordini/base";
 import type { GrpcServer } from "@sordini/grpc-listener";
 import { systemTimers } from "../ports/time.ts";
 import type { AcceptedConnection, Serve } from "./acceptor.ts";
+import type { ConnectionEvents, RegisteredConnection } from "./connection-registry.ts";
 import { detectProtocol } from "./detect-protocol.ts";
 import type { LazyKafkaServer } from "./lazy-kafka-server.ts";
 import { limitLogIntervalMs } from "./limits.ts";
@@ -14,11 +15,15 @@ export interface ClientServers {
   readonly grpc: Pick<GrpcServer, "serve">;
   /** If this is null, a Kafka client's connection is reset so that it tries another broker. */
   readonly kafka: LazyKafkaServer | null;
+  /** Adds a connection to the list that operators see. */
+  readonly register: Register;
 }
+
+type Register = (connection: Omit<RegisteredConnection, "listener">) => ConnectionEvents;
 
 /** Returns a function that serves gRPC or the Kafka protocol, depending on the first bytes. */
 export function serveBothProtocols(
-  { grpc, kafka }: ClientServers,
+  servers: ClientServers,
   {
     log,
     requestBytesMax,
@@ -46,9 +51,9 @@ export function serveBothProtocols(
       idleTimer.cancel();
       if (protocol === "http2") {
         stream.unshift(firstBytes);
-        grpc.serve(connection);
+        serveGrpc(servers, connection);
       } else if (protocol === "kafka") {
-        void serveKafka(kafka, connection, firstBytes);
+        void serveKafka(servers, connection, firstBytes);
       } else {
         warnings.report(protocol.name, {
           logMessage: "Rejected a connection that uses an unsupported protocol",
@@ -68,12 +73,36 @@ function closeAfter(stream: Duplex, delayMs: number): Timer {
   return timer;
 }
 
+function serveGrpc({ grpc, register }: ClientServers, accepted: AcceptedConnection): void {
+  const { stream, identity } = accepted;
+  const { onClosed, ...events } = track(accepted, "grpc", register);
+  if (stream.destroyed) onClosed();
+  else stream.once("close", onClosed);
+  grpc.serve({ stream, identity, ...events });
+}
+
+/** Registers the connection, and returns events that reach both the registry and the acceptor. */
+function track(
+  { address, identity, onIdle }: AcceptedConnection,
+  protocol: RegisteredConnection["protocol"],
+  register: Register,
+): ConnectionEvents {
+  const events = register({ address, identity, protocol });
+  return {
+    ...events,
+    onIdle: (isIdle) => {
+      events.onIdle(isIdle);
+      onIdle(isIdle);
+    },
+  };
+}
+
 async function serveKafka(
-  kafka: LazyKafkaServer | null,
+  { kafka, register }: ClientServers,
   accepted: AcceptedConnection,
   firstBytes: Uint8Array,
 ): Promise<void> {
-  const { stream, address, identity, onIdle } = accepted;
+  const { stream, address, identity } = accepted;
   const server = kafka === null ? null : await kafka.server();
   const laterBytes = stream.read() as Buffer | null;
   if (server === null) {
@@ -86,11 +115,16 @@ async function serveKafka(
   const transport = isClosed
     ? stream
     : startReading(accepted, (bytes) => connection.receive(bytes));
-  const connection = server.serve({ transport, address, identity, onIdle });
-  transport.once("close", () => connection.closed());
+  const { onClosed, ...events } = track(accepted, "kafka", register);
+  const connection = server.serve({ transport, address, identity, ...events });
+  const closed = (): void => {
+    connection.closed();
+    onClosed();
+  };
+  transport.once("close", closed);
   connection.receive(firstBytes);
   if (laterBytes !== null) connection.receive(laterBytes);
-  if (isClosed) connection.closed();
+  if (isClosed) closed();
 }
 
 /** Passes all further bytes to `receive`, and returns the stream to use from now on. */

@@ -17,3 +17,8 @@ export const metadataWaitMsMax = 2_000;
 export const handshakeMsMax = 10_000;
 /** Each TLS handshake takes 2 to 5 ms of the event loop. */
 export const handshakesPerTickMax = 2;
+
+/** How many plaintext clients are remembered after they have disconnected. */
+export const closedPlaintextMax = 1_000;
+/** How long they are remembered. A day includes the jobs that run every night. */
+export const closedPlaintextMs = 24 * 60 * 60 * 1_000;

@@ -1,9 +1,12 @@
 import { type AuditSink, type LogSink } from "@sordini/base";
-import { type Budgets, createBudgets } from "@sordini/grpc-listener";
+import { type Budgets, type ChannelTo, createBudgets } from "@sordini/grpc-listener";
+import type { NodePolicy } from "@sordini/security";
 import type { ServerConfig } from "../config/server-config.ts";
 import { descriptorShares } from "../ports/descriptors.ts";
+import { systemClock } from "../ports/time.ts";
 import { type ConnectionLimits, ConnectionQuota } from "./connection-quota.ts";
 import { ListenerSasl } from "./listener-sasl.ts";
+import { ConnectionRegistry } from "./connection-registry.ts";
 import type { ListenerTls } from "./listener-tls.ts";
 import { peerConnectionsMax, reservedConnectionShare } from "./limits.ts";
 
@@ -17,10 +20,19 @@ export interface ListenerContext {
   readonly audit: AuditSink;
   readonly tls: ListenerTls;
   readonly sasl: ListenerSasl;
+  readonly nodes: NodeSecurity;
+  readonly connections: ConnectionRegistry;
   /** `connections.max.idle.ms`, or Infinity if idle connections stay open. */
   readonly idleMsMax: number;
   /** `socket.request.max.bytes`. */
   readonly requestBytesMax: number;
+}
+
+/** How this node proves its identity to other nodes, and checks theirs (docs/adr/0045). */
+export interface NodeSecurity {
+  readonly channelTo: ChannelTo;
+  /** Returns null for a PLAINTEXT listener, on which every connection may act as a node. */
+  policyOf(listener: string): NodePolicy | null;
 }
 
 /** The budgets limit the memory of the process, so they outlive a restart of the server in it. */
@@ -29,7 +41,7 @@ let budgets: Budgets | null = null;
 /** Creates the context from the static configuration. */
 export function createListenerContext(
   config: ServerConfig,
-  { log, audit, tls }: Pick<ListenerContext, "log" | "audit" | "tls">,
+  { log, audit, tls, nodes }: Pick<ListenerContext, "log" | "audit" | "tls" | "nodes">,
 ): ListenerContext {
   const idleMs = config.number("connections.max.idle.ms");
   const perAddress = config.settings.get("max.connections.per.ip");
@@ -61,6 +73,8 @@ export function createListenerContext(
     audit,
     tls,
     sasl: new ListenerSasl(config, log, audit),
+    nodes,
+    connections: new ConnectionRegistry(systemClock),
     requestBytesMax: config.number("socket.request.max.bytes"),
     idleMsMax: idleMs < 0 ? Number.POSITIVE_INFINITY : idleMs,
   };

@@ -69,6 +69,24 @@ export class ListenerTls {
     return protocol === "SASL_SSL" || !servesClients || this.#clientAuthOf(listener) === "required";
   }
 
+  /** Returns the stores with these settings, which reload until `close`. Throws TlsConfigError. */
+  async openKeyStore(settings: ScopedSettings): Promise<Tls.KeyStore> {
+    const tls = await import("@sordini/security/tls");
+    const keys = [...tls.storeSettingKeys, ...tls.protocolSettingKeys];
+    const values = JSON.stringify(keys.map((key) => settings.optional(key)));
+    const keyStore =
+      this.#keyStoresBySettings.get(values) ??
+      (await tls.KeyStore.open({
+        settings,
+        reloadIntervalMs: this.#config.number("sordini.tls.reload.interval.ms"),
+        clock: systemClock,
+        timers: systemTimers,
+        log: this.#log,
+      }));
+    this.#keyStoresBySettings.set(values, keyStore);
+    return keyStore;
+  }
+
   /** Stops watching the files. */
   close(): void {
     for (const keyStore of this.#keyStoresBySettings.values()) keyStore.close();
@@ -77,7 +95,7 @@ export class ListenerTls {
   async #add(name: string, tls: typeof Tls): Promise<void> {
     const { security, replicationListener, controllerListeners } = this.#config;
     const settings = security.forListener(name);
-    const keyStore = await this.#openKeyStore(settings, tls);
+    const keyStore = await this.openKeyStore(settings);
     this.#keyStores.set(name, keyStore);
     const host = ownListenersOf(this.#config).get(name);
     if (host === undefined) return;
@@ -118,22 +136,6 @@ export class ListenerTls {
     };
     check();
     keyStore.onChanged(check);
-  }
-
-  async #openKeyStore(settings: ScopedSettings, tls: typeof Tls): Promise<Tls.KeyStore> {
-    const keys = [...tls.storeSettingKeys, ...tls.protocolSettingKeys];
-    const values = JSON.stringify(keys.map((key) => settings.optional(key)));
-    const keyStore =
-      this.#keyStoresBySettings.get(values) ??
-      (await tls.KeyStore.open({
-        settings,
-        reloadIntervalMs: this.#config.number("sordini.tls.reload.interval.ms"),
-        clock: systemClock,
-        timers: systemTimers,
-        log: this.#log,
-      }));
-    this.#keyStoresBySettings.set(values, keyStore);
-    return keyStore;
   }
 
   /** A SASL_SSL listener honours `ssl.client.auth` only with its prefix (KIP-684). */

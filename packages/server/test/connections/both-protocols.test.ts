@@ -31,7 +31,8 @@ function startServers({ hasKafka = true } = {}): Serve {
     grpc.close();
     kafka.close();
   });
-  return serveBothProtocols({ grpc, kafka: hasKafka ? kafka : null }, context);
+  const register = () => ({ onIdle: ignore, onClientId: ignore, onClosed: ignore });
+  return serveBothProtocols({ grpc, kafka: hasKafka ? kafka : null, register }, context);
 }
 
 function connectInMemory(serve: Serve): Duplex {

@@ -2,6 +2,7 @@ import { disabledAudit } from "@sordini/base";
 import { expect, test } from "vitest";
 import { createListenerContext } from "../../src/connections/listener-context.ts";
 import { ListenerTls } from "../../src/connections/listener-tls.ts";
+import { openNodeSecurity } from "../../src/peers/node-security.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import { parseProperties } from "../../src/config/properties.ts";
 
@@ -25,7 +26,8 @@ test.each(["clients", "peers"] as const)(
     };
     const { config } = loadConfig(parseProperties(settings, "server.properties"));
     const tls = await ListenerTls.open(config, log);
-    const quota = createListenerContext(config, { log, audit: disabledAudit, tls })[kind];
+    const nodes = await openNodeSecurity(config, tls);
+    const quota = createListenerContext(config, { log, audit: disabledAudit, tls, nodes })[kind];
     const connect = (address: string): boolean => {
       const admitted = quota.admit({ host: address, close: silent });
       admitted?.onIdle(false); // The connection has a call that never ends.

@@ -58,7 +58,8 @@ export class TlsListener {
     const serveSecure: Serve = (connection) => (this.serve ?? this.#echo)(connection);
     const servePlaintext = tls.acceptsPlaintext ? serveSecure : null;
     const serve = serveTls({ listener: "CLIENT", server, serveSecure, servePlaintext, log, audit });
-    const quota = createListenerContext(config, { log, audit, tls }).clients;
+    const nodes = { channelTo: () => ({}), policyOf: () => null };
+    const quota = createListenerContext(config, { log, audit, tls, nodes }).clients;
     const acceptor = await Acceptor.open({ host: "127.0.0.1", port: 0 }, [{ quota, serve }]);
     onTestFinished(() => acceptor.close());
     this.port = acceptor.port;

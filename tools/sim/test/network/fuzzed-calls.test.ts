@@ -5,6 +5,7 @@ import {
   brokerAdminHandlers,
   quotaHandlers,
   clientHandlers,
+  connectionHandlers,
   controllerHandlers,
   InputGuard,
   quorumHandlers,
@@ -21,6 +22,7 @@ import {
   quotaService,
   bytesOf,
   clientService,
+  connectionService,
   controllerService,
   quorumService,
   type Handlers,
@@ -404,6 +406,14 @@ describe("a node responds to any request", () => {
         }),
       },
     );
+  });
+
+  test("for its connections", async () => {
+    const target = () => {
+      const handlers = connectionHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
+      return { node: 1, service: connectionService, handlers };
+    };
+    await fuzz(target, { listConnections: fc.record({ plaintextOnly: fc.boolean() }) });
   });
 
   test("for its identity or health", async () => {

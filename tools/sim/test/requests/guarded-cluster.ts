@@ -4,6 +4,7 @@ import {
   aclHandlers,
   brokerAdminHandlers,
   clientHandlers,
+  connectionHandlers,
   groupHandlers,
   quotaHandlers,
   transactionHandlers,
@@ -16,6 +17,7 @@ import {
   adminService,
   bytesOf,
   clientService,
+  connectionService,
   groupService,
   type Method,
   quotaService,
@@ -38,6 +40,7 @@ export const grpcMethods = {
   ...adminService,
   ...userService,
   ...quotaService,
+  ...connectionService,
   ...transactionService,
   // The transaction service has methods with the same names.
   findGroupCoordinator: groupService.findCoordinator,
@@ -140,6 +143,7 @@ export class GuardedCluster {
     server.add(aclService, aclHandlers(broker.api, listenerName));
     server.add(quotaService, quotaHandlers(broker.api, listenerName));
     server.add(adminService, brokerAdminHandlers(broker.api, listenerName));
+    server.add(connectionService, connectionHandlers(broker.api, listenerName));
     return this.#run(process, () => {
       const { promise, resolve } = Promise.withResolvers<object>();
       const onMessage = (bytes: Buffer) => {

@@ -164,6 +164,7 @@ const grpcCases: Record<keyof typeof grpcMethods, [(id: string) => object, reado
   describeUsers: [() => ({}), clusterDenied],
   setUser: [() => ({}), clusterDenied],
   deleteUser: [() => ({}), clusterDenied],
+  listConnections: [() => ({}), clusterDenied],
   listGroups: [() => ({}), []],
   describeGroup: [() => ({ groupId }), groupDenied],
   deleteGroup: [() => ({ groupId }), groupDenied],

@@ -1,0 +1,24 @@
+import { connectionsListedMax } from "../limits.ts";
+import type { ConnectionDescription } from "../ports.ts";
+import { operation } from "./operation.ts";
+import { onCluster } from "./rules.ts";
+
+export interface ConnectionListing {
+  /** Plaintext connections come first, so that the limit omits them last. */
+  readonly connections: readonly ConnectionDescription[];
+  readonly omittedCount: number;
+}
+
+/** Lists who is connected to this node, and who has used plaintext recently (docs/adr/0045). */
+export const listConnections = operation<{ readonly plaintextOnly: boolean }, ConnectionListing>({
+  authorize: onCluster("describe"),
+  cost: (_, { connections }) => Math.min(connections.count, connectionsListedMax),
+  handle({ plaintextOnly }, { core }) {
+    const all = core.connections.describe();
+    const plaintext = all.filter(({ isEncrypted }) => !isEncrypted);
+    const encrypted = plaintextOnly ? [] : all.filter(({ isEncrypted }) => isEncrypted);
+    const matching = [...plaintext, ...encrypted];
+    const connections = matching.slice(0, connectionsListedMax);
+    return { connections, omittedCount: matching.length - connections.length };
+  },
+});

@@ -1,0 +1,101 @@
+import type { NodeId } from "@sordini/base";
+import type { CertifiedNode, ConnectionIdentity } from "./identity.ts";
+
+// These pure functions decide whether the other end of a connection is a node of this cluster
+// (docs/adr/0045). A certificate of the right CA or a valid login is never enough, because clients
+// have those too.
+
+/** What a call says about the node at the other end. Null matches any role or id. */
+export interface NodeClaim {
+  readonly role: CertifiedNode["roles"][number] | null;
+  readonly nodeId: NodeId | null;
+}
+
+/** Says who counts as a node on one secure listener. */
+export interface NodePolicy {
+  /** The principals that pass although their certificate names no node. */
+  readonly principals: ReadonlySet<string>;
+  /** True during a migration to TLS, when nodes may still connect in plaintext. */
+  readonly acceptsPlaintext: boolean;
+}
+
+/**
+ * Checks that the caller may act as the claimed node. The first rule that applies decides:
+ *
+ * 1. A certificate that names a node must name the claimed id and role.
+ * 2. A login with the nodes' own secret passes.
+ * 3. A principal of the policy passes.
+ *
+ * @returns Null if the caller passes, and otherwise the reason, with the fix.
+ */
+export function checkCallingNode(
+  identity: ConnectionIdentity,
+  claim: NodeClaim,
+  policy: NodePolicy,
+): string | null {
+  const { isEncrypted, certificate, sasl } = identity;
+  if (policy.acceptsPlaintext && !isEncrypted && sasl === null) return null;
+  if (sasl !== null && sasl.login === null) {
+    return "The caller has not logged in. Give all nodes the same protocol for this listener.";
+  }
+  if (certificate?.node) return checkCertifiedNode(certificate.node, claim);
+  if (sasl?.login?.isNode) return null;
+  // This avoids `principalOf`, because super.users often lists User:ANONYMOUS.
+  const principal = sasl?.login?.principal ?? certificate?.principal;
+  if (principal === undefined) {
+    return "The caller has no trusted certificate. Add the CA of all nodes to the trust store.";
+  }
+  if (policy.principals.has(principal)) return null;
+  return `${principal} is not a node. If it is one, add it to sordini.node.principals everywhere.`;
+}
+
+/**
+ * Checks the certificate of a node that this node has connected to.
+ *
+ * @param found The node that the certificate names, or null if it names none.
+ * @param mustNameNode Whether a certificate that names no node is refused.
+ * @returns Null if the certificate passes, and otherwise the reason, with the fix.
+ */
+export function checkCalledNode(
+  found: CertifiedNode | null,
+  expected: NodeClaim,
+  { mustNameNode }: { readonly mustNameNode: boolean },
+): string | null {
+  if (found !== null) return checkCertifiedNode(found, expected);
+  if (!mustNameNode) return null;
+  return (
+    "The certificate names no node, although that of this node does. Create it with `sordini " +
+    "certs`, or set sordini.node.principals while the cluster has both kinds of certificates."
+  );
+}
+
+/** Returns null if the certificate allows the claim, and otherwise the reason, with the fix. */
+export function checkCertifiedNode(node: CertifiedNode, claim: NodeClaim): string | null {
+  const { nodeId, role } = claim;
+  if (nodeId !== null && nodeId !== node.nodeId) {
+    return `The certificate names node ${node.nodeId}, not node ${nodeId}. Give each node its own.`;
+  }
+  if (role === null || node.roles.includes(role)) return null;
+  return `The certificate of node ${node.nodeId} lacks the ${role} role. Create one that has it.`;
+}
+
+/** What a node knows about itself on one listener. */
+export interface OwnIdentity {
+  /** The principal that other nodes see when this node connects, or null if it is unknown. */
+  readonly principal: string | null;
+  /** Whether the certificate that this node presents names a node. */
+  readonly isCertified: boolean;
+}
+
+/**
+ * Returns the default of `sordini.node.principals`. Kafka's deployments share one identity among
+ * their nodes, or list each in `super.users`. If certificates name nodes, the default is empty, so
+ * that an administrator never passes as a node.
+ */
+export function defaultNodePrincipals(
+  { principal, isCertified }: OwnIdentity,
+  superUsers: readonly string[],
+): readonly string[] {
+  if (isCertified) return [];
+  return principal === null ? superUsers : [principal, ...superUsers];
+}

@@ -1,0 +1,45 @@
+import type { NodeRole } from "@sordini/grpc-listener/health-check";
+import type { ClientSecurity, TlsOptions } from "@sordini/security";
+import type { ServerConfig } from "../config/server-config.ts";
+import { ServerError } from "../server-error.ts";
+import { dialingSettingsOf } from "./dialing-settings.ts";
+import { nodeLoginOf } from "./node-login.ts";
+
+/**
+ * Returns how a health check on the node's own machine connects to one of its listeners. It uses
+ * the node's credentials, which are valid for a login only on a listener between nodes. Throws
+ * ServerError.
+ */
+export async function localSecurityOf(
+  config: ServerConfig,
+  target: { readonly listener: string; readonly role: NodeRole },
+): Promise<ClientSecurity> {
+  const { listener, role } = target;
+  const servesNodes = role === "controller" || listener === config.replicationListener;
+  const usesTls = config.security.protocolOf(listener).endsWith("SSL");
+  return {
+    tls: usesTls ? await localTlsOptionsOf(config, listener) : undefined,
+    sasl: servesNodes ? await nodeLoginOf(config, target) : undefined,
+  };
+}
+
+async function localTlsOptionsOf(config: ServerConfig, listener: string): Promise<TlsOptions> {
+  const { rootCertificates } = await import("node:tls");
+  const { readKeyMaterial, TlsConfigError } = await import("@sordini/security/tls");
+  const settings = config.security.forListener(listener);
+  const dialingSettings = dialingSettingsOf(settings);
+  try {
+    const accepting = await readKeyMaterial(settings);
+    const { cert, key } =
+      dialingSettings === settings ? accepting : await readKeyMaterial(dialingSettings);
+    // The trust store is for the certificates of clients, and need not cover the listener's own.
+    const ca = [accepting.ca, accepting.cert, ...rootCertificates].filter(
+      (pem) => pem !== undefined,
+    );
+    // The check connects to the bind address, which the certificate need not contain.
+    return { ca, cert, key, verifyHostname: false };
+  } catch (error) {
+    if (!(error instanceof TlsConfigError)) throw error;
+    throw new ServerError(error.message);
+  }
+}
