@@ -1,7 +1,7 @@
 # Start three nodes, each a broker and a controller, with `docker compose up --wait`. Clients on the
 # host connect to localhost:29092, :39092 and :49092. Containers on this network connect to port
-# 19092 of broker-1, broker-2 and broker-3. There is no TLS yet, so the ports are published on
-# loopback only. See deploy/README.md; deploy/docker-compose.isolated.yml separates the roles.
+# 19092 of broker-1, broker-2 and broker-3. This file uses no TLS, so it publishes the ports on
+# loopback only. See deploy/README.md for variants with separate roles and with security.
 name: sordini
 
 x-environment: &environment

@@ -9,6 +9,7 @@ import {
 } from "@sordini/server";
 import { serverNodeFlags } from "@sordini/server/node-flags";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { parse } from "yaml";
 import { main } from "./compose-as-processes.ts";
 import { type ComposeService, readComposeFile } from "./compose/file.ts";
 import { readDockerfile } from "./compose/image.ts";
@@ -24,7 +25,7 @@ const imageSettings = parseProperties(
   "server.properties",
 );
 
-function configOf({ environment }: ComposeService): ServerConfig {
+function configOf({ environment }: Pick<ComposeService, "environment">): ServerConfig {
   const properties = [...imageSettings, ...environmentProperties(environment)];
   const { config, notices } = loadConfig(properties);
   expect(notices).toEqual([]);
@@ -131,6 +132,40 @@ describe.each(["docker-compose.yml", "deploy/docker-compose.isolated.yml"])("%s"
     expect(localWith("PLAINTEXT://localhost:9999")).toThrow("no service at localhost:9999");
     expect(localWith("PLAINTEXT://broker-2:1")).toThrow("broker-2 does not listen on 1");
   });
+});
+
+describe("deploy/docker-compose.secure.yml", () => {
+  interface Service {
+    readonly environment: Readonly<Record<string, string>>;
+    readonly volumes: readonly string[];
+    readonly command: readonly string[];
+  }
+  // `readComposeFile` does not support the one-shot service or variables.
+  const text = readFileSync(join(root, "deploy/docker-compose.secure.yml"), "utf8");
+  const { services } = parse(text, { merge: true }) as { services: Record<string, Service> };
+  const { certs, ...nodes } = services;
+
+  test.each(Object.entries(nodes))(
+    "%s uses TLS everywhere, and has only its own key",
+    (name, node) => {
+      expect(node.environment["SORDINI_INITIAL_USERS"]).toMatch(/^admin:\$\{ADMIN_PASSWORD:\?/);
+      const environment = { ...node.environment, SORDINI_INITIAL_USERS: "admin:password" };
+      const config = configOf({ environment });
+      const listeners = [...config.brokerListeners, ...config.controllerListeners];
+      const protocols = listeners.map((listener) => config.security.protocolOf(listener.name));
+      expect(protocols).toEqual(["SASL_SSL", "SASL_SSL", "SSL", "SSL"]);
+      for (const listener of ["INTERNAL", "CONTROLLER"]) {
+        expect(config.security.forListener(listener).optional("ssl.client.auth")).toBe("required");
+      }
+
+      expect(node.volumes).toEqual([`${name}-data:${image.volumes[0]}`, `${name}-certs:/certs:ro`]);
+      expect(certs?.volumes).toContain(`${name}-certs:/ca/node-${config.nodeId}`);
+      const hosts = new RegExp(`--node ${config.nodeId}=(\\S+)`).exec(certs?.command.at(-1) ?? "");
+      for (const { advertised } of config.brokerListeners) {
+        expect(hosts?.[1]?.split(",")).toContain(advertised?.host);
+      }
+    },
+  );
 });
 
 test("the image runs as a non-root user, receives signals and keeps data in a volume", () => {

@@ -47,6 +47,8 @@ export function sdkPage(): string {
 export function testingPage(): string {
   return referencePage("packages/testing", testingIntro, {
     Clusters: ["./cluster.ts"],
+    "Client settings": ["./client-settings.ts"],
+    Security: ["./security.ts"],
     Nodes: ["./node-process.ts"],
     "Proxies and ports": ["./proxy.ts", "./ports.ts"],
   });

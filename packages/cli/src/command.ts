@@ -2,6 +2,7 @@ import { Command } from "commander";
 import type { Admin, ClientApi } from "@sordini/client";
 import { duration } from "./arguments.ts";
 import { withConnectionOptions } from "./connection/options.ts";
+import { resolveConnection } from "./connection/resolve.ts";
 import type { Context } from "./context.ts";
 import { waitingLines } from "./output/waiting.ts";
 import { type WatchOptions, watch, withWatch } from "./watch.ts";
@@ -60,7 +61,6 @@ export async function connect(
   command: Command,
   { timeoutMs }: { readonly timeoutMs: number | undefined },
 ): Promise<ClientApi> {
-  const { resolveConnection } = await import("./connection/resolve.ts");
   const { bootstrap, ...security } = await resolveConnection(context, command);
   return context.connect(bootstrap, {
     ...security,

@@ -1,12 +1,15 @@
 import { randomBytes } from "node:crypto";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type DirectoryLock, lockDirectory } from "@sordini/server/directory-lock";
+import { type ClientSettings, plaintextSettings } from "./client-settings.ts";
 import type { ListenerProxy, ProxiedListener } from "./proxy.ts";
 import { ExitCleanup } from "./exit-cleanup.ts";
+import { chooseLayouts, listenersText, type NodeLayout } from "./layout.ts";
 import { NodeProcess } from "./node-process.ts";
-import { freePorts } from "./ports.ts";
+import type { SecureCluster } from "./secure-cluster.ts";
+import type { ClusterSecurity, SecureOptions } from "./security.ts";
 
 /** Options for `startCluster` and `createCluster`. */
 export interface ClusterOptions {
@@ -22,6 +25,11 @@ export interface ClusterOptions {
    * by the operating system.
    */
   readonly port?: number;
+  /**
+   * Enables TLS on every listener, mutual TLS between the nodes, and ACLs. The cluster gets its own
+   * CA, and a super user whose settings are in `cluster.clientOptions`. Default: false.
+   */
+  readonly secure?: boolean | SecureOptions;
   /** Server settings (`server.properties` keys) for every node. They override the defaults. */
   readonly settings?: Readonly<Record<string, string>>;
   /** Returns settings for one node. They override `settings`. */
@@ -92,49 +100,73 @@ export async function createCluster(options: ClusterOptions = {}): Promise<Clust
 }
 
 async function configure(directory: string, options: ClusterOptions, cleanup: ExitCleanup) {
-  const { brokers: count = 3, onLogLine = warnOfUnknownKey } = options;
-  const layouts = await choosePorts(count, options);
-  const clusterId = chooseClusterId(directory);
-  const voters = layouts.map(
-    ({ nodeId, advertised }) => `${nodeId}@127.0.0.1:${advertised.CONTROLLER}`,
-  );
+  const { brokers: count = 3, secure = false, onLogLine = warnOfUnknownKey } = options;
+  const layouts = await chooseLayouts({
+    count,
+    firstPort: options.port,
+    hasProxy: options.proxy !== undefined,
+    isSecure: secure !== false,
+  });
+  let security: SecureCluster | null = null;
+  if (secure !== false) {
+    const { secureCluster } = await import("./secure-cluster.ts");
+    security = await secureCluster({
+      ...(secure === true ? {} : secure),
+      directory: join(directory, "security"),
+      nodes: layouts,
+      isRunning: (nodeId) => nodes.some((node) => node.nodeId === nodeId && node.isRunning),
+    });
+  }
+  const shared = sharedSettings(directory, layouts);
   const nodes = layouts.map((layout) => {
-    const nodeDirectory = join(directory, `node-${layout.nodeId}`);
+    const { nodeId } = layout;
+    const nodeDirectory = join(directory, `node-${nodeId}`);
     mkdirSync(nodeDirectory, { recursive: true });
     const configFile = join(nodeDirectory, "server.properties");
     const settings: Record<string, string> = {
-      "process.roles": "broker,controller",
-      "node.id": String(layout.nodeId),
-      "controller.quorum.voters": voters.join(","),
-      listeners: listenersText(layout.listening),
-      "advertised.listeners": listenersText(layout.advertised),
+      "node.id": String(nodeId),
+      listeners: listenersText(layout, "port"),
+      "advertised.listeners": listenersText(layout, "advertisedPort"),
       // Brokers must also replicate through the proxied listener.
       ...(options.proxy === undefined ? {} : { "inter.broker.listener.name": "PLAINTEXT" }),
       "log.dirs": join(nodeDirectory, "data"),
-      ...(clusterId === null ? {} : { "sordini.cluster.id": clusterId }),
-      "default.replication.factor": String(Math.min(3, count)),
-      "offsets.topic.replication.factor": String(Math.min(3, count)),
-      "transaction.state.log.replication.factor": String(Math.min(3, count)),
-      // Tests should not wait for more members before the first rebalance.
-      "group.initial.rebalance.delay.ms": "0",
+      ...shared,
+      ...security?.serverSettings(nodeId),
       ...options.settings,
-      ...options.nodeSettings?.(layout.nodeId),
+      ...options.nodeSettings?.(nodeId),
     };
     const lines = Object.entries(settings).map(([key, value]) => `${key}=${value}`);
-    writeFileSync(configFile, `${lines.join("\n")}\n`);
+    // A secure cluster's settings contain a password, and only a new file gets the given mode.
+    if (security !== null) rmSync(configFile, { force: true });
+    writeFileSync(configFile, `${lines.join("\n")}\n`, { mode: security === null ? 0o666 : 0o600 });
     return new NodeProcess({
-      nodeId: layout.nodeId,
+      nodeId,
       configFile,
       proxies: createProxies(layout, options),
       launcher: options.launcher ?? [],
       onSpawn: (child) => cleanup.add(child),
       logFile: join(nodeDirectory, "server.log"),
       dataDirectory: settings["log.dirs"] as string,
-      onLogLine: (line) => onLogLine(layout.nodeId, line),
+      onLogLine: (line) => onLogLine(nodeId, line),
     });
   });
-  const bootstrap = layouts.map(({ advertised }) => `127.0.0.1:${advertised.PLAINTEXT}`).join(",");
-  return { bootstrap, nodes };
+  return { bootstrap: layouts.map(({ address }) => address).join(","), nodes, security };
+}
+
+/** Returns the default settings that are the same on all nodes. */
+function sharedSettings(directory: string, layouts: readonly NodeLayout[]): Record<string, string> {
+  const clusterId = chooseClusterId(directory);
+  const replicationFactor = String(Math.min(3, layouts.length));
+  return {
+    "process.roles": "broker,controller",
+    "controller.quorum.voters": layouts.map(({ voter }) => voter).join(","),
+    ...(clusterId === null ? {} : { "sordini.cluster.id": clusterId }),
+    "default.replication.factor": replicationFactor,
+    "offsets.topic.replication.factor": replicationFactor,
+    "transaction.state.log.replication.factor": replicationFactor,
+    // Tests should not wait for more members before the first rebalance.
+    "group.initial.rebalance.delay.ms": "0",
+  };
 }
 
 /** Reports a mistyped setting, which would otherwise go unnoticed in the log of a test cluster. */
@@ -147,6 +179,7 @@ const knownOptions: Readonly<Record<keyof ClusterOptions, true>> = {
   brokers: true,
   dataDirectory: true,
   port: true,
+  secure: true,
   settings: true,
   nodeSettings: true,
   onLogLine: true,
@@ -165,6 +198,16 @@ function validateOptions(options: ClusterOptions): void {
   if (!Number.isSafeInteger(brokers) || brokers < 1) {
     throw new RangeError(`brokers must be an integer of at least 1, got ${String(brokers)}`);
   }
+  const { secure = false } = options;
+  if (typeof secure !== "boolean" && !isSecureOptions(secure)) {
+    throw new TypeError('secure must be a boolean or { authentication: "sasl" | "mtls" }');
+  }
+}
+
+function isSecureOptions(value: unknown): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  const { authentication = "sasl", ...unknown } = value as SecureOptions;
+  return ["sasl", "mtls"].includes(authentication) && Object.keys(unknown).length === 0;
 }
 
 function lockOrThrow(directory: string): DirectoryLock {
@@ -190,78 +233,62 @@ function randomClusterId(): string {
   return id.startsWith("-") ? randomClusterId() : id;
 }
 
-const listenerNames = ["PLAINTEXT", "CONTROLLER"] as const;
-/** A port for each listener. */
-type Ports = Readonly<Record<(typeof listenerNames)[number], number>>;
-
-interface NodeLayout {
-  readonly nodeId: number;
-  /** The ports that the process listens on. */
-  readonly listening: Ports;
-  /** The ports that clients and other nodes connect to. They differ only if there is a proxy. */
-  readonly advertised: Ports;
-}
-
-async function choosePorts(count: number, options: ClusterOptions): Promise<NodeLayout[]> {
-  const ports = await freePorts(count * 4);
-  return Array.from({ length: count }, (_, index) => {
-    const [client, controller, clientProxy, controllerProxy] = ports.slice(index * 4) as [
-      number,
-      number,
-      number,
-      number,
-    ];
-    const listening = {
-      PLAINTEXT: options.port === undefined ? client : options.port + index,
-      CONTROLLER: controller,
-    };
-    const proxies = { PLAINTEXT: clientProxy, CONTROLLER: controllerProxy };
-    return {
-      nodeId: index + 1,
-      listening,
-      advertised: options.proxy === undefined ? listening : proxies,
-    };
-  });
-}
-
 function createProxies(
-  { nodeId, listening, advertised }: NodeLayout,
+  { nodeId, listeners }: NodeLayout,
   { proxy }: ClusterOptions,
 ): ListenerProxy[] {
   if (proxy === undefined) return [];
-  return listenerNames.map((name) =>
-    proxy({ nodeId, port: advertised[name], targetPort: listening[name] }),
+  return listeners.map(({ port, advertisedPort }) =>
+    proxy({ nodeId, port: advertisedPort, targetPort: port }),
   );
-}
-
-function listenersText(ports: Ports): string {
-  return listenerNames.map((name) => `${name}://127.0.0.1:${ports[name]}`).join(",");
 }
 
 interface ClusterParts {
   readonly directory: string;
   readonly bootstrap: string;
   readonly nodes: readonly NodeProcess[];
+  readonly security: ClusterSecurity | null;
   /** Unlocks the directory, and deletes it if it is temporary. */
   readonly release: () => void;
 }
 
 /** A local cluster of server processes, which can be killed and restarted individually. */
-export class Cluster implements AsyncDisposable {
+export class Cluster implements ClientSettings, AsyncDisposable {
   /** The directory that holds the configuration, data and logs of all nodes. */
   readonly directory: string;
   /** The brokers' addresses, separated by commas, for `new Client({ bootstrap })`. */
   readonly bootstrap: string;
   /** The nodes, in order of node id. */
   readonly nodes: readonly NodeProcess[];
+  /** For `new Client(...)` of `@sordini/client`. In a secure cluster, it is the super user's. */
+  readonly clientOptions: ClientSettings["clientOptions"];
+  /** The same settings for `new Kafka(...)` of kafkajs. */
+  readonly kafkajsOptions: ClientSettings["kafkajsOptions"];
+  /** The same settings for Kafka's Java client and tools. */
+  readonly javaProperties: ClientSettings["javaProperties"];
+  /** The same settings for librdkafka and kcat. */
+  readonly librdkafkaProperties: ClientSettings["librdkafkaProperties"];
+  readonly #security: ClusterSecurity | null;
   readonly #release: () => void;
 
   /** @internal */
-  constructor({ directory, bootstrap, nodes, release }: ClusterParts) {
+  constructor({ directory, bootstrap, nodes, security, release }: ClusterParts) {
+    const settings = security?.admin ?? plaintextSettings(bootstrap);
     this.directory = directory;
     this.bootstrap = bootstrap;
     this.nodes = nodes;
+    this.clientOptions = settings.clientOptions;
+    this.kafkajsOptions = settings.kafkajsOptions;
+    this.javaProperties = settings.javaProperties;
+    this.librdkafkaProperties = settings.librdkafkaProperties;
+    this.#security = security;
     this.#release = release;
+  }
+
+  /** The users and certificates. Throws unless the cluster was created with `secure`. */
+  get security(): ClusterSecurity {
+    if (this.#security !== null) return this.#security;
+    throw new Error("This cluster is not secure. Start it with { secure: true }.");
   }
 
   /** Returns the node with this id. Ids start at 1. Throws if there is no such node. */

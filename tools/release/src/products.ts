@@ -70,13 +70,13 @@ export const client: Product = {
   entryFields: libraryFields,
 };
 
-/** The test helpers. Their `startCluster` spawns the server of the `sordini` package. */
+/** The test helpers. They spawn the server of `sordini`, and create users with the SDK. */
 export const testing: Product = {
   name: "@sordini/testing",
   directory: "testing",
   kind: "library",
   entries: { index: "packages/testing/src/index.ts" },
-  dependencies: ["sordini"],
+  dependencies: ["sordini", "@sordini/client"],
   stubs: {},
   entryFields: libraryFields,
 };

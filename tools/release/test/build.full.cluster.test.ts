@@ -88,6 +88,11 @@ test.each(["client", "node_modules/sordini"])(
   },
 );
 
+test("the SDK contains none of the libraries for key stores, tokens and certificates", () => {
+  const licenses = readFileSync(join(directory, "client/THIRD-PARTY-LICENSES"), "utf8");
+  expect(licenses).not.toMatch(/^(jks-js|node-forge|jose|re2js|@peculiar\/\S+) /m);
+});
+
 test("the licenses of bundled libraries are included", () => {
   const text = readFileSync(join(directory, "node_modules/sordini/THIRD-PARTY-LICENSES"), "utf8");
   expect(text).toMatch(/^pino \S+ \(MIT\)\n\nThe MIT License/m);

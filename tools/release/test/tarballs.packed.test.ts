@@ -70,6 +70,11 @@ describe.each([oldestNode, "24"])("on Node %s", (version) => {
     expect(shell.runCleanly("node", "plain.cjs")).toBe("hello\ntrue\n");
   });
 
+  test("a secure cluster serves a new user, and the CLI creates certificates", () => {
+    shell.write("secure.mjs", programs.secureProgram);
+    expect(shell.runCleanly("node", "secure.mjs")).toBe("0\nUser:CN=bob\n");
+  });
+
   test("strict TypeScript compiles and runs, as an ES module and as CommonJS", () => {
     shell.write("tsconfig.json", programs.strictProject);
     for (const file of programs.strictProject.files) shell.write(file, programs.typeScriptProgram);

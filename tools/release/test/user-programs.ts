@@ -51,6 +51,24 @@ async function main() {
 main();
 `;
 
+/** Loads the libraries for certificates and key stores, which are separate chunks of the bundles. */
+export const secureProgram = `
+import { execSync } from "node:child_process";
+import { Client } from "@sordini/client";
+import { startCluster } from "@sordini/testing";
+
+const cluster = await startCluster({ brokers: 1, secure: true });
+const alice = await cluster.security.createUser("alice", { produce: ["orders"] });
+const client = new Client(alice.clientOptions);
+await client.admin().createTopics([{ name: "orders" }]);
+console.log((await client.producer().send("orders", { value: "x" })).offset);
+execSync("npx sordini certs create certs --client bob");
+const shown = execSync("npx sordini certs show certs/client-bob/keystore.pem -o json");
+console.log(JSON.parse(shown)[0].principal);
+await client.close();
+await cluster.close();
+`;
+
 export const typeScriptProgram = `
 import { Client, json, string } from "@sordini/client";
 import { startCluster } from "@sordini/testing";

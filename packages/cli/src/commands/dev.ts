@@ -4,7 +4,8 @@ import type { Cluster, NodeProcess } from "@sordini/testing";
 import { wholeNumber } from "../arguments.ts";
 import { describedCommand } from "../command.ts";
 import type { Context } from "../context.ts";
-import { checkPortsFree, nodesIn } from "../dev-cluster.ts";
+import { checkPortsFree, isSecureIn, nodesIn } from "../dev-cluster.ts";
+import { plainInstructions, secureInstructions, writeClientFiles } from "../dev-clients.ts";
 import { UserError } from "../errors.ts";
 import { counted, inTime } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
@@ -15,6 +16,7 @@ interface Options {
   readonly brokers?: number;
   readonly data?: string;
   readonly port: number;
+  readonly secure?: true;
   readonly log?: true;
 }
 
@@ -34,6 +36,7 @@ export function dev(context: Context): Command {
       "sordini dev",
       "sordini dev --data ./my-cluster",
       "sordini dev --brokers 1 --port 9192",
+      "sordini dev --secure",
     ],
   })
     .option(
@@ -51,10 +54,12 @@ export function dev(context: Context): Command {
       wholeNumber(1, 65_535),
       9092,
     )
+    .option("--secure", "Enable TLS, logins and ACLs, and print the settings for clients")
     .option("--log", "Print the brokers' logs in a readable format")
     .action(async (options: Options) => {
       const startMs = performance.now();
       const brokers = brokersFor(options);
+      checkStaysSecure(options);
       if (options.port + brokers - 1 > 65_535) {
         throw new UserError(`--port ${options.port} is too high for ${counted(brokers, "broker")}`);
       }
@@ -63,6 +68,7 @@ export function dev(context: Context): Command {
       // The ports are checked after the directory is locked. If another `sordini dev` is using
       // both, the error about the directory is the clearer one.
       await checkPortsFree(options.port, brokers);
+      if (options.secure) writeClientFiles(cluster);
       await interruptible(context, async (stop) => {
         await Promise.race([startNodes(cluster, stop), whenAborted(stop)]);
         if (!stop.aborted) {
@@ -86,9 +92,15 @@ function brokersFor({ brokers, data }: Options): number {
   );
 }
 
+/** Without this check, forgetting `--secure` would open a secure cluster to every client. */
+function checkStaysSecure({ data, secure }: Options): void {
+  if (data === undefined || secure === true || !isSecureIn(data)) return;
+  throw new UserError(`${data} holds a secure cluster. Add --secure or choose another --data.`);
+}
+
 async function createCluster(
   brokers: number,
-  { data, port, log }: Options,
+  { data, port, secure, log }: Options,
   { stderr }: Context,
 ): Promise<Cluster> {
   const testing = await import("@sordini/testing");
@@ -96,6 +108,7 @@ async function createCluster(
     return await testing.createCluster({
       brokers,
       port,
+      secure: secure === true,
       // Together with the default replication factor, this keeps an acknowledged record safe even
       // if the leader is lost while its followers are out of sync.
       settings: { "min.insync.replicas": String(Math.min(2, brokers)) },
@@ -128,9 +141,10 @@ function startFailure(message: string): string {
 }
 
 function welcome(
-  { bootstrap, directory, nodes }: Cluster,
+  cluster: Cluster,
   { options, startMs }: { readonly options: Options; readonly startMs: number },
 ): string {
+  const { bootstrap, directory, nodes } = cluster;
   const took = inTime(performance.now() - startMs);
   return [
     `bootstrap  ${bootstrap}`,
@@ -138,9 +152,7 @@ function welcome(
     `processes  ${nodes.map(({ pid }) => pid).join(" ")}, in order of broker id`,
     `data       ${directory} (${options.data === undefined ? "deleted on exit" : "kept"})`,
     "",
-    "Any Kafka client, such as kafkajs or kcat, can connect to these addresses.",
-    "In another terminal:",
-    `  export SORDINI_BOOTSTRAP=${bootstrap}`,
+    ...(options.secure ? secureInstructions(cluster) : plainInstructions(cluster)),
     "  npx sordini topic create flights --partitions 3",
     "  echo 'SFO:{\"delay\":12}' | npx sordini produce flights -k : -v",
     "  npx sordini consume flights --from start --exit-at-end",

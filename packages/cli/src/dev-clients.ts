@@ -1,0 +1,55 @@
+// These functions tell the user of `sordini dev` how to connect.
+
+import { join } from "node:path";
+import { writeFileAtomically } from "@sordini/security/atomic-file";
+import type { Cluster } from "@sordini/testing";
+
+export function plainInstructions({ bootstrap }: Cluster): string[] {
+  return [
+    "Any Kafka client, such as kafkajs or kcat, can connect to these addresses.",
+    "In another terminal:",
+    `  export SORDINI_BOOTSTRAP=${bootstrap}`,
+  ];
+}
+
+/** Writes the super user's settings for each kind of client, so that no password is printed. */
+export function writeClientFiles(cluster: Cluster): void {
+  const files = {
+    "sdk.json": JSON.stringify(cluster.clientOptions, null, 2),
+    "kafkajs.json": JSON.stringify(cluster.kafkajsOptions, null, 2),
+    "client.properties": propertiesText(cluster.javaProperties).replaceAll("\\", "\\\\"),
+    "kcat.conf": propertiesText(cluster.librdkafkaProperties),
+  };
+  for (const [name, text] of Object.entries(files)) {
+    writeFileAtomically(join(cluster.security.directory, name), `${text}\n`, { isSecret: true });
+  }
+}
+
+export function secureInstructions({ bootstrap, security }: Cluster): string[] {
+  const path = (name: string): string => join(security.directory, name);
+  const json = (name: string): string => `JSON.parse(readFileSync(${JSON.stringify(path(name))}))`;
+  const commandConfig = `--command-config ${shellWord(path("client.properties"))}`;
+  const [broker] = bootstrap.split(",");
+  return [
+    `Clients need TLS and a login. These connect as the super user ${security.admin.name}:`,
+    `  SDK      new Client(${json("sdk.json")})`,
+    `  kafkajs  new Kafka(${json("kafkajs.json")})`,
+    `  Java     kafka-topics.sh --list --bootstrap-server ${broker} ${commandConfig}`,
+    `  kcat     kcat -L -F ${shellWord(path("kcat.conf"))}`,
+    "Other clients can use ca.crt and admin.password in that directory, with SCRAM or PLAIN.",
+    "",
+    "In another terminal:",
+    `  npx sordini profile set dev ${commandConfig}`,
+    "  export SORDINI_PROFILE=dev",
+  ];
+}
+
+function propertiesText(properties: Readonly<Record<string, string>>): string {
+  return Object.entries(properties)
+    .map(([key, value]) => `${key}=${value}`)
+    .join("\n");
+}
+
+function shellWord(text: string): string {
+  return /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+}

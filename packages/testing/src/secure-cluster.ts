@@ -1,0 +1,135 @@
+// Only a secure cluster loads this module, and with it the library that creates certificates.
+
+import { randomBytes, X509Certificate } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { writeFileAtomically } from "@sordini/security/atomic-file";
+import { CertificateDirectory, type StoredCertificate } from "@sordini/security/certificates";
+import { subjectOf } from "@sordini/security/tls";
+import { mutualTlsSettings, saslSettings } from "./client-settings.ts";
+import type { NodeLayout } from "./layout.ts";
+import type {
+  ClientCertificate,
+  ClusterSecurity,
+  ClusterUser,
+  SecureOptions,
+  UserPermissions,
+} from "./security.ts";
+
+export interface SecureClusterOptions extends SecureOptions {
+  /** The directory for the certificates and the password. */
+  readonly directory: string;
+  readonly nodes: readonly NodeLayout[];
+  readonly isRunning: (nodeId: number) => boolean;
+}
+
+/** Creates or reuses the CA and the super user, and issues a new certificate for each node. */
+export async function secureCluster(options: SecureClusterOptions): Promise<SecureCluster> {
+  const certificates = await CertificateDirectory.open(options.directory);
+  const stores = new Map<number, StoredCertificate>();
+  for (const { nodeId } of options.nodes) {
+    stores.set(nodeId, await certificates.issueNode({ nodeId, hosts: ["127.0.0.1", "localhost"] }));
+  }
+  const password = options.authentication === "mtls" ? null : adminPassword(certificates.path);
+  const admin = await describeUser({ name: "admin", password }, certificates, options.nodes);
+  return new SecureCluster(options, { certificates, stores, admin });
+}
+
+interface Credentials {
+  readonly certificates: CertificateDirectory;
+  readonly stores: ReadonlyMap<number, StoredCertificate>;
+  readonly admin: ClusterUser;
+}
+
+export class SecureCluster implements ClusterSecurity {
+  readonly admin: ClusterUser;
+  readonly ca: ClusterSecurity["ca"];
+  readonly caFile: string;
+  readonly directory: string;
+  readonly #options: SecureClusterOptions;
+  readonly #certificates: CertificateDirectory;
+  readonly #stores: Credentials["stores"];
+
+  constructor(options: SecureClusterOptions, { certificates, stores, admin }: Credentials) {
+    this.admin = admin;
+    this.ca = certificates.ca;
+    this.caFile = certificates.caFile;
+    this.directory = certificates.path;
+    this.#options = options;
+    this.#certificates = certificates;
+    this.#stores = stores;
+  }
+
+  /** Returns the settings that secure the listeners CLIENT, INTERNAL and CONTROLLER of a node. */
+  serverSettings(nodeId: number): Record<string, string> {
+    const { keyStoreFile, trustStoreFile } = this.storesOf(nodeId);
+    const { name, principal, password } = this.admin;
+    const protocol = password === null ? "SSL" : "SASL_SSL";
+    const settings: Record<string, string> = {
+      "listener.security.protocol.map": `CLIENT:${protocol},INTERNAL:SSL,CONTROLLER:SSL`,
+      "inter.broker.listener.name": "INTERNAL",
+      "ssl.keystore.location": keyStoreFile,
+      "ssl.truststore.location": trustStoreFile,
+      "listener.name.internal.ssl.client.auth": "required",
+      "listener.name.controller.ssl.client.auth": "required",
+      "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+      "super.users": principal,
+    };
+    if (password === null) {
+      settings["listener.name.client.ssl.client.auth"] = "required";
+    } else {
+      settings["sasl.enabled.mechanisms"] = "SCRAM-SHA-512,SCRAM-SHA-256,PLAIN";
+      settings["sordini.initial.users"] = `${name}:${password}`;
+    }
+    return settings;
+  }
+
+  async createUser(name: string, permissions: UserPermissions = {}): Promise<ClusterUser> {
+    const { nodes, isRunning } = this.#options;
+    const password = this.admin.password === null ? null : randomPassword();
+    const user = await describeUser({ name, password }, this.#certificates, nodes);
+    const brokers = nodes.filter(({ nodeId }) => isRunning(nodeId)).map(({ address }) => address);
+    const { storeUser } = await import("./store-user.ts");
+    await storeUser(user, permissions, { admin: this.admin, brokers });
+    return user;
+  }
+
+  async issueClientCertificate(name: string): Promise<ClientCertificate> {
+    const { cert, key, keyStoreFile } = await this.#certificates.issueClient({ name });
+    return { cert, key, keyStoreFile };
+  }
+
+  storesOf(nodeId: number): { keyStoreFile: string; trustStoreFile: string } {
+    const stores = this.#stores.get(nodeId);
+    if (stores === undefined) throw new Error(`Node ${nodeId} not found in this cluster`);
+    return { keyStoreFile: stores.keyStoreFile, trustStoreFile: stores.trustStoreFile };
+  }
+}
+
+/** Returns a user's settings. A user without a password gets a certificate. */
+async function describeUser(
+  { name, password }: Pick<ClusterUser, "name" | "password">,
+  certificates: CertificateDirectory,
+  nodes: readonly NodeLayout[],
+): Promise<ClusterUser> {
+  const bootstrap = nodes.map(({ address }) => address).join(",");
+  const trust = { bootstrap, ca: certificates.ca.cert, caFile: certificates.caFile };
+  if (password !== null) {
+    const settings = saslSettings(trust, { username: name, password });
+    return { name, principal: `User:${name}`, password, ...settings };
+  }
+  const certificate = await certificates.issueClient({ name });
+  const principal = `User:${subjectOf(new X509Certificate(certificate.cert))}`;
+  return { name, principal, password, ...mutualTlsSettings(trust, certificate) };
+}
+
+/** The password is kept in a file, because a resumed cluster already has the user. */
+function adminPassword(directory: string): string {
+  const file = join(directory, "admin.password");
+  if (!existsSync(file)) writeFileAtomically(file, `${randomPassword()}\n`, { isSecret: true });
+  return readFileSync(file, "utf8").trim();
+}
+
+function randomPassword(): string {
+  return randomBytes(16).toString("hex");
+}
