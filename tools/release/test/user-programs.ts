@@ -51,7 +51,7 @@ async function main() {
 main();
 `;
 
-/** Loads the libraries for certificates and key stores, which are separate chunks of the bundles. */
+/** Loads the libraries for certificates and key stores, which are in separate chunks. */
 export const secureProgram = `
 import { execSync } from "node:child_process";
 import { Client } from "@sordini/client";

@@ -1,11 +1,6 @@
 import { setTimeout } from "node:timers/promises";
 import type { Command } from "commander";
-import {
-  type Admin,
-  type PartitionDescription,
-  SordiniError,
-  type TopicDescription,
-} from "@sordini/client";
+import type { Admin, PartitionDescription, SordiniError, TopicDescription } from "@sordini/client";
 import { wholeNumber } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -99,7 +94,7 @@ async function allTopics(admin: Admin): Promise<readonly TopicDescription[] | nu
   try {
     return await admin.describeTopics(names);
   } catch (error) {
-    if (error instanceof SordiniError && error.code === "UNKNOWN_TOPIC_OR_PARTITION") return null;
+    if ((error as SordiniError).code === "UNKNOWN_TOPIC_OR_PARTITION") return null;
     throw error;
   }
 }
