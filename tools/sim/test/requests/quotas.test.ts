@@ -198,6 +198,23 @@ describe("a Kafka client", () => {
     expect(await run(() => sdk.admin().deleteTopics(["first"]))).toBeGreaterThan(25_000);
   });
 
+  test("over its mutation quota creates no topic automatically, but is not paused", async () => {
+    await setQuota({ controllerMutationRate: 0.01 });
+    const { request } = connect();
+    const describeTopic = (name: string) =>
+      request(apis.metadata, 9, { topics: [{ name }], allowAutoTopicCreation: true });
+    await run(async () => {
+      const resource = { type: "cluster", name: "" } as const;
+      await sdk
+        .admin()
+        .alterConfigs([{ resource, key: "auto.create.topics.enable", value: "true" }]);
+      await describeTopic("first");
+      expect(await describeTopic("second")).toMatchObject({ throttleTimeMs: 0 });
+      const names = (await sdk.admin().listTopics()).map(({ name }) => name);
+      expect([names.includes("first"), names.includes("second")]).toEqual([true, false]);
+    });
+  });
+
   test("over its request quota is paused, but never for more than a second", async () => {
     await setQuota({ requestPercentage: 0.0001 });
     const elapsedMs = await run(async () => {
