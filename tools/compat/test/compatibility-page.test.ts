@@ -35,5 +35,5 @@ test("the API table lists every API of the wire package, and the missing ones", 
   for (const { key, name, versions } of Object.values(apis)) {
     expect(table).toContain(`| ${key} | ${name} | ${[...new Set(versions)].join("–")} |`);
   }
-  expect(table).toContain("| 29 | DescribeAcls | **no** | 1–3 |");
+  expect(table).toContain("| 45 | AlterPartitionReassignments | **no** | 0–1 |");
 });
