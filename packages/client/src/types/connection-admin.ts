@@ -26,7 +26,7 @@ export interface ConnectionDescription {
   /** The name of the listener, which can be the controller listener of a node with both roles. */
   readonly listener: string;
   readonly protocol: "kafka" | "grpc";
-  /** The name that the client reports. Node 2 reports `sordini-node-2`. */
+  /** The name that the client reports, such as `sordini-node-2`. Empty before a first request. */
   readonly clientId: string;
   /** The authenticated identity, such as `User:alice`, or null before a login. */
   readonly principal: string | null;

@@ -10,13 +10,18 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { Acceptor, type Serve } from "../../src/connections/acceptor.ts";
 import { type ClientServers, serveBothProtocols } from "../../src/connections/both-protocols.ts";
 import { ConnectionQuota } from "../../src/connections/connection-quota.ts";
+import { ConnectionRegistry } from "../../src/connections/connection-registry.ts";
 import { LazyKafkaServer } from "../../src/connections/lazy-kafka-server.ts";
+import { systemClock } from "../../src/ports/time.ts";
 
 const ignore = (): void => undefined;
 const log = { debug: ignore, info: ignore, warn: ignore, error: ignore };
 const context = { log, budgets: createBudgets(), requestBytesMax: 1 << 20, idleMsMax: 60_000 };
 
-function startServers({ hasKafka = true } = {}): Serve {
+function startServers({
+  hasKafka = true,
+  registry = new ConnectionRegistry(systemClock),
+} = {}): Serve {
   const grpc = new GrpcServer(context);
   grpc.add(nodeService, nodeHandlers({ nodeId: 1, clusterId: "the-cluster", role: "broker" }));
   const kafka = new LazyKafkaServer({ ...context, listener: "CLIENT" });
@@ -31,7 +36,7 @@ function startServers({ hasKafka = true } = {}): Serve {
     grpc.close();
     kafka.close();
   });
-  const register = () => ({ onIdle: ignore, onClientId: ignore, onClosed: ignore });
+  const register: ClientServers["register"] = (added) => registry.add({ ...added, listener: "A" });
   return serveBothProtocols({ grpc, kafka: hasKafka ? kafka : null, register }, context);
 }
 
@@ -79,6 +84,21 @@ function apiVersions(correlationId: number): Buffer {
   request.writeInt32BE(correlationId, 8);
   return request;
 }
+
+test("a Kafka client is listed with its client id, and remembered after it has left", async () => {
+  const registry = new ConnectionRegistry(systemClock);
+  const client = connectInMemory(startServers({ registry }));
+  const apiVersionsFromA = Buffer.from("0000000b0012000000000001000161", "hex");
+  client.resume().write(apiVersionsFromA);
+  const listed = { protocol: "kafka", clientId: "a", isEncrypted: false };
+  const expectListed = (isOpen: boolean) =>
+    expect
+      .poll(() => registry.describe(), { timeout: 10_000 })
+      .toMatchObject([{ ...listed, isOpen }]);
+  await expectListed(true);
+  client.end();
+  await expectListed(false);
+});
 
 describe.each([
   ["an in-memory Duplex", async (serve: Serve) => connectInMemory(serve)],

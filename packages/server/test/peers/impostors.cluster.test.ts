@@ -193,10 +193,10 @@ test("the node still serves clients, and lists them next to its own connections"
   expect(plaintext).toEqual([{ nodeId: 1, connections: [], omittedCount: 0, error: null }]);
 });
 
-test("the health check uses the node's credentials", async () => {
-  const sources = { configFile: configFileOf(cluster, 1), environment: {} };
-  expect(await checkServerHealth({ ...sources, overrides: [] }, 10_000)).toBeNull();
-  // With this setting, the check has no login for the listener.
-  const overrides = ["inter.broker.listener.name="];
-  expect(await checkServerHealth({ ...sources, overrides }, 10_000)).toBeNull();
+test("the health check uses the node's credentials, and needs no client's login", async () => {
+  const sources = { configFile: configFileOf(cluster, 1), environment: {}, overrides: [] };
+  expect(await checkServerHealth(sources, 10_000)).toBeNull();
+  // The check now takes the SASL listener to be for clients only, and does not log in there.
+  configure(cluster, 1, { "inter.broker.listener.name": "" });
+  expect(await checkServerHealth(sources, 10_000)).toBeNull();
 });

@@ -21,11 +21,12 @@ async function rollTo(step: string, cluster: Cluster, client: Client): Promise<v
   }
 }
 
+/** Omits connections that have been reopened but not used yet, because they have no client id. */
 async function openPlaintextClientsOf(client: Client): Promise<string[]> {
   const brokers = await client.admin().listConnections({ plaintextOnly: true });
   expect(brokers.map(({ error }) => error)).toEqual([null, null, null]);
   const open = brokers.flatMap(({ connections }) => connections.filter((each) => each.open));
-  return [...new Set(open.map(({ clientId }) => clientId))].sort();
+  return [...new Set(open.map(({ clientId }) => clientId))].filter(Boolean).sort();
 }
 
 test("three rolling restarts secure a running cluster", { timeout: 240_000 }, async () => {

@@ -1,4 +1,4 @@
-import { appendFileSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Endpoint } from "@sordini/base";
 import type { Client } from "@sordini/client";
@@ -47,13 +47,17 @@ export function configFileOf(cluster: Cluster, nodeId: number): string {
   return join(directoryOf(cluster, nodeId), "server.properties");
 }
 
-/** Overrides settings from the node's next start on. */
+/** Replaces settings from the node's next start on. An empty value removes a setting. */
 export function configure(cluster: Cluster, nodeId: number, ...settings: Settings[]): void {
-  const lines = settings.flatMap(Object.entries).map(([key, value]) => `${key}=${value}\n`);
-  appendFileSync(configFileOf(cluster, nodeId), lines.join(""));
+  const file = configFileOf(cluster, nodeId);
+  const changes = new Map<string, string>(settings.flatMap(Object.entries));
+  const lines = readFileSync(file, "utf8").split("\n");
+  const kept = lines.filter((line) => !changes.has(line.slice(0, line.indexOf("="))));
+  const added = [...changes].map(([key, value]) => `${key}=${value}`);
+  writeFileSync(file, [...kept, ...added].join("\n"));
 }
 
-/** Returns the value with which `createCluster` has configured the node. */
+/** Returns a value from the node's configuration file. */
 export function settingOf(cluster: Cluster, nodeId: number, key: string): string {
   const lines = readFileSync(configFileOf(cluster, nodeId), "utf8").split("\n");
   return lines.find((line) => line.startsWith(`${key}=`))?.slice(key.length + 1) ?? "";

@@ -1,0 +1,162 @@
+import { X509Certificate } from "node:crypto";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { TlsOptions } from "@sordini/security";
+import type { CertificateAndKey } from "@sordini/security/certificates";
+import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+import { loadConfig } from "../../src/config/load.ts";
+import { parseProperties } from "../../src/config/properties.ts";
+import { ListenerTls } from "../../src/connections/listener-tls.ts";
+import { openNodeSecurity } from "../../src/peers/node-security.ts";
+import { warnAboutOpenPeers } from "../../src/peers/security-warnings.ts";
+import {
+  clientCertificate,
+  nodeCertificate,
+  protocols,
+  type Settings,
+  storesIn,
+} from "./test-cluster.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "sordini-node-security-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+const ignore = (): void => undefined;
+const log = { debug: ignore, info: ignore, warn: ignore, error: ignore };
+const node1 = await nodeCertificate(1);
+const unnamed = await nodeCertificate(1, []);
+
+function configOf(...settings: Settings[]) {
+  const defaults = {
+    "process.roles": "broker,controller",
+    "node.id": "1",
+    "controller.quorum.voters": "1@127.0.0.1:9093",
+    listeners: "PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093",
+    "log.dirs": directory,
+  };
+  const merged = new Map([defaults, ...settings].flatMap((each) => Object.entries(each)));
+  const text = [...merged].map(([key, value]) => `${key}=${value}`).join("\n");
+  return loadConfig(parseProperties(text, "server.properties")).config;
+}
+
+async function open(certificate: CertificateAndKey, settings: Settings = {}) {
+  const config = configOf(protocols("SSL"), storesIn(directory, certificate), settings);
+  const tls = await ListenerTls.open(config, log);
+  onTestFinished(() => tls.close());
+  return openNodeSecurity(config, tls);
+}
+
+test.each<[string, Settings, RegExp]>([
+  [
+    "another node's certificate",
+    { "node.id": "2", "controller.quorum.voters": "2@127.0.0.1:9093" },
+    /names node 1, not node 2/,
+  ],
+  ["no trust store", { "ssl.truststore.location": "" }, /Set ssl.truststore.location/],
+  ["SASL without its own credentials", protocols("SASL_SSL"), /set sasl.jaas.config/],
+  [
+    "a missing key store for connecting",
+    { "sordini.node.keystore.location": "missing.pem" },
+    /missing.pem of sordini.node.keystore.location/,
+  ],
+])("a node with %s does not start", async (_, settings, message) => {
+  await expect(open(node1, settings)).rejects.toThrow(message);
+});
+
+test("a node whose certificate lacks one of its roles does not start", async () => {
+  await expect(open(await nodeCertificate(1, ["broker"]))).rejects.toThrow("the controller role");
+});
+
+describe("the principals that count as nodes", () => {
+  const superUsers = { "super.users": "User:admin; User:CN=ops,O=Acme" };
+  async function principalsOf(...args: Parameters<typeof open>) {
+    const nodes = await open(...args);
+    return [...(nodes.policyOf("INTER.BROKER")?.principals ?? [])];
+  }
+
+  test("are the node's own, after the mapping rules, and the super users", async () => {
+    const rules = { "ssl.principal.mapping.rules": "RULE:^CN=(.*)$/$1/" };
+    const expected = ["User:node-1", "User:admin", "User:CN=ops,O=Acme"];
+    expect(await principalsOf(unnamed, { ...superUsers, ...rules })).toEqual(expected);
+  });
+
+  test("are none if the certificate names a node", async () => {
+    expect(await principalsOf(node1, superUsers)).toEqual([]);
+  });
+
+  test("are only those of the setting if it is given", async () => {
+    const listed = { ...superUsers, "sordini.node.principals": "User:a;User:b" };
+    expect(await principalsOf(unnamed, listed)).toEqual(["User:a", "User:b"]);
+  });
+});
+
+describe("a connection to controller 2", () => {
+  const controller2 = { role: "controller", nodeId: 2 } as const;
+  async function refusalOf(found: CertificateAndKey, ...args: Parameters<typeof open>) {
+    const { checkCertificate } = (await open(...args)).channelTo(controller2);
+    return checkCertificate?.(new X509Certificate(found.cert));
+  }
+
+  test("S28: accepts only that node's certificate", async () => {
+    expect(await refusalOf(await nodeCertificate(2), node1)).toBeNull();
+    expect(await refusalOf(await nodeCertificate(3), unnamed)).toContain("names node 3");
+    expect(await refusalOf(await nodeCertificate(2, ["broker"]), node1)).toContain("role");
+    expect(await refusalOf(unnamed, node1)).toContain("names no node");
+  });
+
+  test("accepts a certificate that names no node if such nodes are expected", async () => {
+    expect(await refusalOf(unnamed, unnamed)).toBeNull();
+    expect(await refusalOf(unnamed, node1, { "sordini.node.principals": "User:a" })).toBeNull();
+  });
+
+  test("presents the separate certificate for connecting (KIP-1354)", async () => {
+    const { key, cert } = await clientCertificate("nodes");
+    const file = join(directory, "client.pem");
+    writeFileSync(file, key + cert);
+    const nodes = await open(unnamed, {
+      "sordini.node.keystore.location": file,
+      "ssl.endpoint.identification.algorithm": "",
+    });
+    const tlsOptions = nodes.channelTo(controller2).security?.tls as () => TlsOptions;
+    expect(String(tlsOptions().cert).trim()).toBe(cert.trim());
+    expect(tlsOptions().verifyHostname).toBe(false);
+    expect(nodes.policyOf("CONTROLLER")?.principals).toEqual(new Set(["User:CN=nodes"]));
+  });
+
+  test.each([
+    ["accept-both", { dialsTls: false, acceptsPlaintext: true }],
+    ["dial-tls", { dialsTls: true, acceptsPlaintext: true }],
+    ["none", { dialsTls: true, acceptsPlaintext: false }],
+  ])("follows the migration step %s", async (step, expected) => {
+    const nodes = await open(node1, { "sordini.tls.migration": step });
+    expect({
+      dialsTls: nodes.channelTo(controller2).security?.tls !== undefined,
+      acceptsPlaintext: nodes.policyOf("CONTROLLER")?.acceptsPlaintext,
+    }).toEqual(expected);
+  });
+});
+
+test("with TLS, the default inter-broker listener advertises localhost like the others", () => {
+  const listeners = "PLAINTEXT://localhost:9092,CONTROLLER://localhost:9093";
+  const hostOf = (protocol: string) =>
+    configOf(protocols(protocol), { listeners }).internalListener?.advertised?.host;
+  expect([hostOf("SSL"), hostOf("PLAINTEXT")]).toEqual(["localhost", "127.0.0.1"]);
+});
+
+test("a reachable PLAINTEXT peer listener gets a warning next to TLS or ACLs", () => {
+  const listeners = "PLAINTEXT://10.0.0.1:9092,CONTROLLER://10.0.0.1:9093";
+  const exposed = { listeners, "inter.broker.listener.name": "PLAINTEXT" };
+  const warned = (...settings: Settings[]): unknown[] => {
+    const names: unknown[] = [];
+    const warn = (_: string, fields?: Record<string, unknown>) => names.push(fields?.listener);
+    warnAboutOpenPeers(configOf(...settings), { ...log, warn });
+    return names;
+  };
+  const acls = {
+    "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+  };
+  expect(warned(exposed)).toEqual([]);
+  expect(warned(protocols("SSL", "PLAINTEXT"))).toEqual([]);
+  expect(warned(exposed, protocols("SSL", "PLAINTEXT"))).toEqual(["CONTROLLER"]);
+  expect(warned(exposed, acls)).toEqual(["CONTROLLER", "PLAINTEXT"]);
+});
