@@ -34,7 +34,8 @@ export function generate(directory: string): void {
   execFileSync(
     join(root, "node_modules/.bin/buf"),
     ["build", join(root, "proto"), "-o", join(directory, "descriptors.binpb")],
-    { stdio: ["ignore", "inherit", "inherit"] },
+    // The tests have no user configuration directory, and buf fails if it cannot look in one.
+    { stdio: ["ignore", "inherit", "inherit"], env: { ...process.env, BUF_CONFIG_DIR: directory } },
   );
   for (const file of [out, join(directory, "rpc.d.ts")]) {
     const banner = "// Generated from proto/ by `npm run gen`; not edited by hand.\n";
