@@ -195,12 +195,12 @@ export const nodeSecuritySettings: Settings = {
     defaultValue: "5",
     doc: "How many renamed files of the audit log are kept.",
   },
-  "sordini.tls.allow.downgrade": {
+  "sordini.security.allow.downgrade": {
     type: boolean(),
     defaultValue: "false",
     doc:
-      "Lets the node start although a listener on which it has required TLS would accept " +
-      "plaintext again. One start with this setting is enough.",
+      "Lets the node start although a listener no longer requires the TLS or the authentication " +
+      "that it has required before. One start with this setting is enough.",
   },
   "sordini.node.principals": text(
     "The principals that may act as nodes although their certificate names no node, separated by " +

@@ -19,7 +19,7 @@ import { discoverControllers } from "./discover-controllers.ts";
 import { NodeFiles } from "./files-node.ts";
 import { lockNodeDirectories, type NodeDirectories } from "./node-directories.ts";
 import { openNodeSecurity } from "./peers/node-security.ts";
-import { checkRequiredTls, requiredTlsOf } from "./peers/required-tls.ts";
+import { checkRequiredSecurity, requiredSecurityOf } from "./peers/required-security.ts";
 import { warnAboutOpenPeers } from "./peers/security-warnings.ts";
 import type { ServerLog } from "./ports/log.ts";
 import { systemRng } from "./ports/random.ts";
@@ -56,8 +56,8 @@ export async function startServer(
   try {
     tls = await ListenerTls.open(config, log);
     const nodes = await openNodeSecurity(config, tls);
-    const storeRequiredTls = await withFileAdvice(() =>
-      checkRequiredTls(requiredTlsOf(config, directories.first)),
+    const storeRequiredSecurity = await withFileAdvice(() =>
+      checkRequiredSecurity(requiredSecurityOf(config, directories.first)),
     );
     warnAboutOpenPeers(config, log);
     const audit = await openAuditLog(config, log);
@@ -67,7 +67,7 @@ export async function startServer(
         : await withFileAdvice(() =>
             discoverControllers(config, { log, stop, channelTo: nodes.channelTo }),
           );
-    const options = { log, stop, audit, tls, nodes, storeRequiredTls };
+    const options = { log, stop, audit, tls, nodes, storeRequiredSecurity };
     server = voters && (await startRoles(directories, { ...config, voters }, options));
     return server;
   } finally {
@@ -84,13 +84,13 @@ interface RoleOptions {
   readonly audit: OpenAuditLog;
   readonly tls: ListenerTls;
   readonly nodes: NodeSecurity;
-  readonly storeRequiredTls: () => Promise<void>;
+  readonly storeRequiredSecurity: () => Promise<void>;
 }
 
 async function startRoles(
   directories: NodeDirectories,
   config: ServerConfig,
-  { log, stop, audit, tls, nodes, storeRequiredTls }: RoleOptions,
+  { log, stop, audit, tls, nodes, storeRequiredSecurity }: RoleOptions,
 ): Promise<RunningServer | null> {
   const { promise: failed, resolve: onFailed } = Promise.withResolvers<string>();
   const { promise: wantsRestart, resolve: onWantsRestart } = Promise.withResolvers<string>();
@@ -104,7 +104,7 @@ async function startRoles(
   if (clusterId === null) return null;
   if (config.isBroker) await validateLogDirectory(config, clusterId);
   await listenerContext.sasl.prepareBrokerListeners(clusterId);
-  await withFileAdvice(storeRequiredTls);
+  await withFileAdvice(storeRequiredSecurity);
   const shared = { config, clusterId, rng, log, listenerContext, onFailed };
   const controller = config.isController
     ? await ControllerNode.start({ ...shared, directory: directories.metadata })

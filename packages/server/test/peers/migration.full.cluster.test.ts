@@ -58,8 +58,8 @@ test("three rolling restarts secure a running cluster", { timeout: 240_000 }, as
   const node = cluster.node(1);
   await node.stop();
   configure(cluster, 1, { "sordini.tls.migration": "dial-tls" });
-  await expect(node.start()).rejects.toThrow("sordini.tls.allow.downgrade=true");
-  configure(cluster, 1, { "sordini.tls.allow.downgrade": "true" });
+  await expect(node.start()).rejects.toThrow("sordini.security.allow.downgrade=true");
+  configure(cluster, 1, { "sordini.security.allow.downgrade": "true" });
   await node.start();
   await expectTransaction(secure, 3);
 });

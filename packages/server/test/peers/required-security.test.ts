@@ -2,18 +2,22 @@ import { mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
+import { loadConfig } from "../../src/config/load.ts";
+import { parseProperties } from "../../src/config/properties.ts";
 import { NodeFiles } from "../../src/files-node.ts";
-import { checkRequiredTls } from "../../src/peers/required-tls.ts";
+import { checkRequiredSecurity, requiredSecurityOf } from "../../src/peers/required-security.ts";
 
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), "sordini-required-tls-"));
+  directory = mkdtempSync(join(tmpdir(), "sordini-required-security-"));
 });
 afterEach(() => rmSync(directory, { recursive: true }));
 
 function check(requiresTls: Record<string, boolean>, allowsDowngrade = false) {
-  const listeners = new Map(Object.entries(requiresTls));
-  return checkRequiredTls({ files: new NodeFiles(), directory, listeners, allowsDowngrade });
+  const listeners = new Map(
+    Object.entries(requiresTls).map(([name, tls]) => [name, tls ? (["TLS"] as const) : []]),
+  );
+  return checkRequiredSecurity({ files: new NodeFiles(), directory, listeners, allowsDowngrade });
 }
 
 async function start(...settings: Parameters<typeof check>): Promise<void> {
@@ -30,7 +34,7 @@ test("a listener that has required TLS cannot accept plaintext again", async () 
   await start({ A: true, B: false });
   await start({ A: true, B: false });
   await expect(start({ A: false, B: false })).rejects.toThrow(
-    /required TLS on A before.*sordini.tls.allow.downgrade=true/,
+    /required TLS on A before.*sordini.security.allow.downgrade=true/,
   );
 });
 
@@ -50,4 +54,21 @@ test("one start with the explicit setting allows plaintext from then on", async 
 test("a start that fails does not count", async () => {
   await check({ A: true });
   await expect(start({ A: false })).resolves.toBeUndefined();
+});
+
+test("a migration to TLS cannot open a SASL_PLAINTEXT listener to anonymous clients", async () => {
+  const checkWith = (protocol: string, migration: string) => {
+    const text = `node.id=2
+      process.roles=broker
+      controller.quorum.voters=1@127.0.0.1:9093
+      listeners=A://127.0.0.1:0
+      listener.security.protocol.map=A:${protocol},CONTROLLER:PLAINTEXT
+      sordini.tls.migration=${migration}`;
+    const { config } = loadConfig(parseProperties(text, "server.properties"));
+    return checkRequiredSecurity(requiredSecurityOf(config, directory));
+  };
+  const store = await checkWith("SASL_PLAINTEXT", "none");
+  await store();
+  await expect(checkWith("SASL_SSL", "accept-both")).rejects.toThrow("authentication on A");
+  await expect(checkWith("SASL_SSL", "none")).resolves.toBeDefined();
 });
