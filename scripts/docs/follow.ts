@@ -64,6 +64,7 @@ function environmentOf(home: string, port: number): NodeJS.ProcessEnv {
     ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !ours.test(name))),
     PATH: [bin, join(root, "node_modules", ".bin"), process.env["PATH"]].join(delimiter),
     TMPDIR: home,
+    XDG_CONFIG_HOME: home, // The examples must not use or change the developer's profiles.
     NODE_COMPILE_CACHE: join(tmpdir(), "node-compile-cache"),
     PYTHONUNBUFFERED: "1",
     SORDINI_BOOTSTRAP: `127.0.0.1:${port}`,
