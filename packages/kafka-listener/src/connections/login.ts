@@ -32,8 +32,10 @@ export class ConnectionLogin {
     this.#caller = { address, listener, clientId: "", principal };
   }
 
-  /** The caller of the latest request. */
+  /** The caller of the latest request, with the principal of a login that has completed since. */
   get caller(): Caller {
+    const principal = principalOf(this.#identity) ?? this.#caller.principal;
+    if (principal !== this.#caller.principal) this.#caller = { ...this.#caller, principal };
     return this.#caller;
   }
 
