@@ -71,6 +71,8 @@ export interface TopicPatterns {
 
 /** Applies the ACLs to the topics that a member's pattern matches. */
 export interface TopicVisibility {
+  /** Returns false until the member has sent a heartbeat to this coordinator. */
+  knows(groupId: string, memberId: string): boolean;
   /**
    * Returns those of `matched` that the member may describe, or null if that is not known yet. The
    * group is woken when the result changes.

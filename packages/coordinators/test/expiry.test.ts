@@ -84,3 +84,21 @@ test("a pattern that is not resolved yet keeps the group's assignment and offset
   );
   expect(planned.records).toEqual([]);
 });
+
+test("a pattern protects offsets while it is unknown which topics its member may describe", () => {
+  const world = shortRetention();
+  play(world, "enter g anna regex=fl.*", commitBoth, "failover");
+  const { state, context } = world.coordinator;
+  const offsets = [{ topic: "trains", partition: 0 }];
+  const patterns = { ...context.patterns, topicsOf: () => ["flights", "trains"] };
+  const visibility = { knows: () => false, filter: () => null };
+  const planned = plan(
+    state,
+    { kind: "deleteOffsets", groupId: "g", offsets },
+    { ...context, patterns, visibility },
+  );
+  expect(planned.records).toEqual([]);
+  expect(planned.reply).toMatchObject({
+    offsets: [{ failure: { error: "GROUP_SUBSCRIBED_TO_TOPIC" } }],
+  });
+});

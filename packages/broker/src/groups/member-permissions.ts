@@ -24,6 +24,10 @@ export class MemberPermissions implements TopicVisibility {
     this.#mayDescribe = mayDescribe;
   }
 
+  knows(groupId: string, memberId: string): boolean {
+    return this.#groups.get(groupId)?.has(memberId) === true;
+  }
+
   filter(groupId: string, memberId: string, matched: readonly string[]): readonly string[] | null {
     const member = this.#groups.get(groupId)?.get(memberId);
     if (member === undefined) return null;

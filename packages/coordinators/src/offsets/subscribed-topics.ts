@@ -9,8 +9,12 @@ import type { Draft } from "../draft.ts";
 export function subscribedTopicsOf(draft: Draft): ReadonlySet<string> | "unknown" {
   const { membership, group, consumerGroup } = draft;
   if (membership.members.size > 0 && membership.protocolType !== "consumer") return "unknown";
-  const isUnresolved = ({ subscribedTopicRegex: pattern }: ConsumerMember) =>
-    pattern !== null && draft.context.patterns.topicsOf(draft.groupId, pattern) === null;
+  const { patterns, visibility } = draft.context;
+  const isUnresolved = ({ memberId, subscribedTopicRegex: pattern }: ConsumerMember): boolean => {
+    if (pattern === null) return false;
+    if (patterns.topicsOf(draft.groupId, pattern) === null) return true;
+    return visibility?.knows(draft.groupId, memberId) === false;
+  };
   if (consumerGroup?.members.values().some(isUnresolved) === true) return "unknown";
   const topics = new Set(consumerGroup?.topics.keys());
   for (const { protocols } of membership.members.values()) {
