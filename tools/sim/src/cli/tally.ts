@@ -4,7 +4,7 @@ import type { SeedResult } from "../run/run-seed.ts";
 /** A seed that broke an invariant. */
 export interface Violation {
   readonly seed: number;
-  /** I1 to I50, L1 to L10, the name of a checker, "crash", "hang" or "determinism". */
+  /** I1 to I57, L1 to L10, the name of a checker, "crash", "hang" or "determinism". */
   readonly invariant: string;
   readonly text: string;
 }
@@ -69,6 +69,16 @@ const activities: Readonly<Record<string, string>> = {
   "committed records read from followers": "committed records read from followers",
   "records copied exactly once with Kafka's protocol": "records copied by kafka",
   "records copied exactly once with the SDK": "records copied by sdk",
+  "SCRAM logins accepted": "SCRAM logins accepted",
+  "SCRAM logins refused": "SCRAM logins refused",
+  "topic accesses allowed": "topic accesses allowed",
+  "topic accesses denied": "topic accesses denied",
+  "group accesses denied": "group accesses denied",
+  "cluster accesses allowed": "cluster accesses allowed",
+  "cluster accesses denied": "cluster accesses denied",
+  "consume streams denied": "consume streams denied",
+  "records delivered to restricted clients": "records delivered to restricted clients",
+  "batches of the throttled user accepted": "batches of the throttled user accepted",
 };
 
 const faultPrefix = "fault: ";

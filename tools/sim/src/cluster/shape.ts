@@ -94,6 +94,8 @@ export interface Shape {
   readonly exhaustsEpochs: boolean;
   /** The share of the brokers' verifications and markers that arrive after their retries. */
   readonly delayedCallShare: number;
+  /** True if the brokers enforce ACLs, logins and quotas, which an administrator keeps changing. */
+  readonly isSecure: boolean;
 }
 
 /** Returns the rack of the node or reader with this number, or null if the run has no racks. */
@@ -189,12 +191,7 @@ function drawValues(chance: Chance): Shape {
     ]),
     segmentMs: chance.pick([dayMs, dayMs, 200, 2_000]),
     messageBytesMax: chance.pick([1 << 20, 1 << 20, 150]),
-    timestampMsMax: chance.pick([
-      { before: Number.MAX_SAFE_INTEGER, after: dayMs },
-      { before: Number.MAX_SAFE_INTEGER, after: dayMs },
-      { before: Number.MAX_SAFE_INTEGER, after: 5_000 },
-      { before: 60_000, after: dayMs },
-    ]),
+    timestampMsMax: drawTimestampLimits(chance),
     recurs: chance.isHit(0.1),
     idempotent: chance.pick([0, 1, 1, 2]),
     deleters: chance.pick([0, 0, 0, 1]),
@@ -217,6 +214,7 @@ function drawValues(chance: Chance): Shape {
     expiresTransactionalIds: chance.isHit(0.2),
     exhaustsEpochs: chance.isHit(0.25),
     delayedCallShare: chance.pick([0, 0.03, 0.15]),
+    isSecure: chance.isHit(0.3),
   };
 }
 
@@ -254,6 +252,7 @@ export function withManyPartitions(shape: Shape): Shape {
     kafkaRounds: 0,
     expiresProducers: false,
     transactionalWriters: 0,
+    isSecure: false,
   };
   const cleaning = { cleanerBackoffMs: 0 };
   const logs = { storage: {}, segmentBytes: 1 << 20, segmentMs: dayMs, retention: keepsAll };
@@ -353,6 +352,15 @@ function transactionConfigsOf(shape: Shape): readonly (readonly [string, string]
     ["transaction.state.log.min.isr", `${shape.minInsync}`],
     ["transactional.id.expiration.ms", `${shape.expiresTransactionalIds ? 400 : dayMs}`],
   ];
+}
+
+function drawTimestampLimits(chance: Chance): Shape["timestampMsMax"] {
+  return chance.pick([
+    { before: Number.MAX_SAFE_INTEGER, after: dayMs },
+    { before: Number.MAX_SAFE_INTEGER, after: dayMs },
+    { before: Number.MAX_SAFE_INTEGER, after: 5_000 },
+    { before: 60_000, after: dayMs },
+  ]);
 }
 
 function drawRaft(

@@ -37,7 +37,7 @@ import { Counts } from "./counts.ts";
 import { durableRaftOf } from "./durable-raft.ts";
 import { countChanges } from "./metadata-changes.ts";
 import type { Shape } from "./shape.ts";
-import { ReplacedError, DiskSpaceFreedError, SimNode } from "./sim-node.ts";
+import { ReplacedError, DiskSpaceFreedError, type NodeSecurity, SimNode } from "./sim-node.ts";
 
 export interface SimClusterOptions {
   readonly world: World;
@@ -47,6 +47,7 @@ export interface SimClusterOptions {
   readonly trace: boolean;
   /** The authorizer, ACL settings and request observer of every broker. Default: none. */
   readonly pipeline?: SimPipeline;
+  readonly security?: NodeSecurity | null;
 }
 
 export interface SimPipeline extends PipelineOptions {
@@ -271,6 +272,7 @@ export class SimCluster implements ClusterView, Listeners {
       clusterId: this.clusterId,
       counts: this.counts,
       pipeline: this.#options.pipeline ?? {},
+      security: this.#options.security ?? null,
       log: (node: SimNode) => this.#log(node),
       onRan: (node: SimNode) => void this.#touched.add(node),
       onRaftSend: (node: SimNode, message: Uint8Array) => this.#onRaftSend(node, message),

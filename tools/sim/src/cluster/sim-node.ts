@@ -9,7 +9,7 @@ import {
   randomUuid,
   type Uuid,
 } from "@sordini/base";
-import { Broker, logConfigOf, type PipelineOptions } from "@sordini/broker";
+import { Broker, type BrokerOptions, logConfigOf, type PipelineOptions } from "@sordini/broker";
 import {
   type BrokerProbe,
   Controller,
@@ -17,7 +17,12 @@ import {
   openRaftStore,
   type OpenedRaftStore,
 } from "@sordini/controller";
-import { type CommittedEntry, emptyImage, topicConfig } from "@sordini/metadata";
+import {
+  type CommittedEntry,
+  emptyImage,
+  type InitialCredential,
+  topicConfig,
+} from "@sordini/metadata";
 import {
   type LogDirectory,
   type LogDirectoryEvents,
@@ -50,6 +55,7 @@ export interface NodeHost {
   readonly clusterId: Uuid;
   readonly counts: Counts;
   readonly pipeline: PipelineOptions;
+  readonly security: NodeSecurity | null;
   readonly log: (node: SimNode) => LogSink;
   /** Called after the node has run, so that it is checked. */
   readonly onRan: (node: SimNode) => void;
@@ -57,6 +63,12 @@ export interface NodeHost {
   readonly onMetadata: (node: SimNode, entries: readonly CommittedEntry[]) => void;
   /** Called when the node's process exits by itself. */
   readonly onDied: (node: SimNode, error: unknown) => void;
+}
+
+/** What the nodes of a run with security have in addition. */
+export interface NodeSecurity {
+  readonly initialUsers: readonly InitialCredential[];
+  createBroker(process: SimProcess, options: BrokerOptions): Promise<Broker>;
 }
 
 export interface NodeRoles {
@@ -209,7 +221,9 @@ export class SimNode implements NodeView {
       this.controller.start();
     }
     if (this.roles.broker) {
-      const broker = this.#createBroker(process);
+      const { security } = this.#host;
+      const options = this.#brokerOptions(process);
+      const broker = security ? await security.createBroker(process, options) : new Broker(options);
       const failed = await broker.start();
       if (failed !== null) throw new Error(failed.message);
       this.broker = broker;
@@ -244,17 +258,18 @@ export class SimNode implements NodeView {
       raft: shape.raft,
       config: shape.controller,
       planDefaults: { staticConfigs: staticConfigsOf(shape) },
+      initialUsers: this.#host.security?.initialUsers ?? [],
       onFailed: (error) => this.#died(process, error),
     });
     return controller;
   }
 
-  #createBroker(process: SimProcess): Broker {
+  #brokerOptions(process: SimProcess): BrokerOptions {
     const { shape, clusterId, network, listeners, log, onMetadata } = this.#host;
     const inspector = new SimInspector(process, new Chance(this.#rng("inspector")));
     const ports = { clock: process, timers: process, crc32c, log: log(this), inspector };
     const staticConfigs = staticConfigsOf(shape);
-    return new Broker({
+    return {
       config: {
         clusterId,
         nodeId: this.nodeId,
@@ -294,7 +309,7 @@ export class SimNode implements NodeView {
       onSpaceFreed: (reason) => this.#died(process, new DiskSpaceFreedError(reason)),
       onReplaced: (reason) => this.#died(process, new ReplacedError(reason)),
       ...ports,
-    });
+    };
   }
 
   async #openLogs(

@@ -150,6 +150,19 @@ import topicChangeAnsweredBeforeReplay from "./planted/topic-change-answered-bef
 import truncatesToHighWatermark from "./planted/truncates-to-high-watermark.ts";
 import truncationNotClosed from "./planted/truncation-not-closed.ts";
 import uncleanLeaderElected from "./planted/unclean-leader-elected.ts";
+import secDenyIgnored from "./planted/sec-deny-ignored.ts";
+import secCacheOutlivesRevocation from "./planted/sec-cache-outlives-revocation.ts";
+import secServesBeforeAclsAreLoaded from "./planted/sec-serves-before-acls-are-loaded.ts";
+import secDeniesBeforeAclsAreLoaded from "./planted/sec-denies-before-acls-are-loaded.ts";
+import secSnapshotDropsDeny from "./planted/sec-snapshot-drops-deny.ts";
+import secBatchIsSplit from "./planted/sec-batch-is-split.ts";
+import secParkedFetchNotEnded from "./planted/sec-parked-fetch-not-ended.ts";
+import secDeletedUserStaysConnected from "./planted/sec-deleted-user-stays-connected.ts";
+import secDeletedUserLogsIn from "./planted/sec-deleted-user-logs-in.ts";
+import secFirstUserResurrected from "./planted/sec-first-user-resurrected.ts";
+import secQuotaDebtForgotten from "./planted/sec-quota-debt-forgotten.ts";
+import secReconnectEscapesQuota from "./planted/sec-reconnect-escapes-quota.ts";
+import secDenialNotAudited from "./planted/sec-denial-not-audited.ts";
 import txnDecisionNotResumed from "./planted/txn-decision-not-resumed.ts";
 import txnTimeoutNeverFires from "./planted/txn-timeout-never-fires.ts";
 import txnSuccessorCommits from "./planted/txn-successor-commits.ts";
@@ -364,4 +377,17 @@ export const mutants: readonly Mutant[] = [
   txnSdkDoesNotRewind,
   txnSdkReadsAborted,
   txnSdkReportsRefusalAsCommit,
+  secDenyIgnored,
+  secCacheOutlivesRevocation,
+  secServesBeforeAclsAreLoaded,
+  secDeniesBeforeAclsAreLoaded,
+  secSnapshotDropsDeny,
+  secBatchIsSplit,
+  secParkedFetchNotEnded,
+  secDeletedUserStaysConnected,
+  secDeletedUserLogsIn,
+  secFirstUserResurrected,
+  secQuotaDebtForgotten,
+  secReconnectEscapesQuota,
+  secDenialNotAudited,
 ];

@@ -7,7 +7,7 @@ import type { Mutant } from "./mutant.ts";
 /** A violation, with the seed that exposed it. */
 export interface Finding {
   readonly seed: number;
-  /** I1 to I50, L1 to L10, the name of a checker, "crash" or "hang". */
+  /** I1 to I57, L1 to L10, the name of a checker, "crash" or "hang". */
   readonly caughtBy: string;
   readonly text: string;
 }

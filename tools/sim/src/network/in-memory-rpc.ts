@@ -13,6 +13,7 @@ import {
   type ReceivedResponseOf,
   type RequestOf,
 } from "@sordini/rpc";
+import { type ConnectionIdentity, plaintextIdentity } from "@sordini/security";
 import type { InMemoryServer, ServerEnd } from "./in-memory-server.ts";
 
 // The SDK's transport over a simulated network. Messages are serialized, so that the two sides
@@ -50,6 +51,8 @@ export interface InMemoryTransportOptions {
   readonly timers: Timers;
   /** Looks up the server at an address. It runs on the server's side when a call begins. */
   readonly serverAt: (address: Address) => InMemoryServer | undefined;
+  /** Identifies the client, on the server's side, when a call begins. Default: anonymous. */
+  readonly identify?: () => ConnectionIdentity;
   /** The number of messages in flight at which `write` returns false. grpc-js uses 16. */
   readonly inFlightMax?: number;
 }
@@ -158,6 +161,11 @@ class Wire {
     return this.#options.serverAt(this.#address);
   }
 
+  /** Returns the client's identity. Only use it on the server's side. */
+  identify(): ConnectionIdentity {
+    return this.#options.identify?.() ?? plaintextIdentity;
+  }
+
   deliver(to: Side, callback: () => void): void {
     this.#connection.deliver(to, callback);
   }
@@ -250,6 +258,7 @@ class ClientCall<M extends Method> implements OpenStream<M>, ClientEnd {
     }
     this.#serverEnd = wire.server.accept(this.#method.path, {
       peer: wire.peer,
+      identity: wire.identify(),
       message: (bytes) => wire.deliver("client", () => this.#receive(bytes)),
       respond: (bytes) => {
         this.#detach();

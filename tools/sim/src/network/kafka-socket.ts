@@ -9,6 +9,7 @@ import {
 } from "@sordini/base";
 import type { KafkaServer, Transport } from "@sordini/kafka-listener";
 import { plaintextIdentity } from "@sordini/security";
+import type { SaslConnection, ServerSession } from "@sordini/security/sasl";
 import { type Api, decodeResponse, encodeRequest } from "@sordini/wire";
 import type { Chance } from "../chance.ts";
 import type { SimProcess } from "../world/sim-process.ts";
@@ -35,7 +36,11 @@ export interface KafkaSocketOptions {
   readonly endpoint: () => KafkaEndpoint | undefined;
   /** The client closes the connection after this long. */
   readonly timeoutMs: Millis;
+  /** Opens the SASL session on the broker's side. Without one, the client is anonymous. */
+  readonly openSession?: OpenSession;
 }
+
+type OpenSession = (connection: SaslConnection) => ServerSession;
 
 const lengthBytes = 4;
 
@@ -125,6 +130,7 @@ export class KafkaSocket {
     this.#accepted = new AcceptedSocket({
       ...endpoint,
       address: this.#options.address,
+      openSession: this.#options.openSession,
       write: (bytes) => this.#connection.deliver("client", () => this.#receive(bytes)),
       close: () => this.#connection.close("server"),
     });
@@ -153,6 +159,7 @@ export class KafkaSocket {
 
 interface AcceptedSocketOptions extends KafkaEndpoint {
   readonly address: string;
+  readonly openSession: OpenSession | undefined;
   readonly write: (bytes: Uint8Array) => void;
   readonly close: () => void;
 }
@@ -161,18 +168,20 @@ interface AcceptedSocketOptions extends KafkaEndpoint {
 class AcceptedSocket implements Transport {
   readonly #options: AcceptedSocketOptions;
   readonly #served: ReturnType<KafkaServer["serve"]>;
+  readonly #session: ServerSession | null;
   /** Null stands for the end of the stream. */
   readonly #unread = new Fifo<Uint8Array | null>();
   #isPaused = false;
 
   constructor(options: AcceptedSocketOptions) {
-    const { server, address } = options;
+    const { server, address, openSession } = options;
     this.#options = options;
+    this.#session = openSession?.({ address, close: () => this.destroy() }) ?? null;
     this.#served = server.serve({
       transport: this,
       address,
-      identity: plaintextIdentity,
-      onIdle: () => undefined,
+      identity: { ...plaintextIdentity, sasl: this.#session },
+      onIdle: (isIdle) => this.#session?.setIdle(isIdle),
     });
   }
 
@@ -206,14 +215,19 @@ class AcceptedSocket implements Transport {
 
   destroy(): void {
     this.#options.close();
-    this.#options.process.soon(() => this.#served.closed());
+    this.#options.process.soon(() => this.#reportClosed());
+  }
+
+  #reportClosed(): void {
+    this.#session?.closed();
+    this.#served.closed();
   }
 
   #read(): void {
     while (!this.#isPaused) {
       const packet = this.#unread.shift();
       if (packet === undefined) return;
-      if (packet === null) this.#served.closed();
+      if (packet === null) this.#reportClosed();
       else this.#served.receive(packet);
     }
   }

@@ -40,6 +40,7 @@ const defaults: ShapeOverrides = {
   kafkaRounds: 0,
   expiresProducers: false,
   transactionalWriters: 0,
+  isSecure: false,
 };
 
 /** Returns a scenario with the ingredients of `focus`. The seed decides everything else. */

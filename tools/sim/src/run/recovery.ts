@@ -1,3 +1,4 @@
+import type { Millis } from "@sordini/base";
 import type { PartitionState } from "@sordini/metadata";
 import { Chance } from "../chance.ts";
 import { notInSync } from "./not-in-sync.ts";
@@ -17,7 +18,9 @@ export class Recovery {
     const { world, cluster, nemesis } = this.#simulation;
     world.note("HEAL");
     nemesis.end();
+    const healedAtMs = world.nowMs;
     await this.awaitInSync();
+    await this.#awaitThrottledProgress(healedAtMs);
     await this.#simulation.runUntil(
       deadlines.voters,
       () => cluster.voters.isCertain,
@@ -48,6 +51,21 @@ export class Recovery {
       return reason === null;
     };
     await simulation.runUntil(deadlines.inSync, isInSync, () => notInSync(simulation)?.text ?? "");
+  }
+
+  /** Waits until a broker has accepted a batch that the throttled user sent after the faults. */
+  async #awaitThrottledProgress(healedAtMs: Millis): Promise<void> {
+    const { workloads, exemptions } = this.#simulation;
+    const { security } = workloads;
+    if (security === null) return;
+    security.stopChurn();
+    const isExempt = () => workloads.isStopped || exemptions.isUnavailable(security.partition);
+    await this.#simulation.runUntil(
+      deadlines.throttled,
+      () => security.lastProgressMs >= healedAtMs || isExempt(),
+      () => "the throttled user cannot produce",
+    );
+    security.stop();
   }
 
   async #finishRecurringLoad(): Promise<void> {

@@ -70,6 +70,10 @@ async function findViolation(simulation: Simulation): Promise<FoundViolation | n
 async function start(simulation: Simulation): Promise<void> {
   const { scenario, world, cluster, topics, workloads } = simulation;
   cluster.startFirst();
+  if (workloads.security !== null) {
+    const prepared = workloads.security.prepare();
+    await simulation.complete(prepared, () => "the first ACLs and users were not created");
+  }
   void topics.createPermanent();
   const hasStarted = () => topics.partitions().length > 0;
   await simulation.runUntil(deadlines.start, hasStarted, () => "the cluster did not start");

@@ -110,6 +110,7 @@ type Simplify = (scenario: Scenario) => readonly Scenario[];
 
 const simplifications: readonly Simplify[] = [
   shorter,
+  withoutSecurity,
   fewer("sdks", 0),
   fewer("kafkaRounds", 0),
   fewer("transactionalWriters", 0),
@@ -129,6 +130,11 @@ function shorter(scenario: Scenario): Scenario[] {
   const { actions, faultsMs } = scenario;
   const lastMs = Math.max(0, ...actions.map(({ atMs }) => atMs));
   return lessThan(faultsMs, Math.ceil(lastMs) + 1).map((less) => ({ ...scenario, faultsMs: less }));
+}
+
+function withoutSecurity(scenario: Scenario): Scenario[] {
+  const { shape } = scenario;
+  return shape.isSecure ? [{ ...scenario, shape: { ...shape, isSecure: false } }] : [];
 }
 
 type Count =

@@ -2,6 +2,7 @@ import type { Millis, NodeId } from "@sordini/base";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { RaftChecker } from "../checkers/raft/raft-checker.ts";
 import { ReplicationChecker } from "../checkers/replication/replication-checker.ts";
+import { SecurityChecker } from "../checkers/security/security-checker.ts";
 import { TickChecker } from "../checkers/tick-checker.ts";
 import { LastStableOffsetChecker } from "../checkers/transactions/last-stable-offsets.ts";
 import { hasManyPartitions } from "../cluster/shape.ts";
@@ -9,6 +10,7 @@ import { SimCluster } from "../cluster/sim-cluster.ts";
 import { Nemesis } from "../faults/nemesis.ts";
 import { readFromReplacedLeaders } from "../workload/quorum-reads.ts";
 import { Recorder } from "../workload/recorder.ts";
+import { ClusterSecurity } from "../workload/security/cluster-security.ts";
 import { Topics } from "../workload/topics.ts";
 import { World } from "../world/world.ts";
 import { Exemptions } from "./exemptions.ts";
@@ -36,6 +38,7 @@ export const deadlines = {
   groups: { invariant: "L5", msMax: 30_000 },
   transactions: { invariant: "L6", msMax: 40_000 },
   voters: { invariant: "L9", msMax: 30_000 },
+  throttled: { invariant: "I56", msMax: 60_000 },
   producerExpiry: { invariant: "I30", msMax: 30_000 },
 } as const satisfies Record<string, Deadline>;
 
@@ -50,6 +53,7 @@ export class Simulation {
   readonly scenario: Scenario;
   readonly world: World;
   readonly cluster: SimCluster;
+  readonly security: ClusterSecurity | null;
   readonly replication = new ReplicationChecker();
   readonly recorder: Recorder;
   readonly topics: Topics;
@@ -67,13 +71,17 @@ export class Simulation {
       if (this.world.events >= steps) this.world.fail(new StepLimitReached());
     };
     this.world = new World({ seed, trace, afterEvent });
+    const security = shape.isSecure ? new ClusterSecurity(this.world) : null;
+    this.security = security;
     this.cluster = new SimCluster({
       world: this.world,
       shape,
+      security,
       checkers: (view) => [
         new RaftChecker(view),
         hasManyPartitions(shape) ? this.#newTickChecker() : this.replication,
         ...(shape.transactionalWriters > 0 ? [new LastStableOffsetChecker()] : []),
+        ...(security === null ? [] : [new SecurityChecker(security.history)]),
       ],
       trace: trace !== undefined,
     });

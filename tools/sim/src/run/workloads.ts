@@ -14,6 +14,8 @@ import { RecordDeletions } from "../workload/record-deletions.ts";
 import type { Recorder } from "../workload/recorder.ts";
 import { RecurringLoad } from "../workload/recurring-load.ts";
 import { SdkLoad } from "../workload/sdk-load.ts";
+import type { ClusterSecurity } from "../workload/security/cluster-security.ts";
+import { SecurityLoad } from "../workload/security/security-load.ts";
 import { Stragglers } from "../workload/stragglers.ts";
 import type { Topics } from "../workload/topics.ts";
 import { TransactionLoad } from "../workload/transactions/transaction-load.ts";
@@ -21,6 +23,7 @@ import type { Exemptions } from "./exemptions.ts";
 
 interface WorkloadsOptions {
   readonly cluster: SimCluster;
+  readonly security: ClusterSecurity | null;
   readonly recorder: Recorder;
   readonly topics: Topics;
   readonly replication: ReplicationChecker;
@@ -43,6 +46,7 @@ export class Workloads {
   readonly keyed: KeyedLoad | null;
   readonly recurring: RecurringLoad | null;
   readonly transactions: TransactionLoad | null;
+  readonly security: SecurityLoad | null;
   /** Every workload except `recurring`, which ends by itself. */
   readonly #stoppable: readonly Workload[];
   #isStopped = false;
@@ -50,6 +54,7 @@ export class Workloads {
   /** The order of construction determines the clients' process ids and thus their randomness. */
   constructor({
     cluster,
+    security,
     recorder,
     topics,
     replication,
@@ -84,6 +89,7 @@ export class Workloads {
     );
     this.keyed = shape.cleanerBackoffMs > 0 ? new KeyedLoad({ cluster, thinkMs }) : null;
     this.transactions = shape.transactionalWriters > 0 ? new TransactionLoad(cluster, truth) : null;
+    this.security = security && new SecurityLoad(cluster, security, recorder);
     this.#stoppable = [
       ...producers,
       ...idempotent,
@@ -94,6 +100,7 @@ export class Workloads {
       this.groups,
       this.keyed,
       this.transactions,
+      this.security,
       shape.straggles ? new Stragglers(cluster, { mayFlipBits }) : null,
       shape.kafkaRounds > 0 ? new KafkaLoad(cluster, recorder) : null,
     ].filter((workload) => workload !== null);

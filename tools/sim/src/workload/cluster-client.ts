@@ -48,11 +48,14 @@ export class ClusterClient {
   readonly cluster: SimCluster;
   readonly process: SimProcess;
   readonly chance: Chance;
+  /** The principal that submits commands. */
+  readonly #principal: string;
   readonly #topics = new Map<string, TopicDescription>();
   /** The highest leader epoch seen for each partition. */
   readonly #epochs = new Map<string, number>();
 
-  constructor(cluster: SimCluster) {
+  constructor(cluster: SimCluster, principal = anonymousPrincipal) {
+    this.#principal = principal;
     this.cluster = cluster;
     this.process = cluster.newClient();
     this.chance = new Chance(cluster.world.stream(`client ${this.process.nodeId}`));
@@ -93,7 +96,8 @@ export class ClusterClient {
     timeoutMs: Millis,
   ): Promise<CallResult<ReplyTo<C> | Failure>> {
     const broker = this.chance.pick(this.cluster.brokerIds);
-    const context = { caller: callerNamed(`client ${this.process.nodeId}`), timeoutMs };
+    const caller = { ...callerNamed(`client ${this.process.nodeId}`), principal: this.#principal };
+    const context = { caller, timeoutMs };
     // The types cannot express that the method for `command.kind` takes this very command.
     return this.request(
       broker,

@@ -1,7 +1,7 @@
 import type { NodeId } from "@sordini/base";
 import type { Broker } from "@sordini/broker";
 import type { ClientOptions } from "@sordini/client";
-import { ClusterClient as Sdk } from "@sordini/client/internal";
+import { ClusterClient as Sdk, type Transport } from "@sordini/client/internal";
 import {
   brokerAdminHandlers,
   clientHandlers,
@@ -16,6 +16,7 @@ import {
   quotaService,
   transactionService,
 } from "@sordini/rpc";
+import { type ConnectionIdentity, plaintextIdentity } from "@sordini/security";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { listenerName } from "../cluster/sim-node.ts";
 import { inMemoryTransport, type Link } from "../network/in-memory-rpc.ts";
@@ -31,6 +32,18 @@ export function createSdk(
   process: SimProcess,
   options: Omit<ClientOptions, "bootstrap" | "clientId"> = {},
 ): Sdk {
+  const transport = createTransport(cluster, process);
+  const rng = cluster.world.stream(`sdk ${process.nodeId}`);
+  const bootstrap = cluster.brokerIds.map((id) => `node-${id}:${id}`);
+  return new Sdk({ ...options, bootstrap }, { clock: process, timers: process, rng, transport });
+}
+
+/** Creates a gRPC transport to the brokers. `identify` runs on the broker when a call begins. */
+export function createTransport(
+  cluster: SimCluster,
+  process: SimProcess,
+  identify = (): ConnectionIdentity => plaintextIdentity,
+): Transport {
   const link: Link = {
     connect: ({ to, onBroken }) =>
       cluster.network.connect({
@@ -41,14 +54,12 @@ export function createSdk(
         onBroken,
       }),
   };
-  const transport = inMemoryTransport({
+  return inMemoryTransport({
     link,
+    identify,
     timers: process,
     serverAt: ({ port }) => serverOf(cluster, port),
   });
-  const rng = cluster.world.stream(`sdk ${process.nodeId}`);
-  const bootstrap = cluster.brokerIds.map((id) => `node-${id}:${id}`);
-  return new Sdk({ ...options, bootstrap }, { clock: process, timers: process, rng, transport });
 }
 
 function serverOf(cluster: SimCluster, nodeId: NodeId): InMemoryServer | undefined {

@@ -17,6 +17,8 @@ const epochMs = 1_700_000_000_000;
  */
 export class SimProcess implements Clock, Timers {
   readonly nodeId: NodeId;
+  /** The virtual time at which the last pause ended. */
+  resumedAtMs: Millis = 0;
   readonly #world: World;
   readonly #onRan: (process: SimProcess) => void;
   readonly #onThrown: (process: SimProcess, error: unknown) => void;
@@ -120,6 +122,7 @@ export class SimProcess implements Clock, Timers {
   resume(): void {
     if (!this.#isStopped) return;
     this.#isStopped = false;
+    this.resumedAtMs = this.#world.nowMs;
     this.#catchUp();
   }
 
