@@ -79,6 +79,11 @@ export interface ListenerSupport {
    */
   resolveTopic(name: string, caller: Caller, needed: AclOperation): TopicState | Failure;
   /**
+   * Returns the error for a caller that lacks a permission, or null. A listener calls it before it
+   * refuses an invalid request itself, so that the caller's permissions are always checked first.
+   */
+  checkPermission(caller: Caller, needed: AclOperation, resource: Resource): Failure | null;
+  /**
    * False while the broker is still loading the ACLs that it needs to authorize the caller. The
    * caller's requests would fail with a retriable error, so a listener may prefer to delay them.
    */
@@ -151,13 +156,15 @@ function createListenerSupport(core: BrokerCore, { authorizer }: PipelineOptions
   const { view, waits, produceBudget, timers, fetch } = core;
   const isAllowed: ListenerSupport["isAllowed"] = (caller, operation, resource) =>
     authorizer?.authorize(caller, { operation, resource, isRequired: false }) ?? true;
+  const checkPermission: ListenerSupport["checkPermission"] = (caller, needed, resource) => {
+    if (authorizer === undefined) return null;
+    return new Permissions(authorizer, caller, view).check(needed, resource);
+  };
   return {
     metadata: view,
-    resolveTopic(name, caller, needed) {
-      if (authorizer === undefined) return view.topicState(name);
-      const permissions = new Permissions(authorizer, caller, view);
-      return permissions.check(needed, topicResource(name)) ?? view.topicState(name);
-    },
+    resolveTopic: (name, caller, needed) =>
+      checkPermission(caller, needed, topicResource(name)) ?? view.topicState(name),
+    checkPermission,
     // A caller that is allowed anything before the ACLs are loaded does not depend on them.
     canAuthorize: (caller) => view.isCaughtUp || isAllowed(caller, "describe", clusterResource),
     isAllowed,

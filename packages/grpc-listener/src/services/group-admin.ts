@@ -10,6 +10,7 @@ import {
   readAssignment,
   type TopicPartitions,
 } from "@sordini/coordinators";
+import { groupResource } from "@sordini/metadata";
 import type { adminService, Handlers, Origin } from "@sordini/rpc";
 import { outcome } from "../translate/results.ts";
 import { invalidRequest, orThrow, requireDistinct } from "../translate/refuse.ts";
@@ -34,6 +35,8 @@ export function groupAdminHandlers(broker: BrokerApi, contextOf: ContextOf): Gro
     alterGroupOffsets: async ({ groupId, offsets: requested }, origin) => {
       const offsets = requested.map(({ topic, partition, offset }) => {
         if (!Number.isSafeInteger(offset) || offset < 0) {
+          const { caller } = groupContextOf(origin);
+          orThrow(broker.checkPermission(caller, "read", groupResource(groupId)) ?? {});
           throw invalidRequest(`Invalid offset ${offset}: use an integer of 0 or more`);
         }
         return { topic, partition, offset, leaderEpoch: -1, metadata: "" };

@@ -5,8 +5,10 @@ import type {
   ProduceSuccess,
   ProduceTransaction,
 } from "@sordini/broker";
+import { topicResource, transactionalIdResource } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
 import { ClosingError } from "../connections/closing-error.ts";
+import { denialOf } from "../translate/denials.ts";
 import { byName, PartitionErrors, type Substitutes } from "../translate/partition-errors.ts";
 import { topicIdOf } from "../translate/topic-ids.ts";
 import { checkProducedRecords, isTransactional } from "../translate/produced-records.ts";
@@ -36,7 +38,7 @@ export const produce = handler({
       partitions: partitionData.map(({ index }) => index),
     })),
   async handle(request, context) {
-    const entries = request.topicData.flatMap((topic) => toPartitions(topic, context));
+    const entries = toEntries(request, context);
     const expectsResponse = request.acks !== 0;
     const appending = append(entries, request, context);
     context.pipelining.releaseNext({ expectsResponse });
@@ -45,21 +47,35 @@ export const produce = handler({
   },
 });
 
+/**
+ * Converts the partitions of all topics. The broker never sees those that have failed here, so this
+ * function checks the transactional id for them, whose denial takes precedence as in Kafka.
+ */
+function toEntries(request: ProduceRequest, context: Context): (ProducePartition | Failure)[] {
+  const entries = request.topicData.flatMap((topic) => toPartitions(topic, context));
+  if (!entries.some((each) => isFailure<ProducePartition>(each))) return entries;
+  const id = transactionOf(request, context.version)?.transactionalId;
+  const denial = id === undefined ? null : denialOf(context, "write", transactionalIdResource(id));
+  return denial === null ? entries : entries.map(() => denial);
+}
+
 /** Converts each partition to the broker's form, or to an error if it is invalid. */
 function toPartitions(topic: Topic, context: Context): (ProducePartition | Failure)[] {
   const topicId = topicIdOf(context, topic, "write");
   return topic.partitionData.map(({ index: partition, records }) => {
     if (typeof topicId !== "string") return topicId;
     const batches = records ?? noRecords;
-    return (
-      checkProducedRecords(batches, context.version) ?? {
-        topicId,
-        partition,
-        leaderEpoch: -1,
-        batches,
-      }
-    );
+    const invalid = checkProducedRecords(batches, context.version);
+    if (invalid !== null) return checkWritable(topicId, context) ?? invalid;
+    return { topicId, partition, leaderEpoch: -1, batches };
   });
+}
+
+/** The message omits the topic's name, which a caller that has sent an id may not know. */
+function checkWritable(topicId: string, context: Context): Failure | null {
+  const name = context.broker.metadata.topicName(topicId);
+  const denial = name === undefined ? null : denialOf(context, "write", topicResource(name));
+  return denial && { ...denial, message: `Cannot authorize a write to topic ${topicId}` };
 }
 
 const noRecords = new Uint8Array(0);

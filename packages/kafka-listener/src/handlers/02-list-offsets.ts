@@ -5,7 +5,9 @@ import type {
   ListOffsetsPartition,
   PartitionFailure,
 } from "@sordini/broker";
+import { topicResource } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
+import { denialOf } from "../translate/denials.ts";
 import { isolationOf } from "../translate/isolation.ts";
 import { byName, PartitionErrors } from "../translate/partition-errors.ts";
 import { withTimeout } from "../translate/timeouts.ts";
@@ -96,12 +98,16 @@ function toPartitions(
 ): (ListOffsetsPartition | ListedOffset | Failure)[] {
   const { version } = context;
   const topicId = topicIdOf(context, { name }, "describe");
+  const refuse = (invalid: Failure) =>
+    denialOf(context, "describe", topicResource(name)) ?? invalid;
   return partitions.map(({ partitionIndex: partition, currentLeaderEpoch, timestamp }) => {
     if (repeated.has(`${partition} ${name}`)) {
-      return failure("INVALID_REQUEST", `The request names partition ${partition} more than once`);
+      const message = `The request names partition ${partition} more than once`;
+      return refuse(failure("INVALID_REQUEST", message));
     }
     if (timestamp < 0 && version < (specialSince.get(timestamp) ?? Number.POSITIVE_INFINITY)) {
-      return failure("UNSUPPORTED_VERSION", `Version ${version} has no timestamp ${timestamp}`);
+      const message = `Version ${version} has no timestamp ${timestamp}`;
+      return refuse(failure("UNSUPPORTED_VERSION", message));
     }
     if (typeof topicId !== "string") return topicId;
     if (timestamp === latestTiered || timestamp === earliestPendingUpload) {

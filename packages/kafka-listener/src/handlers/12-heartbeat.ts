@@ -1,4 +1,4 @@
-import { emptyGroupId } from "../translate/group-id.ts";
+import { refuseEmptyGroupId } from "../translate/group-id.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { apis } from "@sordini/wire";
 import { handler } from "./handler.ts";
@@ -11,7 +11,7 @@ export const heartbeat = handler({
   async handle(request, context) {
     const { broker } = context;
     const { groupId, memberId, generationId: generation, groupInstanceId: instanceId } = request;
-    if (groupId === "") return outcomeOf(emptyGroupId);
+    if (groupId === "") return outcomeOf(refuseEmptyGroupId(context, "read"));
     const command = { kind: "heartbeat", groupId, memberId, instanceId, generation } as const;
     return outcomeOf(await broker.heartbeat(command, context));
   },

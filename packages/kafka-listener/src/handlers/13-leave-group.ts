@@ -1,6 +1,6 @@
 import { isFailure } from "@sordini/base";
 import { apis } from "@sordini/wire";
-import { emptyGroupId } from "../translate/group-id.ts";
+import { refuseEmptyGroupId } from "../translate/group-id.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
 
@@ -14,7 +14,7 @@ export const leaveGroup = handler({
   operations: ["leaveGroup"],
   async handle({ groupId, memberId, members }, context) {
     const { broker, version } = context;
-    if (groupId === "") return outcomeOf(emptyGroupId);
+    if (groupId === "") return outcomeOf(refuseEmptyGroupId(context, "read"));
     const leaving =
       version < batchedSince
         ? [{ memberId, instanceId: null }]

@@ -1,6 +1,6 @@
 import { failure, isFailure } from "@sordini/base";
 import { apis } from "@sordini/wire";
-import { emptyGroupId } from "../translate/group-id.ts";
+import { refuseEmptyGroupId } from "../translate/group-id.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
 
@@ -19,7 +19,9 @@ export const syncGroup = handler({
     const lacksProtocol = protocolType === null || protocol === null;
     if (version >= protocolSince && lacksProtocol)
       return { ...outcomeOf(missingProtocol), ...noAssignment };
-    if (groupId === "") return { ...outcomeOf(emptyGroupId), ...noAssignment };
+    if (groupId === "") {
+      return { ...outcomeOf(refuseEmptyGroupId(context, "read")), ...noAssignment };
+    }
     const reply = await broker.syncGroup(
       {
         kind: "syncGroup",

@@ -15,13 +15,14 @@ export const describeGroups = handler({
   operations: ["describeGroups"],
   async handle({ groups: groupIds, includeAuthorizedOperations }, context) {
     const results = await context.broker.describeGroups(groupIds, context);
-    const groups = groupIds.map((groupId, index) => ({
-      groupId,
-      authorizedOperations: includeAuthorizedOperations
-        ? authorizedOperationsOn({ type: "group", name: groupId }, context)
-        : operationsOmitted,
-      ...toGroup(resultAt(results, index), context.version),
-    }));
+    const groups = groupIds.map((groupId, index) => {
+      const group = toGroup(resultAt(results, index), context.version);
+      const authorizedOperations =
+        includeAuthorizedOperations && group.errorCode === 0
+          ? authorizedOperationsOn({ type: "group", name: groupId }, context)
+          : operationsOmitted;
+      return { groupId, authorizedOperations, ...group };
+    });
     return { groups };
   },
 });

@@ -1,11 +1,19 @@
 import { errorCode, failure, isFailure, quoted } from "@sordini/base";
-import type { CreatedTopic, DescribedConfig, NamedFailure, NewTopic } from "@sordini/metadata";
+import {
+  type CreatedTopic,
+  type DescribedConfig,
+  type NamedFailure,
+  type NewTopic,
+  clusterResource,
+  topicResource,
+} from "@sordini/metadata";
 import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
+import { denialOf } from "../translate/denials.ts";
 import { toConfigEntry } from "../translate/configs.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { withTimeout } from "../translate/timeouts.ts";
 import { uniqueBy } from "../translate/unique.ts";
-import { handler } from "./handler.ts";
+import { type Context, handler } from "./handler.ts";
 
 type Topic = RequestOf<typeof apis.createTopics>["topics"][number];
 
@@ -19,7 +27,7 @@ export const createTopics = handler({
   versions: [2, 7],
   operations: ["createTopics"],
   async handle({ topics, timeoutMs, validateOnly }, context) {
-    const refused = topics.flatMap((topic) => checkConfigValues(topic) ?? []);
+    const refused = topics.flatMap((topic) => checkConfigValues(topic, context) ?? []);
     const refusedNames = new Set(refused.map(({ name }) => name));
     const accepted = topics.filter(({ name }) => !refusedNames.has(name)).map(toNewTopic);
     const command = { kind: "createTopics", validateOnly, topics: accepted } as const;
@@ -55,11 +63,13 @@ const hiddenConfigs = {
   configs: [],
 };
 
-function checkConfigValues({ name, configs }: Topic): NamedFailure | null {
+function checkConfigValues({ name, configs }: Topic, context: Context): NamedFailure | null {
   const unset = configs.find(({ value }) => value === null);
   if (unset === undefined) return null;
   const message = `Config ${quoted(unset.name)} is null; give it a value or leave it out`;
-  return { ...failure("INVALID_CONFIG", message), name };
+  const mayCreateAny = context.broker.isAllowed(context.caller, "create", clusterResource);
+  const denial = mayCreateAny ? null : denialOf(context, "create", topicResource(name));
+  return { ...(denial ?? failure("INVALID_CONFIG", message)), name };
 }
 
 function toNewTopic({ name, numPartitions, replicationFactor, ...topic }: Topic): NewTopic {

@@ -4,7 +4,7 @@ import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
 import { outcomeOf } from "../translate/outcome.ts";
 import { withTimeout } from "../translate/timeouts.ts";
 import { uniqueBy } from "../translate/unique.ts";
-import { handler } from "./handler.ts";
+import { type Context, handler } from "./handler.ts";
 
 type DeleteTopicsRequest = RequestOf<typeof apis.deleteTopics>;
 type Topic = DeleteTopicsRequest["topics"][number];
@@ -30,7 +30,7 @@ export const deleteTopics = handler({
     });
     const results = isFailure(reply) ? valid.map((each) => ({ ...each, ...reply })) : reply.topics;
     const refused = ambiguous.map((each) => ({ ...each, ...nameOrId }));
-    const responses = [...results, ...refused].map(toResponse);
+    const responses = [...results, ...refused].map((each) => toResponse(each, context));
     return {
       responses: uniqueBy(responses, (each) => `${each.errorCode} ${each.topicId} ${each.name}`),
     };
@@ -53,7 +53,16 @@ function isAmbiguous({ name, topicId }: Topic): boolean {
 
 const nameOrId: Failure = failure("INVALID_REQUEST", "Give a topic's name or its id, not both");
 
-function toResponse(result: DeletedTopic | DeleteTopicFailure) {
-  const { name, topicId } = result;
+function toResponse(result: DeletedTopic | DeleteTopicFailure, context: Context) {
+  const { topicId } = result;
+  const isDenied = "error" in result && result.error === "TOPIC_AUTHORIZATION_FAILED";
+  const name = result.name ?? (isDenied ? visibleNameOf(topicId ?? zeroUuid, context) : null);
   return { name, topicId: topicId ?? zeroUuid, ...outcomeOf(result) };
+}
+
+/** Returns the name of a topic if the caller may describe it. */
+function visibleNameOf(topicId: string, { broker, caller }: Context): string | null {
+  const name = broker.metadata.topicName(topicId);
+  if (name === undefined) return null;
+  return broker.isAllowed(caller, "describe", { type: "topic", name }) ? name : null;
 }

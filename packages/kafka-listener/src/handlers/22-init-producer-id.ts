@@ -1,5 +1,7 @@
 import { type Failure, failure, isFailure, type ProducerIdentity } from "@sordini/base";
+import { transactionalIdResource } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
+import { denialOf } from "../translate/denials.ts";
 import { transactionErrorCode } from "../translate/transaction-errors.ts";
 import { type Context, handler } from "./handler.ts";
 
@@ -19,19 +21,27 @@ export const initProducerId = handler({
 });
 
 const errorVersions = { fencedSince: 4, abortableSince: 5 };
+const halfAnIdentity = failure(
+  "INVALID_REQUEST",
+  "Send both the producer id and the epoch, or neither",
+);
 const noIdentity = { producerId: -1, producerEpoch: -1 };
 
-function init(
+async function init(
   request: RequestOf<typeof apis.initProducerId>,
   context: Context<"initProducer" | "initTransactions">,
-): Promise<ProducerIdentity | Failure> | Failure {
+): Promise<ProducerIdentity | Failure> {
   const { transactionalId, transactionTimeoutMs, producerId, producerEpoch } = request;
-  if ((producerId === -1) !== (producerEpoch === -1)) {
-    return failure("INVALID_REQUEST", "Send both the producer id and the epoch, or neither");
-  }
+  const isHalfAnIdentity = (producerId === -1) !== (producerEpoch === -1);
   // As in Kafka, the id that an idempotent producer sends is ignored. @platformatic/kafka sends id
   // 0 when it has none, and the batches of two such producers would be mistaken for duplicates.
-  if (transactionalId === null) return context.broker.initProducer({ known: null }, context);
+  if (transactionalId === null) {
+    const result = await context.broker.initProducer({ known: null }, context);
+    return isHalfAnIdentity && !isFailure<ProducerIdentity>(result) ? halfAnIdentity : result;
+  }
+  if (isHalfAnIdentity) {
+    return denialOf(context, "write", transactionalIdResource(transactionalId)) ?? halfAnIdentity;
+  }
   const known = producerId === -1 ? null : { producerId, producerEpoch };
   return context.broker.initTransactions(
     { transactionalId, transactionTimeoutMs, known, hasSession: false },

@@ -1,4 +1,4 @@
-import { errorCode } from "@sordini/base";
+import { errorCode, isFailure } from "@sordini/base";
 import type { AbortRequest } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
 import { resultAt } from "../translate/outcome.ts";
@@ -25,6 +25,7 @@ export const writeTxnMarkers = handler({
     const outcomes = await context.broker.abortInPartitions(aborts.flatMap(toRequests), context);
     let next = 0;
     const nextError = () => resultAt(outcomes, next++)?.error ?? "NONE";
+    const commitError = isFailure(outcomes) ? outcomes.error : "INVALID_REQUEST";
     return {
       markers: markers.map(({ producerId, transactionResult: isCommit, topics }) => ({
         producerId,
@@ -32,7 +33,7 @@ export const writeTxnMarkers = handler({
           name,
           partitions: partitionIndexes.map((partitionIndex) => ({
             partitionIndex,
-            errorCode: errorCode(isCommit ? "INVALID_REQUEST" : nextError()),
+            errorCode: errorCode(isCommit ? commitError : nextError()),
           })),
         })),
       })),

@@ -1,6 +1,7 @@
 import { failure, isFailure } from "@sordini/base";
-import type { NewPartitions } from "@sordini/metadata";
+import { type NewPartitions, topicResource } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
+import { denialOf } from "../translate/denials.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { withTimeout } from "../translate/timeouts.ts";
 import { uniqueBy } from "../translate/unique.ts";
@@ -25,7 +26,10 @@ export const createPartitions = handler({
       predatesQuotaErrors: context.version < quotaErrorsSince,
     });
     const results = isFailure(reply) ? grown.map(({ name }) => ({ name, ...reply })) : reply.topics;
-    const refused = unassigned.map(({ name }) => ({ name, ...noAssignments }));
+    const refused = unassigned.map(({ name }) => ({
+      name,
+      ...(denialOf(context, "alter", topicResource(name)) ?? noAssignments),
+    }));
     const unique = uniqueBy([...results, ...refused], ({ name }) => name);
     return { results: unique.map((each) => ({ name: each.name, ...outcomeOf(each) })) };
   },

@@ -1,5 +1,6 @@
 import { errorCode } from "@sordini/base";
 import { apis } from "@sordini/wire";
+import { unsetTimestampOf } from "../translate/delegation-tokens.ts";
 import { handler } from "./handler.ts";
 
 /** CreateDelegationToken v1-3 always fails, because there are no delegation tokens. */
@@ -17,9 +18,9 @@ export const createDelegationToken = handler({
       principalName: ownerPrincipalName || name,
       tokenRequesterPrincipalType: type,
       tokenRequesterPrincipalName: name,
-      issueTimestampMs: -1,
-      expiryTimestampMs: -1,
-      maxTimestampMs: -1,
+      issueTimestampMs: unsetTimestampOf(error),
+      expiryTimestampMs: unsetTimestampOf(error),
+      maxTimestampMs: unsetTimestampOf(error),
       tokenId: "",
       hmac: new Uint8Array(0),
     };

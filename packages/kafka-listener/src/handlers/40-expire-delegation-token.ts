@@ -1,5 +1,6 @@
 import { errorCode } from "@sordini/base";
 import { apis } from "@sordini/wire";
+import { unsetTimestampOf } from "../translate/delegation-tokens.ts";
 import { handler } from "./handler.ts";
 
 /** ExpireDelegationToken v1-2 always fails, because there are no delegation tokens. */
@@ -9,6 +10,6 @@ export const expireDelegationToken = handler({
   operations: ["useDelegationTokens"],
   async handle(_, context) {
     const { error } = await context.broker.useDelegationTokens(null, context);
-    return { errorCode: errorCode(error), expiryTimestampMs: -1 };
+    return { errorCode: errorCode(error), expiryTimestampMs: unsetTimestampOf(error) };
   },
 });

@@ -1,6 +1,7 @@
 import { errorCode, failure, isFailure } from "@sordini/base";
 import type { TopicPartition } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
+import { denialOf } from "../translate/denials.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { withTimeout } from "../translate/timeouts.ts";
 import { handler } from "./handler.ts";
@@ -21,7 +22,8 @@ export const electLeaders = handler({
     const election = elections[electionType];
     const reply =
       election === undefined
-        ? failure("INVALID_REQUEST", `Unknown election type ${electionType}: use 0 or 1`)
+        ? (denialOf(context, "alter") ??
+          failure("INVALID_REQUEST", `Unknown election type ${electionType}: use 0 or 1`))
         : await context.broker.electLeaders(
             { kind: "electLeaders", election, partitions },
             withTimeout(context, timeoutMs),

@@ -1,7 +1,7 @@
 import { errorCode, isFailure } from "@sordini/base";
 import type { TopicState } from "@sordini/broker";
 import { apis } from "@sordini/wire";
-import { emptyGroupId } from "../translate/group-id.ts";
+import { refuseEmptyGroupId } from "../translate/group-id.ts";
 import { byTopic } from "../translate/offset-topics.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { checkTopicNameLengths } from "../translate/topic-names.ts";
@@ -14,7 +14,7 @@ export const offsetDelete = handler({
   operations: ["deleteOffsets"],
   async handle({ groupId, topics }, context) {
     const { broker, caller } = context;
-    if (groupId === "") return { ...outcomeOf(emptyGroupId), topics: [] };
+    if (groupId === "") return { ...outcomeOf(refuseEmptyGroupId(context, "delete")), topics: [] };
     checkTopicNameLengths(topics);
     const offsets = topics.flatMap(({ name: topic, partitions }) =>
       partitions.map(({ partitionIndex: partition }) => ({ topic, partition })),

@@ -2,6 +2,7 @@ import { type Failure, failure, isFailure } from "@sordini/base";
 import { type EntityQuotas, partsOfEntity, type QuotaFilterComponent } from "@sordini/metadata";
 import { mapInSlices } from "@sordini/broker";
 import { apis, type RequestOf } from "@sordini/wire";
+import { denialOf } from "../translate/denials.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
 
@@ -14,7 +15,9 @@ export const describeClientQuotas = handler({
   operations: ["describeClientQuotas"],
   async handle({ components, strict }, context) {
     const invalid = components.map(checkMatchType).find((each) => each !== null);
-    if (invalid !== undefined) return { ...outcomeOf(invalid), entries: null };
+    if (invalid !== undefined) {
+      return { ...outcomeOf(denialOf(context, "describeConfigs") ?? invalid), entries: null };
+    }
     const filter = { components: components.map(toComponent), strict };
     const entries = await context.broker.describeClientQuotas(filter, context, (found, pause) =>
       mapInSlices(found, pause, toEntry),

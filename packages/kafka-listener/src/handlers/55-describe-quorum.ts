@@ -1,6 +1,7 @@
 import { failure, isFailure, abbreviateDirectoryId } from "@sordini/base";
 import type { QuorumDescription } from "@sordini/metadata";
 import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
+import { denialOf } from "../translate/denials.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
 
@@ -19,7 +20,11 @@ export const describeQuorum = handler({
   operations: ["describeQuorum"],
   async handle({ topics }, context) {
     const { broker } = context;
-    if (!namesOnlyTheQuorum(topics)) return { errorCode: 0, topics: refuseAll(topics) };
+    if (!namesOnlyTheQuorum(topics)) {
+      const denial = denialOf(context, "describe");
+      if (denial !== null) return { ...outcomeOf(denial), topics: [], nodes: [] };
+      return { errorCode: 0, topics: refuseAll(topics) };
+    }
     const quorum = await broker.describeQuorum(null, context);
     if (isFailure<QuorumDescription>(quorum))
       return { ...outcomeOf(quorum), topics: [], nodes: [] };

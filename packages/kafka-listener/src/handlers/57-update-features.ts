@@ -1,6 +1,7 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
 import { transactionVersionFeature, type UpdateFeatures } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
+import { denialOf } from "../translate/denials.ts";
 import { checkFeatureUpdate, metadataVersionFeature } from "../translate/features.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { withTimeout } from "../translate/timeouts.ts";
@@ -17,7 +18,9 @@ export const updateFeatures = handler({
   versions: [0, 2],
   operations: ["updateFeatures"],
   async handle(request, context) {
-    const outcome = checkUpdates(request) ?? (await update(request, context));
+    // A request that changes nothing never reaches the broker, but needs the permission too.
+    const refusal = denialOf(context, "alter") ?? checkUpdates(request);
+    const outcome = refusal ?? (await update(request, context));
     if (isFailure(outcome)) return { ...outcomeOf(outcome), results: [] };
     const success = outcomeOf(outcome);
     const results = request.featureUpdates.map(({ feature }) => ({ feature, ...success }));

@@ -1,7 +1,8 @@
 import { type Failure, isFailure } from "@sordini/base";
 import type { ActiveProducer } from "@sordini/broker";
-import { checkTopicName, type PartitionRef } from "@sordini/metadata";
+import { checkTopicName, type PartitionRef, topicResource } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
+import { denialOf } from "../translate/denials.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { runForPartitions, topicIdOf } from "../translate/topic-ids.ts";
 import { type Context, handler } from "./handler.ts";
@@ -34,7 +35,11 @@ export const describeProducers = handler({
 });
 
 function toPartitions({ name, partitionIndexes }: Topic, context: Context) {
-  const topicId = checkTopicName(name) ?? topicIdOf(context, { name }, "read");
+  const invalid = checkTopicName(name);
+  const topicId =
+    invalid === null
+      ? topicIdOf(context, { name }, "read")
+      : (denialOf(context, "read", topicResource(name)) ?? invalid);
   return partitionIndexes.map((partition): PartitionRef | Failure =>
     typeof topicId === "string" ? { topicId, partition } : topicId,
   );

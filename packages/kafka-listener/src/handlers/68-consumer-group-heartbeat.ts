@@ -1,5 +1,7 @@
 import { type Failure, failure, isFailure } from "@sordini/base";
+import { groupResource } from "@sordini/metadata";
 import { apis, type RequestOf } from "@sordini/wire";
+import { denialOf } from "../translate/denials.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { handler } from "./handler.ts";
 
@@ -15,7 +17,10 @@ export const consumerGroupHeartbeat = handler({
     const { broker, version } = context;
     const { topicPartitions: owned, rebalanceTimeoutMs, ...fields } = request;
     const refused = checkNotEmpty(request, version);
-    if (refused !== null) return { ...noMember, ...outcomeOf(refused) };
+    if (refused !== null) {
+      const denial = denialOf(context, "read", groupResource(request.groupId));
+      return { ...noMember, ...outcomeOf(denial ?? refused) };
+    }
     const command = {
       kind: "consumerHeartbeat" as const,
       ...fields,

@@ -5,7 +5,7 @@ import type {
   TopicPartitions,
 } from "@sordini/coordinators";
 import { apis, operationsOmitted } from "@sordini/wire";
-import { emptyGroupId } from "../translate/group-id.ts";
+import { refuseEmptyGroupId } from "../translate/group-id.ts";
 import { authorizedOperationsOn } from "../translate/authorized-operations.ts";
 import { outcomeOf, resultAt } from "../translate/outcome.ts";
 import { type Context, handler } from "./handler.ts";
@@ -25,7 +25,8 @@ export const consumerGroupDescribe = handler({
     const groups = groupIds.map((groupId, index) => {
       const group = resultAt(results, index);
       if (isFailure<ConsumerGroupDescription>(group)) {
-        return { ...emptyGroup, groupId, ...outcomeOf(groupId === "" ? emptyGroupId : group) };
+        const error = groupId === "" ? refuseEmptyGroupId(context, "describe") : group;
+        return { ...emptyGroup, groupId, ...outcomeOf(error) };
       }
       return {
         errorCode: 0,

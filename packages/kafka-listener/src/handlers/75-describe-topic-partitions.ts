@@ -1,7 +1,7 @@
 import { errorCode, isFailure, type NodeId } from "@sordini/base";
 import type { MissingTopic, TopicSelector, TopicState } from "@sordini/broker";
 import { isInternalTopic } from "@sordini/metadata";
-import { apis, type RequestOf, zeroUuid } from "@sordini/wire";
+import { apis, operationsOmitted, type RequestOf, zeroUuid } from "@sordini/wire";
 import { describedPartitionsMax } from "../limits.ts";
 import { authorizedOperationsOn } from "../translate/authorized-operations.ts";
 import { liveBrokersOn } from "../translate/brokers.ts";
@@ -86,7 +86,10 @@ interface PartitionRange {
 
 function toTopic(topic: Found, { start, end, live }: PartitionRange, context: Context) {
   const name = topic.name ?? "";
-  const topicAuthorizedOperations = authorizedOperationsOn({ type: "topic", name }, context);
+  const isDenied = isFailure<TopicState>(topic) && topic.error === "TOPIC_AUTHORIZATION_FAILED";
+  const topicAuthorizedOperations = isDenied
+    ? operationsOmitted
+    : authorizedOperationsOn({ type: "topic", name }, context);
   if (isFailure<TopicState>(topic)) {
     const code = errorCode(topic.error);
     return { errorCode: code, name, topicId: zeroUuid, partitions: [], topicAuthorizedOperations };

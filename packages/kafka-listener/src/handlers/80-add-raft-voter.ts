@@ -1,5 +1,6 @@
 import { abbreviateDirectoryId } from "@sordini/base";
 import { apis } from "@sordini/wire";
+import { denialOf } from "../translate/denials.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { checkClusterId } from "../translate/brokers.ts";
 import { withTimeout } from "../translate/timeouts.ts";
@@ -20,7 +21,7 @@ export const addRaftVoter = handler({
     const { broker } = context;
     const { clusterId, voterId: nodeId, voterDirectoryId, listeners, timeoutMs } = request;
     const refused = checkClusterId(broker, clusterId);
-    if (refused !== null) return outcomeOf(refused);
+    if (refused !== null) return outcomeOf(denialOf(context, "alter") ?? refused);
     // Kafka's tool sends the directory id from meta.properties, but the Raft log has an id of its
     // own. So the node id and the listeners identify the controller whenever there are listeners.
     const directoryId = listeners.length > 0 ? "" : abbreviateDirectoryId(voterDirectoryId);

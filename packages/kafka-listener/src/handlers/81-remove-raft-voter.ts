@@ -1,5 +1,6 @@
 import { failure, abbreviateDirectoryId } from "@sordini/base";
 import { apis, zeroUuid } from "@sordini/wire";
+import { denialOf } from "../translate/denials.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { checkClusterId } from "../translate/brokers.ts";
 import { handler } from "./handler.ts";
@@ -15,9 +16,10 @@ export const removeRaftVoter = handler({
   async handle({ clusterId, voterId: nodeId, voterDirectoryId }, context) {
     const { broker } = context;
     const refused = checkClusterId(broker, clusterId);
-    if (refused !== null) return outcomeOf(refused);
+    if (refused !== null) return outcomeOf(denialOf(context, "alter") ?? refused);
     if (nodeId < 0 || voterDirectoryId === zeroUuid) {
-      return outcomeOf(failure("INVALID_REQUEST", "Give the voter's node id and directory id"));
+      const invalid = failure("INVALID_REQUEST", "Give the voter's node id and directory id");
+      return outcomeOf(denialOf(context, "alter") ?? invalid);
     }
     const peer = { nodeId, directoryId: abbreviateDirectoryId(voterDirectoryId) };
     return outcomeOf(await broker.changeQuorum({ kind: "removeVoter", peer }, context));

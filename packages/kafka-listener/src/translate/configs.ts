@@ -1,6 +1,12 @@
 import { type Failure, failure, isFailure, quoted } from "@sordini/base";
 import type { BrokerApi, RequestContext } from "@sordini/broker";
-import type { ConfigChange, ConfigResource, DescribedConfig } from "@sordini/metadata";
+import {
+  type ConfigChange,
+  type ConfigResource,
+  type DescribedConfig,
+  resourceOfConfig,
+} from "@sordini/metadata";
+import { type CallerContext, denialOf } from "./denials.ts";
 import { outcomeOf } from "./outcome.ts";
 
 /** A config resource as Kafka's protocol encodes it. */
@@ -82,13 +88,18 @@ export interface Alteration {
 /** Serves AlterConfigs and IncrementalAlterConfigs. Each resource succeeds or fails on its own. */
 export async function alterConfigs(
   alteration: Alteration,
-  context: RequestContext & { readonly broker: Pick<BrokerApi, "alterConfigs"> },
+  context: RequestContext & CallerContext & { readonly broker: Pick<BrokerApi, "alterConfigs"> },
 ) {
   const { resources, validateOnly, replacesAll } = alteration;
   const copies = Map.groupBy(resources, (each) => keyOf(toResource(each)));
   const refusals = resources.map((each) => {
     const isRepeated = copies.get(keyOf(toResource(each)))?.length !== 1;
-    return isRepeated ? invalid("The request names this resource twice") : checkResource(each);
+    const refusal = isRepeated
+      ? invalid("The request names this resource twice")
+      : checkResource(each);
+    // The broker authorizes only the resources that have a valid change.
+    if (refusal === null && each.configs.length > 0) return null;
+    return denialOf(context, "alterConfigs", resourceOfConfig(toResource(each))) ?? refusal;
   });
   const accepted = resources.filter((_, index) => refusals[index] === null);
   const reply = await context.broker.alterConfigs(
