@@ -99,7 +99,7 @@ test("a few small batches per tick are recompressed inline, and others on a thre
   await idle.close();
 });
 
-test("a decompression bomb fails without affecting the next batch", async () => {
+test("S6: a decompression bomb fails without affecting the next batch", async () => {
   const bomb = batch("zstd", { count: 1, valueBytes: producedDecompressedBytesDefault });
   const [refused, valid] = await Promise.all([
     inspector.inspect(bomb, check, caller),
@@ -110,7 +110,7 @@ test("a decompression bomb fails without affecting the next batch", async () => 
   expect(valid).toEqual({ maxTimestamp: 1099 });
 });
 
-test("a normal batch does not wait for bombs, even from many connections", async () => {
+test("S6: a normal batch does not wait for bombs, even from many connections", async () => {
   const order: string[] = [];
   const inspect = async (name: string, input: OpaqueBatch) => {
     expect(await inspector.inspect(input, check, name)).toHaveProperty("maxTimestamp");

@@ -118,12 +118,14 @@ test("a call has its connection's principal, whatever its address and headers sa
   expect(calls).toEqual(["User:bob", "User:alice"]);
 });
 
-test("a connection whose login has expired is refused again", async () => {
+test("a connection whose login has expired is refused every method", async () => {
   const listener = await servingSasl(recordingServer().server, { lifetimeMsMax: 60_000 });
   const client = new RawClient(listener.port);
   await client.logIn("alice");
   listener.advanceClock(60_000);
-  expect(await client.call(getMetadata.path)).toBe(status.UNAUTHENTICATED);
+  for (const { path } of protectedMethods) {
+    expect([path, await client.call(path)]).toEqual([path, status.UNAUTHENTICATED]);
+  }
 });
 
 describe("a login", () => {

@@ -1,5 +1,5 @@
-import { type AuditEvent, crc32c, errorName } from "@sordini/base";
-import type { Action, Caller, CompletedRequest } from "@sordini/broker";
+import { type AuditEvent, assert, crc32c, errorName } from "@sordini/base";
+import type { Action, Authorizer, Broker, Caller, CompletedRequest } from "@sordini/broker";
 import {
   aclHandlers,
   brokerAdminHandlers,
@@ -24,11 +24,13 @@ import {
   transactionService,
   userService,
 } from "@sordini/rpc";
+import { type ConnectionIdentity, plaintextIdentity } from "@sordini/security";
 import type { Api } from "@sordini/wire";
 import { Chance } from "../../src/chance.ts";
+import type { Shape } from "../../src/cluster/shape.ts";
 import { listenerName } from "../../src/cluster/sim-node.ts";
 import { InMemoryServer } from "../../src/network/in-memory-server.ts";
-import { KafkaSocket } from "../../src/network/kafka-socket.ts";
+import { type KafkaEndpoint, KafkaSocket, type Response } from "../../src/network/kafka-socket.ts";
 import { permanentTopic } from "../../src/workload/topics.ts";
 import { SmallCluster } from "../cluster/small-cluster.ts";
 
@@ -47,32 +49,48 @@ export const grpcMethods = {
   groupSession: groupService.session,
 };
 
+export interface GuardedClusterOptions {
+  readonly shape?: Partial<Shape>;
+  /** If it is set, the production authorizer enforces the ACLs, and `allows` has no effect. */
+  readonly superUsers?: ReadonlySet<string>;
+}
+
+/** Sends a request on an open connection. Resolves to null if the broker closes it instead. */
+export type Exchange = <A extends Api>(
+  api: A,
+  version: number,
+  body: object,
+) => Promise<Response<A> | null>;
+
 /** One broker with an authorizer and an observer, and a client for each of its protocols. */
 export class GuardedCluster {
   /** Decides the actions of this class's clients. Every other caller may do everything. */
   allows: (action: Action) => boolean = () => true;
+  /** The identity of the next connections. */
+  identity: ConnectionIdentity = plaintextIdentity;
   /** What the observer has seen of the latest request. */
   completed: CompletedRequest[] = [];
   /** The audit events of the latest request. */
   audited: AuditEvent[] = [];
   #small!: SmallCluster;
 
-  static async start(): Promise<GuardedCluster> {
+  static async start({ shape, superUsers }: GuardedClusterOptions = {}): Promise<GuardedCluster> {
     const guarded = new GuardedCluster();
     const isOther = ({ address }: Caller) => address !== clientAddress;
+    const authorizer: Authorizer = {
+      authorize: (caller, action) => isOther(caller) || guarded.allows(action),
+      authorizeAny: (caller, operation, type) =>
+        isOther(caller) ||
+        guarded.allows({ operation, resource: { type, name: "*" }, isRequired: false }),
+    };
     guarded.#small = await SmallCluster.started(
-      { controllers: 1, brokers: 1, replicationFactor: 1 },
+      { controllers: 1, brokers: 1, replicationFactor: 1, ...shape },
       {
-        authorizer: {
-          authorize: (caller, action) => isOther(caller) || guarded.allows(action),
-          authorizeAny: (caller, operation, type) =>
-            isOther(caller) ||
-            guarded.allows({ operation, resource: { type, name: "*" }, isRequired: false }),
-        },
-        // This enables the requests that manage ACLs. The authorizer above still decides.
+        authorizer: superUsers === undefined ? authorizer : undefined,
+        // These settings also enable the requests that manage ACLs.
         aclSettings: {
-          superUsers: new Set(),
-          allowsEveryoneIfNoAclFound: true,
+          superUsers: superUsers ?? new Set(),
+          allowsEveryoneIfNoAclFound: superUsers === undefined,
           isAuditOnly: false,
         },
         audit: { record: (event) => void guarded.audited.push(event) },
@@ -102,6 +120,24 @@ export class GuardedCluster {
     return this.#small.cluster.image;
   }
 
+  get broker(): Broker {
+    const { broker } = this.#small.cluster.node(1);
+    assert(broker !== null, "the broker is running");
+    return broker;
+  }
+
+  /** Advances virtual time. */
+  pass(forMs: number): Promise<void> {
+    return this.#small.pass(forMs);
+  }
+
+  /** Runs a task in the broker's process. */
+  onBroker<T>(task: () => Promise<T>): Promise<T> {
+    const { process } = this.#small.cluster.node(1);
+    assert(process !== null, "the broker is running");
+    return this.#run(process, task);
+  }
+
   /** Sends one request through the Kafka listener, and returns its response. */
   kafka<A extends Api>(api: A, version: number, body: object) {
     return this.kafkaFrom(clientAddress, { api, version, body });
@@ -110,6 +146,11 @@ export class GuardedCluster {
   /** Like `kafka`, but the client has the given address. */
   kafkaFrom<A extends Api>(address: string, request: { api: A; version: number; body: object }) {
     const { api, version, body } = request;
+    return this.connect((exchange) => exchange(api, version, body), address);
+  }
+
+  /** Opens a Kafka connection for the duration of `use`. */
+  connect<T>(use: (exchange: Exchange) => Promise<T>, address = clientAddress): Promise<T> {
     const { cluster } = this.#small;
     const process = cluster.newClient();
     return this.#run(process, async () => {
@@ -119,12 +160,15 @@ export class GuardedCluster {
         chance: new Chance(1),
         brokerId: 1,
         address,
-        endpoint: () => cluster.node(1).kafkaEndpoint(),
+        endpoint: () => this.#kafkaEndpoint(),
         timeoutMs: 30_000,
       });
-      const response = socket.request(api, version, body as never);
-      socket.flush();
-      return response.finally(() => socket.close());
+      const exchange: Exchange = (api, version, body) => {
+        const response = socket.request(api, version, body as never);
+        socket.flush();
+        return response;
+      };
+      return use(exchange).finally(() => socket.close());
     });
   }
 
@@ -156,6 +200,7 @@ export class GuardedCluster {
       };
       const call = server.accept(method.path, {
         peer: clientAddress,
+        identity: this.identity,
         message: onMessage,
         respond: onMessage,
         hasCapacity: () => true,
@@ -167,6 +212,16 @@ export class GuardedCluster {
       if (laterRequest !== undefined) process.after(100, () => send(laterRequest));
       return promise.finally(() => call?.cancel());
     });
+  }
+
+  /** Returns the Kafka listener, which gives each new connection the current `identity`. */
+  #kafkaEndpoint(): KafkaEndpoint | undefined {
+    const endpoint = this.#small.cluster.node(1).kafkaEndpoint();
+    if (endpoint === undefined) return undefined;
+    const { identity } = this;
+    const serve: KafkaEndpoint["server"]["serve"] = (accepted) =>
+      endpoint.server.serve({ ...accepted, identity });
+    return { ...endpoint, server: { serve } as KafkaEndpoint["server"] };
   }
 
   async #run<T>(process: { run(task: () => void): unknown }, send: () => Promise<T>): Promise<T> {
