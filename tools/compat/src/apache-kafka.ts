@@ -30,6 +30,8 @@ export interface ApacheKafkaOptions {
   readonly nodeCount: number;
   /** Server settings that override Kafka's defaults on every node. */
   readonly settings?: Readonly<Record<string, string>>;
+  /** Returns more listeners for a node, each as `NAME://HOST:PORT`. */
+  readonly extraListeners?: (nodeId: number) => readonly string[];
 }
 
 export interface ApacheKafka extends Disposable {
@@ -82,7 +84,7 @@ export async function startApacheKafka(options: ApacheKafkaOptions): Promise<Apa
 /** `ports` lists the brokers' ports, followed by the controllers' ports. */
 function propertiesOf(
   { nodeId, ports, directory }: { nodeId: number; ports: readonly number[]; directory: string },
-  { nodeCount, settings = {} }: ApacheKafkaOptions,
+  { nodeCount, settings = {}, extraListeners }: ApacheKafkaOptions,
 ): string {
   const controllers = ports.slice(nodeCount).map((port) => `${host}:${port}`);
   const voters = controllers.map((endpoint, index) => `${index + 1}@${endpoint}`);
@@ -96,7 +98,11 @@ function propertiesOf(
     "node.id": nodeId,
     ...quorum,
     "controller.listener.names": "CONTROLLER",
-    listeners: `PLAINTEXT://${host}:${ports[nodeId - 1]},CONTROLLER://${controllers[nodeId - 1]}`,
+    listeners: [
+      `PLAINTEXT://${host}:${ports[nodeId - 1]}`,
+      `CONTROLLER://${controllers[nodeId - 1]}`,
+      ...(extraListeners?.(nodeId) ?? []),
+    ].join(","),
     "log.dirs": join(directory, `data-${nodeId}`),
     "group.initial.rebalance.delay.ms": 0,
     ...settings,

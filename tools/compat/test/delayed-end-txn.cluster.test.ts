@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
+import { startSordini } from "../src/diff/nodes.ts";
 import { readRecording } from "../src/diff/recordings.ts";
-import { parseAddress, runScenario, startSordini } from "../src/diff/run.ts";
+import { runScenario } from "../src/diff/run.ts";
 import { delayedEndTxn } from "../src/diff/scenarios/delayed-end-txn.ts";
 import type { Observation } from "../src/diff/session.ts";
 
@@ -16,8 +17,8 @@ test("on Kafka, a delayed EndTxn decides the first half of the next transaction"
 });
 
 test("a delayed EndTxn has no effect on the next transaction (I34)", async () => {
-  await using cluster = await startSordini();
-  const observations = await runScenario(delayedEndTxn, parseAddress(cluster.bootstrap));
+  await using node = await startSordini();
+  const observations = await runScenario(delayedEndTxn, node);
   expect(markersOf(observations)).toEqual({
     "delayed commit, previous": ["commit"],
     "delayed commit, firstHalf": ["abort"],

@@ -3,25 +3,24 @@ import { apiByKey, apis } from "@sordini/wire";
 import { expect, test } from "vitest";
 import { acceptedDifferences } from "../src/diff/accepted-differences.ts";
 import { classify, findDifferences } from "../src/diff/compare.ts";
+import { startSordini } from "../src/diff/nodes.ts";
 import { readRecording, recordingsDirectory } from "../src/diff/recordings.ts";
-import { parseAddress, runScenario, startSordini } from "../src/diff/run.ts";
+import { runScenarios } from "../src/diff/run.ts";
 import { scenarios } from "../src/diff/scenarios.ts";
 import { KafkaConnection } from "../src/kafka-connection.ts";
 
 test("responses equal Kafka's recorded ones in every API and version that is served", async () => {
-  await using cluster = await startSordini();
-  const address = parseAddress(cluster.bootstrap);
   const differences: string[] = [];
   const compared = new Set<string>();
-  for (const scenario of scenarios) {
-    const sordini = await runScenario(scenario, address);
-    differences.push(...findDifferences({ kafka: readRecording(scenario.name), sordini }));
+  for await (const { name, observations: sordini } of runScenarios(scenarios, startSordini)) {
+    differences.push(...findDifferences({ kafka: readRecording(name), sordini }));
     for (const { api, version } of sordini) compared.add(`${api} v${version}`);
   }
   const { unexpected, stale } = classify(differences, acceptedDifferences);
   expect({ unexpected, stale }).toEqual({ unexpected: [], stale: [] });
 
-  using connection = new KafkaConnection(address);
+  await using node = await startSordini();
+  using connection = new KafkaConnection(node.plaintext);
   const { apiKeys } = await connection.request(apis.apiVersions, 0, {});
   const served = apiKeys.flatMap(({ apiKey, minVersion, maxVersion }) => {
     const api = apiByKey.get(apiKey);

@@ -1,4 +1,5 @@
 import type { AcceptedDifference } from "./compare.ts";
+import { securityDifferences } from "./security-differences.ts";
 
 /**
  * Every known difference between Kafka's responses and Sordini's, most noticeable first.
@@ -17,8 +18,7 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     reason: "These features are missing. Only Kafka's brokers send the omitted versions.",
     patterns: [
       "ApiVersions v* | valid | apiKeys.24.maxVersion: 5 -> 3",
-      "ApiVersions v* | valid | apiKeys.{38,39,40,41,50,51}: * -> absent",
-      "ApiVersions v* | valid | apiKeys.{34,45,46,48,49}: * -> absent",
+      "ApiVersions v* | valid | apiKeys.{34,45,46}: * -> absent",
       "ApiVersions v* | valid | apiKeys.{76,77,78,79,83,84,85,86,87,88,89,90,91,92}: * -> absent",
       "ApiVersions v* | valid | apiKeys.1.maxVersion: 18 -> 17",
       "ApiVersions v* | valid | *Features.{share,streams}.version: * -> absent",
@@ -397,4 +397,5 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
       "IncrementalAlterConfigs v1 | node.id of * | *.errorCode: INVALID_REQUEST -> INVALID_CONFIG",
     ],
   },
+  ...securityDifferences,
 ];

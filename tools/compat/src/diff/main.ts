@@ -1,13 +1,12 @@
 // `npm run compat:diff`: sends the same requests to Apache Kafka and to Sordini.
 
 import { parseArgs } from "node:util";
-import { startApacheKafka } from "../apache-kafka.ts";
-import { kafkaClassPath, kafkaVersion } from "../clients/java.ts";
-import type { Address } from "../kafka-connection.ts";
+import { kafkaVersion } from "../clients/java.ts";
 import { acceptedDifferences } from "./accepted-differences.ts";
 import { classify, findDifferences } from "./compare.ts";
+import { parseAddress, type RunningNode, startKafka, startSordini } from "./nodes.ts";
 import { readRecording, writeRecording } from "./recordings.ts";
-import { kafkaSettings, parseAddress, runScenario, sharedSettings, startSordini } from "./run.ts";
+import { runScenarios } from "./run.ts";
 import { scenarios } from "./scenarios.ts";
 import type { Scenario } from "./session.ts";
 
@@ -19,7 +18,8 @@ Usage: npm run compat:diff -- [options]
 
   --scenario REGEX    Run only the scenarios whose name matches
   --recorded          Compare with the recorded responses instead of starting Kafka
-  --kafka HOST:PORT   Use a running Kafka node that has the settings of src/diff/run.ts
+  --kafka HOST:PORT   Use a running Kafka node that has the settings of src/diff/nodes.ts;
+                      the scenarios that need a secure node keep their recordings
   --help              Show this text
 `;
 
@@ -43,32 +43,34 @@ async function main(): Promise<number> {
     return 2;
   }
   if (values.kafka !== undefined) {
-    await record(chosen, parseAddress(values.kafka));
+    const plaintext = parseAddress(values.kafka);
+    const node = { plaintext, [Symbol.asyncDispose]: () => Promise.resolve() };
+    const insecure = chosen.filter(({ isSecure }) => !isSecure);
+    await record(insecure, () => Promise.resolve(node));
   } else if (!values.recorded) {
-    print(`Starting Apache Kafka ${kafkaVersion}`);
-    const settings = { ...sharedSettings, ...kafkaSettings };
-    const classPath = await kafkaClassPath();
-    using kafka = await startApacheKafka({ classPath, nodeCount: 1, settings });
-    await record(chosen, kafka.address);
+    await record(chosen, ({ isSecure }) => {
+      print(`Starting Apache Kafka ${kafkaVersion}${isSecure ? " with SASL and ACLs" : ""}`);
+      return startKafka({ isSecure });
+    });
   }
   return compare(chosen);
 }
 
-async function record(chosen: readonly Scenario[], kafka: Address): Promise<void> {
-  for (const scenario of chosen) {
-    const observations = await runScenario(scenario, kafka);
-    writeRecording(scenario.name, observations);
-    print(`Recorded ${observations.length} responses of Kafka in ${scenario.name}`);
+async function record(
+  chosen: readonly Scenario[],
+  start: (options: { readonly isSecure: boolean }) => Promise<RunningNode>,
+): Promise<void> {
+  for await (const { name, observations } of runScenarios(chosen, start)) {
+    writeRecording(name, observations);
+    print(`Recorded ${observations.length} responses of Kafka in ${name}`);
   }
 }
 
 async function compare(chosen: readonly Scenario[]): Promise<number> {
-  await using cluster = await startSordini();
   const differences: string[] = [];
   let compared = 0;
-  for (const scenario of chosen) {
-    const sordini = await runScenario(scenario, parseAddress(cluster.bootstrap));
-    differences.push(...findDifferences({ kafka: readRecording(scenario.name), sordini }));
+  for await (const { name, observations: sordini } of runScenarios(chosen, startSordini)) {
+    differences.push(...findDifferences({ kafka: readRecording(name), sordini }));
     compared += sordini.length;
   }
   const { unexpected, stale, counts } = classify(differences, acceptedDifferences);

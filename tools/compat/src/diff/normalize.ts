@@ -46,6 +46,7 @@ const keyFields = [
   "transactionalId",
   "key",
   "feature",
+  "user",
   "index",
   "partition",
   "partitionIndex",

@@ -1,49 +1,28 @@
-import { type Cluster, startCluster } from "@sordini/testing";
 import { apis } from "@sordini/wire";
-import type { Address } from "../kafka-connection.ts";
 import { awaitCoordinator } from "./fixtures.ts";
+import type { Listeners, RunningNode } from "./nodes.ts";
 import { type Observation, type Scenario, Session } from "./session.ts";
 import { awaitTransactionCoordinator } from "./transaction-fixtures.ts";
 
-/** The settings of both nodes. */
-export const sharedSettings = {
-  "default.replication.factor": "1",
-  "offsets.topic.replication.factor": "1",
-  "offsets.topic.num.partitions": "2",
-  "group.initial.rebalance.delay.ms": "0",
-  "transaction.state.log.replication.factor": "1",
-  "transaction.state.log.min.isr": "1",
-  "transaction.state.log.num.partitions": "2",
-};
-
-/** Additional settings of the Kafka node, which remove delays that would make responses vary. */
-export const kafkaSettings = {
-  "controller.quorum.append.linger.ms": "0",
-  "group.consumer.assignment.interval.ms": "0",
-  "group.consumer.assignor.offload.enable": "false",
-  "transaction.abort.timed.out.transaction.cleanup.interval.ms": "50",
-};
-
 /**
- * Additional settings of the Sordini node. The long session timeout keeps a stall of the machine
- * from fencing the broker, which would change leader epochs.
+ * Runs the scenarios, and yields what each has observed. It starts one node for the scenarios that
+ * need no security, and then a secure one for the others.
  */
-const sordiniSettings = { "broker.session.timeout.ms": "120000" };
-
-/** Parses `HOST:PORT`. */
-export function parseAddress(text: string): Address {
-  const { hostname, port } = new URL(`kafka://${text}`);
-  return { host: hostname, port: Number(port) };
+export async function* runScenarios(
+  scenarios: readonly Scenario[],
+  start: (options: { readonly isSecure: boolean }) => Promise<RunningNode>,
+): AsyncGenerator<{ readonly name: string; readonly observations: Observation[] }> {
+  for (const [isSecure, group] of Map.groupBy(scenarios, (each) => each.isSecure ?? false)) {
+    await using node = await start({ isSecure });
+    for (const scenario of group) {
+      yield { name: scenario.name, observations: await runScenario(scenario, node) };
+    }
+  }
 }
 
-/** Starts a Sordini node with the settings of the differential test. */
-export function startSordini(): Promise<Cluster> {
-  return startCluster({ brokers: 1, settings: { ...sharedSettings, ...sordiniSettings } });
-}
-
-/** Runs a scenario against the node with id 1 at `address`, and returns what it observed. */
-export async function runScenario(scenario: Scenario, address: Address): Promise<Observation[]> {
-  using session = new Session(address);
+/** Runs a scenario against a node, and returns what it observed. */
+export async function runScenario(scenario: Scenario, node: Listeners): Promise<Observation[]> {
+  using session = new Session(node);
   await awaitCoordinator(session);
   await awaitTransactionCoordinator(session);
   try {

@@ -2,8 +2,17 @@ import { clusterVariations } from "./variations/cluster.ts";
 import { groupVariations } from "./variations/groups.ts";
 import { randomWalk } from "./variations/random-walk.ts";
 import { recordVariations } from "./variations/records.ts";
+import { securityVariations } from "./variations/security.ts";
 import { topicVariations } from "./variations/topics.ts";
 import { transactionVariations } from "./variations/transactions.ts";
+import {
+  createOnly,
+  denyOverAllow,
+  describeOnly,
+  invalidWithoutAcls,
+  withoutAcls,
+} from "./scenarios/authorization.ts";
+import { aclFilters, sasl, securityDisabled } from "./scenarios/security.ts";
 import { otherConfigs, topicConfigs } from "./scenarios/configs.ts";
 import { fetchSessions, offsetLookup } from "./scenarios/consume.ts";
 import {
@@ -62,4 +71,13 @@ export const scenarios: readonly Scenario[] = [
   ...groupVariations,
   ...transactionVariations,
   ...clusterVariations,
+  securityDisabled,
+  sasl,
+  withoutAcls,
+  describeOnly,
+  denyOverAllow,
+  createOnly,
+  invalidWithoutAcls,
+  aclFilters,
+  ...securityVariations,
 ];

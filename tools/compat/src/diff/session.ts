@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Api, type Draft, decodeResponse, encodeRequest, type Message } from "@sordini/wire";
-import { type Address, KafkaConnection } from "../kafka-connection.ts";
+import { KafkaConnection } from "../kafka-connection.ts";
 import { Names } from "./names.ts";
+import type { Listeners } from "./nodes.ts";
 import { type Json, Normalizer } from "./normalize.ts";
 
 export type Request<A extends Api> = Draft<A["request"]>;
@@ -11,6 +12,8 @@ export type Response<A extends Api> = Message<A["response"]>;
 export interface Scenario {
   /** The scenario's name, which is also that of the file with Kafka's responses. */
   readonly name: string;
+  /** True if the node needs an authorizer and a SASL listener. */
+  readonly isSecure?: boolean;
   run(session: Session): Promise<void>;
 }
 
@@ -27,6 +30,8 @@ export interface SendOptions {
   readonly version?: number;
   /** Requests with the same connection name share a connection, and can be pipelined. */
   readonly connection?: string;
+  /** The listener on which a new connection is opened. Default: "plaintext". */
+  readonly listener?: keyof Listeners;
 }
 
 export interface CompareOptions extends SendOptions {
@@ -51,11 +56,11 @@ export class Session implements Disposable {
   readonly names = new Names();
   readonly normalizer = new Normalizer(this.names);
   readonly observations: Observation[] = [];
-  readonly #address: Address;
+  readonly #listeners: Listeners;
   readonly #connections = new Map<string, KafkaConnection>();
 
-  constructor(address: Address) {
-    this.#address = address;
+  constructor(listeners: Listeners) {
+    this.#listeners = listeners;
   }
 
   /**
@@ -108,6 +113,11 @@ export class Session implements Disposable {
     this.#connection().write(encode(api, api.versions[1], request));
   }
 
+  /** Returns whether the connection with this name is open. */
+  isConnected(name: string): boolean {
+    return this.#connections.get(name)?.isClosed === false;
+  }
+
   /** Polls until `condition` holds. Throws after a minute. */
   async until(description: string, condition: () => Promise<boolean>): Promise<void> {
     const deadlineMs = performance.now() + waitMsMax;
@@ -123,7 +133,7 @@ export class Session implements Disposable {
 
   async #exchange<A extends Api>(api: A, request: Request<A>, options: SendOptions) {
     const { version = api.versions[1] } = options;
-    const pending = this.#connection(options.connection).exchange(encode(api, version, request));
+    const pending = this.#connection(options).exchange(encode(api, version, request));
     const { promise, resolve, reject } = Promise.withResolvers<Uint8Array | null>();
     const onTimeout = () => reject(new Error(`No response to ${api.name} v${version}`));
     const timer = setTimeout(onTimeout, waitMsMax);
@@ -133,10 +143,13 @@ export class Session implements Disposable {
     return decodeResponse(api, version, frame).response;
   }
 
-  #connection(name = "main"): KafkaConnection {
+  #connection(options: SendOptions = {}): KafkaConnection {
+    const { connection: name = "main", listener = "plaintext" } = options;
     const open = this.#connections.get(name);
     if (open !== undefined && !open.isClosed) return open;
-    const connection = new KafkaConnection(this.#address);
+    const address = this.#listeners[listener];
+    if (address === undefined) throw new Error(`The node has no ${listener} listener`);
+    const connection = new KafkaConnection(address);
     this.#connections.set(name, connection);
     return connection;
   }
