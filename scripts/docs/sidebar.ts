@@ -44,5 +44,6 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     Errors: "reference/errors",
     Compatibility: "compatibility",
     "How we test": "how-we-test",
+    "Security tests": "security-tests",
   },
 };

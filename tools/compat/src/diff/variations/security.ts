@@ -146,6 +146,9 @@ function credentialOf(name: string) {
 
 async function createUser(session: Session): Promise<string> {
   const name = session.names.create("user");
-  await session.send(apis.alterUserScramCredentials, { deletions: [], upsertions: [credentialOf(name)] });
+  await session.send(apis.alterUserScramCredentials, {
+    deletions: [],
+    upsertions: [credentialOf(name)],
+  });
   return name;
 }
