@@ -175,6 +175,9 @@ export class TransactionManager {
         await pause(runtime, retryDelayMs(runtime.rng, failures), this.#closing.signal);
       }
     } catch (error) {
+      // A lookup or the session can be refused before the commit is sent, and now it never will be.
+      const state = this.#state;
+      if (state.kind === "ending" && !state.ending.isInDoubt) state.ending.outcome = "abort";
       this.fail(faultOf(error));
     } finally {
       this.#isRunning = false;

@@ -22,6 +22,8 @@ export class FakeCoordinator {
   /** The requests that it has received, such as "init" and "commit 7/0", except for sessions. */
   readonly requests: string[] = [];
   onEnd: () => EndVerdict = () => "serve";
+  /** Returns the error with which a new session is refused, or null. */
+  onSession: () => ErrorName | null = () => null;
   /** The epoch after which the producer id changes. */
   lastEpoch = 32_766;
   readonly sessions = new Set<SessionStream>();
@@ -61,7 +63,8 @@ export class FakeCoordinator {
         stream.on("error", () => {});
         stream.on("cancelled", () => this.sessions.delete(stream));
         stream.on("data", ({ producer }) => {
-          if (!this.#isOwner(producer)) return end(stream, "PRODUCER_FENCED");
+          const error = this.#isOwner(producer) ? this.onSession() : "PRODUCER_FENCED";
+          if (error !== null) return end(stream, error);
           this.sessions.add(stream);
           stream.write({ graceMs: 200 });
         });

@@ -195,6 +195,19 @@ describe("a transaction", () => {
   });
 });
 
+test("a commit that a denial keeps from being sent is reported as aborted", async () => {
+  const code = "TRANSACTIONAL_ID_AUTHORIZATION_FAILED";
+  const tx = await transactionWith("a");
+  const outcome = Promise.withResolvers<unknown>();
+  coordinator.onSession = () => {
+    outcome.resolve(errorOf(tx.commit()));
+    return code;
+  };
+  coordinator.endSessions(code);
+  expect(await outcome.promise).toMatchObject({ code: "TRANSACTION_ABORTED", cause: { code } });
+  expect(coordinator.requests).toEqual(["init"]);
+});
+
 describe("a commit without a response (I32, B55)", () => {
   test.each(["loseRequest", "loseResponse"] as const)("is retried after %s", async (verdict) => {
     interfereOnce(verdict);
