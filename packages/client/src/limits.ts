@@ -19,6 +19,11 @@ export const attemptTimeoutMsMax = 1_000;
 /** How long a leader or coordinator may be silent before the client checks for a new one. */
 export const silentBrokerMs = 1_000;
 /**
+ * How long after an acknowledgement a producer assumes that the leader still knows its sequence
+ * numbers. It must be shorter than any realistic `producer.id.expiration.ms`.
+ */
+export const sequenceConfirmedMsMax = 1_000;
+/**
  * The backoff before a retry is at least 1 ms for every so many partitions in the request. Polling
  * thousands of partitions in a tight loop would slow the brokers down further.
  */

@@ -7,7 +7,7 @@ import {
 } from "@sordini/records";
 import { systemCrc32c } from "../crc.ts";
 import { SordiniError } from "../errors.ts";
-import { batchesPerRequestMax } from "../limits.ts";
+import { batchesPerRequestMax, sequenceConfirmedMsMax } from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { Stuck } from "../wait-reporter.ts";
 import type { TopicPartition } from "../types/topic.ts";
@@ -66,6 +66,7 @@ export class PartitionQueue {
   readonly #sequence: Sequence | TransactionSequence;
   /** Whether the leader has acknowledged a batch, and so knows the current sequence. */
   #isSequenceConfirmed = false;
+  #acknowledgedAtMs: Millis = 0;
   /** Bytes of records that are queued or in flight. */
   bufferedBytes = 0;
   /** Total bytes ever appended. */
@@ -185,6 +186,10 @@ export class PartitionQueue {
     if (this.#closed.length === 0) this.close();
     const batches = this.#closed.splice(0, this.#countNext(bytesMax));
     if (batches.length === 0) return null;
+    // A leader that has expired this producer accepts any sequence number. It could refuse these
+    // batches and store the next ones, which would then be renumbered and stored again.
+    const idleMs = this.#context.clock.monotonicMs() - this.#acknowledgedAtMs;
+    if (!this.isInFlight && idleMs > sequenceConfirmedMsMax) this.#isSequenceConfirmed = false;
     let sizeBytes = 0;
     for (const batch of batches) sizeBytes += this.#seal(batch);
     const recordSet = { queue: this, batches, sizeBytes, rejection: null };
@@ -199,7 +204,8 @@ export class PartitionQueue {
     this.#inFlight = this.#inFlight.filter((other) => other !== recordSet);
     this.#recovered();
     this.#isSequenceConfirmed = this.#sequence.isIdempotent;
-    if (this.isInFlight) this.#stuckSinceMs = this.#context.clock.monotonicMs();
+    this.#acknowledgedAtMs = this.#context.clock.monotonicMs();
+    if (this.isInFlight) this.#stuckSinceMs = this.#acknowledgedAtMs;
     for (const batch of recordSet.batches) {
       this.#settle(batch, { error: null, offset, partition: this.topicPartition.partition });
       if (offset >= 0) offset += batch.count;
@@ -319,12 +325,13 @@ export class PartitionQueue {
 
   /**
    * Fails every batch with an unknown outcome. A denial does not show that they were never stored,
-   * so sending them with new sequence numbers could store them twice.
+   * so sending them with new sequence numbers could store them twice. In a transaction the denial
+   * is definite, because the abort undoes them.
    */
   #failInDoubt(denial: SordiniError): void {
     this.requeueInFlight();
     this.failWaiting(
-      () => withDoubt(denial),
+      () => (this.#sequence.isTransactional ? denial : withDoubt(denial)),
       ({ sentWith }) => sentWith !== null,
     );
     this.#recovered();

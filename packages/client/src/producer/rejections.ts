@@ -1,4 +1,4 @@
-import { SordiniError } from "../errors.ts";
+import { SordiniError, TimeoutError } from "../errors.ts";
 import type { Batch } from "./batch.ts";
 import { type Part, splitBatch } from "./regroup.ts";
 
@@ -19,11 +19,14 @@ export function isDenial({ code }: SordiniError): boolean {
   return code.endsWith("_AUTHORIZATION_FAILED");
 }
 
-/** Adds to a denial that an earlier attempt, which got no response, may have been stored. */
-export function withDoubt(error: SordiniError): SordiniError {
-  const { code, topic, partition } = error;
-  const message = `${error.message} (an earlier attempt may have stored the record)`;
-  return new SordiniError(code, message, { topic, partition, cause: error });
+/**
+ * Returns the error for a batch whose retry was denied after an attempt without a response. It is a
+ * TimeoutError, because that is how an application knows that the record may be stored (I23).
+ */
+export function withDoubt(denial: SordiniError): TimeoutError {
+  const { topic, partition } = denial;
+  const message = `${denial.message} (an earlier attempt may have stored the record)`;
+  return new TimeoutError(message, { topic, partition, cause: denial });
 }
 
 /** Errors that mean the leader expected a different sequence number or epoch. */

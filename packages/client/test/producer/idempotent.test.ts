@@ -81,7 +81,8 @@ test("a denied retry stores no record twice when the permission returns", async 
   const sends = ["a", "b"].map((name) => producer.send("t", { value: name.repeat(100) }));
   const results = await Promise.allSettled(sends);
   const message = expect.stringContaining("an earlier attempt may have stored the record");
-  const failed = { reason: { code: denied.error, message } };
+  // The denial's own code would tell the application that it can safely send the records again.
+  const failed = { reason: { code: "REQUEST_TIMED_OUT", message, cause: { code: denied.error } } };
   expect(results).toMatchObject([failed, failed]);
   await sendEach(producer, ["last"]);
   expect(stamps()).toEqual(["0/0:0", "0/0:1", "0/0:2", "0/1:0"]);
@@ -178,6 +179,24 @@ describe("pipelined requests", () => {
     expect(most).toBe(5);
     expect(cluster.log("t").values()).toEqual(["first", ...values]);
   });
+
+  test.each(["MESSAGE_TOO_LARGE", "TOPIC_AUTHORIZATION_FAILED"] as const)(
+    "are not stored twice if the leader has expired the producer and returns %s",
+    async (error) => {
+      const producer = client.producer(full);
+      await sendEach(producer, ["first"]);
+      advanceClock(60_000);
+      cluster.log("t").producers.clear();
+      const left: ProduceVerdict[] = [{ error }];
+      cluster.onProduce = async () => {
+        const verdict = left.shift() ?? "append";
+        await new Promise((resolve) => setTimeout(resolve, 5)); // Later batches can follow.
+        return verdict;
+      };
+      await Promise.allSettled(records.slice(0, 4).map((record) => producer.send("t", record)));
+      expect(cluster.log("t").values()).toEqual(["first", ...values.slice(1, 4)]);
+    },
+  );
 
   test("are not resent when a later one is rejected", async () => {
     const producer = client.producer(full);
