@@ -68,6 +68,8 @@ interface Invocation extends HandlerScope {
   readonly encode: Encoder<object, object> | undefined;
   /** Called whenever a large request is given a time slice. */
   readonly onSlice?: () => void;
+  /** Called with the allowed part of a request that authorization has restricted. */
+  readonly onRestricted?: (request: unknown) => void;
 }
 
 type Invoke = (invocation: Invocation) => Promise<object>;
@@ -138,11 +140,15 @@ export class RequestPipeline {
     if (describe === undefined || sink === disabledAudit) return next;
     return (invocation) => {
       const { core, request, context, encode = (response) => response } = invocation;
-      const attempted = describe(request, null, core);
+      let attempted = describe(request, null, core);
       if (attempted.length === 0) return next(invocation);
       const { caller } = context;
       const fail = (failure: Failure) =>
         recordChanges(sink, { operation, caller, changes: attempted, failure });
+      // Otherwise a timeout would record the denied items as changes that may have taken effect.
+      const onRestricted = (allowed: unknown): void => {
+        attempted = describe(allowed, null, core);
+      };
       let isRecorded = false;
       // The inner steps return only the encoded response, so it is recorded on its way there.
       const recordAndEncode: Encoder<object, object> = (response, pause) => {
@@ -152,7 +158,8 @@ export class RequestPipeline {
         return encode(response, pause);
       };
       return reportingCancellation(context, fail, async (watched) => {
-        const result = await next({ ...invocation, context: watched, encode: recordAndEncode });
+        const audited = { ...invocation, context: watched, encode: recordAndEncode, onRestricted };
+        const result = await next(audited);
         if (!isRecorded && isFailure(result)) fail(result);
         return result;
       });
@@ -167,6 +174,7 @@ export class RequestPipeline {
       const permissions = new Permissions(authorizer, context.caller, core.view);
       const decision = row.authorize(invocation.request, permissions);
       if (decision === null || !("request" in decision)) return follow(decision, invocation, next);
+      invocation.onRestricted?.(decision.request);
       // A client could mistake a list that was filtered without the ACLs for the whole list.
       const { encode = (response) => response } = invocation;
       const encodeIfComplete: Encoder<object, object> = (response, pause) =>

@@ -88,12 +88,16 @@ function authorizeAlterConfigs(
     if (denial !== null) denied.set(`${resource.type} ${resource.name}`, { resource, ...denial });
     return denial === null;
   };
+  const request = {
+    ...command,
+    changes: changes.filter(({ resource }) => isAllowed(resource)),
+    replaced: replaced.filter(isAllowed),
+  };
+  if (request.changes.length + request.replaced.length === 0) {
+    return { response: { kind: command.kind, results: [...denied.values()] } };
+  }
   return {
-    request: {
-      ...command,
-      changes: changes.filter(({ resource }) => isAllowed(resource)),
-      replaced: replaced.filter(isAllowed),
-    },
+    request,
     amend: ({ kind, results }) => ({ kind, results: [...results, ...denied.values()] }),
   };
 }

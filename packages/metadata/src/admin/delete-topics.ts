@@ -55,20 +55,17 @@ function authorizeDeleteTopics(
   );
   const ids = splitItems(command.topicIds, (id) => permissions.checkTopicId("delete", id));
   const count = names.allowed.length;
-  return {
-    request: { ...command, names: names.allowed, topicIds: ids.allowed },
-    amend: ({ kind, topics }) => ({
-      kind,
-      topics: [
-        ...names.merge(topics, (name, denial) => ({ name, topicId: null, ...denial })),
-        ...ids.merge(topics.slice(count), (topicId, denial) => ({
-          name: null,
-          topicId,
-          ...denial,
-        })),
-      ],
-    }),
-  };
+  const amend = ({ kind, topics }: DeleteTopicsReply): DeleteTopicsReply => ({
+    kind,
+    topics: [
+      ...names.merge(topics, (name, denial) => ({ name, topicId: null, ...denial })),
+      ...ids.merge(topics.slice(count), (topicId, denial) => ({ name: null, topicId, ...denial })),
+    ],
+  });
+  if (count + ids.allowed.length === 0) {
+    return { response: amend({ kind: command.kind, topics: [] }) };
+  }
+  return { request: { ...command, names: names.allowed, topicIds: ids.allowed }, amend };
 }
 
 /** The name or id from the request, and the topic that it resolves to. */

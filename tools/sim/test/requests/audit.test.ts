@@ -64,6 +64,18 @@ test("each item of a request is recorded with its own outcome", async () => {
   );
 });
 
+test("a timeout does not record a denied item as a change that may have taken effect", async () => {
+  cluster.allows = ({ resource }) => resource.name === "own";
+  const deleteInHaste = (topicNames: string[]) =>
+    cluster.kafka(apis.deleteTopics, 5, { topicNames, timeoutMs: 1 }).then(audited);
+  expect(await deleteInHaste([name, "own"])).toEqual([
+    "deleteTopics | topic:own | REQUEST_TIMED_OUT",
+  ]);
+  expect(await deleteInHaste([name])).toEqual([
+    `deleteTopics | topic:${name} | TOPIC_AUTHORIZATION_FAILED`,
+  ]);
+});
+
 test("requests that only read or validate are not recorded", async () => {
   await cluster.kafka(apis.createTopics, 5, { topics: [newTopic("b")], validateOnly: true });
   expect(audited()).toEqual([]);
