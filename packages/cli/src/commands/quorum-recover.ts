@@ -138,6 +138,8 @@ function describeLosses(plan: RecoveryPlan): string[] {
     "any metadata that exists only in directories that are not listed here",
     ...(directories.length > 1 ? ["the voter status of these directories, which get new ids"] : []),
     ...(lost === null ? [] : [lost]),
+    "any change to ACLs, users or quotas in the lost metadata: a revoked permission, an old " +
+      "password or a deleted user may be valid again, so check them before clients connect",
     ...metadata.dropped.map((what) => `an unreadable metadata record, ${what}`),
     ...lostTopics.map(({ topicId, name, partitions }) => {
       const what = `topic ${topicId} (${counted(partitions.length, "partition")} on disk)`;
