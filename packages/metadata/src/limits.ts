@@ -30,6 +30,8 @@ export const userNameLengthMax = 255;
 export const saltBytesMax = 256;
 /** The maximum number of ACLs in a cluster. Every node holds them all. */
 export const aclsMax = 100_000;
+/** The ACLs of one principal on one pattern. A change copies them all, and a check reads them. */
+export const aclsPerPrincipalAndPatternMax = 1_000;
 /** The longest resource name, principal or host of an ACL, in characters. */
 export const aclFieldLengthMax = 1_000;
 /** The total length of those three fields in the ACLs that one plan creates or deletes (B23). */

@@ -222,6 +222,14 @@ describe("deleteAcls", () => {
   });
 });
 
+test("one principal cannot have so many ACLs on one pattern that replay becomes slow", () => {
+  const fromHost = (index: number) => acl({ host: `10.0.${index >> 8}.${index & 255}` });
+  const image = imageWith(...Array.from({ length: 1_000 }, (_, index) => fromHost(index)));
+  expect(planCreate([fromHost(1_000)], image)).toMatchObject({ error: "POLICY_VIOLATION" });
+  const others = [fromHost(0), acl({ principal: "User:bob" }), acl({ patternType: "prefixed" })];
+  expect(imageAfter(planCreate(others, image)).acls.size).toBe(1_002);
+});
+
 describe("the index agrees with a linear scan", () => {
   const nameOf = (maxLength: number) =>
     fc.string({ unit: fc.constantFrom("a", "b"), minLength: 1, maxLength });

@@ -37,6 +37,12 @@ export function hasAcl(index: AclIndex, acl: Acl): boolean {
   return index.byPrincipal.get(acl.principal)?.has(keyOf(acl)) === true;
 }
 
+/** Counts the ACLs that have the same resource pattern and principal as `acl`. */
+export function countSimilarAcls({ byResource }: AclIndex, acl: Acl): number {
+  const acls = valueAt(byResource[acl.resourceType][acl.patternType], acl.resourceName);
+  return acls?.get(acl.principal)?.length ?? 0;
+}
+
 /** Returns the index with an ACL that it does not contain yet. */
 export function withAcl(index: AclIndex, acl: Acl): AclIndex {
   const entry = { acl, key: keyOf(acl), network: parseNetwork(acl.host) };
@@ -44,7 +50,7 @@ export function withAcl(index: AclIndex, acl: Acl): AclIndex {
   assert(!own.has(entry.key), "an ACL was created twice");
   return {
     size: index.size + 1,
-    byResource: withEntries(index, acl, (entries) => [...entries, entry].sort(compareEntries)),
+    byResource: withEntries(index, acl, (entries) => withEntry(entries, entry)),
     byPrincipal: index.byPrincipal.set(acl.principal, own.set(entry.key, entry)),
   };
 }
@@ -102,6 +108,18 @@ function keyOf(acl: Acl): string {
 
 function compareEntries(a: AclEntry, b: AclEntry): number {
   return a.key < b.key ? -1 : 1;
+}
+
+/** Inserts an entry into a sorted list. A binary search keeps the comparisons of keys few. */
+function withEntry(entries: readonly AclEntry[], entry: AclEntry): readonly AclEntry[] {
+  let low = 0;
+  let high = entries.length;
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((entries[middle] as AclEntry).key < entry.key) low = middle + 1;
+    else high = middle;
+  }
+  return entries.toSpliced(low, 0, entry);
 }
 
 /** Changes the list of the ACLs that have the same pattern and principal as `acl`. */

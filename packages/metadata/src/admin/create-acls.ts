@@ -7,11 +7,11 @@ import {
   type Steps,
 } from "@sordini/base";
 import { type Acl, parseAcl, type RequestedAcl, textLengthOf } from "../acls/acl.ts";
-import { hasAcl } from "../acls/acl-index.ts";
+import { countSimilarAcls, hasAcl } from "../acls/acl-index.ts";
 import { describeAcl } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
-import { aclsMax, aclTextPerPlanMax } from "../limits.ts";
+import { aclsMax, aclsPerPrincipalAndPatternMax, aclTextPerPlanMax } from "../limits.ts";
 import { Draft, type Plan } from "../plan/draft.ts";
 import { list, struct, text } from "../shapes.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
@@ -63,6 +63,9 @@ function* planCreateAcls(
     textLength += textLengthOf(acl);
     if (textLength > aclTextPerPlanMax) return tooLarge;
     if (draft.image.acls.size >= aclsMax) return tooMany;
+    if (countSimilarAcls(draft.image.acls, acl) >= aclsPerPrincipalAndPatternMax) {
+      return tooManyHosts;
+    }
     draft.add({ kind: "aclCreated", v: 1, acl });
   }
   return draft.plan({ kind: "createAcls", results });
@@ -76,4 +79,10 @@ const tooLarge = failure(
 const tooMany = failure(
   "POLICY_VIOLATION",
   `A cluster may have at most ${aclsMax} ACLs. Delete some, or combine them into prefixed ACLs.`,
+);
+
+const tooManyHosts = failure(
+  "POLICY_VIOLATION",
+  `One principal may have at most ${aclsPerPrincipalAndPatternMax} ACLs on one resource pattern. ` +
+    "Combine their hosts into CIDR ranges, such as 10.0.0.0/8.",
 );
