@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "sec-snapshot-drops-deny",
-  what: "A metadata snapshot omits the deny ACLs.",
+  what: "A broker loses the deny ACLs when it loads a metadata snapshot.",
   focus: {
     shape: {
       isSecure: true,
@@ -18,12 +18,9 @@ export default {
   breaks: ["I53"],
   edits: [
     {
-      file: "packages/metadata/src/snapshot.ts",
-      fragment: "  let records: MetadataRecord[] = [];\n  for (const record of recordsOf(image)) {",
-      replacement:
-        "  let records: MetadataRecord[] = [];\n  for (const record of " +
-        'recordsOf(image)) {\nif (record.kind === "aclCreated" && ' +
-        'record.acl.permission === "deny") continue;',
+      file: "packages/broker/src/controller/metadata-feed.ts",
+      fragment: "decodeRecords(part.records)",
+      replacement: 'decodeRecords(part.records).filter(({ acl }) => acl?.permission !== "deny")',
     },
   ],
 } satisfies Mutant;
