@@ -27,7 +27,8 @@ interface KillRun {
   readonly view: LiveView;
 }
 
-async function runKills({ nemesis, options, kills, view }: KillRun): Promise<void> {
+/** Kills and restarts one node at a time, until `kills` has the requested number. */
+export async function runKills({ nemesis, options, kills, view }: KillRun): Promise<void> {
   await nemesis.heal(); // Every replica must be in sync before the first kill too.
   while (kills.length < options.kills) {
     view.show(() => [`      kill ${kills.length + 1} of ${options.kills} ...`]);

@@ -1,3 +1,4 @@
+import type { Credentials } from "./credentials.ts";
 import type { Generator, OpenGenerator } from "./generators/generator.ts";
 import type { HistoryFile } from "./history-file.ts";
 import { type Delivery, Recovery } from "./recovery.ts";
@@ -8,6 +9,7 @@ export interface LoadOptions {
   readonly openGenerator: OpenGenerator;
   /** One producer is created for each bootstrap string, with its own connections. */
   readonly bootstraps: readonly string[];
+  readonly credentials?: Credentials | undefined;
   readonly topic: string;
   readonly partitions: number;
   readonly recordsPerSecond: number;
@@ -40,9 +42,10 @@ export class ClusterLoad implements AsyncDisposable {
 
   constructor(options: LoadOptions) {
     this.#options = options;
-    const { bootstraps, openGenerator, topic, partitions } = options;
+    const { bootstraps, credentials, openGenerator, topic, partitions } = options;
     this.#generators = bootstraps.map((bootstrap, index) => {
-      return openGenerator({ bootstrap, clientId: `chaos-producer-${index}`, topic, partitions });
+      const clientId = `chaos-producer-${index}`;
+      return openGenerator({ bootstrap, credentials, clientId, topic, partitions });
     });
   }
 

@@ -6,6 +6,7 @@ import { Chance, type Verdict } from "@sordini/sim";
 import { type Cluster, createCluster } from "@sordini/testing";
 import { ClusterLoad } from "./cluster-load.ts";
 import { ClusterView } from "./cluster-view.ts";
+import { createWorkloadUser, type Credentials } from "./credentials.ts";
 import { generators } from "./generators/catalogue.ts";
 import type { OpenGenerator } from "./generators/generator.ts";
 import { type HistoryFile, checkHistoryFile, openHistory } from "./history-file.ts";
@@ -35,7 +36,10 @@ export interface Scenario<Report> {
 /** A running cluster with a topic that is being produced to and consumed. */
 export interface RunContext {
   readonly cluster: Cluster;
+  /** In a secure run, this client is the super user. */
   readonly client: Client;
+  /** The user of the workload in a secure run. */
+  readonly credentials: Credentials | undefined;
   readonly topic: string;
   readonly load: ClusterLoad;
   readonly nemesis: Nemesis;
@@ -80,6 +84,7 @@ export async function runUnderLoad<Report extends { readonly violations: readonl
   await using cluster = await createCluster({
     brokers,
     dataDirectory,
+    secure: options.secure ?? false,
     settings: { "sordini.log.durability": options.durability, ...scenario.settings },
   });
   using _interruption = closeOnInterrupt(cluster);
@@ -105,13 +110,14 @@ async function runScenario(scenario: Scenario<unknown>, run: Run): Promise<LoadO
   const clock = new RunClock();
   const bootstraps = rotations(cluster.bootstrap, producers);
   await Promise.all(cluster.nodes.map((node) => node.start({ program: firstProgram })));
-  await using client = new Client({ bootstrap: cluster.bootstrap, clientId: "chaos-nemesis" });
+  await using client = new Client({ ...cluster.clientOptions, clientId: "chaos-nemesis" });
   const admin = client.admin();
   const config = { "min.insync.replicas": "2" };
   await admin.createTopics([{ name: topic, partitions, replicationFactor: brokers, config }]);
 
   const { recordsPerSecond } = options;
-  const where = { topic, partitions, history, clock };
+  const credentials = options.secure === true ? await createWorkloadUser(cluster) : undefined;
+  const where = { topic, partitions, history, clock, credentials };
   const openGenerator = scenario.openGenerator ?? generators[options.client];
   await using load = new ClusterLoad({ ...where, openGenerator, bootstraps, recordsPerSecond });
   const startMs = Math.round(await load.start());
@@ -128,7 +134,7 @@ async function runScenario(scenario: Scenario<unknown>, run: Run): Promise<LoadO
     view: new ClusterView(admin, topic),
     chance,
   });
-  const context = { cluster, client, topic, load, nemesis, chance, directory };
+  const context = { cluster, client, credentials, topic, load, nemesis, chance, directory };
   const abortError = await errorMessageOf(() => scenario.injectFaults(context));
   // Even after an error, the run heals the cluster and reads all records back.
   const readError = await errorMessageOf(async () => {

@@ -7,6 +7,7 @@ import { LiveView } from "./live-view.ts";
 import { UsageError } from "@sordini/sim";
 import { type ChaosCommand, help, parseChaosCommand } from "./options.ts";
 import { describeReport } from "./report.ts";
+import { describeSecurityReport, runSecurity } from "./security/security-run.ts";
 import { describeTimedReport } from "./timed/timed-report.ts";
 import { runTimed } from "./timed/timed-run.ts";
 import { describeTransactionsReport, runTransactions } from "./transactions/transactions-run.ts";
@@ -43,6 +44,8 @@ async function run({ mode, options }: ChaosCommand, view: LiveView) {
       return described(await runGroups(options, view), describeGroupsReport);
     case "transactions":
       return described(await runTransactions(options, view), describeTransactionsReport);
+    case "security":
+      return described(await runSecurity(options, view), describeSecurityReport);
     case "upgrade":
       return described(await runUpgrade(options, view), describeUpgradeReport);
   }

@@ -14,6 +14,8 @@ export interface CommonOptions {
   readonly recordsPerSecond: number;
   readonly seed: number;
   readonly durability: "fsync" | "page-cache";
+  /** Whether the cluster uses TLS, SASL and ACLs. Default: false. */
+  readonly secure?: boolean;
   /** If null, the history is written to the run's directory. */
   readonly historyPath: string | null;
 }
@@ -49,6 +51,7 @@ const defaultMembers = "kafkajs,kafkajs+confluent-kafka-848+sordini,sordini,conf
 export type ChaosCommand = (
   | { readonly mode: "groups"; readonly options: GroupsOptions }
   | { readonly mode: "upgrade"; readonly options: UpgradeOptions }
+  | { readonly mode: "security"; readonly options: ChaosOptions }
   | { readonly mode: "kills"; readonly options: ChaosOptions }
   | { readonly mode: "timed"; readonly options: TimedOptions }
   | { readonly mode: "transactions"; readonly options: TimedOptions }
@@ -65,6 +68,7 @@ Usage: npm run chaos -- --minutes M [--faults LIST] [options]
        npm run chaos -- --workload groups [--minutes M] [--members LIST] [options]
        npm run chaos -- --workload transactions [--minutes M] [--faults LIST] [options]
        npm run chaos -- --upgrade-from REF [options]
+       npm run chaos -- --workload security [--kills N] [--target ROLE] [options]
 
 Timed run with overlapping faults:
   --minutes M       Duration in minutes; fractions are allowed
@@ -94,11 +98,16 @@ Timed run with transactional producers and read_committed readers:
 Rolling upgrade to this checkout:
   --upgrade-from REF  The commit, tag or branch that the cluster starts with
 
+Migration to TLS, rotation of certificates, the CA and a password, and then kills:
+  --workload security
+  --kills N         Number of kills at the end (default: 20). --target applies too.
+
 Common options:
   --client NAME     Producer library: ${generatorNames.join(", ")} (default: sordini)
   --rate R          Records per second, sent with acks=all (default: 1000)
   --seed S          Seed for all random choices (default: random; the seed is printed)
   --page-cache      Use sordini.log.durability=page-cache instead of fsync
+  --secure          Use TLS, SASL and ACLs, with clients that are not super users
   --history FILE    Where to record every send, acknowledgement, failure, read and fault
   --json            Print the results as one JSON object on the last line of stdout
   -h, --help        Print this help
@@ -114,6 +123,7 @@ Examples:
   npm run chaos -- --kills 50 --client kafkajs
   npm run chaos -- --workload groups --minutes 2 --members sordini,sordini+kafkajs
   npm run chaos -- --workload transactions --minutes 2
+  npm run chaos -- --workload transactions --secure
   npm run chaos -- --upgrade-from HEAD~20
 `;
 
@@ -126,6 +136,7 @@ export function parseChaosCommand(args: readonly string[]): ChaosCommand {
     recordsPerSecond: numberOr(values.rate, { option: "--rate", fallback: 1000, ...upTo(1e6) }),
     seed: numberOr(values.seed, { option: "--seed", fallback: seed, min: 0, max: 2 ** 48 }),
     durability: values["page-cache"] === true ? ("page-cache" as const) : ("fsync" as const),
+    secure: values.secure ?? false,
     historyPath: values.history ?? null,
   };
   const flags = { json: values.json ?? false, help: values.help ?? false };
@@ -138,11 +149,17 @@ export function parseChaosCommand(args: readonly string[]): ChaosCommand {
     refuse(values, { names, reason: "cannot be combined with --workload transactions" });
     return { mode: "transactions", options: { ...common, ...timedOptions(values) }, ...flags };
   }
+  if (values.workload === "security") {
+    const names = ["minutes", "faults", "report", "upgrade-from", "client", "secure"] as const;
+    refuse(values, { names, reason: "cannot be combined with --workload security" });
+    const options = { ...common, ...killOptions({ kills: "20", ...values }) };
+    return { mode: "security", options, ...flags };
+  }
   if (values.workload !== undefined) {
-    throw new UsageError(`--workload ${values.workload}: expected groups or transactions`);
+    throw new UsageError(`--workload ${values.workload}: expected groups, transactions or security`);
   }
   if (values["upgrade-from"] !== undefined) {
-    const names = [...faultOptions, "minutes"] as const;
+    const names = [...faultOptions, "minutes", "secure"] as const;
     refuse(values, { names, reason: "cannot be combined with --upgrade-from" });
     return { mode: "upgrade", options: { ...common, from: values["upgrade-from"] }, ...flags };
   }
@@ -176,6 +193,7 @@ function parse(args: readonly string[]) {
         seed: { type: "string" },
         history: { type: "string" },
         "page-cache": { type: "boolean" },
+        secure: { type: "boolean" },
         json: { type: "boolean" },
         help: { type: "boolean", short: "h" },
       },

@@ -2,12 +2,14 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Client, type ConsumedBatch, type ConsumedRecord, type Consumer } from "@sordini/client";
 import { string } from "@sordini/client";
 import { type RecordName, unknownRecord } from "@sordini/sim";
+import type { Credentials } from "./credentials.ts";
 import type { HistoryFile } from "./history-file.ts";
 import type { RunClock } from "./run-clock.ts";
 
 export interface ReaderOptions {
   readonly name: string;
   readonly bootstrap: string;
+  readonly credentials?: Credentials | undefined;
   readonly topic: string;
   readonly partitions: number;
   readonly history: HistoryFile;
@@ -18,11 +20,11 @@ type Batch = ConsumedBatch<ConsumedRecord<Uint8Array, string>>;
 
 /** Reads all partitions from their start to their current end, and records what it reads. */
 export async function readEverything(options: ReaderOptions): Promise<void> {
-  await using client = new Client({ bootstrap: options.bootstrap, clientId: options.name });
+  const { name: reader, bootstrap, credentials, history, clock } = options;
+  await using client = new Client({ bootstrap, ...credentials, clientId: reader });
   const consumer = client.consumer({ from: "earliest", stopAtEnd: true });
   const topic = { name: options.topic, value: string } as const;
   for await (const batch of consumer.batches([topic])) recordReads(batch, options);
-  const { name: reader, history, clock } = options;
   history.write({ kind: "readToEnd", atMs: clock.now(), reader });
 }
 
@@ -61,9 +63,9 @@ export class TailReader {
   }
 
   async #readUntilStopped(): Promise<void> {
-    const { bootstrap, name, history, clock } = this.#options;
+    const { bootstrap, credentials, name, history, clock } = this.#options;
     while (!this.#isStopped) {
-      await using client = new Client({ bootstrap, clientId: name });
+      await using client = new Client({ bootstrap, ...credentials, clientId: name });
       this.#consumer = client.consumer();
       try {
         await this.#read(this.#consumer);

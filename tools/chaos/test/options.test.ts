@@ -37,6 +37,7 @@ test("every option of a kill run is parsed", () => {
       seed: 0,
       durability: "page-cache",
       client: "sordini",
+      secure: false,
       historyPath: "h.jsonl",
     },
   });
@@ -82,6 +83,16 @@ test("--workload transactions takes the options of a timed run", () => {
   });
 });
 
+test("--workload security ends with 20 kills by default", () => {
+  expect(parse("--workload security")).toMatchObject({ mode: "security", options: { kills: 20 } });
+  expect(parse("--workload security --kills 2")).toMatchObject({ options: { kills: 2 } });
+});
+
+test.each(["", "--minutes 1 ", "--workload groups ", "--workload transactions "])(
+  "%s--secure selects a secure cluster",
+  (line) => expect(parse(`${line}--secure`)).toMatchObject({ options: { secure: true } }),
+);
+
 test("--help names every fault", () => {
   for (const name of faultNames) expect(help).toContain(` ${name} `);
 });
@@ -100,7 +111,9 @@ test.each([
   ["--minutes 1 --faults kil", '--faults kil: unknown fault "kil"; expected kill, kill-all, pause'],
   ["--minutes 1 --kills 3", "--kills cannot be combined with --minutes"],
   ["--faults kill", "--faults requires --minutes"],
-  ["--workload group", "--workload group: expected groups or transactions"],
+  ["--workload group", "--workload group: expected groups, transactions or security"],
+  ["--workload security --minutes 1", "--minutes cannot be combined with --workload security"],
+  ["--upgrade-from main --secure", "--secure cannot be combined with --upgrade-from"],
   ["--workload transactions --kills 3", "--kills cannot be combined with --workload transactions"],
   ["--workload groups --kills 3", "--kills cannot be combined with --workload groups"],
   ["--workload groups --members sordini+", 'unknown client ""; expected sordini, kafkajs'],

@@ -13,10 +13,10 @@ public class KafkaClients {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     public static void main(String[] arguments) throws Exception {
-        var properties = new Properties();
-        properties.put("bootstrap.servers", arguments[0]);
-        properties.put("client.id", arguments[1]);
-        var topic = arguments[2];
+        var properties = JSON.readValue(arguments[0], Properties.class);
+        properties.put("bootstrap.servers", arguments[1]);
+        properties.put("client.id", arguments[2]);
+        var topic = arguments[3];
         var strings = new StringSerializer();
         try (var producer = new KafkaProducer<>(properties, strings, strings)) {
             print(Map.of("ready", "kafka-clients"));

@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { javaSecurityOf, librdkafkaSecurityOf } from "../credentials.ts";
 import type { OpenGenerator } from "./generator.ts";
 import { openKafkaJs } from "./kafkajs.ts";
 import { openPiped } from "./piped.ts";
@@ -14,10 +15,15 @@ const programOf = (file: string): string => join(import.meta.dirname, file);
 export const generators = {
   sordini: openSordini,
   kafkajs: openKafkaJs,
-  "confluent-kafka": (options) =>
-    openPiped([python, "-u", programOf("confluent-kafka.py")], options),
-  "kafka-clients": (options) =>
-    openPiped(["java", "-cp", join(libraries, "*"), programOf("KafkaClients.java")], options),
+  "confluent-kafka": (options) => {
+    const properties = JSON.stringify(librdkafkaSecurityOf(options.credentials));
+    return openPiped([python, "-u", programOf("confluent-kafka.py"), properties], options);
+  },
+  "kafka-clients": (options) => {
+    const java = ["java", "-cp", join(libraries, "*")];
+    const properties = JSON.stringify(javaSecurityOf(options.credentials));
+    return openPiped([...java, programOf("KafkaClients.java"), properties], options);
+  },
 } satisfies Record<string, OpenGenerator>;
 
 export type GeneratorName = keyof typeof generators;

@@ -6,9 +6,14 @@ import threading
 
 from confluent_kafka import Producer, version
 
-bootstrap, client_id, topic = sys.argv[1:]
+security, bootstrap, client_id, topic = sys.argv[1:]
 producer = Producer(
-    {"bootstrap.servers": bootstrap, "client.id": client_id, "enable.idempotence": True}
+    {
+        "bootstrap.servers": bootstrap,
+        "client.id": client_id,
+        "enable.idempotence": True,
+        **json.loads(security),
+    }
 )
 
 

@@ -1,3 +1,5 @@
+import type { Credentials } from "../credentials.ts";
+
 /** A record in a form that every client library can send. */
 export interface GeneratedRecord {
   readonly key: string;
@@ -18,6 +20,7 @@ export type OnDelivery = (error: Error | null, metadata: RecordMetadata) => void
 
 export interface GeneratorOptions {
   readonly bootstrap: string;
+  readonly credentials?: Credentials | undefined;
   readonly clientId: string;
   readonly topic: string;
   readonly partitions: number;

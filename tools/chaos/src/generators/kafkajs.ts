@@ -1,5 +1,6 @@
 import { setImmediate as nextTick } from "node:timers/promises";
 import { Kafka, logLevel, type Message, Partitioners, type Producer } from "kafkajs";
+import { kafkajsSecurityOf } from "../credentials.ts";
 import type { GeneratedRecord, Generator, GeneratorOptions, OnDelivery } from "./generator.ts";
 
 const waitingMax = 20_000;
@@ -33,10 +34,11 @@ class KafkaJsGenerator implements Generator {
   readonly #partitionOf: (record: GeneratedRecord) => number;
   #connecting: Promise<void> | undefined;
 
-  constructor({ bootstrap, clientId, topic, partitions }: GeneratorOptions) {
+  constructor({ bootstrap, credentials, clientId, topic, partitions }: GeneratorOptions) {
     const kafka = new Kafka({
       clientId,
       brokers: bootstrap.split(","),
+      ...kafkajsSecurityOf(credentials),
       logLevel: logLevel.NOTHING,
     });
     const producer = kafka.producer({

@@ -1,4 +1,5 @@
 import type { Client } from "@sordini/client";
+import type { Credentials } from "../credentials.ts";
 import { until } from "../waiting.ts";
 import type { GroupHistory, MemberEvent, Step } from "./events.ts";
 import { MemberProcess } from "./member-process.ts";
@@ -16,8 +17,8 @@ const waitMsMax = 90_000;
 
 /** A consumer group of real processes, with its history. Disposing of it kills the processes. */
 export class Group implements AsyncDisposable {
-  readonly #client: Client;
-  readonly #options: GroupOptions;
+  #client: Client;
+  #options: GroupOptions;
   readonly #members: MemberProcess[] = [];
   readonly #events: MemberEvent[] = [];
   readonly #steps: Step[] = [];
@@ -48,6 +49,12 @@ export class Group implements AsyncDisposable {
   get assignment(): string {
     const shareOf = (name: string) => this.#owners.partitionsOf(name).join(",") || "none";
     return this.running.map(({ name }) => `${name}: ${shareOf(name)}`).join("    ");
+  }
+
+  /** From now on, inspects the cluster with `client`, and starts members with `credentials`. */
+  reconfigure(client: Client, credentials: Credentials): void {
+    this.#client = client;
+    this.#options = { ...this.#options, credentials };
   }
 
   /** Starts a member, whose name is `label` followed by a number. */

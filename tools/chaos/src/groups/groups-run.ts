@@ -15,7 +15,8 @@ import { consumerProtocolTimes } from "./members/options.ts";
 
 const partitions = 12;
 
-const settings = {
+/** The server settings that a run with a consumer group needs. */
+export const groupSettings = {
   "group.consumer.session.timeout.ms": String(consumerProtocolTimes.sessionTimeoutMs),
   "group.consumer.heartbeat.interval.ms": String(consumerProtocolTimes.heartbeatIntervalMs),
   // The coordinator must move only when a step moves it on purpose.
@@ -32,9 +33,10 @@ export function runGroups(options: GroupsOptions, view: LiveView): Promise<Group
   checkInstalled(options.lineups.flat());
   let history = emptyHistory;
   const injectFaults = async (context: RunContext): Promise<void> => {
-    const { client, cluster, topic, directory } = context;
+    const { client, credentials, cluster, topic, directory } = context;
     const { bootstrap } = cluster;
-    await using group = new Group(client, { bootstrap, topic, partitions, group: "chaos" });
+    const groupOptions = { bootstrap, credentials, topic, partitions, group: "chaos" };
+    await using group = new Group(client, groupOptions);
     const abortError = await errorMessageOf(() => runLineups({ ...context, group, view }, options));
     // The history of an aborted run is checked too, because it may explain the failure.
     const readError = await errorMessageOf(async () => {
@@ -48,7 +50,7 @@ export function runGroups(options: GroupsOptions, view: LiveView): Promise<Group
     {
       options,
       partitions,
-      settings,
+      settings: groupSettings,
       injectFaults,
       report: (outcome, verdict) => groupsReportOf(loadReportOf(outcome, verdict), history),
     },

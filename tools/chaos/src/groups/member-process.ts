@@ -1,5 +1,6 @@
 import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
+import { librdkafkaSecurityOf } from "../credentials.ts";
 import type { MemberEvent, MemberFault } from "./events.ts";
 import { type MemberClient, memberCommands } from "./members/catalogue.ts";
 import type { MemberOptions } from "./members/options.ts";
@@ -29,7 +30,8 @@ export class MemberProcess {
     this.client = client;
     this.#onEvent = onEvent;
     const [program = "", ...args] = memberCommands[client];
-    const child = spawn(program, [...args, JSON.stringify(options)]);
+    const librdkafkaSecurity = librdkafkaSecurityOf(options.credentials);
+    const child = spawn(program, [...args, JSON.stringify({ ...options, librdkafkaSecurity })]);
     this.#child = child;
     let stderr = "";
     child.stderr.on("data", (data) => (stderr = `${stderr}${data}`.slice(-stderrMax)));

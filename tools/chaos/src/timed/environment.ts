@@ -18,6 +18,7 @@ export interface EnvironmentOptions {
   readonly directory: string;
   readonly kinds: readonly FaultKind[];
   readonly durability: "fsync" | "page-cache";
+  readonly secure?: boolean | undefined;
 }
 
 /** The environment of a timed run: the nodes, their network and, if needed, their disks. */
@@ -37,12 +38,14 @@ export class Environment {
     this.#directory = parts.directory;
   }
 
-  static async create({ directory, kinds, durability }: EnvironmentOptions): Promise<Environment> {
+  static async create(options: EnvironmentOptions): Promise<Environment> {
+    const { directory, kinds, durability, secure = false } = options;
     const network = new Network();
     const needsDisks = kinds.some(({ needs }) => needs.includes("disks"));
     const disks = needsDisks ? await createDisks(join(directory, "disks")) : new Map();
     const cluster = await createCluster({
       brokers,
+      secure,
       dataDirectory: join(directory, "cluster"),
       ...(hasProcfs() ? { proxy: network.createProxy } : {}),
       settings: {

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Admin, Client } from "@sordini/client";
 import { ClusterLoad } from "../cluster-load.ts";
 import { ClusterView } from "../cluster-view.ts";
+import { createWorkloadUser, type Credentials } from "../credentials.ts";
 import { faultKind } from "../faults/catalogue.ts";
 import type { FaultKind } from "../faults/fault.ts";
 import { generators } from "../generators/catalogue.ts";
@@ -53,7 +54,7 @@ export async function runTimed(
   const historyPath = options.historyPath ?? join(directory, "history.jsonl");
   const reportPath = options.reportPath ?? join(directory, "report.html");
   view.log(`Seed ${options.seed}; writing the history to ${historyPath}`);
-  const { durability } = options;
+  const { durability, secure } = options;
   const wanted = options.faults.map(faultKind);
   const { kinds, skipped } = await supportedFaults(wanted, { directory, durability });
   for (const { fault, reason } of skipped) view.log(`SKIPPED ${fault}: ${reason}`);
@@ -61,7 +62,7 @@ export async function runTimed(
     throw new UsageError("This machine supports none of the requested faults");
   }
   const history = openHistory(historyPath);
-  const environment = await Environment.create({ directory, kinds, durability });
+  const environment = await Environment.create({ directory, kinds, durability, secure });
   using _interruption = closeOnInterrupt(environment);
   try {
     const parts = { options, kinds, environment, history, view, workload, directory };
@@ -98,6 +99,7 @@ class TimedRun {
   readonly #rate = new DeliveryRate();
   readonly #episodes: EpisodeOutcome[] = [];
   #idlePhases = 0;
+  #credentials: Credentials | undefined;
 
   constructor(parts: TimedRunParts) {
     this.#parts = parts;
@@ -107,12 +109,13 @@ class TimedRun {
     const { options, environment, history, view, workload } = this.#parts;
     const { cluster } = environment;
     await Promise.all(cluster.nodes.map((node) => node.start()));
-    await using client = new Client({ bootstrap: cluster.bootstrap, clientId: "chaos-nemesis" });
+    await using client = new Client({ ...cluster.clientOptions, clientId: "chaos-nemesis" });
     const admin = client.admin();
     await createTopic(admin, cluster.nodes.length);
+    if (options.secure === true) this.#credentials = await createWorkloadUser(cluster);
 
     const clock = this.#clock;
-    const where = { topic, partitions, history, clock };
+    const where = { topic, partitions, history, clock, credentials: this.#credentials };
     await using load = new ClusterLoad({
       ...where,
       openGenerator: generators[options.client],
@@ -130,7 +133,8 @@ class TimedRun {
     offsets.start();
     const clusterView = new ClusterView(admin, topic);
 
-    const abortError = await errorMessageOf(() => this.#injectFaults({ load, watch, clusterView }));
+    const context = { load, watch, clusterView, admin };
+    const abortError = await errorMessageOf(() => this.#injectFaults(context));
     await watch.stop();
     await offsets.stop();
     const durationMs = Math.round(clock.now());
@@ -176,7 +180,7 @@ class TimedRun {
   /** Reads the whole topic once through each bootstrap broker, and finishes the workload. */
   async #readBack(load: ClusterLoad): Promise<void> {
     const { environment, history, view, workload } = this.#parts;
-    const where = { topic, partitions, history, clock: this.#clock };
+    const where = { topic, partitions, history, clock: this.#clock, credentials: this.#credentials };
     view.log(`Reading back ${load.acknowledged} acknowledged records`);
     for (const [index, bootstrap] of rotations(
       environment.cluster.bootstrap,
@@ -189,10 +193,11 @@ class TimedRun {
 
   async #injectFaults(context: InjectionContext): Promise<void> {
     const { options, kinds, environment, history, view, workload, directory } = this.#parts;
-    const { load, clusterView } = context;
+    const { load, clusterView, admin } = context;
     const clock = this.#clock;
     const { cluster, network, disks } = environment;
-    await workload?.start({ bootstrap: cluster.bootstrap, clock, directory });
+    const credentials = this.#credentials;
+    await workload?.start({ bootstrap: cluster.bootstrap, credentials, admin, clock, directory });
     const endMs = clock.now() + options.minutes * 60_000;
     await clusterView.untilInSync(inSyncMsMax);
     if (kinds.length === 0) return this.#calm(context, endMs - clock.now());
@@ -232,6 +237,7 @@ interface InjectionContext {
   readonly load: ClusterLoad;
   readonly watch: LeaderWatch;
   readonly clusterView: ClusterView;
+  readonly admin: Admin;
 }
 
 async function createTopic(admin: Admin, replicationFactor: number): Promise<void> {

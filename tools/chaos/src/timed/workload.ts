@@ -1,7 +1,12 @@
+import type { Admin } from "@sordini/client";
+import type { Credentials } from "../credentials.ts";
 import type { RunClock } from "../run-clock.ts";
 
 export interface WorkloadContext {
   readonly bootstrap: string;
+  readonly credentials?: Credentials | undefined;
+  /** An administrator, who may also describe the cluster and its internal topics. */
+  readonly admin: Admin;
   readonly clock: RunClock;
   /** The directory for files that are kept after the run. */
   readonly directory: string;

@@ -1,10 +1,12 @@
 import { Client, string } from "@sordini/client";
 import type { CommittedRead, ReadRecord } from "@sordini/sim";
+import type { Credentials } from "../credentials.ts";
 import type { RunClock } from "../run-clock.ts";
 
 export interface CommittedReaderOptions {
   readonly name: string;
   readonly bootstrap: string;
+  readonly credentials?: Credentials | undefined;
   readonly topic: string;
   readonly partitions: number;
   readonly clock: RunClock;
@@ -36,8 +38,8 @@ export class CommittedReader {
   }
 
   async #read(): Promise<void> {
-    const { name: reader, bootstrap, topic, clock, onRead } = this.#options;
-    await using client = new Client({ bootstrap, clientId: reader });
+    const { name: reader, bootstrap, credentials, topic, clock, onRead } = this.#options;
+    await using client = new Client({ bootstrap, ...credentials, clientId: reader });
     const consumer = client.consumer({ from: "earliest", isolation: "read_committed" });
     const { signal } = this.#stopping;
     for await (const batch of consumer.batches({ name: topic, value: string }, { signal })) {
@@ -58,8 +60,8 @@ const readMsMax = 120_000;
 
 /** Reads every partition from its start to its end. Call it once all transactions have ended. */
 export async function readAllCommitted(options: CommittedReaderOptions): Promise<void> {
-  const { name: reader, bootstrap, topic, partitions, onRead } = options;
-  await using client = new Client({ bootstrap, clientId: reader });
+  const { name: reader, bootstrap, credentials, topic, partitions, onRead } = options;
+  await using client = new Client({ bootstrap, ...credentials, clientId: reader });
   const isolation = "read_committed";
   const consumer = client.consumer({ from: "earliest", isolation, stopAtEnd: true });
   const byPartition = Array.from({ length: partitions }, (): ReadRecord[] => []);

@@ -8,11 +8,13 @@ import {
   TransactionOutcomeUnknownError,
 } from "@sordini/client";
 import type { Chance, RecordedTransaction, TransactionOutcome } from "@sordini/sim";
+import type { Credentials } from "../credentials.ts";
 import type { RunClock } from "../run-clock.ts";
 
 export interface TransactorOptions {
   readonly transactionalId: string;
   readonly bootstrap: string;
+  readonly credentials?: Credentials | undefined;
   /** A timeout that is shorter than a failover makes commits end with an unknown outcome. */
   readonly requestTimeoutMs: number;
   readonly topic: string;
@@ -55,9 +57,9 @@ export class Transactor {
   failure: Error | null = null;
 
   constructor(options: TransactorOptions) {
-    const { bootstrap, transactionalId, requestTimeoutMs } = options;
+    const { bootstrap, credentials, transactionalId, requestTimeoutMs } = options;
     this.#options = options;
-    this.#client = new Client({ bootstrap, clientId: transactionalId, requestTimeoutMs });
+    this.#client = new Client({ bootstrap, ...credentials, clientId: transactionalId, requestTimeoutMs });
     this.#producer = this.#client.producer({ transactionalId });
   }
 

@@ -39,9 +39,8 @@ export class TransactionsWorkload implements Workload {
 
   async start(context: WorkloadContext): Promise<void> {
     this.#context = context;
-    await using client = new Client({ bootstrap: context.bootstrap });
     const config = { "min.insync.replicas": "2" };
-    await client.admin().createTopics([{ name: topic, partitions, replicationFactor: 3, config }]);
+    await context.admin.createTopics([{ name: topic, partitions, replicationFactor: 3, config }]);
     this.#readers = this.#readerOptions("tail").map((options) => new CommittedReader(options));
     this.#transactors = requestTimeoutsMs.map((requestTimeoutMs, index) => {
       return new Transactor({
@@ -70,12 +69,13 @@ export class TransactionsWorkload implements Workload {
 
   async finish(): Promise<void> {
     await Promise.all(this.#transactors.map((transactor) => transactor.stop()));
-    await using client = new Client({ bootstrap: this.#started.bootstrap });
+    const { bootstrap, credentials, admin } = this.#started;
+    await using client = new Client({ bootstrap, ...credentials });
     await this.#checkNothingHangs(client);
     for (const options of this.#readerOptions("final")) await readAllCommitted(options);
     // The run goes on to compare the replicas of all topics.
     for (const name of [topic, "__transaction_state"]) {
-      await new ClusterView(client.admin(), name).untilInSync(inSyncMsMax);
+      await new ClusterView(admin, name).untilInSync(inSyncMsMax);
     }
   }
 
@@ -102,7 +102,7 @@ export class TransactionsWorkload implements Workload {
    * transactions that this looks for.
    */
   async #checkNothingHangs(client: Client): Promise<void> {
-    const name = "last";
+    const name = "chaos-last";
     await using producer = client.producer({ transactionalId: name });
     await using tx = await producer.transaction();
     const records = Array.from({ length: partitions }, (_, partition) => {
@@ -133,10 +133,11 @@ export class TransactionsWorkload implements Workload {
   }
 
   #readerOptions(prefix: string): CommittedReaderOptions[] {
-    const { bootstrap: all, clock } = this.#started;
+    const { bootstrap: all, credentials, clock } = this.#started;
     const onRead = (read: CommittedRead): void => void this.#history.reads.push(read);
     return rotations(all, readers).map((bootstrap, index) => {
-      return { name: `${prefix}-${index + 1}`, bootstrap, topic, partitions, clock, onRead };
+      const name = `${prefix}-${index + 1}`;
+      return { name, bootstrap, credentials, topic, partitions, clock, onRead };
     });
   }
 

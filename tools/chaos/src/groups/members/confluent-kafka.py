@@ -57,6 +57,7 @@ config = {
     "enable.auto.commit": False,
     # The default of 10 s suits 45 s sessions, but is longer than the sessions used here.
     "reconnect.backoff.max.ms": options["heartbeatIntervalMs"],
+    **options["librdkafkaSecurity"],
 }
 if protocol == "classic":
     config["session.timeout.ms"] = options["sessionTimeoutMs"]

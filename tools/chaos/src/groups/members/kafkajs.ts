@@ -1,6 +1,7 @@
 // A member of a classic group, with eager rebalances and automatic commits.
 
 import { Kafka, type LogEntry, logLevel } from "kafkajs";
+import { kafkajsSecurityOf } from "../../credentials.ts";
 import { options, report, untilAskedToLeave } from "./program.ts";
 
 const { topic } = options;
@@ -9,6 +10,7 @@ let owned: readonly number[] = [];
 
 const consumer = new Kafka({
   brokers: options.bootstrap.split(","),
+  ...kafkajsSecurityOf(options.credentials),
   // kafkajs looks for a new coordinator only after it has exhausted its retries on the dead one.
   retry: { initialRetryTime: 100, retries: 3 },
   logLevel: logLevel.DEBUG,

@@ -1,6 +1,9 @@
+import type { Credentials } from "../../credentials.ts";
+
 /** The options that a member program receives. */
 export interface MemberOptions {
   readonly bootstrap: string;
+  readonly credentials?: Credentials | undefined;
   readonly group: string;
   readonly topic: string;
   readonly sessionTimeoutMs: number;

@@ -4,11 +4,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { Client, type TopicPartition } from "@sordini/client";
 import { options, report, untilAskedToLeave } from "./program.ts";
 
-const { bootstrap, group, topic, recordsPerSecondMax } = options;
+const { bootstrap, credentials, group, topic, recordsPerSecondMax } = options;
 const recordsPerSleep = 20;
 const pollMs = 500;
 
-await using client = new Client({ bootstrap });
+await using client = new Client({ bootstrap, ...credentials });
 const consumer = client.consumer({
   group,
   from: "earliest",
