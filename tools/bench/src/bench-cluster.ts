@@ -23,7 +23,7 @@ export async function withCluster<T>(
 ): Promise<T> {
   const started = async (cluster: Cluster): Promise<T> => {
     await Promise.all(cluster.nodes.map((node) => node.start()));
-    await using client = new Client({ bootstrap: cluster.bootstrap, clientId: "bench" });
+    await using client = new Client({ ...cluster.clientOptions, clientId: "bench" });
     const pids = cluster.nodes.flatMap(({ pid }) => pid ?? []);
     const result = await use({ cluster, client, pids });
     await cluster.stop(); // A clean stop lets a profiler in the nodes write its output.

@@ -156,7 +156,9 @@ export function parseChaosCommand(args: readonly string[]): ChaosCommand {
     return { mode: "security", options, ...flags };
   }
   if (values.workload !== undefined) {
-    throw new UsageError(`--workload ${values.workload}: expected groups, transactions or security`);
+    throw new UsageError(
+      `--workload ${values.workload}: expected groups, transactions or security`,
+    );
   }
   if (values["upgrade-from"] !== undefined) {
     const names = [...faultOptions, "minutes", "secure"] as const;

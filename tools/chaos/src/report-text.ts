@@ -18,7 +18,10 @@ export interface CommonReport extends LoadReport, Metrics {}
  * Builds the report of a run that always keeps a majority of the nodes up. In such a run, a failed
  * send is a violation.
  */
-export function loadReportOf(outcome: Omit<LoadOutcome, "durationMs" | "tailRestarts" | "historyPath">, verdict: Verdict): LoadReport {
+export function loadReportOf(
+  outcome: Omit<LoadOutcome, "durationMs" | "tailRestarts" | "historyPath">,
+  verdict: Verdict,
+): LoadReport {
   const { sent, failed, lastFailure, startMs } = outcome;
   const { acknowledged, read, lost, reordered, duplicated } = verdict;
   const violations = [...violationsOfEnd(outcome), ...violationsOfHistory(verdict)];

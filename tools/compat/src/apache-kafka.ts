@@ -28,6 +28,10 @@ export interface ApacheKafkaOptions {
   /** The result of `kafkaClassPath()`. */
   readonly classPath: string;
   readonly nodeCount: number;
+  /** Returns the settings of one node, which override `settings`. */
+  readonly nodeSettings?: (nodeId: number) => Readonly<Record<string, string>>;
+  /** How to connect, if the settings secure the listener for clients with TLS. */
+  readonly clientTls?: Address["tls"];
   /** Server settings that override Kafka's defaults on every node. */
   readonly settings?: Readonly<Record<string, string>>;
   /** Returns more listeners for a node, each as `NAME://HOST:PORT`. */
@@ -58,7 +62,8 @@ export async function startApacheKafka(options: ApacheKafkaOptions): Promise<Apa
   for (let nodeId = 1; nodeId <= nodeCount; nodeId++) {
     const config = join(directory, `${nodeId}.properties`);
     const log = join(directory, `${nodeId}.log`);
-    writeFileSync(config, propertiesOf({ nodeId, ports, directory }, options));
+    const settings = { ...options.settings, ...options.nodeSettings?.(nodeId) };
+    writeFileSync(config, propertiesOf({ nodeId, ports, directory }, { ...options, settings }));
     const format = ["kafka.tools.StorageTool", "format", "-t", clusterId, "-c", config];
     if (nodeCount === 1) format.push("--standalone");
     await promisify(execFile)("java", [...java, ...format]);
@@ -69,7 +74,7 @@ export async function startApacheKafka(options: ApacheKafkaOptions): Promise<Apa
     cleanup.defer(() => void node.off("exit", onExit).kill("SIGKILL"));
     pids.push(node.pid as number);
   }
-  const address = { host, port: ports[0] as number };
+  const address = { host, port: ports[0] as number, tls: options.clientTls };
   const deadlineMs = performance.now() + startMsMax;
   while ((await countBrokers(address)) < nodeCount) {
     if (exits[0] !== undefined) throw exits[0];

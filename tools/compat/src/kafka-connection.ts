@@ -1,9 +1,12 @@
 import { connect, type Socket } from "node:net";
+import { type ConnectionOptions, connect as connectTls } from "node:tls";
 import { type Api, decodeResponse, encodeRequest } from "@sordini/wire";
 
 export interface Address {
   readonly host: string;
   readonly port: number;
+  /** Set this if the listener requires TLS. */
+  readonly tls?: ConnectionOptions | undefined;
 }
 
 const sizeBytes = 4;
@@ -18,9 +21,10 @@ export class KafkaConnection implements Disposable {
   #unread: Buffer = Buffer.alloc(0);
   #failure: Error;
 
-  constructor({ host, port }: Address) {
+  constructor({ host, port, tls }: Address) {
     this.#failure = new Error(`The connection to ${host}:${port} is closed`);
-    this.#socket = connect({ host, port, noDelay: true });
+    this.#socket = tls === undefined ? connect({ host, port }) : connectTls({ host, port, ...tls });
+    this.#socket.setNoDelay();
     this.#socket.on("data", (chunk: Buffer) => this.#read(chunk));
     this.#socket.on("error", (error) => (this.#failure = error));
     this.#socket.on("close", () => {

@@ -32,6 +32,8 @@ export const loads: readonly Load[] = [
 export interface Contender {
   readonly name: string;
   readonly address: Address;
+  /** The client properties that TLS needs, each as `KEY=VALUE`. */
+  readonly security: readonly string[];
   readonly pids: readonly number[];
   readonly topicConfig: Readonly<Record<string, string>>;
 }
@@ -45,8 +47,9 @@ export interface Run {
 /** Runs a load once on a temporary topic. The client CPU time is that of the perf tool. */
 export async function measure(load: Load, { classPath, contender, scale }: Run): Promise<Metrics> {
   await using topic = await createTemporaryTopic({ ...contender, ...load });
-  const { address, pids } = contender;
-  const test = { classPath, address, topic: topic.name, count: Math.ceil(load.count * scale) };
+  const { address, security, pids } = contender;
+  const count = Math.ceil(load.count * scale);
+  const test = { classPath, address, security, topic: topic.name, count };
   if (load.isRead === true) await produce(test, load);
   const bytes = test.count * load.recordBytes;
   const cpu = new CpuMeter(pids);

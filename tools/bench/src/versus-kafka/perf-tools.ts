@@ -8,6 +8,8 @@ import type { Address } from "@sordini/compat/kafka-connection";
 export interface PerfTest {
   readonly classPath: string;
   readonly address: Address;
+  /** The client properties that TLS needs, each as `KEY=VALUE`. */
+  readonly security: readonly string[];
   readonly topic: string;
   readonly count: number;
 }
@@ -44,6 +46,7 @@ export async function produce(test: PerfTest, settings: ProducerSettings): Promi
     `bootstrap.servers=${address.host}:${address.port}`,
     `acks=${settings.acks}`,
     `enable.idempotence=${settings.isIdempotent}`,
+    ...test.security,
     "linger.ms=5",
     `batch.size=${floodBatchBytes}`,
   ]);
@@ -63,6 +66,7 @@ export async function consume(test: PerfTest): Promise<PerfResult> {
     `${address.host}:${address.port}`,
     "--messages",
     `${count}`,
+    ...test.security.flatMap((property) => ["--command-property", property]),
   ]);
   return readConsumerSummary(output, count);
 }

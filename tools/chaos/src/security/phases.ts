@@ -167,7 +167,10 @@ async function expectRefused(
   credentials: Partial<Credentials>,
 ): Promise<void> {
   for (const { nodeId } of cluster.nodes) {
-    const isAccepted = await acceptsClient(operator.endpointOf(nodeId, clientListener), credentials);
+    const isAccepted = await acceptsClient(
+      operator.endpointOf(nodeId, clientListener),
+      credentials,
+    );
     if (isAccepted) throw new Error(`Node ${nodeId} still serves ${what}`);
   }
 }

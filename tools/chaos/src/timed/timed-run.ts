@@ -180,7 +180,13 @@ class TimedRun {
   /** Reads the whole topic once through each bootstrap broker, and finishes the workload. */
   async #readBack(load: ClusterLoad): Promise<void> {
     const { environment, history, view, workload } = this.#parts;
-    const where = { topic, partitions, history, clock: this.#clock, credentials: this.#credentials };
+    const where = {
+      topic,
+      partitions,
+      history,
+      clock: this.#clock,
+      credentials: this.#credentials,
+    };
     view.log(`Reading back ${load.acknowledged} acknowledged records`);
     for (const [index, bootstrap] of rotations(
       environment.cluster.bootstrap,

@@ -59,7 +59,12 @@ export class Transactor {
   constructor(options: TransactorOptions) {
     const { bootstrap, credentials, transactionalId, requestTimeoutMs } = options;
     this.#options = options;
-    this.#client = new Client({ bootstrap, ...credentials, clientId: transactionalId, requestTimeoutMs });
+    this.#client = new Client({
+      bootstrap,
+      ...credentials,
+      clientId: transactionalId,
+      requestTimeoutMs,
+    });
     this.#producer = this.#client.producer({ transactionalId });
   }
 

@@ -15,27 +15,25 @@ const options: ChaosOptions = {
 };
 const flawless = { violations: [], lost: 0, reordered: 0, duplicated: 0, failed: 0 };
 
-test(
-  "S23: no send fails while TLS is turned on and certificates, the CA and a password change",
-  { timeout: 420_000 },
-  async () => {
-    const report = await runSecurity(options, silent);
-    expect(report).toMatchObject({ ...flawless, skipped: 0, regressions: 0 });
-    expect(report.phases.map(({ name }) => name)).toEqual([
-      "accept-both",
-      "dial-tls",
-      "clients use TLS",
-      "TLS required",
-      "certificates",
-      "CA",
-      "password",
-      "kills",
-    ]);
-    expect(report.read).toBe(report.sent);
-    expect(report.processed).toBe(report.sent);
-    rmSync(dirname(report.historyPath), { recursive: true });
-  },
-);
+test("S23: no send fails while TLS is turned on and certificates, the CA and a password change", {
+  timeout: 420_000,
+}, async () => {
+  const report = await runSecurity(options, silent);
+  expect(report).toMatchObject({ ...flawless, skipped: 0, regressions: 0 });
+  expect(report.phases.map(({ name }) => name)).toEqual([
+    "accept-both",
+    "dial-tls",
+    "clients use TLS",
+    "TLS required",
+    "certificates",
+    "CA",
+    "password",
+    "kills",
+  ]);
+  expect(report.read).toBe(report.sent);
+  expect(report.processed).toBe(report.sent);
+  rmSync(dirname(report.historyPath), { recursive: true });
+});
 
 test("a kill in a secure cluster loses no record of an ordinary user", async () => {
   const report = await runChaos({ ...options, secure: true }, silent);
