@@ -13,6 +13,7 @@ export interface Endpoint {
 
 const repository = join(import.meta.dirname, "..", "..", "..", "..");
 const cli = join(repository, "packages", "cli", "bin", "sordini.js");
+const queryAttemptsMax = 3;
 
 /** Changes a cluster only by the means that an operator has: the CLI and the nodes' files. */
 export class Operator {
@@ -28,6 +29,18 @@ export class Operator {
   /** Runs a command of the CLI against the cluster, and returns its output. */
   sordini(args: readonly string[], input = ""): Promise<string> {
     return this.#run([...args, ...this.#connection], input);
+  }
+
+  /** Runs a read-only command, and repeats it a few times if a busy broker responds too late. */
+  async query(args: readonly string[]): Promise<string> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await this.sordini(args);
+      } catch (error) {
+        const isTimeout = (error as Error).message.includes("did not respond in time");
+        if (!isTimeout || attempt === queryAttemptsMax) throw error;
+      }
+    }
   }
 
   /** Makes later commands log in over TLS. They trust the same CAs as node 1. */

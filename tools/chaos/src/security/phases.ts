@@ -202,7 +202,7 @@ async function untilNoPlaintext(
 
 /** The command also lists the connections of the last day that have since closed. */
 async function openPlaintextConnections(operator: Operator): Promise<ConnectionDescription[]> {
-  const output = await operator.sordini(["cluster", "connections", "--plaintext", "-o", "json"]);
+  const output = await operator.query(["cluster", "connections", "--plaintext", "-o", "json"]);
   return (JSON.parse(output) as ConnectionDescription[]).filter(({ open }) => open);
 }
 

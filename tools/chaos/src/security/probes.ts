@@ -21,7 +21,7 @@ export async function presents(endpoint: Endpoint, keyStore: string): Promise<bo
 
 /**
  * Returns whether the listener accepts the certificate of `keyStore`. In TLS 1.3 the client
- * completes its handshake before the server has verified it, so this waits for HTTP/2's first frame.
+ * completes its handshake before the server has verified it, so this waits for an HTTP/2 frame.
  */
 export async function acceptsCertificate(endpoint: Endpoint, keyStore: string): Promise<boolean> {
   const options = { key: keyStore, cert: keyStore, rejectUnauthorized: false };
@@ -37,7 +37,7 @@ export async function acceptsCertificate(endpoint: Endpoint, keyStore: string): 
   }
 }
 
-/** Returns whether a new SDK client is served. Throws if it fails for a reason other than security. */
+/** Returns whether a new SDK client is served. Throws if the failure is not a refusal. */
 export async function acceptsClient(
   { host, port }: Endpoint,
   security: Pick<ClientOptions, "tls" | "sasl">,

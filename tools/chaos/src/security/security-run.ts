@@ -55,7 +55,12 @@ export async function runSecurity(options: ChaosOptions, view: LiveView): Promis
   const history = openHistory(options.historyPath ?? join(directory, "history.jsonl"));
   const dataDirectory = join(directory, "cluster");
   view.log(`Seed ${options.seed}; writing the history to ${history.path}`);
-  const settings = { "sordini.log.durability": options.durability, ...groupSettings };
+  const settings = {
+    ...groupSettings,
+    "sordini.log.durability": options.durability,
+    // The run has only one group, and fewer partitions make its many restarts faster.
+    "offsets.topic.num.partitions": "3",
+  };
   await using cluster = await createCluster({ brokers, dataDirectory, settings });
   using _interruption = closeOnInterrupt(cluster);
   await Promise.all(cluster.nodes.map((node) => node.start()));
