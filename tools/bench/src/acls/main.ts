@@ -20,7 +20,7 @@ prints the share of the broker's CPU profile that authorization takes.
 Usage: npm run bench:acls [-- options]
 
 Options:
-  --scale FACTOR  Multiply the ${loadMsAtScale1 / 1000} s of each load by FACTOR, at most 10 (default: 1)
+  --scale FACTOR  Multiply the duration of each load by FACTOR, at most 10 (default: 1)
   -h, --help      Show this text
 `;
 

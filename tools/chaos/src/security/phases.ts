@@ -23,7 +23,7 @@ export interface Phase {
   /** Whether nodes stop, which may cost a group member its session. */
   readonly stopsNodes: boolean;
   /** Makes the change, and returns the evidence that it took effect. Throws if it did not. */
-  run(context: PhaseContext): Promise<string>;
+  readonly run: (context: PhaseContext) => Promise<string>;
 }
 
 export const phases: readonly Phase[] = [

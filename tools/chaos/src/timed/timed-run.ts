@@ -108,11 +108,10 @@ class TimedRun {
   async run(): Promise<RunResults> {
     const { options, environment, history, view, workload } = this.#parts;
     const { cluster } = environment;
-    await Promise.all(cluster.nodes.map((node) => node.start()));
+    await this.#startCluster();
     await using client = new Client({ ...cluster.clientOptions, clientId: "chaos-nemesis" });
     const admin = client.admin();
     await createTopic(admin, cluster.nodes.length);
-    if (options.secure === true) this.#credentials = await createWorkloadUser(cluster);
 
     const clock = this.#clock;
     const where = { topic, partitions, history, clock, credentials: this.#credentials };
@@ -175,6 +174,13 @@ class TimedRun {
       readError,
       workloadViolations: (await workload?.close()) ?? [],
     };
+  }
+
+  async #startCluster(): Promise<void> {
+    const { options, environment } = this.#parts;
+    const { cluster } = environment;
+    await Promise.all(cluster.nodes.map((node) => node.start()));
+    if (options.secure === true) this.#credentials = await createWorkloadUser(cluster);
   }
 
   /** Reads the whole topic once through each bootstrap broker, and finishes the workload. */
