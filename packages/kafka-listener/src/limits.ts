@@ -24,6 +24,11 @@ export const inFlightPauseBytes = 8 << 20;
 export const inFlightBytesMax = 4 * inFlightPauseBytes;
 /** The Produce requests of one connection that may wait for their responses at the same time. */
 export const requestsPerConnectionMax = 64;
+/**
+ * The closed connections of one listener whose last Produce requests may wait. A quota can make
+ * them wait for days, and `max.connections` no longer counts them.
+ */
+export const drainingConnectionsMax = 1_000;
 /** The partitions in one page of DescribeTopicPartitions. */
 export const describedPartitionsMax = 2_000;
 /** The partitions that one request may list under topic names that are too long to be valid. */

@@ -66,6 +66,8 @@ export class KafkaServer {
   readonly #warnings: RateLimitedLogger;
   readonly #fetchSessionCache = new FetchSessionCache();
   readonly #connections = new Set<OpenConnection>();
+  /** The connections whose sockets have closed but whose Produce requests wait, oldest first. */
+  readonly #draining = new Set<Connection>();
   #sweep: Timer;
   #broker: BrokerApi | null = null;
 
@@ -133,17 +135,29 @@ export class KafkaServer {
         fetchSessions.close();
         for (const request of pending) request.cancel();
         this.#connections.delete(served);
+        this.#draining.delete(connection);
       },
     });
     const served: OpenConnection = { connection, transport, idleSinceMs: clock.monotonicMs() };
     this.#connections.add(served);
-    return connection;
+    const closed = (): void => {
+      connection.closed();
+      if (!isClosed()) this.#keepDraining(connection);
+    };
+    return { receive: (chunk) => connection.receive(chunk), closed };
   }
 
   /** Closes all connections immediately. */
   close(): void {
     this.#sweep.cancel();
     for (const { transport } of this.#connections) transport.destroy();
+  }
+
+  #keepDraining(connection: Connection): void {
+    this.#draining.add(connection);
+    if (this.#draining.size <= limits.drainingConnectionsMax) return;
+    const [oldest] = this.#draining;
+    oldest?.reject("Too many closed connections have Produce requests that are still waiting");
   }
 
   #scheduleSweep(): Timer {
