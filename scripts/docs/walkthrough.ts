@@ -35,6 +35,8 @@ export interface Walkthrough {
 export const probes: Readonly<Record<string, string>> = {
   install: "npm --version",
   python: "python3 -c 'import ensurepip, venv'",
+  kcat: "command -v kcat",
+  kafka: "command -v kafka-topics.sh",
   docker: "docker info && docker compose version",
 };
 
