@@ -20,6 +20,8 @@ const stringTags: ReadonlySet<number> = new Set([0x0c, 0x13, 0x14, 0x16, 0x1b, 0
 const versionTag = 0xa0;
 /** The serial number, signature algorithm, issuer and validity precede the subject (RFC 5280). */
 const subjectIndex = 4;
+/** Anyone can send a subject, and the time to format an object identifier in it is quadratic. */
+const subjectBytesMax = 4_096;
 
 /** One entry of Node's `subjectAltName`. A value with special characters is a JSON string. */
 const alternativeName = /(?:[^,"]|"(?:[^"\\]|\\.)*")+/g;
@@ -28,11 +30,14 @@ const nodeUri = /^ ?URI:urn:sordini:(broker|controller):(0|[1-9]\d{0,9})$/;
 /**
  * Returns the subject exactly as Java's `X500Principal.getName` does (RFC 2253), such as
  * `CN=alice,O=Acme\, Inc.,C=DE`. ACLs from Kafka contain this form, which Node's `subject` cannot
- * reproduce. Throws if the certificate is not in DER.
+ * reproduce. Throws if the certificate is not in DER, or if its subject is longer than 4 KiB.
  */
 export function subjectOf(certificate: X509Certificate): string {
   const [signed] = childrenOf(elementAt(certificate.raw, 0));
   const subject = childrenOf(signed).filter(({ tag }) => tag !== versionTag)[subjectIndex];
+  if ((subject?.contents.length ?? 0) > subjectBytesMax) {
+    throw new Error(`the certificate's subject is longer than ${subjectBytesMax} bytes`);
+  }
   return childrenOf(subject)
     .map((relativeName) => childrenOf(relativeName).map(formatAttribute).join("+"))
     .reverse()

@@ -1,7 +1,7 @@
 import { constants, type X509Certificate } from "node:crypto";
 import type { Duplex } from "node:stream";
 import { createSecureContext, type SecureContext, type TLSSocket } from "node:tls";
-import type { Clock, Timers } from "@sordini/base";
+import { bounded, type Clock, type Timers } from "@sordini/base";
 import type { ClientCertificate } from "../identity.ts";
 import { certifiedNodeOf, subjectOf } from "./certificate-names.ts";
 import { CertificateWatch } from "./certificate-watch.ts";
@@ -171,7 +171,7 @@ const missingCertificate: TlsFailure = {
 };
 
 function untrusted(subject: string, reason: string): TlsFailure {
-  return { kind: "certificate", reason, advice: untrustedAdvice, subject };
+  return { kind: "certificate", reason, advice: untrustedAdvice, subject: bounded(subject) };
 }
 
 function failureOf(error: unknown): TlsFailure {

@@ -327,3 +327,22 @@ function write<Stream extends Duplex>(stream: Stream): Stream {
   stream.write("ping");
   return stream;
 }
+
+describe("a forged certificate with an enormous subject", () => {
+  const forge = (subject: string) => issueClientCertificate(otherCa, { name: "", subject });
+
+  test("is refused without being formatted, which takes quadratic time", async () => {
+    const listener = await open(required);
+    expect(await listener.principalOf(await forge(`O=${"x".repeat(50_000)}`))).toBeNull();
+    await expect
+      .poll(() => listener.linesWith("handshake failed"))
+      .toMatchObject([{ reason: expect.stringContaining("subject is longer than") }]);
+  });
+
+  test("is shortened in the log and the audit log", async () => {
+    const listener = await open(required);
+    expect(await listener.principalOf(await forge(`O=${"x".repeat(4_000)}`))).toBeNull();
+    await expect.poll(() => listener.audited.length).toBe(1);
+    expect(JSON.stringify([listener.audited, listener.logged]).length).toBeLessThan(3_000);
+  });
+});
