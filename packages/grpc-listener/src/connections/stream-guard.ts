@@ -159,7 +159,7 @@ export const compressionUnsupported: Rejection = {
 
 function respond(stream: ServerHttp2Stream, { code, details }: Rejection): void {
   if (stream.headersSent) return stream.close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
-  const trailers = { "grpc-status": code, "grpc-message": encodeURI(details) };
+  const trailers = { "grpc-status": code, "grpc-message": encodeURI(details.toWellFormed()) };
   const headers = { ":status": 200, "content-type": "application/grpc+proto" };
   stream.respond(
     { ...headers, ...trailers, "grpc-accept-encoding": "identity" },

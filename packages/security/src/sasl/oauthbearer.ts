@@ -65,7 +65,8 @@ async function verify(token: string, { settings, keySet, clock }: Verifier): Pro
     return invalidToken((error as Error).message);
   }
   const user = claims[subjectClaim];
-  if (typeof user !== "string" || user.trim() === "") {
+  // JSON can express half of a surrogate pair, which no status message or log can encode.
+  if (typeof user !== "string" || user.trim() === "" || !user.isWellFormed()) {
     return invalidToken(`The claim "${subjectClaim}" is not a name`);
   }
   // A token that is valid only thanks to the allowed skew lasts until the skew has passed.

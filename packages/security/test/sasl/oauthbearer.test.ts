@@ -92,6 +92,7 @@ test.each<[string, () => Promise<string>]>([
   ["a token for the future", () => sign({ nbf: nowSeconds + 31 })],
   ["no subject", () => sign({ sub: undefined })],
   ["an empty subject", () => sign({ sub: " " })],
+  ["a subject that is not valid Unicode", () => sign({ sub: "\ud800" })],
 ])("%s fails, and is audited without the token", async (_, create) => {
   const listener = await listen();
   const token = create();
