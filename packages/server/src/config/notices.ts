@@ -25,7 +25,7 @@ const definitionsByName = new Map(
 );
 
 /** Reports a key that has no effect or is unknown. */
-export function noticesOfKey({ key, source }: Property): Notice[] {
+export function noticesOfKey({ key, value, source, origin }: Property): Notice[] {
   const definition = definitionsByName.get(key);
   if (definition !== undefined && definition.isIgnored !== true) return [];
   if (isPrefixedSecurityKey(key)) return [];
@@ -34,6 +34,11 @@ export function noticesOfKey({ key, source }: Property): Notice[] {
   if (definition !== undefined || patterns.some((pattern) => pattern.test(plainKey))) {
     const message = `Ignoring ${key} (${source}), which has no effect in Sordini`;
     return [{ level: "info", message }];
+  }
+  if (origin !== "environment" && /^=?$/.test(value) && /^[A-Za-z0-9+/]+$/.test(key)) {
+    // The text is not shown, because it may be a line of a private key in PEM format.
+    const advice = "end the previous line with a backslash if its value continues here";
+    return [{ level: "warn", message: `Ignoring ${source}, which has no value; ${advice}` }];
   }
   const near = equivalentKeys("broker", key) ?? nearestNames(key, [...definitionsByName.keys()]);
   const hint = near.length > 0 ? `; did you mean ${near.join(" or ")}?` : "";

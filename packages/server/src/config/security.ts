@@ -37,6 +37,8 @@ export function readSecurity(input: SecurityInput): SecurityConfig {
   const { given, properties, listeners, controllerListenerName } = input;
   for (const property of properties.values()) checkSecurityKey(property);
   const protocols = protocolsOf(input);
+  const known = new Set([...protocols.keys(), ...(input.protocols?.keys() ?? securityProtocols)]);
+  for (const property of properties.values()) checkClientAuthPrefix(property, known);
   const internal = listeners.internalListener && internalSecurity(input, protocols);
   if (internal !== null) protocols.set(internalListenerName, internal.protocol);
   checkInterBrokerProtocol(given, protocols.get(listeners.replicationListener ?? ""));
@@ -81,6 +83,21 @@ function checkSecurityKey(property: Property): void {
   const patterns = [...ignoredKeys, ...refusedKeys.map((rule) => rule.key)];
   if (serverConfigs.has(key) || patterns.some((pattern) => pattern.test(plainKey))) return;
   throw new ConfigError(`${source}: ${key} is not a known setting. ${adviceFor(property)}`);
+}
+
+/**
+ * Refuses an `ssl.client.auth` that applies to no listener, because the intended one would stay
+ * open. `known` includes the listeners of other nodes, which may share this node's settings.
+ */
+function checkClientAuthPrefix({ key, source }: Property, known: ReadonlySet<string>): void {
+  const prefixed = parsePrefixedKey(key);
+  if (prefixed?.key !== "ssl.client.auth") return;
+  if (prefixed.mechanism === null && known.has(prefixed.listener)) return;
+  const names = [...known].join(", ").toLowerCase();
+  throw new ConfigError(
+    `${source}: ${key} applies to no listener. Write listener.name.NAME.ssl.client.auth, where ` +
+      `NAME is one of ${names}.`,
+  );
 }
 
 function adviceFor({ key, origin }: Property): string {

@@ -102,6 +102,20 @@ test.each([
   ]);
 });
 
+test.each(["listener.name.typo.ssl.client.auth", "listener.name.a.plain.ssl.client.auth"])(
+  "%s stops the start, because the listener would stay open",
+  (key) => {
+    expect(() => load("A:SSL,CONTROLLER:SSL", `${key}=required`)).toThrow("applies to no listener");
+  },
+);
+
+test("S12: the lines of a private key that lack their backslashes are not logged", () => {
+  const lines = ["-----BEGIN PRIVATE KEY-----", "planted+0/A", "planted1=", "planted2=="];
+  const { notices } = load("A:SSL,CONTROLLER:SSL", `ssl.keystore.key=${lines.join("\n")}`);
+  expect(notices).toHaveLength(3);
+  expect(JSON.stringify(notices)).not.toContain("planted");
+});
+
 test("S11: no security setting is dynamic, and a refused value is not repeated", () => {
   for (const name of Object.keys({ ...listenerSecuritySettings, ...nodeSecuritySettings })) {
     for (const key of [name, `listener.name.a.${name}`]) {
