@@ -204,8 +204,8 @@ export const nodeSecuritySettings: Settings = {
   },
   "sordini.node.principals": text(
     "The principals that may act as nodes although their certificate names no node, separated by " +
-      "semicolons. The default is this node's own principal and `super.users`, or no principal " +
-      "if this node's certificate names a node, as those of `sordini certs` do.",
+      "semicolons. The default is `super.users` and, without SASL, the principal of this node's " +
+      "certificate. It is empty if that certificate names a node, as those of `sordini certs` do.",
   ),
   "sordini.node.keystore.location": text(
     "A key store with the certificate that this node presents when it connects to other nodes. " +

@@ -81,7 +81,7 @@ export function checkCertifiedNode(node: CertifiedNode, claim: NodeClaim): strin
 
 /** What a node knows about itself on one listener. */
 export interface OwnIdentity {
-  /** The principal that other nodes see when this node connects, or null if it is unknown. */
+  /** The principal of the certificate with which this node connects, or null if it logs in. */
   readonly principal: string | null;
   /** Whether the certificate that this node presents names a node. */
   readonly isCertified: boolean;

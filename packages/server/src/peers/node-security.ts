@@ -38,7 +38,7 @@ export async function openNodeSecurity(
       certificates: await certificatesOf(peerListener, { config, tls }),
       login: isDialed ? await nodeLoginOf(config, peerListener) : undefined,
     };
-    principals.set(listener, nodePrincipalsOf(config, listener, credentials));
+    principals.set(listener, nodePrincipalsOf(config, listener, credentials.certificates));
     // Until every node accepts TLS, no node may use it.
     const isTooEarly = credentials.certificates && migration === "accept-both";
     if (isDialed && !isTooEarly) dialing.set(role, credentials);
@@ -107,7 +107,7 @@ async function certificatesOf(
 function nodePrincipalsOf(
   { security }: ServerConfig,
   listener: string,
-  { certificates, login }: Credentials,
+  certificates: NodeCertificates | undefined,
 ): ReadonlySet<string> {
   const settings = security.forListener(listener);
   const listOf = (key: string): string[] =>
@@ -119,9 +119,11 @@ function nodePrincipalsOf(
   const principals = new Set<string>();
   const addDefaults = (): void => {
     const own: OwnIdentity = certificates?.ownIdentity() ?? { principal: null, isCertified: false };
-    const loggedIn = { ...own, principal: login === undefined ? null : `User:${login.username}` };
-    const defaults = defaultNodePrincipals(usesSasl ? loggedIn : own, listOf("super.users"));
-    for (const principal of defaults) principals.add(principal);
+    // With SASL, the nodes' password identifies a node. Their user name does not, because a token
+    // or a stored user can have it too.
+    const principal = usesSasl ? null : own.principal;
+    const defaults = defaultNodePrincipals({ ...own, principal }, listOf("super.users"));
+    for (const each of defaults) principals.add(each);
   };
   addDefaults();
   // Other nodes may still use the previous shared certificate, so its principal stays in the set.

@@ -80,6 +80,15 @@ describe("the principals that count as nodes", () => {
     expect(await principalsOf(unnamed, { ...superUsers, ...rules })).toEqual(expected);
   });
 
+  test("exclude the nodes' SASL user, whose name a token or a stored user can have", async () => {
+    const module = "org.apache.kafka.common.security.plain.PlainLoginModule";
+    const sasl = {
+      ...protocols("SASL_SSL"),
+      "sasl.jaas.config": `${module} required username="node" password="secret";`,
+    };
+    expect(await principalsOf(unnamed, sasl)).toEqual([]);
+  });
+
   test("are none if the certificate names a node", async () => {
     expect(await principalsOf(node1, superUsers)).toEqual([]);
   });
