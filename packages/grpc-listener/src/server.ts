@@ -177,9 +177,9 @@ export class GrpcServer {
     this.#server.addService(service as never, implementation(service, guarded, admissionOf));
   }
 
-  #inject({ stream, identity, onIdle, onClientId }: Accepted, isPeer: boolean): void {
-    this.#accepted = { stream, identity, onIdle, onClientId, isPeer };
-    this.#injector.injectConnection(stream);
+  #inject(accepted: Accepted, isPeer: boolean): void {
+    this.#accepted = { ...accepted, isPeer };
+    this.#injector.injectConnection(accepted.stream);
     this.#accepted = null;
   }
 
@@ -238,7 +238,7 @@ export class GrpcServer {
     const { identity } = connection;
     const principal = principalOf(identity);
     if (rejection === null) {
-      connection.onCallOpened();
+      connection.onCallOpened(method?.audience);
       stream.once("close", () => connection.onCallClosed());
     } else guard.reject(rejection);
     dropOverflowingTimeout(headers);

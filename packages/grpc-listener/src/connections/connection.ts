@@ -2,6 +2,7 @@ import type { ServerHttp2Session } from "node:http2";
 import type { Duplex } from "node:stream";
 import type { ConnectionIdentity } from "@sordini/security";
 import { responsesInFlightMax, statusMsMax } from "../limits.ts";
+import type { Audience } from "../methods.ts";
 import type { Budgets } from "./budgets.ts";
 import { pauseReading, resumeReading } from "./internals.ts";
 
@@ -14,6 +15,8 @@ export interface Accepted {
    * again. It starts idle.
    */
   readonly onIdle: (isIdle: boolean) => void;
+  /** Called whenever a call that only a node may make has passed the gate. */
+  readonly onPeerCall?: (() => void) | undefined;
   /** Called once, with the name that the client reports in its first call. */
   readonly onClientId?: ((clientId: string) => void) | undefined;
 }
@@ -77,7 +80,8 @@ export class Connection {
     return false;
   }
 
-  onCallOpened(): void {
+  onCallOpened(audience: Audience | undefined): void {
+    if (audience === "peers") this.#accepted.onPeerCall?.();
     this.#openCalls += 1;
     if (this.#openCalls === 1) this.#accepted.onIdle(false);
   }

@@ -17,6 +17,8 @@ export interface AcceptedConnection {
   readonly identity: ConnectionIdentity;
   /** Reports that the connection has no request in flight (true) or has one. It starts idle. */
   readonly onIdle: (isIdle: boolean) => void;
+  /** Reports that the connection has been allowed to make a call that only a node may make. */
+  readonly onPeerCall?: (() => void) | undefined;
   /** Closes the connection with a TCP reset. */
   readonly reset: () => void;
   /** Reports that another socket has taken over the connection. See `readIntoFixedBuffer`. */
@@ -105,6 +107,7 @@ function accept(accepted: Socket, sockets: Set<Socket>, pools: readonly Connecti
     address: `${socket.remoteAddress}:${socket.remotePort}`,
     identity: plaintextIdentity,
     onIdle: slot.onIdle,
+    onPeerCall: slot.onPeerCall,
     reset: () => void socket.resetAndDestroy(),
     onSocketReplaced: (replacement) => {
       sockets.delete(socket.off("close", onClose));

@@ -74,11 +74,11 @@ function closeAfter(stream: Duplex, delayMs: number): Timer {
 }
 
 function serveGrpc({ grpc, register }: ClientServers, accepted: AcceptedConnection): void {
-  const { stream, identity } = accepted;
+  const { stream, identity, onPeerCall } = accepted;
   const { onClosed, ...events } = track(accepted, "grpc", register);
   if (stream.destroyed) onClosed();
   else stream.once("close", onClosed);
-  grpc.serve({ stream, identity, ...events });
+  grpc.serve({ stream, identity, onPeerCall, ...events });
 }
 
 /** Registers the connection, and returns events that reach both the registry and the acceptor. */

@@ -17,12 +17,19 @@ export interface ConnectionLimits {
 export interface ConnectionQuotaOptions extends ConnectionLimits {
   /** What the log calls each limit: the name of its setting, if it has one. */
   readonly limitNames: Readonly<Record<keyof ConnectionLimits, string>>;
+  /**
+   * Whether the quota is reserved for other nodes. Anyone can connect to it, so a connection keeps
+   * its slot only while there is room, until it has made a call as a node. Default: false.
+   */
+  readonly isForPeers?: boolean;
 }
 
 /** An admitted connection's part of the quota. */
 export interface ConnectionSlot {
   /** Reports that the connection has no request in flight (true) or has one. It starts idle. */
   readonly onIdle: (isIdle: boolean) => void;
+  /** Reports that the connection has been allowed to make a call that only a node may make. */
+  readonly onPeerCall: () => void;
   /** Reports that the connection has closed. Further calls do nothing. */
   readonly release: () => void;
 }
@@ -47,6 +54,8 @@ export class ConnectionQuota {
   readonly #countByHost = new Map<string, number>();
   /** The idle connections, in the order in which they became idle. */
   readonly #idle = new Set<Entry>();
+  /** In a quota for other nodes, the connections that are not known to be nodes, oldest first. */
+  readonly #unverified = new Set<Entry>();
   #checkRate: CheckRate = () => null;
   #count = 0;
 
@@ -83,22 +92,24 @@ export class ConnectionQuota {
       });
       return null;
     }
-    if (this.#countOf(host) >= connectionsPerAddressMax && !this.#evictIdle(host)) {
+    if (this.#countOf(host) >= connectionsPerAddressMax && !this.#evict(host)) {
       return this.#reject(host, "connectionsPerAddressMax");
     }
-    if (this.#count >= connectionsMax && !this.#evictIdle(null)) {
+    if (this.#count >= connectionsMax && !this.#evict(null)) {
       return this.#reject(host, "connectionsMax");
     }
     const entry = { connection, idleSinceMs: this.#now(), isReleased: false };
     this.#count += 1;
     this.#countByHost.set(host, this.#countOf(host) + 1);
     this.#idle.add(entry);
+    if (this.#options.isForPeers === true) this.#unverified.add(entry);
     return {
       onIdle: (isIdle) => {
         this.#idle.delete(entry);
         entry.idleSinceMs = this.#now();
         if (isIdle && !entry.isReleased) this.#idle.add(entry);
       },
+      onPeerCall: () => void this.#unverified.delete(entry),
       release: () => this.#release(entry),
     };
   }
@@ -107,13 +118,9 @@ export class ConnectionQuota {
     return this.#countByHost.get(host) ?? 0;
   }
 
-  /**
-   * Closes the connection of `host` (of any host, if null) that has been idle the longest. Returns
-   * false if no connection has been idle for `idleMsMin`.
-   */
-  #evictIdle(host: string | null): boolean {
-    for (const entry of this.#idle) {
-      if (this.#now() - entry.idleSinceMs < idleMsMin) return false;
+  /** Closes one connection of `host` (of any host, if null). Returns false if all must stay. */
+  #evict(host: string | null): boolean {
+    for (const entry of this.#replaceable()) {
       if (host !== null && entry.connection.host !== host) continue;
       this.#release(entry);
       entry.connection.close();
@@ -122,10 +129,20 @@ export class ConnectionQuota {
     return false;
   }
 
+  /** Yields the unverified connections, and then those that have been idle for `idleMsMin`. */
+  *#replaceable(): Generator<Entry> {
+    yield* this.#unverified;
+    for (const entry of this.#idle) {
+      if (this.#now() - entry.idleSinceMs < idleMsMin) return;
+      yield entry;
+    }
+  }
+
   #release(entry: Entry): void {
     if (entry.isReleased) return;
     entry.isReleased = true;
     this.#idle.delete(entry);
+    this.#unverified.delete(entry);
     this.#count -= 1;
     const { host } = entry.connection;
     const left = this.#countOf(host) - 1;

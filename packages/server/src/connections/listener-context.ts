@@ -58,6 +58,7 @@ export function createListenerContext(
   // Several nodes may share an address, and each needs a handful of connections.
   const { peersMax } = socketLimits();
   const peerLimits = {
+    isForPeers: true,
     connectionsMax: peersMax,
     connectionsPerAddressMax: defaultPerAddressMax(peersMax),
     limitNames: {

@@ -31,6 +31,7 @@ test.each(["clients", "peers"] as const)(
     const connect = (address: string): boolean => {
       const admitted = quota.admit({ host: address, close: silent });
       admitted?.onIdle(false); // The connection has a call that never ends.
+      admitted?.onPeerCall();
       return admitted !== null;
     };
     while (connect("greedy"));
