@@ -34,7 +34,10 @@ async function openNode() {
   context.peers.setLimits({ connectionsMax: 2, connectionsPerAddressMax: 2 });
   const opened = await openListeners(
     [...config.brokerListeners, ...config.controllerListeners].map(onAnyPort),
-    { listenerContext: context, audienceOf: ({ name }) => (name === "CONTROLLER" ? "peers" : "both") },
+    {
+      listenerContext: context,
+      audienceOf: ({ name }) => (name === "CONTROLLER" ? "peers" : "both"),
+    },
   );
   onTestFinished(() => closeListeners(opened));
   for (const { server } of opened) {
