@@ -101,7 +101,7 @@ export class KafkaServer {
       return { receive: ignore, closed: ignore };
     }
     const { listener, requestBytesMax, budgets, clock, timers } = this.#options;
-    const close = (reason: string): void => connection.reject(reason);
+    const close = (reason: string): void => connection.end(reason);
     const login = new ConnectionLogin({ identity, address, listener, close });
     const fetchSessions = new FetchSessions(broker, login, this.#fetchSessionCache);
     const pending = new Set<{ cancel(): void }>();

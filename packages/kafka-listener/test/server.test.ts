@@ -46,6 +46,7 @@ function connectTo(server: KafkaServer, bytes: Uint8Array) {
     uncork: silent,
     pause: silent,
     resume: silent,
+    end: () => (client.isOpen = false),
     destroy: () => (client.isOpen = false),
   };
   const connection = server.serve({

@@ -17,6 +17,7 @@ export interface Transport {
   uncork(): void;
   pause(): unknown;
   resume(): unknown;
+  end(): unknown;
   destroy(): unknown;
 }
 
@@ -154,6 +155,19 @@ export class Connection {
     this.#close();
     this.#options.onRejected(reason);
     this.#options.transport.destroy();
+  }
+
+  /**
+   * Like `reject`, but closes only the sending side, and discards further input. A socket that is
+   * destroyed with unread input is reset, which the client would see as a second, unrelated error.
+   * The caller must destroy the socket later if the client leaves it open.
+   */
+  end(reason: string): void {
+    if (!this.#isOpen) return;
+    this.#close();
+    this.#options.onRejected(reason);
+    this.#options.transport.resume();
+    this.#options.transport.end();
   }
 
   /**

@@ -7,7 +7,10 @@ import { lengthBytes } from "./frames.ts";
 
 export interface LoginOptions extends Pick<Caller, "address" | "listener"> {
   readonly identity: ConnectionIdentity;
-  /** Closes the connection immediately, and logs the reason. */
+  /**
+   * Ends the connection after a failed login, and logs the reason. If the client does not close its
+   * side, the SASL session destroys the socket.
+   */
   readonly close: (reason: string) => void;
 }
 

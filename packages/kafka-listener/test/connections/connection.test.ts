@@ -37,6 +37,7 @@ class TestConnection {
         uncork: () => undefined,
         pause: () => (this.isReading = false),
         resume: () => (this.isReading = true),
+        end: () => (this.isOpen = false),
         destroy: () => (this.isOpen = false),
       },
       budgets: { received: this.received, inFlight: this.inFlight, unread: this.unread, inbound },

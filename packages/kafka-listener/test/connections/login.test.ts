@@ -80,7 +80,7 @@ function recordingBroker() {
   return { broker: broker as unknown as BrokerApi, used, principals };
 }
 
-function connect({ usesSasl = true } = {}) {
+function connect({ usesSasl = true, closesItsSide = true } = {}) {
   const budget = () => new Budget<object>({ total: 1 << 25 });
   const inbound = new FairScheduler<object>({ timers });
   const budgets = { received: budget(), unread: budget(), inFlight: budget(), inbound };
@@ -96,6 +96,10 @@ function connect({ usesSasl = true } = {}) {
     connection.closed();
     server.close();
   };
+  const end = (): void => {
+    client.hasEnded = true;
+    if (closesItsSide) destroy();
+  };
   // As on a socket, bytes are lost if the connection closes before they have been sent.
   const write = (bytes: Uint8Array, sent: () => void) =>
     setTimeout(() => {
@@ -104,13 +108,14 @@ function connect({ usesSasl = true } = {}) {
     });
   const session = sasl.open({ address: "a:1", close: destroy });
   const connection = server.serve({
-    transport: { write, destroy, cork: silent, uncork: silent, pause: silent, resume: silent },
+    transport: { write, end, destroy, cork: silent, uncork: silent, pause: silent, resume: silent },
     address: "a:1",
     identity: { ...plaintextIdentity, sasl: usesSasl ? session : null },
     onIdle: (isIdle) => session.setIdle(isIdle),
   });
   const client = {
     isOpen: true,
+    hasEnded: false,
     /** Sends all frames at once, and returns the frames that arrive within half a second. */
     async send(...frames: readonly Uint8Array[]): Promise<Buffer[]> {
       connection.receive(Buffer.concat(frames));
@@ -192,6 +197,15 @@ test("a listener without SASL responds with ILLEGAL_SASL_STATE, and stays usable
   expect(decode(apis.saslHandshake, 0, first).errorCode).toBe(34);
   expect(decode(apis.saslAuthenticate, 1, second).errorCode).toBe(34);
   expect(client.principals).toEqual(["User:ANONYMOUS"]);
+});
+
+test("a failed login ends the connection in order, and destroys it only if it stays open", async () => {
+  const client = connect({ closesItsSide: false });
+  expect(await client.send(handshake(), authenticate("\0alice\0guess"))).toHaveLength(2);
+  expect(await client.send(request(apis.apiVersions, 0))).toEqual([]);
+  expect(client).toMatchObject({ hasEnded: true, isOpen: true });
+  await vi.advanceTimersByTimeAsync(2_000);
+  expect(client.isOpen).toBe(false);
 });
 
 test("an unknown mechanism gets the list of mechanisms before the connection closes", async () => {

@@ -204,6 +204,11 @@ class AcceptedSocket implements Transport {
 
   uncork(): void {}
 
+  /** The simulated network has no half-closed connections. */
+  end(): void {
+    this.destroy();
+  }
+
   pause(): void {
     this.#isPaused = true;
   }
