@@ -94,7 +94,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   compat: {
     purity: "edge",
-    imports: ["base", "records", "wire", "compression", "client", "testing", "sim"],
+    imports: ["base", "records", "wire", "compression", "security", "client", "testing", "sim"],
   },
   release: { purity: "edge", imports: [] },
   bench: { purity: "edge", imports: "anything" },

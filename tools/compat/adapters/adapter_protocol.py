@@ -1,6 +1,7 @@
 """Shared code of the Python adapters. src/clients/stdio-adapter.ts describes the protocol."""
 
 import json
+import ssl
 import sys
 import threading
 
@@ -15,6 +16,26 @@ HEARTBEAT_INTERVAL_MS = 1_000
 
 # The names under which a missing rebalance protocol is reported.
 PROTOCOL_FEATURES = {"cooperative": "cooperative rebalancing", "consumer": "the KIP-848 protocol"}
+
+
+def security_options(token_provider):
+    """Returns the TLS and SASL arguments, which kafka-python and aiokafka name alike.
+
+    `token_provider` wraps an OAUTHBEARER token in the library's provider class.
+    """
+    security = json.loads(sys.argv[2])
+    if not security:
+        return {}
+    context = ssl.create_default_context(cafile=security["caFile"])
+    if certificate := security.get("certificate"):
+        context.load_cert_chain(certificate["certFile"], certificate["keyFile"])
+    sasl = security.get("sasl")
+    if sasl is None:
+        return {"security_protocol": "SSL", "ssl_context": context}
+    options = {"security_protocol": "SASL_SSL", "ssl_context": context, "sasl_mechanism": sasl["mechanism"]}
+    if sasl["mechanism"] == "OAUTHBEARER":
+        return {**options, "sasl_oauth_token_provider": token_provider(sasl["token"])}
+    return {**options, "sasl_plain_username": sasl["username"], "sasl_plain_password": sasl["password"]}
 
 
 def encoded(value):

@@ -6,6 +6,7 @@ import threading
 from contextlib import asynccontextmanager
 
 from aiokafka import AIOKafkaConsumer, AIOKafkaProducer, TopicPartition
+from aiokafka.abc import AbstractTokenProvider
 from aiokafka.admin import AIOKafkaAdminClient, NewPartitions, NewTopic, RecordsToDelete
 from aiokafka.admin.config_resource import ConfigResource, ConfigResourceType
 from aiokafka.errors import for_code
@@ -16,12 +17,22 @@ from adapter_protocol import (
     SESSION_TIMEOUT_MS,
     Member,
     Unsupported,
+    security_options,
     serve,
     encoded,
     text,
 )
 
-bootstrap = {"bootstrap_servers": sys.argv[1].split(",")}
+
+class FixedToken(AbstractTokenProvider):
+    def __init__(self, value):
+        self.value = value
+
+    async def token(self):
+        return self.value
+
+
+bootstrap = {"bootstrap_servers": sys.argv[1].split(","), **security_options(FixedToken)}
 loop = asyncio.new_event_loop()
 threading.Thread(target=loop.run_forever, daemon=True).start()
 

@@ -1,8 +1,10 @@
 """The adapter for confluent-kafka. It implements the operations of src/adapter.ts."""
 
+import json
 import sys
+import time
 
-from confluent_kafka import Consumer, Producer, TopicPartition
+from confluent_kafka import Consumer, KafkaError, Producer, TopicPartition
 from confluent_kafka.admin import (
     AdminClient,
     AlterConfigOpType,
@@ -15,7 +17,7 @@ from confluent_kafka.admin import (
 
 from adapter_protocol import HEARTBEAT_INTERVAL_MS, SESSION_TIMEOUT_MS, Member, serve, text
 
-bootstrap = {"bootstrap.servers": sys.argv[1]}
+bootstrap = {"bootstrap.servers": sys.argv[1], **json.loads(sys.argv[2])}
 admin = AdminClient(bootstrap)
 
 
@@ -27,8 +29,15 @@ def only(futures):
 
 def produce(topic, records, codec, acks):
     errors = []
+
+    def on_error(error):
+        """librdkafka retries a failed login forever, and reports it only to this callback."""
+        if error.code() == KafkaError._AUTHENTICATION:
+            errors.append(str(error))
+
     idempotence = {"enable.idempotence": True} if acks == "all" else {}
-    producer = Producer({**bootstrap, "compression.type": codec, "acks": acks, **idempotence})
+    config = {"compression.type": codec, "acks": acks, "error_cb": on_error, **idempotence}
+    producer = Producer({**bootstrap, **config})
     for record in records:
         while True:
             try:
@@ -43,7 +52,10 @@ def produce(topic, records, codec, acks):
             except BufferError:
                 producer.poll(0.1)
         producer.poll(0)
-    if producer.flush(120) > 0 or errors:
+    deadline = time.monotonic() + 120
+    while len(producer) > 0 and not errors and time.monotonic() < deadline:
+        producer.flush(1)
+    if len(producer) > 0 or errors:
         raise RuntimeError(f"Some records were not delivered: {errors[:1]}")
 
 

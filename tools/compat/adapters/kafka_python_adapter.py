@@ -19,6 +19,7 @@ from adapter_protocol import (
     SESSION_TIMEOUT_MS,
     Member,
     Unsupported,
+    security_options,
     serve,
     encoded,
     text,
@@ -26,7 +27,21 @@ from adapter_protocol import (
 
 IS_LEGACY = kafka.__version__ == "2.0.2"
 
-bootstrap = {"bootstrap_servers": sys.argv[1].split(",")}
+if IS_LEGACY:
+    from kafka.oauth import AbstractTokenProvider
+else:
+    from kafka.net.sasl.oauth import AbstractTokenProvider
+
+
+class FixedToken(AbstractTokenProvider):
+    def __init__(self, value):
+        self.value = value
+
+    def token(self):
+        return self.value
+
+
+bootstrap = {"bootstrap_servers": sys.argv[1].split(","), **security_options(FixedToken)}
 admin = KafkaAdminClient(**bootstrap)
 
 

@@ -1,7 +1,7 @@
 // The operations that the checks perform with a client. Each client has an adapter that translates
 // them into calls of its own API. Adapters in other languages read them as JSON lines on stdin.
 
-import type { TransactionResult } from "@sordini/base";
+import type { SaslMechanism, TransactionResult } from "@sordini/base";
 
 /** A record whose key, value and headers are text. A null key or value is Kafka's null. */
 export interface SentRecord {
@@ -196,9 +196,53 @@ export interface ClientUnderTest {
 
 export interface PreparedClient {
   readonly version: string;
-  open(bootstrap: string): Promise<Adapter>;
+  /** Whether the client renews its SASL login on an open connection (KIP-368). */
+  readonly canReauthenticate: boolean;
+  /** Without `security`, the client connects in plaintext. */
+  open(bootstrap: string, security?: Security): Promise<Adapter>;
   /** Opens the client in a child process. It is defined only if `open` runs in this process. */
   openInSubprocess?(bootstrap: string): Promise<Adapter>;
+}
+
+/** How a client connects over TLS. Each adapter translates this into its client's own settings. */
+export interface Security {
+  /** The CA's certificate in PEM format. */
+  readonly caFile: string;
+  /** The same certificate, for Java. */
+  readonly trustStore: JavaStore;
+  /** The client's certificate for mutual TLS. */
+  readonly certificate?: ClientCertificate;
+  readonly sasl?: PasswordLogin | TokenLogin;
+}
+
+export interface JavaStore {
+  readonly file: string;
+  readonly type: "JKS" | "PKCS12";
+  readonly password: string;
+}
+
+export interface ClientCertificate {
+  readonly certFile: string;
+  readonly keyFile: string;
+  /** The same certificate and key, for Java. */
+  readonly keyStore: JavaStore;
+}
+
+export interface PasswordLogin {
+  readonly mechanism: Exclude<SaslMechanism, "OAUTHBEARER">;
+  readonly username: string;
+  readonly password: string;
+}
+
+/** A client that can request tokens by itself uses `endpoint`. The others are given `token`. */
+export interface TokenLogin {
+  readonly mechanism: "OAUTHBEARER";
+  readonly token: string;
+  readonly endpoint: {
+    readonly url: string;
+    readonly clientId: string;
+    readonly clientSecret: string;
+  };
 }
 
 /**

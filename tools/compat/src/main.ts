@@ -1,17 +1,18 @@
-// `npm run compat`: runs unmodified Kafka clients and tools against a cluster of three brokers.
+// `npm run compat`: runs unmodified Kafka clients and tools against real clusters.
 
 import { spawnSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { startCluster } from "@sordini/testing";
-import { MissingRuntimeError } from "./adapter.ts";
+import { type ClientUnderTest, MissingRuntimeError } from "./adapter.ts";
 import { clients } from "./clients/clients.ts";
-import { brokerSettings, checks, runChecks, type Result } from "./checks/run-checks.ts";
+import { checks, runChecks, type Result } from "./checks/run-checks.ts";
+import { Clusters } from "./clusters.ts";
 import { knownFailures } from "./known-failures.ts";
 import { compatibilityPage } from "./page/compatibility-page.ts";
 import { programs } from "./programs.ts";
-import { type ClientReport, storeResults } from "./results.ts";
+import { checkNames, type ClientReport, storeResults } from "./results.ts";
+import { runSecurityChecks, securityChecks } from "./security/checks.ts";
 
 const names = [...clients, ...programs].map(({ name }) => name);
 const help = `Runs unmodified Kafka clients against a real cluster and writes docs/compatibility.md.
@@ -19,7 +20,7 @@ const help = `Runs unmodified Kafka clients against a real cluster and writes do
 Usage: npm run compat -- [options]
 
   --client NAME   Run only this client: ${names.join(", ")}
-  --check TEXT    Run only the checks whose name contains TEXT
+  --check TEXT    Run only the checks whose name contains TEXT, such as Security
   --help          Show this text
 
 Checks that do not run keep their previous results in tools/compat/results.json.
@@ -46,40 +47,49 @@ async function main(): Promise<number> {
   const chosen = clients.filter(({ name }) => only === undefined || name === only);
   const isFullRun = only === undefined && check === "";
   const chosenPrograms = programs.filter(({ name }) => isFullRun || name === only);
-  const chosenChecks = checks.filter(({ name }) => name.includes(check));
-  if (chosen.length + chosenPrograms.length === 0 || chosenChecks.length === 0) {
+  const isChosen = (name: string): boolean => name.includes(check);
+  if (chosen.length + chosenPrograms.length === 0 || !checkNames.some(isChosen)) {
     process.stderr.write(help);
     return 2;
   }
-  await using cluster = await startCluster({ brokers: 3, settings: brokerSettings });
+  await using clusters = new Clusters();
   const reports: ClientReport[] = [];
   for (const client of chosen) {
-    const report = await orSkipped(client.name, async () => {
-      const prepared = await client.prepare();
-      print(`${client.name} ${prepared.version}`);
-      return {
-        name: client.name,
-        version: prepared.version,
-        results: await runChecks({
-          client,
-          prepared,
-          cluster,
-          checks: chosenChecks,
-          onResult: printResult,
-        }),
-      };
-    });
+    const report = await orSkipped(client.name, () => runClient(client, clusters, isChosen));
     if (report !== null) reports.push(report);
   }
   for (const each of chosenPrograms) {
     const { name, version } = each;
     print(`${name} ${version}`);
-    const results = await orSkipped(name, () => each.run(cluster.bootstrap, printResult));
+    const results = await orSkipped(name, () => each.run(clusters, printResult));
     if (results !== null) reports.push({ name, version, results });
   }
   const page = compatibilityPage(storeResults(reports));
   writeFileSync(join(import.meta.dirname, "..", "..", "..", "docs", "compatibility.md"), page);
   return unexpectedOutcomes(reports).length === 0 ? 0 : 1;
+}
+
+async function runClient(
+  client: ClientUnderTest,
+  clusters: Clusters,
+  isChosen: (check: string) => boolean,
+): Promise<ClientReport> {
+  const prepared = await client.prepare();
+  print(`${client.name} ${prepared.version}`);
+  const options = { client, prepared, onResult: printResult };
+  const results: Result[] = [];
+  const inPlaintext = checks.filter(({ name }) => isChosen(name));
+  if (inPlaintext.length > 0) {
+    const cluster = await clusters.plaintext();
+    results.push(...(await runChecks({ ...options, cluster, checks: inPlaintext })));
+  }
+  const secured = securityChecks.filter(({ name }) => isChosen(name));
+  if (secured.length > 0) {
+    const cluster = await orSkipped("the security checks", () => clusters.secure());
+    if (cluster)
+      results.push(...(await runSecurityChecks({ ...options, cluster, checks: secured })));
+  }
+  return { name: client.name, version: prepared.version, results };
 }
 
 /** Runs `work`. If a runtime is missing, prints that the client is skipped and returns null. */

@@ -1,6 +1,8 @@
 import { kafkaVersion } from "./clients/java.ts";
 import type { Result } from "./checks/run-checks.ts";
+import type { Clusters } from "./clusters.ts";
 import { runFrameworks } from "./frameworks.ts";
+import { runSecurityTools } from "./security/tools.ts";
 import { runTools } from "./tools.ts";
 import { runTutorials } from "./tutorials.ts";
 
@@ -9,12 +11,25 @@ export interface ProgramSuite {
   readonly name: string;
   /** The version of the programs, or an empty string if they are part of this repository. */
   readonly version: string;
-  run(bootstrap: string, onResult: (result: Result) => void): Promise<readonly Result[]>;
+  run(clusters: Clusters, onResult: OnResult): Promise<readonly Result[]>;
 }
+
+type OnResult = (result: Result) => void;
 
 /** All suites, in the order in which they run. */
 export const programs: readonly ProgramSuite[] = [
-  { name: "tutorials", version: "", run: runTutorials },
-  { name: "kafka-tools", version: kafkaVersion, run: runTools },
-  { name: "frameworks", version: kafkaVersion, run: runFrameworks },
+  { name: "tutorials", version: "", run: inPlaintext(runTutorials) },
+  { name: "kafka-tools", version: kafkaVersion, run: inPlaintext(runTools) },
+  {
+    name: "security-tools",
+    version: kafkaVersion,
+    run: async (clusters, onResult) => runSecurityTools(await clusters.secure(), onResult),
+  },
+  { name: "frameworks", version: kafkaVersion, run: inPlaintext(runFrameworks) },
 ];
+
+function inPlaintext(
+  run: (bootstrap: string, onResult: OnResult) => Promise<readonly Result[]>,
+): ProgramSuite["run"] {
+  return async (clusters, onResult) => run((await clusters.plaintext()).bootstrap, onResult);
+}

@@ -2,6 +2,10 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { checks, type Result } from "./checks/run-checks.ts";
 import { clients } from "./clients/clients.ts";
 import { programs } from "./programs.ts";
+import { securityChecks } from "./security/checks.ts";
+
+/** The names of the checks that every client runs, in the order of their results. */
+export const checkNames = [...checks, ...securityChecks].map(({ name }) => name);
 
 /** The latest results of one client or program suite. */
 export interface ClientReport {
@@ -32,7 +36,7 @@ export function storeResults(reports: readonly ClientReport[]): readonly ClientR
 function merge(before?: ClientReport, after?: ClientReport): ClientReport | undefined {
   if (before === undefined || after === undefined) return after ?? before;
   if (programs.some(({ name }) => name === after.name)) return after;
-  const results = checks.flatMap(({ name }) => {
+  const results = checkNames.flatMap((name) => {
     const hasName = ({ check }: Result): boolean => check === name;
     return after.results.find(hasName) ?? before.results.find(hasName) ?? [];
   });

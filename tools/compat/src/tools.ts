@@ -9,7 +9,7 @@ import type { Result } from "./checks/run-checks.ts";
 import { invoke } from "./checks/context.ts";
 
 /** An invocation of one of Kafka's shell tools. */
-interface ToolCall {
+export interface ToolCall {
   /**
    * The command line. SERVER stands for the bootstrap servers, which are otherwise appended, and
    * FILE for a file that contains `input`.
@@ -17,6 +17,8 @@ interface ToolCall {
   readonly line: string;
   /** The pattern that the tool's stdout must match. */
   readonly prints: RegExp;
+  /** Whether the tool must exit with an error. `prints` then applies to stdout and stderr. */
+  readonly fails?: true;
   /** The text for stdin and for FILE. */
   readonly input?: string;
 }
@@ -40,6 +42,8 @@ const classes: Readonly<Record<string, string>> = {
   "kafka-features.sh": "org.apache.kafka.tools.FeatureCommand",
   "kafka-transactions.sh": "org.apache.kafka.tools.TransactionsCommand",
   "kafka-log-dirs.sh": "org.apache.kafka.tools.LogDirsCommand",
+  "kafka-acls.sh": "org.apache.kafka.tools.AclCommand",
+  "kafka-delegation-tokens.sh": "org.apache.kafka.tools.DelegationTokenCommand",
   "kafka-cluster.sh": "org.apache.kafka.tools.ClusterTool",
 };
 
@@ -202,48 +206,56 @@ export async function runTools(
   }
   const results: Result[] = [];
   for (const call of calls) {
-    const result = await outcomeOf(call, { java, bootstrap });
+    const result = await runToolCall(call, { java, bootstrap });
     results.push(result);
     onResult(result);
   }
   return results;
 }
 
-interface ToolContext {
+export interface ToolContext {
   readonly java: readonly string[];
   readonly bootstrap: string;
+  /** The contents of further files, by the word that stands for each in a command line. */
+  readonly files?: Readonly<Record<string, string>>;
 }
 
-async function outcomeOf(
-  { line, prints, input = "" }: ToolCall,
-  { java, bootstrap }: ToolContext,
-): Promise<Result> {
+/** Runs one tool. If it does not exit or print as expected, the result says so. */
+export async function runToolCall(call: ToolCall, context: ToolContext): Promise<Result> {
+  const { line, prints, fails = false } = call;
+  const { hasFailed, output } = await execute(call, context);
+  if (hasFailed === fails && prints.test(output.trim())) {
+    return { check: line, outcome: "passed", reason: null };
+  }
+  const reason = hasFailed ? output.slice(-outputLengthMax) : output.slice(0, outputLengthMax);
+  return { check: line, outcome: "failed", reason };
+}
+
+async function execute(
+  { line, input = "" }: ToolCall,
+  { java, bootstrap, files }: ToolContext,
+): Promise<{ readonly hasFailed: boolean; readonly output: string }> {
   const directory = mkdtempSync(join(tmpdir(), "sordini-compat-"));
-  const file = join(directory, "input");
-  writeFileSync(file, input);
+  const replacements = new Map([["SERVER", bootstrap]]);
+  for (const [word, contents] of Object.entries({ ...files, FILE: input })) {
+    writeFileSync(join(directory, word), contents);
+    replacements.set(word, join(directory, word));
+  }
   const commandLine = line.includes("SERVER") ? line : `${line} --bootstrap-server SERVER`;
   const [script = "", ...args] = commandLine
-    .replace("FILE", file)
-    .replace("SERVER", bootstrap)
-    .split(" ");
+    .split(" ")
+    .map((word) => replacements.get(word) ?? word);
   const [program = "", ...options] = java;
   try {
     const output = await run(program, [...options, classes[script] ?? script, ...args], {
       input,
       timeoutMs: toolMsMax,
     });
-    const isExpected = prints.test(output.trim());
-    return {
-      check: line,
-      outcome: isExpected ? "passed" : "failed",
-      reason: isExpected ? null : output.slice(0, outputLengthMax),
-    };
+    return { hasFailed: false, output };
   } catch (error) {
-    return {
-      check: line,
-      outcome: "failed",
-      reason: (error as Error).message.slice(-outputLengthMax),
-    };
+    // The message ends with stderr, but some tools print their errors to stdout.
+    const { message, cause } = error as Error & { cause?: { stdout?: string } };
+    return { hasFailed: true, output: message + (cause?.stdout ?? "") };
   } finally {
     rmSync(directory, { recursive: true });
   }

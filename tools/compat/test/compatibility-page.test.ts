@@ -1,10 +1,9 @@
 import { apis } from "@sordini/wire";
 import { expect, test } from "vitest";
-import { checks } from "../src/checks/run-checks.ts";
 import { clients } from "../src/clients/clients.ts";
 import { apiTable } from "../src/page/api-table.ts";
 import { clientTables, compatibilityPage } from "../src/page/compatibility-page.ts";
-import { readResults } from "../src/results.ts";
+import { checkNames, readResults } from "../src/results.ts";
 
 // scripts/docs.test.ts verifies that docs/compatibility.md is up to date.
 
@@ -17,7 +16,7 @@ test("every stored result of a client belongs to an existing check", () => {
   const stored = readResults()
     .filter((report) => clients.some(({ name }) => name === report.name))
     .flatMap(({ results }) => results.map(({ check }) => check));
-  expect(stored.filter((check) => !checks.some(({ name }) => name === check))).toEqual([]);
+  expect(stored.filter((check) => !checkNames.includes(check))).toEqual([]);
 });
 
 test("a check without a stored result is shown as not tested", () => {

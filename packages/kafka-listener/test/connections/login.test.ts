@@ -199,7 +199,7 @@ test("a listener without SASL responds with ILLEGAL_SASL_STATE, and stays usable
   expect(client.principals).toEqual(["User:ANONYMOUS"]);
 });
 
-test("a failed login ends the connection in order, and destroys it only if it stays open", async () => {
+test("a failed login half-closes the connection, and destroys it only later", async () => {
   const client = connect({ closesItsSide: false });
   expect(await client.send(handshake(), authenticate("\0alice\0guess"))).toHaveLength(2);
   expect(await client.send(request(apis.apiVersions, 0))).toEqual([]);

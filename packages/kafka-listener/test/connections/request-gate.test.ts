@@ -54,7 +54,7 @@ test("a client in debt cannot leave any number of closed connections waiting", (
   const produceAllowance = (_: Caller, throttle: Throttle) =>
     throttle.pause("producer_byte_rate", endlessDelay);
   server.open({ canAccept: () => true, produceAllowance } as unknown as BrokerApi);
-  const flow = { cork: ignore, uncork: ignore, pause: ignore, resume: ignore };
+  const flow = { cork: ignore, uncork: ignore, end: ignore, pause: ignore, resume: ignore };
   const transport = { ...flow, write: ignore, destroy: ignore };
 
   for (let port = 0; port < drainingConnectionsMax + 10; port++) {

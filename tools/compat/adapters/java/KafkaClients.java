@@ -35,12 +35,14 @@ import org.apache.kafka.common.serialization.StringSerializer;
 public class KafkaClients {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static String bootstrap;
+    private static Properties security;
     private static Admin admin;
     private static Member member;
     private static KafkaProducer<String, String> transactional;
 
     public static void main(String[] arguments) throws Exception {
         bootstrap = arguments[0];
+        security = JSON.readValue(arguments[1], Properties.class);
         admin = Admin.create(common());
         var lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (var line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -63,6 +65,7 @@ public class KafkaClients {
     private static Properties common() {
         var properties = new Properties();
         properties.put("bootstrap.servers", bootstrap);
+        properties.putAll(security);
         return properties;
     }
 

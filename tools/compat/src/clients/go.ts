@@ -8,10 +8,12 @@ interface GoClient {
   readonly module: string;
   readonly partitioner: Partitioner;
   readonly isIdempotent: boolean;
+  readonly canReauthenticate: boolean;
 }
 
 /** Describes a Go client. Its version is pinned in `adapters/go/go.mod`. */
-function goClient({ name, module, partitioner, isIdempotent }: GoClient): ClientUnderTest {
+function goClient(client: GoClient): ClientUnderTest {
+  const { name, module, partitioner, isIdempotent, canReauthenticate } = client;
   const directory = join(adaptersDirectory, "go");
   return {
     name,
@@ -23,7 +25,8 @@ function goClient({ name, module, partitioner, isIdempotent }: GoClient): Client
       const version = await run("go", ["list", "-m", "-f", "{{.Version}}", module], { directory });
       return {
         version: version.trim().replace("v", ""),
-        open: async (bootstrap) => openStdioAdapter([program], bootstrap),
+        canReauthenticate,
+        open: async (bootstrap, security) => openStdioAdapter([program], bootstrap, security),
       };
     },
   };
@@ -34,6 +37,7 @@ export const franzGo = goClient({
   module: "github.com/twmb/franz-go",
   partitioner: "murmur2",
   isIdempotent: true,
+  canReauthenticate: true,
 });
 
 export const sarama = goClient({
@@ -41,6 +45,7 @@ export const sarama = goClient({
   module: "github.com/IBM/sarama",
   partitioner: "fnv1a",
   isIdempotent: true,
+  canReauthenticate: true,
 });
 
 export const kafkaGo = goClient({
@@ -48,4 +53,5 @@ export const kafkaGo = goClient({
   module: "github.com/segmentio/kafka-go",
   partitioner: "fnv1a",
   isIdempotent: false,
+  canReauthenticate: false,
 });

@@ -8,6 +8,7 @@ import library, {
   logLevel,
   Partitioners,
   type Producer,
+  type SASLOptions,
   type Transaction,
 } from "kafkajs";
 import {
@@ -18,9 +19,11 @@ import {
   NotTestedError,
   type Operations,
   type ReadRecord,
+  type Security,
   sessionTimeoutMs,
   UnsupportedError,
 } from "../adapter.ts";
+import { nodeTlsOptions } from "./node-tls.ts";
 import { subprocessOpener } from "./subprocess.ts";
 
 /** The kafkajs client. It has no manual partition assignment, so every read uses a group. */
@@ -31,16 +34,18 @@ export const kafkajs: ClientUnderTest = {
   prepare: async () => ({
     version: (createRequire(import.meta.url)("kafkajs/package.json") as { version: string })
       .version,
+    canReauthenticate: true,
     open,
     openInSubprocess: subprocessOpener("kafkajs"),
   }),
 };
 
-async function open(bootstrap: string): Promise<Adapter> {
+async function open(bootstrap: string, security?: Security): Promise<Adapter> {
   const options = {
     clientId: "compat",
     brokers: bootstrap.split(","),
     logLevel: logLevel.NOTHING,
+    ...(security && securityOptions(security)),
   };
   const kafka = new Kafka({ ...options, retry: { retries: 20 } });
   const admin = kafka.admin({ retry: { retries: 5 } });
@@ -75,6 +80,23 @@ async function open(bootstrap: string): Promise<Adapter> {
       await admin.disconnect();
     },
   };
+}
+
+function securityOptions(security: Security): Partial<KafkaConfig> {
+  const { sasl } = security;
+  return {
+    ssl: nodeTlsOptions(security),
+    ...(sasl && { sasl: saslOptions(sasl) }),
+    // With the default of 10 s, kafkajs would repeat a shorter login before every request.
+    reauthenticationThreshold: 1_000,
+  };
+}
+
+function saslOptions(sasl: NonNullable<Security["sasl"]>): SASLOptions {
+  if (sasl.mechanism === "OAUTHBEARER") {
+    return { mechanism: "oauthbearer", oauthBearerProvider: async () => ({ value: sasl.token }) };
+  }
+  return { ...sasl, mechanism: sasl.mechanism.toLowerCase() } as SASLOptions;
 }
 
 async function join(options: KafkaConfig, request: Operations["join"]["request"]) {

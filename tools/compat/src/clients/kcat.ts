@@ -7,12 +7,14 @@ import {
   NotTestedError,
   type Operations,
   type ReadRecord,
+  type Security,
   type SentRecord,
   sessionTimeoutMs,
   UnsupportedError,
 } from "../adapter.ts";
 import { until } from "../until.ts";
 import { run } from "./install.ts";
+import { librdkafkaSettings } from "./librdkafka.ts";
 
 /** The kcat command-line client, as installed on the system. */
 export const kcat: ClientUnderTest = {
@@ -24,27 +26,41 @@ export const kcat: ClientUnderTest = {
     const [, own = "?", library = "?"] = /Version (\S+).*librdkafka (\S+)/s.exec(version) ?? [];
     return {
       version: `${own} (librdkafka ${library})`,
-      // The unreachable address goes last. kcat exits if the first connection is refused before it
-      // has registered the second address.
-      open: async (bootstrap) => open(bootstrap.split(",").toReversed().join(",")),
+      canReauthenticate: library.localeCompare("2.2.0", "en", { numeric: true }) >= 0,
+      open: async (bootstrap, security) => open(connectionArguments(bootstrap, security)),
     };
   },
 };
 
-function open(bootstrap: string): Adapter {
-  const kcatOutput = (...args: readonly string[]) => run("kcat", ["-b", bootstrap, ...args]);
+function connectionArguments(bootstrap: string, security?: Security): readonly string[] {
+  // kcat has no token callback, and Debian builds librdkafka without its OIDC support.
+  if (security?.sasl?.mechanism === "OAUTHBEARER") {
+    throw new UnsupportedError("a way to supply a signed OAUTHBEARER token (in Debian's build)");
+  }
+  // The unreachable address goes last. kcat exits if the first connection is refused before it has
+  // registered the second address.
+  const brokers = bootstrap.split(",").toReversed().join(",");
+  return ["-b", brokers, ...settingArguments(security ? librdkafkaSettings(security) : {})];
+}
+
+function settingArguments(settings: object): readonly string[] {
+  return Object.entries(settings).flatMap(([name, value]) => ["-X", `${name}=${value}`]);
+}
+
+function open(connection: readonly string[]): Adapter {
+  const kcatOutput = (...args: readonly string[]) => run("kcat", [...connection, ...args]);
   const list = async (...args: readonly string[]) =>
     JSON.parse(await kcatOutput("-L", "-J", ...args)) as Listing;
-  const transactions = transactionOperations(bootstrap);
+  const transactions = transactionOperations(connection);
   let member: KcatMember | null = null;
   return {
     join: async (request) => {
-      member = join(bootstrap, request);
+      member = join(connection, request);
       return null;
     },
     progress: async () => member?.progress() ?? { partitions: [], values: [] },
     kill: () => void member?.child.kill("SIGKILL"),
-    produce: (request) => produce(bootstrap, request),
+    produce: (request) => produce(connection, request),
     commit: () => Promise.reject(new UnsupportedError("manual offset commits")),
     createTopic: () => Promise.reject(new UnsupportedError("admin commands")),
     ...transactions,
@@ -73,7 +89,7 @@ function open(bootstrap: string): Adapter {
 }
 
 /** One kcat process is one transaction. It commits when its input ends, and aborts on SIGINT. */
-function transactionOperations(bootstrap: string): Adapter {
+function transactionOperations(connection: readonly string[]): Adapter {
   let id = "";
   let child: ChildProcess | undefined;
   let stderr = "";
@@ -83,7 +99,7 @@ function transactionOperations(bootstrap: string): Adapter {
       return null;
     },
     sendInTransaction: async ({ topic, records }) => {
-      const args = ["-b", bootstrap, "-t", topic];
+      const args = [...connection, "-t", topic];
       // Without -E, kcat exits when it has lost all of its connections.
       const transactional = ["-X", `transactional.id=${id}`, "-m", "60", "-E"];
       child = spawn("kcat", ["-P", ...args, ...transactional, "-K", delimiter]);
@@ -120,7 +136,7 @@ interface KcatMember {
 }
 
 function join(
-  bootstrap: string,
+  connection: readonly string[],
   { group, topic, protocol, instance }: Operations["join"]["request"],
 ): KcatMember {
   if (protocol === "consumer") throw new UnsupportedError("the KIP-848 protocol");
@@ -135,8 +151,8 @@ function join(
     "heartbeat.interval.ms": heartbeatIntervalMs,
     ...(instance === null ? {} : { "group.instance.id": instance }),
   };
-  const args = Object.entries(settings).flatMap(([name, value]) => ["-X", `${name}=${value}`]);
-  const child = spawn("kcat", ["-b", bootstrap, "-u", ...args, "-G", group, topic]);
+  const args = settingArguments(settings);
+  const child = spawn("kcat", [...connection, "-u", ...args, "-G", group, topic]);
   let [read, stderr] = ["", ""];
   child.stdout.on("data", (chunk: Buffer) => (read += chunk.toString()));
   child.stderr.on("data", (chunk: Buffer) => (stderr += chunk.toString()));
@@ -172,13 +188,13 @@ function toRecord(line: string): ReadRecord {
  * of a key are command-line options that apply to all of its input.
  */
 async function produce(
-  bootstrap: string,
+  connection: readonly string[],
   request: Operations["produce"]["request"],
 ): Promise<null> {
   const { topic, records, codec, acks } = request;
   const acksValue = acks === "all" ? "-1" : String(acks);
   const idempotent = acks === "all" ? ["-X", "enable.idempotence=true"] : [];
-  const args = ["-P", "-b", bootstrap, "-t", topic, "-z", codec, "-X", `acks=${acksValue}`];
+  const args = ["-P", ...connection, "-t", topic, "-z", codec, "-X", `acks=${acksValue}`];
   for (const similar of groupConsecutive(records)) {
     const [{ key, headers = {} }] = similar as [SentRecord];
     const headerArgs = Object.entries(headers).flatMap(([name, value]) => [

@@ -3,6 +3,7 @@ import { createRequire } from "node:module";
 import { setTimeout as sleep } from "node:timers/promises";
 import {
   Admin,
+  type ConnectionOptions,
   Consumer,
   compatibilityPartitioner,
   consumerFetchesChannel,
@@ -18,8 +19,10 @@ import {
   heartbeatIntervalMs,
   type Operations,
   type ReadRecord,
+  type Security,
   sessionTimeoutMs,
 } from "../adapter.ts";
+import { nodeTlsOptions } from "./node-tls.ts";
 import { subprocessOpener } from "./subprocess.ts";
 
 /** The @platformatic/kafka client. Its streams need a group, so `read` uses the low-level fetch. */
@@ -29,6 +32,7 @@ export const platformatic: ClientUnderTest = {
   isIdempotent: true,
   prepare: async () => ({
     version: versionOf("@platformatic/kafka"),
+    canReauthenticate: true,
     open,
     openInSubprocess: subprocessOpener("@platformatic/kafka"),
   }),
@@ -39,14 +43,19 @@ function versionOf(library: string): string {
   return (createRequire(entry)("../package.json") as { readonly version: string }).version;
 }
 
-interface Options {
+interface Options extends Pick<ConnectionOptions, "tls" | "sasl"> {
   readonly clientId: string;
   readonly bootstrapBrokers: string[];
   readonly retries: number;
 }
 
-async function open(bootstrap: string): Promise<Adapter> {
-  const options = { clientId: "compat", bootstrapBrokers: bootstrap.split(","), retries: 50 };
+async function open(bootstrap: string, security?: Security): Promise<Adapter> {
+  const options = {
+    clientId: "compat",
+    bootstrapBrokers: bootstrap.split(","),
+    retries: 50,
+    ...(security && securityOptions(security)),
+  };
   // The library also retries permanent errors, which some checks provoke.
   const admin = new Admin({ ...options, retries: 3 });
   const consumer = new Consumer({ ...options, groupId: "none" });
@@ -82,6 +91,14 @@ async function open(bootstrap: string): Promise<Adapter> {
       await admin.close();
     },
   };
+}
+
+function securityOptions(security: Security): Pick<Options, "tls" | "sasl"> {
+  const { sasl } = security;
+  const tls = nodeTlsOptions(security);
+  if (sasl === undefined) return { tls };
+  if (sasl.mechanism !== "OAUTHBEARER") return { tls, sasl };
+  return { tls, sasl: { mechanism: sasl.mechanism, token: sasl.token } };
 }
 
 async function join(options: Options, request: Operations["join"]["request"]) {

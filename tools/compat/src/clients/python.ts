@@ -1,7 +1,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { ClientUnderTest, Partitioner } from "../adapter.ts";
+import type { ClientUnderTest, Partitioner, Security } from "../adapter.ts";
 import { adaptersDirectory, installDirectory, run } from "./install.ts";
+import { librdkafkaSettings } from "./librdkafka.ts";
 import { openStdioAdapter } from "./stdio-adapter.ts";
 
 interface PythonClient {
@@ -12,6 +13,9 @@ interface PythonClient {
   readonly adapter: string;
   readonly partitioner: Partitioner;
   readonly isIdempotent: boolean;
+  readonly canReauthenticate: boolean;
+  /** Converts the security options for the adapter. By default, it receives them unchanged. */
+  readonly settingsOf?: (security: Security) => object;
 }
 
 export interface PythonClientUnderTest extends ClientUnderTest {
@@ -20,7 +24,8 @@ export interface PythonClientUnderTest extends ClientUnderTest {
 }
 
 function pythonClient(client: PythonClient): PythonClientUnderTest {
-  const { name, version, adapter, partitioner, isIdempotent } = client;
+  const { name, version, adapter, partitioner, isIdempotent, canReauthenticate } = client;
+  const { settingsOf = (security) => security } = client;
   return {
     name,
     partitioner,
@@ -28,7 +33,12 @@ function pythonClient(client: PythonClient): PythonClientUnderTest {
     python: () => install(client),
     async prepare() {
       const command = [await install(client), join(adaptersDirectory, adapter)];
-      return { version, open: async (bootstrap) => openStdioAdapter(command, bootstrap) };
+      return {
+        version,
+        canReauthenticate,
+        open: async (bootstrap, security) =>
+          openStdioAdapter(command, bootstrap, security && settingsOf(security)),
+      };
     },
   };
 }
@@ -52,6 +62,8 @@ export const confluentKafka = pythonClient({
   adapter: "confluent_kafka_adapter.py",
   partitioner: "crc32",
   isIdempotent: true,
+  canReauthenticate: true,
+  settingsOf: librdkafkaSettings,
 });
 
 export const kafkaPython = pythonClient({
@@ -61,6 +73,7 @@ export const kafkaPython = pythonClient({
   adapter: "kafka_python_adapter.py",
   partitioner: "murmur2",
   isIdempotent: true,
+  canReauthenticate: true,
 });
 
 /**
@@ -74,6 +87,7 @@ export const legacyKafkaPython = pythonClient({
   adapter: "kafka_python_adapter.py",
   partitioner: "murmur2",
   isIdempotent: false,
+  canReauthenticate: false,
 });
 
 export const aiokafka = pythonClient({
@@ -83,4 +97,5 @@ export const aiokafka = pythonClient({
   adapter: "aiokafka_adapter.py",
   partitioner: "murmur2",
   isIdempotent: true,
+  canReauthenticate: false,
 });

@@ -20,11 +20,16 @@ interface Line {
 
 /**
  * Starts an adapter as a child process. The adapter reads one request per line from stdin, such as
- * `{ "operation": "produce", ... }`, and writes one `Line` of JSON to stdout for each.
+ * `{ "operation": "produce", ... }`, and writes one `Line` of JSON to stdout for each. Its
+ * arguments are `bootstrap`, and `security` as JSON, which is an empty object for plaintext.
  */
-export function openStdioAdapter(command: readonly string[], bootstrap: string): Adapter {
+export function openStdioAdapter(
+  command: readonly string[],
+  bootstrap: string,
+  security: object = {},
+): Adapter {
   const [program = "", ...args] = command;
-  const child = spawn(program, [...args, bootstrap], { stdio: ["pipe", "pipe", "pipe"] });
+  const child = spawn(program, [...args, bootstrap, JSON.stringify(security)]);
   const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]();
   let stderr = "";
   child.stderr.on("data", (chunk: Buffer) => {

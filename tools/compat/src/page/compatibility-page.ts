@@ -1,6 +1,6 @@
-import { checks, type Result } from "../checks/run-checks.ts";
+import type { Result } from "../checks/run-checks.ts";
 import { knownFailures } from "../known-failures.ts";
-import type { ClientReport } from "../results.ts";
+import { checkNames, type ClientReport } from "../results.ts";
 import { apiTable } from "./api-table.ts";
 import { featureTable } from "./features.ts";
 import { table } from "./markdown.ts";
@@ -18,6 +18,20 @@ const marks: Readonly<Record<Result["outcome"], string>> = {
   unsupported: "n/a",
   untested: "not tested",
 };
+
+const legend = `| Result | Meaning |
+| --- | --- |
+| ${marks.passed} | The test ran and passed. |
+| ${marks.failed} | The test ran and failed. |
+| ${marks.unsupported} | The client does not have this feature, with any broker. |
+| ${marks.untested} | Sordini has this feature, but we have not tested it with this client. |`;
+
+const securityNote = `\
+The security tests use one node that runs from JKS stores and enforces ACLs. Over TLS, mutual TLS
+and each SASL mechanism, the client produces, consumes in a group and commits. Its only ACLs allow
+Write and Read on the topic, and Read on the group. OAUTHBEARER tokens are signed, and the node
+verifies them with a JWKS. Java and confluent-kafka request their tokens from the provider
+themselves.`;
 
 /** Returns the text of docs/compatibility.md for the given results. It runs no client. */
 export function compatibilityPage(reports: readonly ClientReport[]): string {
@@ -50,12 +64,9 @@ MirrorMaker has not been tested.
 \`npm run compat\` runs each client, unmodified, against a cluster of three brokers. The first
 address in the bootstrap list is unreachable on purpose.
 
-| Result | Meaning |
-| --- | --- |
-| ${marks.passed} | The test ran and passed. |
-| ${marks.failed} | The test ran and failed. |
-| ${marks.unsupported} | The client does not have this feature, with any broker. |
-| ${marks.untested} | Sordini has this feature, but we have not tested it with this client. |
+${securityNote}
+
+${legend}
 
 ${clientSections.join("\n\n")}
 
@@ -80,6 +91,8 @@ including the errors that are expected for a group with active members.
 
 ${programTable("Command", tools.results.map(asCode))}
 
+${securityToolSection(reportOf("security-tools"))}
+
 ## API keys and versions
 
 The table lists every API that Kafka's clients and admin tools use. It omits the APIs that only
@@ -91,9 +104,20 @@ ${apiTable()}
 `;
 }
 
+function securityToolSection({ results }: ClientReport): string {
+  return `### Users, ACLs and quotas
+
+These commands run in this order over SASL_SSL. \`ADMIN\` is the properties file of a super user,
+and \`CAROL\` that of the user whom the first command creates. The test expects Kafka's errors
+while that user lacks an ACL or a credential, and for delegation tokens. It also checks that the
+quota throttles the producer.
+
+${programTable("Command", results.map(asCode))}`;
+}
+
 function clientSection(title: string, reports: readonly ClientReport[]): string {
   const titles = ["Feature", ...reports.map(({ name, version }) => `${name} ${version}`)];
-  const rows = checks.map(({ name }) => {
+  const rows = checkNames.map((name) => {
     const results = reports.map((report) => report.results.find(({ check }) => check === name));
     return [name, ...results.map((result) => marks[result?.outcome ?? "untested"])];
   });

@@ -10,6 +10,8 @@ const supported: Readonly<Record<string, string>> = {
   "Retention and log compaction": "",
   "Topic, config and group administration": "",
   "Preferred leader election": "",
+  "TLS and mutual TLS": "With PEM, PKCS#12 and JKS stores, which reload without a restart",
+  "SASL authentication": "PLAIN, SCRAM and OAUTHBEARER, with re-authentication (KIP-368)",
   ACLs: "With CIDR hosts and an audit-only mode",
   "Client quotas": "",
   "Adding and removing controllers (KIP-853)": "",
@@ -17,8 +19,7 @@ const supported: Readonly<Record<string, string>> = {
 
 const missing: Readonly<Record<string, string>> = {
   "Two-phase commit (KIP-939)": "",
-  TLS: "Use a private network",
-  "SASL authentication": "",
+  "Kerberos (SASL/GSSAPI)": "Use SCRAM, OAUTHBEARER or mutual TLS",
   "Delegation tokens": "",
   "Partition reassignment": "A topic's replicas and replication factor cannot be changed",
   "Share groups (KIP-932)": "",

@@ -12,6 +12,10 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kadm"
 	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/sasl"
+	"github.com/twmb/franz-go/pkg/sasl/oauth"
+	"github.com/twmb/franz-go/pkg/sasl/plain"
+	"github.com/twmb/franz-go/pkg/sasl/scram"
 )
 
 var codecs = map[string]kgo.CompressionCodec{
@@ -20,11 +24,31 @@ var codecs = map[string]kgo.CompressionCodec{
 }
 
 func open(options ...kgo.Opt) *kgo.Client {
-	client, err := kgo.NewClient(append(options, kgo.SeedBrokers(compat.Bootstrap()...))...)
+	options = append(options, kgo.SeedBrokers(compat.Bootstrap()...))
+	if compat.TLS != nil {
+		options = append(options, kgo.DialTLSConfig(compat.TLS))
+	}
+	if compat.SASL != nil {
+		options = append(options, kgo.SASL(mechanism(compat.SASL)))
+	}
+	client, err := kgo.NewClient(options...)
 	if err != nil {
 		panic(err)
 	}
 	return client
+}
+
+func mechanism(login *compat.Login) sasl.Mechanism {
+	switch login.Mechanism {
+	case "PLAIN":
+		return plain.Auth{User: login.Username, Pass: login.Password}.AsMechanism()
+	case "SCRAM-SHA-256":
+		return scram.Auth{User: login.Username, Pass: login.Password}.AsSha256Mechanism()
+	case "SCRAM-SHA-512":
+		return scram.Auth{User: login.Username, Pass: login.Password}.AsSha512Mechanism()
+	default:
+		return oauth.Auth{Token: login.Token}.AsMechanism()
+	}
 }
 
 func produce(request compat.Request) (any, error) {
@@ -38,6 +62,12 @@ func produce(request compat.Request) (any, error) {
 	}
 	client := open(options...)
 	defer client.Close()
+	// The producer retries a failed login forever, so an application checks its login with Ping.
+	if compat.SASL != nil {
+		if err := client.Ping(context.Background()); err != nil {
+			return nil, err
+		}
+	}
 	return nil, send(client, request)
 }
 

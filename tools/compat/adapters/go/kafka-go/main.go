@@ -12,22 +12,49 @@ import (
 	"compat"
 
 	"github.com/segmentio/kafka-go"
+	"github.com/segmentio/kafka-go/sasl"
+	"github.com/segmentio/kafka-go/sasl/plain"
+	"github.com/segmentio/kafka-go/sasl/scram"
 )
 
 const timeout = 30 * time.Second
 
 var (
 	ctx    = context.Background()
-	client = &kafka.Client{Addr: kafka.TCP(compat.Bootstrap()...), Timeout: timeout}
+	client = &kafka.Client{Addr: kafka.TCP(compat.Bootstrap()...), Timeout: timeout, Transport: transport()}
 	codecs = map[string]kafka.Compression{
 		"gzip": kafka.Gzip, "snappy": kafka.Snappy, "lz4": kafka.Lz4, "zstd": kafka.Zstd,
 	}
 	acks = map[any]kafka.RequiredAcks{0.0: kafka.RequireNone, 1.0: kafka.RequireOne, "all": kafka.RequireAll}
 )
 
+func transport() kafka.RoundTripper {
+	if compat.TLS == nil {
+		return kafka.DefaultTransport
+	}
+	return &kafka.Transport{TLS: compat.TLS, SASL: mechanism()}
+}
+
+// mechanism returns nil without a login, and for OAUTHBEARER, which kafka-go does not include.
+func mechanism() sasl.Mechanism {
+	login := compat.SASL
+	if login == nil || login.Mechanism == "OAUTHBEARER" {
+		return nil
+	}
+	if login.Mechanism == "PLAIN" {
+		return plain.Mechanism{Username: login.Username, Password: login.Password}
+	}
+	algorithms := map[string]scram.Algorithm{"SCRAM-SHA-256": scram.SHA256, "SCRAM-SHA-512": scram.SHA512}
+	return compat.Must(scram.Mechanism(algorithms[login.Mechanism], login.Username, login.Password))
+}
+
 func produce(request compat.Request) (any, error) {
+	if compat.SASL != nil && mechanism() == nil {
+		return nil, compat.Unsupported(compat.SASL.Mechanism)
+	}
 	writer := &kafka.Writer{
 		Addr:                   client.Addr,
+		Transport:              client.Transport,
 		Topic:                  request.Topic,
 		Balancer:               &kafka.Hash{},
 		BatchTimeout:           10 * time.Millisecond,
@@ -59,6 +86,7 @@ func read(request compat.Request) (any, error) {
 	}
 	reader := kafka.NewReader(kafka.ReaderConfig{
 		Brokers:   compat.Bootstrap(),
+		Dialer:    dialer(),
 		Topic:     request.Topic,
 		Partition: int(request.Partition),
 		MaxWait:   500 * time.Millisecond,
@@ -93,11 +121,15 @@ func seek(ctx context.Context, reader *kafka.Reader, start compat.Start) error {
 	return reader.SetOffsetAt(ctx, time.UnixMilli(start.TimeMs))
 }
 
-// groupReader returns a group member with a unique client id, by which its assignment can be found.
+// dialer has a unique client id, by which the assignment of a group member can be found.
+func dialer() *kafka.Dialer {
+	return &kafka.Dialer{ClientID: strconv.Itoa(rand.Int()), Timeout: timeout, TLS: compat.TLS, SASLMechanism: mechanism()}
+}
+
 func groupReader(request compat.Request) *kafka.Reader {
 	return kafka.NewReader(kafka.ReaderConfig{
 		Brokers:           compat.Bootstrap(),
-		Dialer:            &kafka.Dialer{ClientID: strconv.Itoa(rand.Int()), Timeout: timeout},
+		Dialer:            dialer(),
 		GroupID:           request.Group,
 		Topic:             request.Topic,
 		MaxWait:           500 * time.Millisecond,

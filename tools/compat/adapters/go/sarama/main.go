@@ -22,6 +22,7 @@ func config() *sarama.Config {
 	config.Version = sarama.V3_6_0_0
 	config.Producer.Return.Successes = true
 	config.Producer.Retry.Max = 50
+	secure(config)
 	return config
 }
 
