@@ -46,7 +46,9 @@ async function run(line: string, { bootstrap } = cluster) {
     stdin: "",
   });
   const lines = stdout.split("\n").map((each) => each.trim().replaceAll(/ +/g, " "));
-  return { exitCode, stderr, lines: lines.filter((each) => each !== "") };
+  // On a busy machine, a command reports that it is waiting.
+  const errors = stderr.replaceAll(/^sordini: waiting for .*\n/gm, "");
+  return { exitCode, stderr: errors, lines: lines.filter((each) => each !== "") };
 }
 
 async function rowsOf(line: string): Promise<string[]> {
