@@ -18,9 +18,9 @@ export async function createWorkloadUser({ security }: Cluster): Promise<Credent
   return { tls, sasl };
 }
 
-/** Returns the options for `new Kafka(...)` of kafkajs. */
+/** Returns the options for `new Kafka(...)`. kafkajs modifies its `sasl`, so it gets a copy. */
 export function kafkajsSecurityOf(credentials: Credentials | undefined) {
-  return credentials === undefined ? {} : { ssl: credentials.tls, sasl: credentials.sasl };
+  return credentials === undefined ? {} : { ssl: credentials.tls, sasl: { ...credentials.sasl } };
 }
 
 /** Returns the properties for librdkafka. */
