@@ -55,7 +55,8 @@ export function saslSettings(
   const loginModule = "org.apache.kafka.common.security.scram.ScramLoginModule";
   return {
     clientOptions: { bootstrap, tls: { ca }, sasl },
-    kafkajsOptions: { brokers: bootstrap.split(","), ssl: { ca }, sasl },
+    // kafkajs adds a property to its `sasl`, which the SDK would reject as an unknown option.
+    kafkajsOptions: { brokers: bootstrap.split(","), ssl: { ca }, sasl: { ...sasl } },
     javaProperties: {
       ...common,
       "sasl.jaas.config": `${loginModule} required ${login};`,

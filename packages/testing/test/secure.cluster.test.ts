@@ -27,6 +27,14 @@ test("a new user may do what its permissions list, and nothing else", async () =
   });
 });
 
+test("the SDK's options still work after kafkajs has logged in", async () => {
+  const admin = new Kafka({ ...cluster.kafkajsOptions, logLevel: logLevel.NOTHING }).admin();
+  await admin.connect();
+  await admin.disconnect();
+  await using client = new Client(cluster.clientOptions);
+  expect((await client.admin().describeCluster()).brokers).toHaveLength(1);
+});
+
 test.each(["scram-sha-512", "scram-sha-256", "plain"])("kafkajs logs in with %s", async (name) => {
   const { sasl, ...options } = cluster.kafkajsOptions;
   const login = { ...sasl!, mechanism: name as "plain" };
