@@ -121,7 +121,9 @@ async function refuseMissingAcl(context: SecurityContext): Promise<void> {
   await allowProducerAndConsumer({ ...context, topic: "another" }, access.principal);
   // This release discards a Metadata response whose only topic has an error, and so times out.
   const timesOut = context.client.name === "kafka-python-legacy";
-  const expected = timesOut ? /Failed to update metadata/ : /topic.?authorization/i;
+  const expected = timesOut
+    ? /Failed to update metadata/
+    : /topic.?authorization|not authorized to access this topic/i;
   await assertRefused(context, access, expected);
   if (timesOut) throw new UnsupportedError("a specific error for a missing ACL");
 }
@@ -150,7 +152,7 @@ function describeError(error: unknown): string {
 
 /**
  * A member consumes for longer than its logins are valid. The broker closes a connection whose
- * login has expired, so a client that did not re-authenticate would have to open new ones.
+ * login has expired, so a client that did not re-authenticate would have to replace it.
  */
 async function reauthenticate(context: SecurityContext): Promise<void> {
   const { prepared, cluster, admin, topic, open } = context;
@@ -172,8 +174,10 @@ async function reauthenticate(context: SecurityContext): Promise<void> {
   while (performance.now() < endMs) await passOneRecord();
   const after = await expiringConnections(admin);
   if (after.size === 0) throw new Error("The broker lists no connection of the client");
-  const added = [...after].filter((address) => !before.has(address));
-  assertEqual(added, [], "The list of new connections");
+  // Clients also open connections on demand, and close those that they used only to bootstrap.
+  const hasOpened = [...after].some((address) => !before.has(address));
+  const hasLost = [...before].some((address) => !after.has(address));
+  if (hasOpened && hasLost) throw new Error("The client has replaced one of its connections");
 }
 
 async function expiringConnections(admin: Admin): Promise<Set<string>> {

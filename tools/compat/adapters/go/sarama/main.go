@@ -62,7 +62,12 @@ func send(producer sarama.SyncProducer, request compat.Request) error {
 		}
 		messages = append(messages, message)
 	}
-	return producer.SendMessages(messages)
+	err := producer.SendMessages(messages)
+	// The list's own message omits the broker's error.
+	if failures, ok := err.(sarama.ProducerErrors); ok {
+		return failures[0]
+	}
+	return err
 }
 
 func read(request compat.Request) (any, error) {
