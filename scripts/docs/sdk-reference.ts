@@ -31,7 +31,7 @@ export function sdkPage(): string {
     "Consumer groups": ["./types/group.ts"],
     "Topics and serdes": ["./types/topic.ts", "./serializers.ts"],
     Transactions: ["./types/transaction.ts"],
-    Administration: ["./types/admin.ts"],
+    Administration: ["./types/admin.ts", "./types/change-options.ts"],
     ACLs: ["./types/acl-admin.ts"],
     "Group administration": ["./types/group-admin.ts"],
     "Transaction administration": ["./types/transaction-admin.ts"],

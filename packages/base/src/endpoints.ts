@@ -39,6 +39,11 @@ export function parseEndpoint(text: string): Endpoint | null {
   return isValidEndpoint(endpoint) ? endpoint : null;
 }
 
+/** Returns a client's `host:port` without the port. An IPv6 address keeps any brackets. */
+export function withoutPort(address: string): string {
+  return address.slice(0, Math.max(0, address.lastIndexOf(":")));
+}
+
 /** Removes duplicates and undefined items, and preserves the order. */
 export function distinctEndpoints<E extends Endpoint>(endpoints: readonly (E | undefined)[]): E[] {
   const distinct: E[] = [];

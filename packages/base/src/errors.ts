@@ -134,6 +134,11 @@ export function isRetriable(name: ErrorName): boolean {
   return errorTable[name].retriable;
 }
 
+/** Returns true if the error's name says that the caller lacks a permission. */
+export function isAuthorizationError(name: string): boolean {
+  return name.endsWith("_AUTHORIZATION_FAILED");
+}
+
 /**
  * An error that is returned as a value (docs/adr/0002), with Kafka's error name and a message that
  * the user can act on. Errors that can occur in a healthy cluster are Failures, not exceptions.

@@ -9,6 +9,13 @@ export type SecurityProtocol = (typeof securityProtocols)[number];
 export const scramMechanisms = ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const;
 export type ScramMechanism = (typeof scramMechanisms)[number];
 
+/**
+ * The range of iterations that Kafka accepts. Fewer make a password too easy to guess offline, and
+ * more slow down logins. The minimum is also the default.
+ */
+export const scramIterationsMin = 4_096;
+export const scramIterationsMax = 16_384;
+
 export const saslMechanisms = ["PLAIN", ...scramMechanisms, "OAUTHBEARER"] as const;
 export type SaslMechanism = (typeof saslMechanisms)[number];
 

@@ -120,7 +120,7 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
   const groups = new Groups({
     ...coordinatorPorts,
     verifier,
-    mayDescribe: describeCheckOf(shared),
+    mayDescribe: createMayDescribe(shared),
   });
   const markers = new MarkerRouter({
     ...shared,
@@ -177,7 +177,7 @@ function createAuthorizer({ aclSettings: settings, audit }: BrokerOptions, view:
   return settings === undefined ? undefined : new AclAuthorizer({ view, settings, audit });
 }
 
-function describeCheckOf({ authorizer }: Shared): MayDescribe | undefined {
+function createMayDescribe({ authorizer }: Shared): MayDescribe | undefined {
   if (authorizer === undefined) return undefined;
   return (caller, topic) => {
     const resource = topicResource(topic);

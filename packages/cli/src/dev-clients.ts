@@ -3,7 +3,9 @@
 import { join } from "node:path";
 import { writeFileAtomically } from "@sordini/security/atomic-file";
 import type { Cluster } from "@sordini/testing";
+import { shellWord } from "./output/shell-word.ts";
 
+/** Returns the lines that explain how to connect to a cluster without TLS or logins. */
 export function plainInstructions({ bootstrap }: Cluster): string[] {
   return [
     "Any Kafka client, such as kafkajs or kcat, can connect to these addresses.",
@@ -25,6 +27,7 @@ export function writeClientFiles(cluster: Cluster): void {
   }
 }
 
+/** Returns the lines that explain how to connect with the files from `writeClientFiles`. */
 export function secureInstructions({ bootstrap, security }: Cluster): string[] {
   const path = (name: string): string => join(security.directory, name);
   const json = (name: string): string => `JSON.parse(readFileSync(${JSON.stringify(path(name))}))`;
@@ -48,8 +51,4 @@ function propertiesText(properties: Readonly<Record<string, string>>): string {
   return Object.entries(properties)
     .map(([key, value]) => `${key}=${value}`)
     .join("\n");
-}
-
-function shellWord(text: string): string {
-  return /^[\w./:@-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
 }

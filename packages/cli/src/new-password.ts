@@ -19,7 +19,7 @@ export async function readPassword({ stdin }: Pick<Context, "stdin">): Promise<s
 }
 
 /** Prompts twice on the terminal, without showing what is typed. */
-export async function promptForPassword(
+export async function promptForNewPassword(
   context: Pick<Context, "stdin" | "stderr">,
 ): Promise<string> {
   if (context.stdin.isTTY !== true) {

@@ -29,8 +29,8 @@ export class PasswordPrompt implements Disposable {
   }
 }
 
-/** Prompts once. */
-export async function readHidden(context: Context, label: string): Promise<string> {
+/** Reads one line without showing it. Throws Exit if the user presses Ctrl-C or Ctrl-D. */
+export async function promptForSecret(context: Context, label: string): Promise<string> {
   using prompt = new PasswordPrompt(context);
   return await prompt.read(label);
 }

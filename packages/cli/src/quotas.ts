@@ -70,9 +70,14 @@ export function withEntityOptions(command: Command): Command {
     new Option("--user <name>", "A user, without the prefix User:"),
     new Option("--default-user", "Each user without a quota of its own").conflicts("user"),
     new Option("--client-id <id>", "A client id"),
-    new Option("--default-client-id", "Each client id without its own").conflicts("clientId"),
+    new Option("--default-client-id", "Each client id without a quota of its own").conflicts(
+      "clientId",
+    ),
     new Option("--ip <address>", "An IP address").conflicts(clientOptions),
-    new Option("--default-ip", "Each address without its own").conflicts(["ip", ...clientOptions]),
+    new Option("--default-ip", "Each IP address without a quota of its own").conflicts([
+      "ip",
+      ...clientOptions,
+    ]),
   ];
   for (const option of options) command.addOption(option);
   return command;

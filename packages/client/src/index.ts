@@ -15,6 +15,7 @@ export {
 export * from "./serializers.ts";
 export type * from "./types/acl-admin.ts";
 export type * from "./types/admin.ts";
+export type * from "./types/change-options.ts";
 export type * from "./types/client.ts";
 export type * from "./types/connection-admin.ts";
 export type * from "./types/consumer.ts";

@@ -1,4 +1,4 @@
-import { Budget, type Failure, failure, pendingBytesMax } from "@sordini/base";
+import { Budget, type Failure, failure, pendingBytesMax, withoutPort } from "@sordini/base";
 import type { OpaqueBatch, RecordsQuery, RecordsQueryResult } from "@sordini/records";
 import { InspectorThread } from "./inspector-thread.ts";
 import { queuedBatchesMax, queuedBatchesPerCallerMax } from "./limits.ts";
@@ -39,7 +39,7 @@ export class ThreadQueue {
     this.#batches.acquire(client, 1);
     this.#bytes.acquire(client, batch.block.length);
     return new Promise((resolve) => {
-      addJob(this.#jobs, [kind, hostOf(caller), caller], async () => {
+      addJob(this.#jobs, [kind, withoutPort(caller), caller], async () => {
         this.#batches.release(client, 1);
         this.#bytes.release(client, batch.block.length);
         resolve((await this.#thread.inspect(batch, query)) as RecordsQueryResult<Q>);
@@ -67,8 +67,4 @@ export class ThreadQueue {
 function workKindOf({ kind }: RecordsQuery): "check" | "find" | "clean" {
   if (kind === "content") return "check";
   return kind === "keys" || kind === "keep" ? "clean" : kind;
-}
-
-function hostOf(caller: string): string {
-  return caller.slice(0, Math.max(0, caller.lastIndexOf(":")));
 }

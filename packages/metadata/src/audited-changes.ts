@@ -30,6 +30,6 @@ export function describeConfigPair({ key, value }: ConfigPair, result: object | 
 }
 
 /** Describes an ACL, which need not be valid. */
-export function describeAcl(acl: RequestedAcl): AuditedChange {
+export function auditedAcl(acl: RequestedAcl): AuditedChange {
   return { resource: `${acl.resourceType}:${acl.resourceName}`, detail: formatAcl(acl as Acl) };
 }

@@ -1,5 +1,5 @@
 import type { Failure, TopicId } from "@sordini/base";
-import { clusterName } from "./acls/acl.ts";
+import { clusterResourceName } from "./acls/acl.ts";
 import type { ConfigResource } from "./records.ts";
 
 // These are the types and helpers with which an admin command declares the permissions that it
@@ -24,7 +24,7 @@ export interface Resource {
   readonly name: string;
 }
 
-export const clusterResource: Resource = { type: "cluster", name: clusterName };
+export const clusterResource: Resource = { type: "cluster", name: clusterResourceName };
 export const topicResource = (name: string): Resource => ({ type: "topic", name });
 export const groupResource = (name: string): Resource => ({ type: "group", name });
 export const transactionalIdResource = (name: string): Resource => ({

@@ -20,6 +20,7 @@ export {
 export * from "./delta.ts";
 export * from "./forwarded-commands.ts";
 export * from "./image.ts";
+export { type AddressBits, anyAddress, parseAddress } from "./ip-addresses.ts";
 export * from "./limits.ts";
 export * from "./metadata-version.ts";
 export * from "./transaction-version.ts";

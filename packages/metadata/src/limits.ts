@@ -25,8 +25,9 @@ export const quotaUserLengthMax = 1_024;
 export const usersMax = 20_000;
 /** The users that one request may change. A broker computes three hashes for each. */
 export const userChangesPerRequestMax = 1_000;
+/** The maximum length of the name of a SCRAM user, in characters. */
 export const userNameLengthMax = 255;
-/** Kafka's tools make salts of about 25 bytes. */
+/** The maximum length of a salt. Kafka's tools generate about 25 bytes. */
 export const saltBytesMax = 256;
 /** The maximum number of ACLs in a cluster. Every node holds them all. */
 export const aclsMax = 100_000;

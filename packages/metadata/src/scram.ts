@@ -8,8 +8,8 @@ import {
 } from "@sordini/base";
 import { PersistentMap } from "./persistent-map.ts";
 
-// This module holds the SCRAM credentials of the metadata log: their records, their part of the
-// image, and how the one turns into the other (KIP-554, docs/adr/0048).
+// This module defines the records of SCRAM credentials, their part of the image, and their replay
+// (KIP-554, docs/adr/0048).
 
 export type ScramRecord = ScramCredentialSet | ScramCredentialRemoved | ScramCredentialIdGiven;
 

@@ -19,7 +19,7 @@ import {
   resolveIpQuota,
   securityLevel,
 } from "../src/index.ts";
-import { canonicalIp } from "../src/quotas/canonical-ip.ts";
+import { canonicalIp } from "../src/ip-addresses.ts";
 
 const upgraded = replay(emptyImage, metadataVersionRecord(securityLevel));
 const context = { rng: new Prng(1), staticConfigs: new Map<string, string>() };

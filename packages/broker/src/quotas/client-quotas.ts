@@ -19,8 +19,8 @@ export interface ClientQuotasOptions {
   readonly timers: Timers;
 }
 
-/** The client whose quotas are used, and the throttle of its connection if it can be paused. */
-export interface QuotaUser {
+/** The client whose quotas are charged, and the throttle of its connection if it can be paused. */
+export interface ChargedClient {
   readonly caller: Caller;
   readonly throttle?: Throttle | undefined;
 }
@@ -76,7 +76,7 @@ export class ClientQuotas {
   }
 
   /** Returns the client's account for a quota, or null if the client is unlimited. */
-  accountOf({ caller, throttle }: QuotaUser, key: ClientQuotaKey): QuotaAccount | null {
+  accountOf({ caller, throttle }: ChargedClient, key: ClientQuotaKey): QuotaAccount | null {
     if (this.isEmpty || this.#limitOf(caller, key) === null) return null;
     const bucket = () => this.#bucketOf(this.#limitOf(caller, key));
     const { delayMsMax = throttleMsMax } = quotaPolicies[key];

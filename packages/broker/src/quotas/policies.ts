@@ -14,7 +14,8 @@ export interface QuotaPolicy extends BucketShape {
 
 /**
  * Byte rates have a small burst, so that they also hold over short periods. The other bursts are
- * about as long as Kafka's measuring period, because topics and connections come in bunches.
+ * about as long as Kafka's measuring period, because clients create many topics or connections at
+ * once.
  */
 export const quotaPolicies: Readonly<Record<QuotaKey, QuotaPolicy>> = {
   producer_byte_rate: { burstMs: 1_000 },

@@ -34,6 +34,7 @@ export class RequestTimer {
     return result;
   }
 
+  /** Charges one time slice. From then on `measure` charges nothing, so no time counts twice. */
   onSlice(): void {
     this.#isSliced = true;
     this.#account.charge(timeSliceMs);

@@ -45,7 +45,7 @@ export class TokenBucket {
     return Math.max(0, Math.round((-this.balance(nowMs) / this.#perSecond) * 1000));
   }
 
-  /** Takes tokens, however few there are. A negative amount returns tokens. */
+  /** Takes tokens, and goes into debt if there are too few. A negative amount returns tokens. */
   take(amount: number, nowMs: Millis): void {
     this.#refill(nowMs);
     const { burstMs, debtMsMax = Number.POSITIVE_INFINITY } = this.#shape;

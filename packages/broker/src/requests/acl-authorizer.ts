@@ -1,4 +1,4 @@
-import { type AuditEvent, type AuditSink, bounded } from "@sordini/base";
+import { type AuditEvent, type AuditSink, bounded, withoutPort } from "@sordini/base";
 import {
   type AclDecision,
   type AclIndex,
@@ -69,7 +69,7 @@ export class AclAuthorizer implements Authorizer {
       if (cache !== undefined) this.#remember(cache, resource.name);
       return true;
     }
-    if (settings.isAuditOnly) return this.#observe(caller, action, decision);
+    if (settings.isAuditOnly) return this.#recordWouldDeny(caller, action, decision);
     if (action.isRequired) audit?.record(denialEvent(caller, action, decision));
     return false;
   }
@@ -96,8 +96,8 @@ export class AclAuthorizer implements Authorizer {
     return settings.isAuditOnly || settings.superUsers.has(principal);
   }
 
-  /** Records a denial in audit-only mode, and returns what the caller of `authorize` is told. */
-  #observe(caller: Caller, action: Action, decision: AclDecision): boolean {
+  /** Records a denial in audit-only mode, and returns the result for `authorize`. */
+  #recordWouldDeny(caller: Caller, action: Action, decision: AclDecision): boolean {
     const { audit } = this.#options;
     const { operation, resource, isRequired } = action;
     if (isRequired) {
@@ -127,18 +127,13 @@ export class AclAuthorizer implements Authorizer {
     const known = this.#callers.get(caller);
     if (known !== undefined) return known;
     const state: CallerState = {
-      address: parseAddress(hostOf(caller)) ?? anyAddress,
+      address: parseAddress(withoutPort(caller.address)) ?? anyAddress,
       allowedTopics: { read: new Set(), write: new Set() },
       reportedLists: new Set(),
     };
     this.#callers.set(caller, state);
     return state;
   }
-}
-
-/** Returns the caller's address without its port. */
-export function hostOf({ address }: Caller): string {
-  return address.slice(0, address.lastIndexOf(":"));
 }
 
 function denialEvent(caller: Caller, action: Action, decision: AclDecision): AuditEvent {

@@ -1,4 +1,4 @@
-import { type Failure, failure, quoted } from "@sordini/base";
+import { type Failure, failure, quoted, withoutPort } from "@sordini/base";
 import {
   type Access,
   type Acl,
@@ -16,7 +16,6 @@ import {
   parseAddress,
 } from "@sordini/metadata";
 import type { Caller } from "../admission/caller.ts";
-import { hostOf } from "./acl-authorizer.ts";
 import { adminOperations } from "./admin-operations.ts";
 import { aclsNotLoaded } from "./authorizer.ts";
 import { type Operation, operation } from "./operation.ts";
@@ -62,7 +61,7 @@ export interface AclCheckResult {
 /** Returns how this broker would decide an access. Every caller may check its own access. */
 export const checkAcl = operation<AclCheck, AclCheckResult>({
   authorize(check, permissions) {
-    if (isAbout(permissions.caller, check) && check.host === null) return null;
+    if (isAboutCaller(permissions.caller, check) && check.host === null) return null;
     return permissions.check("describe", clusterResource);
   },
   handle(check, { core: { view, aclSettings }, context: { caller } }) {
@@ -71,7 +70,7 @@ export const checkAcl = operation<AclCheck, AclCheckResult>({
     const invalid = validateCheck(check);
     if (invalid !== null) return invalid;
     const principal = check.principal ?? caller.principal;
-    const host = check.host ?? (isAbout(caller, check) ? hostOf(caller) : null);
+    const host = check.host ?? (isAboutCaller(caller, check) ? withoutPort(caller.address) : null);
     const address = parseAddress(host ?? "") ?? anyAddress;
     const access = { ...check, principal, address } as Access;
     const decision = decideAccess(view.image.acls, aclSettings, access);
@@ -94,7 +93,7 @@ function ifAclsEnabled<Request, Response>(
   };
 }
 
-function isAbout(caller: Caller, { principal }: AclCheck): boolean {
+function isAboutCaller(caller: Caller, { principal }: AclCheck): boolean {
   return principal === null || principal === caller.principal;
 }
 

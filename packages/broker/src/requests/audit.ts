@@ -1,4 +1,11 @@
-import { type AuditEvent, type AuditSink, type Failure, failure, isFailure } from "@sordini/base";
+import {
+  type AuditEvent,
+  type AuditSink,
+  type Failure,
+  failure,
+  isAuthorizationError,
+  isFailure,
+} from "@sordini/base";
 import type { AuditedChange } from "@sordini/metadata";
 import type { Caller } from "../admission/caller.ts";
 
@@ -59,5 +66,5 @@ function outcomeOf(result: object): Pick<AuditEvent, "result" | "error"> {
   if (error === "REQUEST_TIMED_OUT" || error === "NETWORK_EXCEPTION") {
     return { result: "unknown", error };
   }
-  return { result: error.endsWith("_AUTHORIZATION_FAILED") ? "denied" : "failure", error };
+  return { result: isAuthorizationError(error) ? "denied" : "failure", error };
 }

@@ -4,7 +4,7 @@ import { operation } from "./operation.ts";
 import { onCluster } from "./rules.ts";
 
 export interface ConnectionListing {
-  /** Plaintext connections come first, so that the limit omits them last. */
+  /** Plaintext connections come first, so they are the last to be omitted. */
   readonly connections: readonly ConnectionDescription[];
   readonly omittedCount: number;
 }

@@ -19,7 +19,10 @@ export interface RequestContext extends Call {
    * one, the broker enforces `request_percentage` by delaying the response.
    */
   readonly throttle?: Throttle | undefined;
-  /** If true, a command over the mutation quota runs, and only pauses the connection (KIP-599). */
+  /**
+   * True if the client is too old to understand THROTTLING_QUOTA_EXCEEDED (KIP-599). A command over
+   * the mutation quota then runs, and only pauses the connection.
+   */
   readonly predatesQuotaErrors?: boolean;
 }
 

@@ -143,7 +143,7 @@ export class RequestPipeline {
       let attempted = describe(request, null, core);
       if (attempted.length === 0) return next(invocation);
       const { caller } = context;
-      const fail = (failure: Failure) =>
+      const recordFailure = (failure: Failure) =>
         recordChanges(sink, { operation, caller, changes: attempted, failure });
       // Otherwise a timeout would record the denied items as changes that may have taken effect.
       const onRestricted = (allowed: unknown): void => {
@@ -157,10 +157,10 @@ export class RequestPipeline {
         isRecorded = true;
         return encode(response, pause);
       };
-      return reportingCancellation(context, fail, async (watched) => {
+      return reportingCancellation(context, recordFailure, async (watched) => {
         const audited = { ...invocation, context: watched, encode: recordAndEncode, onRestricted };
         const result = await next(audited);
-        if (!isRecorded && isFailure(result)) fail(result);
+        if (!isRecorded && isFailure(result)) recordFailure(result);
         return result;
       });
     };
@@ -173,13 +173,14 @@ export class RequestPipeline {
       const { core, context } = invocation;
       const permissions = new Permissions(authorizer, context.caller, core.view);
       const decision = row.authorize(invocation.request, permissions);
-      if (decision === null || !("request" in decision)) return follow(decision, invocation, next);
+      if (decision === null || !("request" in decision))
+        return applyDecision(decision, invocation, next);
       invocation.onRestricted?.(decision.request);
       // A client could mistake a list that was filtered without the ACLs for the whole list.
       const { encode = (response) => response } = invocation;
       const encodeIfComplete: Encoder<object, object> = (response, pause) =>
         permissions.isIncomplete ? aclsNotLoaded("cluster") : encode(response, pause);
-      return follow(decision, { ...invocation, encode: encodeIfComplete }, next);
+      return applyDecision(decision, { ...invocation, encode: encodeIfComplete }, next);
     };
   }
 
@@ -188,7 +189,7 @@ export class RequestPipeline {
     const applyRule: Invoke = (invocation) => {
       const account = quota && quotas.accountOf(invocation.context, quota.key);
       if (!quota || !account) return next(invocation);
-      return follow(quota.apply(invocation.request, account, invocation), invocation, next);
+      return applyDecision(quota.apply(invocation.request, account, invocation), invocation, next);
     };
     return (invocation) => {
       if (quotas.isEmpty) return next(invocation);
@@ -222,7 +223,7 @@ export class RequestPipeline {
 }
 
 /** Refuses the request, responds at once, or runs the part of it that `decision` allows. */
-async function follow(
+async function applyDecision(
   decision: Decision<unknown, object>,
   invocation: Invocation,
   next: Invoke,

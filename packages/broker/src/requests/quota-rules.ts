@@ -15,7 +15,7 @@ import type { QuotaRule } from "./operation.ts";
 
 // These are the values for the `quota` column of the operation table (docs/adr/0047).
 
-/** Charges the batches of a produce request. It is always appended, and paid for afterwards. */
+/** Charges the batches of a produce request. They are appended even if that leaves a debt. */
 export function producedBytes<Request extends Pick<ProduceRequest, "partitions">>(): QuotaRule<
   Request,
   object
@@ -62,18 +62,20 @@ interface TopicResults {
 /** The rules of the admin commands that count against `controller_mutation_rate` (KIP-599). */
 export const mutationRules: Readonly<Record<string, object>> = {
   createTopics: mutatedPartitions<CreateTopics>(({ topics, validateOnly }, view) => {
-    const created = validateOnly ? [] : topics.filter(({ name }) => !view.image.topicIds.has(name));
+    if (validateOnly) return [];
+    const created = topics.filter(({ name }) => !view.image.topicIds.has(name));
     return created.map(({ name, partitions, assignments }) => {
       const count = partitions === -1 ? view.setting("num.partitions") : partitions;
       return [name, assignments.length > 0 ? assignments.length : count];
     });
   }),
-  createPartitions: mutatedPartitions<CreatePartitions>(({ topics, validateOnly }, { image }) =>
-    (validateOnly ? [] : topics).map(({ name, count }) => {
+  createPartitions: mutatedPartitions<CreatePartitions>(({ topics, validateOnly }, { image }) => {
+    if (validateOnly) return [];
+    return topics.map(({ name, count }) => {
       const current = topicByName(image, name)?.partitions.size ?? count;
       return [name, count - current];
-    }),
-  ),
+    });
+  }),
   deleteTopics: mutatedPartitions<DeleteTopics>(({ names, topicIds }, { image }) => {
     const byName = names.flatMap((name) => topicByName(image, name) ?? []);
     const byId = topicIds.flatMap((topicId) => topicById(image, topicId) ?? []);

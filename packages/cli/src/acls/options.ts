@@ -48,6 +48,7 @@ export function withResources(command: Command): Command {
     );
 }
 
+/** Returns each resource that the options name. */
 export function resourcesOf(options: ResourceOptions): Resource[] {
   const { topic = [], group = [], transactionalId = [] } = options;
   const cluster = options.cluster === true ? ["kafka-cluster"] : [];

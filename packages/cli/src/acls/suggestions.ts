@@ -1,5 +1,6 @@
 import type { AclOperation } from "@sordini/client";
 import { oneLine } from "../errors.ts";
+import { shellWord } from "../output/shell-word.ts";
 import { operationsByType, type Resource } from "./options.ts";
 
 /** The fields of a line of the audit log that the suggestions use. */
@@ -7,7 +8,7 @@ type AuditLine = Partial<
   Record<"type" | "result" | "principal" | "operation" | "resource" | "rule" | "detail", unknown>
 >;
 
-interface Need extends Resource {
+interface MissingAccess extends Resource {
   readonly principal: string;
   readonly operations: Set<AclOperation>;
 }
@@ -24,12 +25,13 @@ const loggedLengthMax = 250;
 
 /** Collects the `wouldDeny` events of audit logs, and turns them into `sordini acl allow` lines. */
 export class Suggestions {
-  readonly #needs = new Map<string, Need>();
+  readonly #missing = new Map<string, MissingAccess>();
   readonly #notes = new Set<string>();
 
   /** Takes one line of a log. It ignores anything else, such as a server's other messages. */
   add(text: string): void {
     const line = parseLine(text);
+    // A line without an operation only counts the events that exceeded the log's limits.
     const isCount = line.result === "wouldDeny" && line.operation === undefined;
     if (line.type === "dropped" || isCount) {
       this.#notes.add("The log omits some events. Create these ACLs, and then look again.");
@@ -40,11 +42,11 @@ export class Suggestions {
 
   /** Returns shell commands, followed by comments on the events that need a person's judgement. */
   lines(): string[] {
-    const needs = [...this.#needs.values()];
-    const writers = new Set(needs.filter(isTopicWrite).map(({ principal }) => principal));
-    const commands = needs.flatMap((need) => {
-      const operations = necessaryOperations(need, { writesTopics: writers.has(need.principal) });
-      return operations.length === 0 ? [] : [commandFor(need, operations)];
+    const missing = [...this.#missing.values()];
+    const writers = new Set(missing.filter(isTopicWrite).map(({ principal }) => principal));
+    const commands = missing.flatMap((each) => {
+      const operations = necessaryOperations(each, { writesTopics: writers.has(each.principal) });
+      return operations.length === 0 ? [] : [commandFor(each, operations)];
     });
     return [...commands.sort(), ...[...this.#notes].sort().map((note) => `# ${oneLine(note)}`)];
   }
@@ -65,9 +67,9 @@ export class Suggestions {
     } else {
       const key = JSON.stringify([principal, resourceType, resourceName]);
       const empty = { principal, resourceType, resourceName, operations: new Set<AclOperation>() };
-      const need = this.#needs.get(key) ?? empty;
-      need.operations.add(known);
-      this.#needs.set(key, need);
+      const missing = this.#missing.get(key) ?? empty;
+      missing.operations.add(known);
+      this.#missing.set(key, missing);
     }
   }
 }
@@ -90,13 +92,13 @@ function isSafeToGrant(text: string): boolean {
   return text.length <= loggedLengthMax && /^\w+:[^*\p{C}]+$/u.test(text);
 }
 
-function isTopicWrite({ resourceType, operations }: Need): boolean {
+function isTopicWrite({ resourceType, operations }: MissingAccess): boolean {
   return resourceType === "topic" && operations.has("write");
 }
 
 /** Omits the operations that another needed operation implies. */
 function necessaryOperations(
-  { operations }: Need,
+  { operations }: MissingAccess,
   { writesTopics }: { readonly writesTopics: boolean },
 ): AclOperation[] {
   const hasAny = (...others: AclOperation[]) => others.some((other) => operations.has(other));
@@ -108,8 +110,8 @@ function necessaryOperations(
   return [...operations].filter((operation) => isImplied[operation] !== true).sort();
 }
 
-function commandFor(need: Need, operations: readonly AclOperation[]): string {
-  const { principal, resourceType, resourceName } = need;
+function commandFor(missing: MissingAccess, operations: readonly AclOperation[]): string {
+  const { principal, resourceType, resourceName } = missing;
   const name = resourceType === "cluster" ? [] : [shellWord(resourceName)];
   return [
     "sordini acl allow",
@@ -118,8 +120,4 @@ function commandFor(need: Need, operations: readonly AclOperation[]): string {
     ...name,
     ...operations.map((operation) => `--operation ${operation}`),
   ].join(" ");
-}
-
-function shellWord(text: string): string {
-  return /^[\w.:=,@/-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`;
 }

@@ -62,7 +62,7 @@ export function aclCheck(context: Context): Command {
     });
 }
 
-/** Expands "all". The create permission of `--producer` is skipped, since sending works without. */
+/** Expands "all", and skips the create permission of `--producer`, which is optional. */
 function checksOf(access: Access, { operation: named = [] }: Options): AclCheck[] {
   const { operation, resourceType } = access;
   if (operation === "create" && !named.includes(operation)) return [];

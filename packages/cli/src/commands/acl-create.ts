@@ -25,7 +25,7 @@ export function aclAllow(context: Context): Command {
       "sordini acl allow ops --cluster --operation describe --host 10.0.0.0/8",
     ],
   });
-  return creating(context, withRoles(command), "allow");
+  return withCreateAction(context, withRoles(command), "allow");
 }
 
 /** `sordini acl deny PRINCIPAL...` */
@@ -37,10 +37,14 @@ export function aclDeny(context: Context): Command {
       "sordini acl deny '*' --topic '*' --operation write --host 192.0.2.7",
     ],
   });
-  return creating(context, command, "deny");
+  return withCreateAction(context, command, "deny");
 }
 
-function creating(context: Context, command: Command, permission: Acl["permission"]): Command {
+function withCreateAction(
+  context: Context,
+  command: Command,
+  permission: Acl["permission"],
+): Command {
   return withResources(command)
     .argument(
       "<principal...>",

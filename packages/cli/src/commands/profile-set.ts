@@ -11,7 +11,7 @@ import { ProfileStore } from "../connection/profiles.ts";
 import { bootstrapFromEnvironment, loadProfile } from "../connection/resolve.ts";
 import type { Context } from "../context.ts";
 import { write } from "../output/byte-sink.ts";
-import { readHidden } from "../password-prompt.ts";
+import { promptForSecret } from "../password-prompt.ts";
 
 interface Options extends ConnectionOptions {
   readonly use?: true;
@@ -59,5 +59,5 @@ export function profileSet(context: Context): Command {
 async function passwordToSave(context: Context, user: string): Promise<string> {
   const fromEnvironment = context.environment["SORDINI_SASL_PASSWORD"] ?? "";
   if (fromEnvironment !== "" || context.stdin.isTTY !== true) return fromEnvironment;
-  return readHidden(context, `Password of ${user} (leave empty to enter it each time): `);
+  return promptForSecret(context, `Password of ${user} (leave empty to enter it each time): `);
 }

@@ -17,14 +17,14 @@ import {
 export function quotaDelete(context: Context): Command {
   return withEntityOptions(
     adminCommand("delete", {
-      summary: "Remove the named quotas of an entity, or all of them.",
+      summary: "Delete the named quotas of a user, client id or IP address, or all of them.",
       examples: [
         "sordini quota delete --user alice producer_byte_rate",
         "sordini quota delete --default-client-id",
       ],
     }),
   )
-    .argument("[quota...]", "The quotas to remove (default: all)", collected(quotaName))
+    .argument("[quota...]", "The quotas to delete (default: all)", collected(quotaName))
     .action(async (named: readonly QuotaName[], _: object, command: Command) => {
       const entity = requiredEntityOf(command);
       const subject = describeEntity(entity);
@@ -32,8 +32,8 @@ export function quotaDelete(context: Context): Command {
       await withAdmin(context, command, async (admin) => {
         const limits = Object.fromEntries(selected.map((name) => [name, null]));
         await admin.alterQuotas([{ entity, limits }]);
-        const removed = named.length > 0 ? named.map(keyOfQuota).join(", ") : "all quotas";
-        await write(context.stdout, `removed ${removed} for ${subject}\n`);
+        const deleted = named.length > 0 ? named.map(keyOfQuota).join(", ") : "all quotas";
+        await write(context.stdout, `deleted ${deleted} for ${subject}\n`);
       });
     });
 }

@@ -20,7 +20,7 @@ const columns: readonly Column<QuotaDescription>[] = [
 export function quotaList(context: Context): Command {
   return withEntityOptions(
     adminCommand("list", {
-      summary: "List all quotas, or those of the entities that match the options.",
+      summary: "List all quotas, or those of a user, client id or IP address.",
       examples: ["sordini quota list", "sordini quota list --user alice -o json"],
     }),
   )
@@ -38,9 +38,9 @@ function limitColumn(
   name: QuotaName,
   format: (value: number) => string,
 ): Column<QuotaDescription> {
-  const value = ({ limits }: QuotaDescription): string => {
+  const value = ({ limits }: QuotaDescription): string | null => {
     const limit = limits[name];
-    return limit === undefined ? "-" : format(limit);
+    return limit === undefined ? null : format(limit);
   };
   return { title, value, align: "right" };
 }

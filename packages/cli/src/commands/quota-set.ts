@@ -19,7 +19,7 @@ export function quotaSet(context: Context): Command {
   return withEntityOptions(
     adminCommand("set", {
       summary:
-        "Set quotas, which each broker enforces by itself.\n" +
+        "Set quotas, which each broker enforces separately.\n" +
         "Users and client ids have producer_byte_rate, consumer_byte_rate, request_percentage " +
         "and controller_mutation_rate. IP addresses have connection_creation_rate.",
       examples: [

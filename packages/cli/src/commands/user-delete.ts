@@ -9,7 +9,7 @@ export function userDelete(context: Context): Command {
     summary: "Delete a user and close its connections. Its ACLs and quotas remain.",
     examples: ["sordini user delete alice"],
   })
-    .argument("<name>")
+    .argument("<name>", "The user's name, without the prefix User:")
     .action(async (name: string, _: object, command: Command) => {
       await withAdmin(context, command, async (admin) => {
         await admin.deleteUser(name);

@@ -3,7 +3,7 @@ import type { ScramMechanism } from "@sordini/client";
 import { collected, oneOf, wholeNumber } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
-import { generatePassword, promptForPassword, readPassword } from "../new-password.ts";
+import { generatePassword, promptForNewPassword, readPassword } from "../new-password.ts";
 import { write } from "../output/byte-sink.ts";
 
 interface Options {
@@ -29,7 +29,7 @@ export function userSet(context: Context): Command {
       "sordini user set billing --password-stdin < billing.password",
     ],
   })
-    .argument("<name>")
+    .argument("<name>", "The user's name, without the prefix User:")
     .option("--password-stdin", "Read the new password from stdin")
     .addOption(
       new Option("--generate", "Generate a password and print it").conflicts("passwordStdin"),
@@ -41,7 +41,7 @@ export function userSet(context: Context): Command {
     )
     .option(
       "--iterations <count>",
-      "How often the password is hashed, up to 16384 (default: 4096)",
+      "How many times the password is hashed, from 4096 to 16384 (default: 4096)",
       wholeNumber(4_096, 16_384),
     )
     .action(async (name: string, options: Options, command: Command) => {
@@ -59,5 +59,5 @@ export function userSet(context: Context): Command {
 
 async function newPassword(context: Context, options: Options): Promise<string> {
   if (options.generate === true) return generatePassword();
-  return options.passwordStdin === true ? readPassword(context) : promptForPassword(context);
+  return options.passwordStdin === true ? readPassword(context) : promptForNewPassword(context);
 }

@@ -40,6 +40,7 @@ export function withConnectionOptions(command: Command, { isListed = false } = {
   return command;
 }
 
+/** Returns the option `-b, --bootstrap`. */
 export function bootstrapOption(): Option {
   return new Option(
     "-b, --bootstrap <addresses>",
@@ -47,7 +48,10 @@ export function bootstrapOption(): Option {
   ).argParser(bootstrapAddresses);
 }
 
-/** There is no option for a secret, because other users can see the arguments of a process. */
+/**
+ * Returns the options for TLS and SASL. None of them takes a secret, because other users can see
+ * the arguments of a process.
+ */
 export function securityOptions(): Option[] {
   return [
     new Option("--tls", "Use TLS; implied by the other --tls options"),
@@ -55,7 +59,7 @@ export function securityOptions(): Option[] {
     fileOption("--tls-cert", "The client certificate for mutual TLS, as PEM"),
     fileOption(
       "--tls-key",
-      "Its key, if that is a separate file; an encrypted key needs SORDINI_TLS_KEY_PASSWORD",
+      "The client's key, if it is separate; an encrypted key needs SORDINI_TLS_KEY_PASSWORD",
     ),
     new Option("--tls-server-name <name>", "The name to expect in the brokers' certificates"),
     new Option("--sasl-user <name>", "Log in as this user"),

@@ -11,7 +11,7 @@ export interface Profile extends ConnectionOptions {
 }
 
 /** The fields of a profile's file, in the order in which `profile show` prints them. */
-export const profileFields = [
+const profileFields = [
   "bootstrap",
   "commandConfig",
   "tls",

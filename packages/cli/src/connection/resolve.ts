@@ -3,10 +3,10 @@ import type { ClientSecurity, SaslOptions } from "@sordini/security";
 import { bootstrapAddresses } from "../arguments.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
-import { readHidden } from "../password-prompt.ts";
+import { promptForSecret } from "../password-prompt.ts";
 import { type ConnectionOptions, defaultBootstrap } from "./options.ts";
 import { type Profile, ProfileStore } from "./profiles.ts";
-import { overridden, type Settings, settingsOf } from "./settings.ts";
+import { withOverrides, type Settings, settingsOf } from "./settings.ts";
 
 export interface Connection extends ClientSecurity {
   readonly bootstrap: string;
@@ -24,7 +24,7 @@ export async function resolveConnection(context: Context, command: Command): Pro
   const { commandConfig, ...options } = command.optsWithGlobals<Options>();
   const base = commandConfig === undefined ? chooseProfile(context, command) : { commandConfig };
   const given = settingsOf(options, context);
-  const settings = overridden(await loadProfile(base, context), given);
+  const settings = withOverrides(await loadProfile(base, context), given);
   const secret = given.secret ?? secretFromEnvironment(context, settings) ?? settings.secret;
   return {
     bootstrap: settings.bootstrap ?? bootstrapFromEnvironment(context, command) ?? defaultBootstrap,
@@ -38,7 +38,7 @@ export async function loadProfile(profile: Profile, context: Context): Promise<S
   const own = settingsOf(profile, context);
   if (profile.commandConfig === undefined) return own;
   const { readCommandConfig } = await import("./command-config.ts");
-  return overridden(await readCommandConfig(profile.commandConfig), own);
+  return withOverrides(await readCommandConfig(profile.commandConfig), own);
 }
 
 /** Returns the profile that applies, or an empty one. */
@@ -108,6 +108,6 @@ async function loginOf(
       `user "${user}" needs a password: set SORDINI_SASL_PASSWORD or --sasl-password-file`,
     );
   }
-  const password = secret ?? (await readHidden(context, `Password of ${user}: `));
+  const password = secret ?? (await promptForSecret(context, `Password of ${user}: `));
   return { mechanism: mechanism ?? "scram-sha-512", username: user, password };
 }

@@ -16,7 +16,7 @@ export interface Settings {
 }
 
 /** Returns `base` with the values that `overrides` gives. A secret never passes to another user. */
-export function overridden(base: Settings, overrides: Settings): Settings {
+export function withOverrides(base: Settings, overrides: Settings): Settings {
   const { user = base.user } = overrides;
   const hadToken = base.mechanism === "oauthbearer";
   const replacesToken = hadToken && overrides.user !== undefined;

@@ -52,7 +52,7 @@ test("delete removes the named quotas, or all of them", async () => {
   expect(all.calls).toMatchObject([
     { limits: { producerByteRate: null, requestPercentage: null } },
   ]);
-  expect(all.stdout).toBe("removed all quotas for user alice\n");
+  expect(all.stdout).toBe("deleted all quotas for user alice\n");
 });
 
 test("list prints one row for each matching entity", async () => {

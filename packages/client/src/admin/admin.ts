@@ -25,7 +25,6 @@ import type {
   Admin,
   BrokerDescription,
   BrokerLogDirs,
-  ChangeOptions,
   ClusterDescription,
   ConfigChange,
   ConfigResource,
@@ -43,6 +42,7 @@ import type {
   TopicDescription,
   TopicListing,
 } from "../types/admin.ts";
+import type { ChangeOptions } from "../types/change-options.ts";
 import type { BrokerConnections, ConnectionFilter } from "../types/connection-admin.ts";
 import type {
   GroupDescription,
@@ -344,6 +344,8 @@ export class ClusterAdmin implements Admin {
   }
 
   async listConnections(filter: ConnectionFilter = {}): Promise<BrokerConnections[]> {
+    checkOptionNames(filter, { subject: "listConnections", known: ["nodeIds", "plaintextOnly"] });
+    checkTypes(filter, { plaintextOnly: "boolean" });
     const { nodeIds, plaintextOnly = false } = filter;
     const { brokers } = this.#context;
     const requested = await this.#describeBrokers(nodeIds);
@@ -426,11 +428,11 @@ export class ClusterAdmin implements Admin {
   }
 
   describeQuotas(filter: QuotaEntity = {}): Promise<QuotaDescription[]> {
-    return this.#withRequestContext((context) => describeQuotas(context, filter));
+    return describeQuotas(this.#calls, filter);
   }
 
   alterQuotas(changes: readonly QuotaChange[], options: ChangeOptions = {}): Promise<void> {
-    return this.#withRequestContext((context) => alterQuotas(context, changes, options));
+    return alterQuotas(this.#calls, changes, options);
   }
 
   listTransactions(filter: TransactionFilter = {}): Promise<TransactionDescription[]> {

@@ -1,15 +1,15 @@
 import { quotaService, type ReceivedResponseOf, type RequestOf } from "@sordini/rpc";
-import type { LeadersContext } from "../cluster/leader-calls.ts";
 import type { SordiniError } from "../errors.ts";
-import { attemptTimeoutMsMax, changesPerRequestMax } from "../limits.ts";
+import { changesPerRequestMax } from "../limits.ts";
 import { checkArray, checkOptionNames, invalid } from "../options.ts";
-import type { ChangeOptions } from "../types/admin.ts";
+import type { ChangeOptions } from "../types/change-options.ts";
 import type {
   QuotaChange,
   QuotaDescription,
   QuotaEntity,
   QuotaLimits,
 } from "../types/quota-admin.ts";
+import type { AdminCalls } from "./calls.ts";
 import { outcomeOf, sendInChunks, throwIfFailed } from "./items.ts";
 import { isValidateOnly } from "./translate.ts";
 
@@ -28,30 +28,26 @@ const quotaKeys: Readonly<Record<keyof QuotaLimits, string>> = {
   connectionCreationRate: "connection_creation_rate",
 };
 
-/** Implements `Admin.describeQuotas`. */
+/** See `Admin.describeQuotas`. */
 export async function describeQuotas(
-  { brokers, wait }: LeadersContext,
+  calls: AdminCalls,
   filter: QuotaEntity,
 ): Promise<QuotaDescription[]> {
-  const request = { filter: toParts(filter) };
-  const options = { attemptMs: 5 * attemptTimeoutMsMax, onFailed: wait?.failed.bind(wait) };
-  const { entities } = await brokers.call(quotaService.describeQuotas, request, options);
+  const { entities } = await calls.read(quotaService.describeQuotas, { filter: toParts(filter) });
   return entities.map(toDescription);
 }
 
-/** Implements `Admin.alterQuotas`. */
+/** See `Admin.alterQuotas`. */
 export async function alterQuotas(
-  { brokers, wait }: LeadersContext,
+  calls: AdminCalls,
   changes: readonly QuotaChange[],
   options: ChangeOptions,
 ): Promise<void> {
   checkArray(changes, "quota changes");
   const validateOnly = isValidateOnly(options);
-  const onFailed = wait?.failed.bind(wait);
   const chunks = { countMax: changesPerRequestMax, nameOf };
   const outcomes = await sendInChunks(changes.map(toAlteration), chunks, async (alterations) => {
-    const request = { alterations, validateOnly, timeoutMs: brokers.requestTimeoutMs };
-    const { results } = await brokers.call(quotaService.alterQuotas, request, { onFailed });
+    const { results } = await calls.change(quotaService.alterQuotas, { alterations, validateOnly });
     return results.map((result, index) => outcomeOf(nameOf(alterations[index] ?? {}), result));
   });
   throwIfFailed(outcomes);

@@ -5,7 +5,6 @@ import { checkArray, checkTypes, checkOptionNames } from "../options.ts";
 import type {
   Admin,
   BrokerDescription,
-  ChangeOptions,
   ClusterDescription,
   ConfigChange,
   ConfigResource,
@@ -15,6 +14,7 @@ import type {
   TopicDescription,
   TopicListing,
 } from "../types/admin.ts";
+import type { ChangeOptions } from "../types/change-options.ts";
 import { type ItemResponse, type Outcome, outcomeOf } from "./items.ts";
 
 // Converts between the protobuf messages and the public types in types/admin.ts.

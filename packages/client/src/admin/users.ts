@@ -1,4 +1,9 @@
-import { type ScramMechanism, scramMechanisms } from "@sordini/base";
+import {
+  scramIterationsMax,
+  scramIterationsMin,
+  type ScramMechanism,
+  scramMechanisms,
+} from "@sordini/base";
 import { userService } from "@sordini/rpc";
 import { namesPerRequestMax } from "../limits.ts";
 import { checkArray, checkNames, checkOptionNames, checkTypes, invalid } from "../options.ts";
@@ -32,11 +37,7 @@ export async function describeUsers(
 export async function setUser(calls: AdminCalls, user: NewUser): Promise<void> {
   checkNewUser(user);
   const scram = await import("@sordini/security/sasl-client");
-  const { scramIterationsMin: min, scramIterationsMax: max } = scram;
-  const { name, password, mechanisms = scramMechanisms, iterations = min } = user;
-  if (iterations < min || iterations > max) {
-    throw invalid(`iterations must be from ${min} to ${max}, got ${iterations}`);
-  }
+  const { name, password, mechanisms = scramMechanisms, iterations = scramIterationsMin } = user;
   const derive = async (mechanism: ScramMechanism) => {
     const salting = { mechanism, salt: scram.randomSalt(), iterations };
     const saltedPassword = await scram.saltPassword({ ...salting, password });
@@ -55,13 +56,17 @@ export async function deleteUser(calls: AdminCalls, name: string): Promise<void>
 function checkNewUser(user: NewUser): void {
   const known = ["name", "password", "mechanisms", "iterations"];
   checkOptionNames(user, { subject: "a user", known, required: ["name", "password"] });
-  const { name, password, mechanisms = scramMechanisms } = user;
+  const { name, password, mechanisms = scramMechanisms, iterations = scramIterationsMin } = user;
   checkNames([name], "users to set");
   // `checkTypes` would show the value.
   if (typeof password !== "string" || password === "") {
     throw invalid("password must be a string that is not empty");
   }
   checkTypes(user, { iterations: "int32" });
+  if (iterations < scramIterationsMin || iterations > scramIterationsMax) {
+    const range = `from ${scramIterationsMin} to ${scramIterationsMax}`;
+    throw invalid(`iterations must be ${range}, got ${iterations}`);
+  }
   checkArray(mechanisms, "mechanisms");
   if (mechanisms.length === 0) throw invalid("mechanisms must not be empty");
   for (const mechanism of mechanisms) checkTypes({ mechanism }, { mechanism: scramMechanisms });

@@ -50,7 +50,7 @@ export class Connections {
     const securityFailures = new SecurityFailures({
       clock,
       target: formatEndpoint(address),
-      // Until a broker has responded, wrong settings are far more likely than a passing failure.
+      // Until a broker has responded, wrong settings are far more likely than a transient failure.
       toleranceMs: () => (this.#reached.size === 0 ? 0 : this.#requestTimeoutMs),
     });
     const pooled = { connection: transport.connect(address), securityFailures, streamCount: 0 };

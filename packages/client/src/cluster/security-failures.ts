@@ -41,7 +41,7 @@ export interface SecurityFailuresOptions {
 
 /**
  * Decides when the TLS or SASL failures of one connection stop being retried. A broker may refuse
- * a correct client for a moment, while a certificate is rotated or a new password spreads.
+ * a correct client for a moment, while a certificate is rotated or a new password propagates.
  */
 export class SecurityFailures {
   readonly #options: SecurityFailuresOptions;

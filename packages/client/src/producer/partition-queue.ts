@@ -1,4 +1,10 @@
-import { type Clock, type Millis, producerBatchesMax, recordBatchBytesMax } from "@sordini/base";
+import {
+  type Clock,
+  isAuthorizationError,
+  type Millis,
+  producerBatchesMax,
+  recordBatchBytesMax,
+} from "@sordini/base";
 import {
   BatchBuilder,
   type CompressionCodec,
@@ -18,11 +24,10 @@ import type { BuilderPool } from "./builder-pool.ts";
 import { encodeBatch } from "./encode-batch.ts";
 import type { Part } from "./regroup.ts";
 import {
-  isDenial,
   partsOf,
   recordErrors,
   sequenceErrors,
-  withDoubt,
+  unknownOutcomeError,
   withSizeAdvice,
 } from "./rejections.ts";
 import type { Sequence, TransactionSequence } from "./sequence.ts";
@@ -239,7 +244,10 @@ export class PartitionQueue {
    * single batch is split if only some of its records may be at fault, and anything else fails.
    */
   handleRejection({ batches }: RecordSet, error: SordiniError): void {
-    if (isDenial(error) && batches[0]?.sentWith !== null) return this.#failInDoubt(error);
+    // The broker authorizes a request before it checks whether a batch is a duplicate.
+    if (isAuthorizationError(error.code) && batches[0]?.sentWith !== null) {
+      return this.#failInDoubt(error);
+    }
     this.#requeue();
     this.#recovered();
     if (sequenceErrors.has(error.code) && !this.#sequence.isTransactional) {
@@ -331,7 +339,7 @@ export class PartitionQueue {
   #failInDoubt(denial: SordiniError): void {
     this.requeueInFlight();
     this.failWaiting(
-      () => (this.#sequence.isTransactional ? denial : withDoubt(denial)),
+      () => (this.#sequence.isTransactional ? denial : unknownOutcomeError(denial)),
       ({ sentWith }) => sentWith !== null,
     );
     this.#recovered();

@@ -14,16 +14,11 @@ export function withSizeAdvice(error: SordiniError): SordiniError {
   return new SordiniError(code, message, { topic, partition, cause: error });
 }
 
-/** Whether the broker denied the request before it checked the batch for a duplicate. */
-export function isDenial({ code }: SordiniError): boolean {
-  return code.endsWith("_AUTHORIZATION_FAILED");
-}
-
 /**
  * Returns the error for a batch whose retry was denied after an attempt without a response. It is a
  * TimeoutError, because that is how an application knows that the record may be stored (I23).
  */
-export function withDoubt(denial: SordiniError): TimeoutError {
+export function unknownOutcomeError(denial: SordiniError): TimeoutError {
   const { topic, partition } = denial;
   const message = `${denial.message} (an earlier attempt may have stored the record)`;
   return new TimeoutError(message, { topic, partition, cause: denial });

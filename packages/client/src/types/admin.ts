@@ -1,6 +1,7 @@
 import type { SordiniError } from "../errors.ts";
 import type { AclAdmin } from "./acl-admin.ts";
-import type { QuotaChange, QuotaDescription, QuotaEntity } from "./quota-admin.ts";
+import type { ChangeOptions } from "./change-options.ts";
+import type { QuotaAdmin } from "./quota-admin.ts";
 import type { BrokerConnections, ConnectionFilter } from "./connection-admin.ts";
 import type { TopicDefinition, TopicPartition } from "./topic.ts";
 import type { StartPosition } from "./consumer.ts";
@@ -14,7 +15,7 @@ import type {
   ResetOffset,
 } from "./group-admin.ts";
 import type { TransactionDescription, TransactionFilter } from "./transaction-admin.ts";
-import type { NewUser, UserDescription } from "./user-admin.ts";
+import type { UserAdmin } from "./user-admin.ts";
 
 /**
  * A topic to create. You can spread a typed topic into it: `{ ...orders, partitions: 3 }`. Its
@@ -246,12 +247,6 @@ export interface LogDirDescription {
   readonly replicas: readonly (TopicPartition & { readonly sizeBytes: number })[];
 }
 
-/** Options for admin calls that change something. */
-export interface ChangeOptions {
-  /** Validates the request without applying it (a dry run). Default: false. */
-  readonly validateOnly?: boolean;
-}
-
 /**
  * Manages topics, settings, consumer groups and the cluster. The methods follow Kafka's Java admin
  * client, and results are in request order.
@@ -260,7 +255,7 @@ export interface ChangeOptions {
  * first error, whose `items` lists every result. The exceptions are calls whose results have their
  * own `error` field: those resolve.
  */
-export interface Admin extends AclAdmin, AsyncDisposable {
+export interface Admin extends AclAdmin, UserAdmin, QuotaAdmin, AsyncDisposable {
   /**
    * Creates topics, and waits up to 5 s for their partitions to have leaders. Rejects with
    * `TOPIC_ALREADY_EXISTS` if a name is taken.
@@ -375,27 +370,6 @@ export interface Admin extends AclAdmin, AsyncDisposable {
   ): Promise<TopicPartition[]>;
   /** Deletes groups and their offsets. Rejects with `NON_EMPTY_GROUP` if a group has members. */
   deleteGroups(groups: readonly string[]): Promise<void>;
-
-  /**
-   * Describes the SCRAM users, by default all of them in sorted order. Rejects with
-   * `RESOURCE_NOT_FOUND` if a named user does not exist.
-   */
-  describeUsers(names?: readonly string[]): Promise<UserDescription[]>;
-  /**
-   * Creates a user or changes its password. The old password stops working for every mechanism,
-   * but connections that used it stay open unless their mechanism is removed.
-   */
-  setUser(user: NewUser): Promise<void>;
-  /**
-   * Deletes a user and closes its connections. Its ACLs and quotas remain. Rejects with
-   * `RESOURCE_NOT_FOUND` if the user does not exist.
-   */
-  deleteUser(name: string): Promise<void>;
-
-  /** Lists the quotas of the entities that have every field of `filter`, or of all entities. */
-  describeQuotas(filter?: QuotaEntity): Promise<QuotaDescription[]>;
-  /** Sets and removes quotas. They take effect at once, also on open connections. */
-  alterQuotas(changes: readonly QuotaChange[], options?: ChangeOptions): Promise<void>;
 
   /** Lists the transactional ids in sorted order. Rejects instead of returning a partial list. */
   listTransactions(filter?: TransactionFilter): Promise<TransactionDescription[]>;

@@ -1,5 +1,7 @@
 // The types for the quota methods of `Admin`.
 
+import type { ChangeOptions } from "./change-options.ts";
+
 /**
  * The subject of a quota: a user, a client id, both, or an IP address. Null selects the default,
  * which gives each user, client id or address a quota of its own unless it has a more specific one.
@@ -12,7 +14,7 @@ export interface QuotaEntity {
   readonly ip?: string | null | undefined;
 }
 
-/** The limits of an entity. Each broker enforces them by itself. */
+/** The limits of an entity. Each broker enforces them separately. */
 export interface QuotaLimits {
   /** The bytes per second that producers may send (`producer_byte_rate`). */
   readonly producerByteRate?: number;
@@ -37,4 +39,12 @@ export interface QuotaChange {
   readonly entity: QuotaEntity;
   /** A number sets a limit, and null removes it. Limits that are omitted keep their values. */
   readonly limits: { readonly [Name in keyof QuotaLimits]?: number | null | undefined };
+}
+
+/** The methods of `Admin` that manage client quotas. */
+export interface QuotaAdmin {
+  /** Lists the quotas of the entities that have every field of `filter`, or of all entities. */
+  describeQuotas(filter?: QuotaEntity): Promise<QuotaDescription[]>;
+  /** Sets and removes quotas. The changes also apply to open connections. */
+  alterQuotas(changes: readonly QuotaChange[], options?: ChangeOptions): Promise<void>;
 }

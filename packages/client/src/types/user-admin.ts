@@ -11,7 +11,7 @@ export interface NewUser {
   readonly password: string;
   /** The mechanisms with which the user can log in. Default: both. */
   readonly mechanisms?: readonly ScramMechanism[] | undefined;
-  /** How often the password is hashed, from 4096 to 16384. Default: 4096. */
+  /** How many times the password is hashed, from 4096 to 16384. Default: 4096. */
   readonly iterations?: number | undefined;
 }
 
@@ -26,4 +26,23 @@ export interface UserDescription {
 export interface UserCredential {
   readonly mechanism: ScramMechanism;
   readonly iterations: number;
+}
+
+/** The methods of `Admin` that manage the users who log in with a password. */
+export interface UserAdmin {
+  /**
+   * Describes the SCRAM users, by default all of them in sorted order. Rejects with
+   * `RESOURCE_NOT_FOUND` if a named user does not exist.
+   */
+  describeUsers(names?: readonly string[]): Promise<UserDescription[]>;
+  /**
+   * Creates a user or changes its password. The old password stops working for every mechanism,
+   * but connections that used it stay open unless their mechanism is removed.
+   */
+  setUser(user: NewUser): Promise<void>;
+  /**
+   * Deletes a user and closes its connections. Its ACLs and quotas remain. Rejects with
+   * `RESOURCE_NOT_FOUND` if the user does not exist.
+   */
+  deleteUser(name: string): Promise<void>;
 }

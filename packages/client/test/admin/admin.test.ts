@@ -17,6 +17,13 @@ async function setUp(requestTimeoutMs = 1_000) {
   };
 }
 
+test("listConnections refuses a misspelled or mistyped filter instead of ignoring it", async () => {
+  await using w = await setUp();
+  const list = (filter: object) => w.admin.listConnections(filter);
+  await expect(list({ plaintext: true })).rejects.toThrow(/Unknown option.*plaintext/);
+  await expect(list({ plaintextOnly: "false" })).rejects.toThrow("plaintextOnly must be");
+});
+
 describe("topics", () => {
   test("a typed topic is created from its definition", async () => {
     await using w = await setUp();

@@ -47,10 +47,11 @@ type Subscriptions = ReadonlyMap<string, readonly string[]>;
 function subscriptionsOf({ context, groupId }: Draft, group: ConsumerGroup): Subscriptions {
   const { cluster, patterns, visibility } = context;
   const matchedTopics = (memberId: string, pattern: string): readonly string[] => {
-    const matched = patterns.topicsOf(groupId, pattern);
-    const resolved =
-      matched && visibility ? visibility.filter(groupId, memberId, matched) : matched;
-    if (resolved !== null) return resolved;
+    let topics = patterns.topicsOf(groupId, pattern);
+    if (topics !== null && visibility !== undefined) {
+      topics = visibility.filter(groupId, memberId, topics);
+    }
+    if (topics !== null) return topics;
     // Until the pattern is resolved the member keeps its topics, so a failover revokes nothing.
     const topicIds = [...(group.targets.get(memberId)?.keys() ?? [])];
     return topicIds.flatMap((topicId) => cluster.topics.get(topicId)?.name ?? []);

@@ -71,7 +71,7 @@ export interface ConnectionOptions {
   readonly isProduce: (frame: Uint8Array) => boolean;
   /** Calls back once the broker core accepts more requests from this client. */
   readonly onceAccepting: (callback: () => void) => void;
-  /** Whether the next request may start. It is null if that request has not been read yet. */
+  /** Whether the next request may start. `next` is null if it has not been read yet. */
   readonly canAccept: (next: Uint8Array | null) => boolean;
   /**
    * Called with true when the connection becomes idle, and with false when it has a request in

@@ -15,7 +15,7 @@ export interface LoginOptions extends Pick<Caller, "address" | "listener"> {
 }
 
 /**
- * Says who sends the requests of one connection. It is the only source of a `Caller`, which every
+ * Tracks who sends the requests of a connection. It is the only source of a `Caller`, which every
  * operation of the broker needs, so no handler can run for a client that has not logged in.
  */
 export class ConnectionLogin {

@@ -6,8 +6,8 @@ import type { ConnectionLogin } from "./login.ts";
 type Broker = Pick<ListenerSupport, "canAccept" | "onceAccepting" | "produceAllowance">;
 
 /**
- * Decides whether the broker accepts another request of one connection. It does not while it has
- * too many of the connection's batches, or while a quota throttles the connection (KIP-219).
+ * Decides whether a connection may start another request. It must wait while the broker holds too
+ * many of its batches, or while a quota throttles it (KIP-219).
  */
 export class RequestGate {
   readonly throttle = new Throttle();
@@ -41,6 +41,7 @@ export class RequestGate {
     if (clientId === null) return;
     this.#hasProduced = true;
     const caller = { ...this.#login.caller, clientId: bounded(clientId) };
+    // This activates the throttle if the client is in debt. The allowance itself is not needed.
     this.#broker.produceAllowance(caller, this.throttle);
   }
 }

@@ -53,6 +53,7 @@ export const createTopics = handler({
   },
 });
 
+/** The first version whose clients understand THROTTLING_QUOTA_EXCEEDED (KIP-599). */
 const quotaErrorsSince = 6;
 
 /** Replaces the details of a new topic if the caller may not describe its configs. */

@@ -37,6 +37,7 @@ export const deleteTopics = handler({
   },
 });
 
+/** The first version whose clients understand THROTTLING_QUOTA_EXCEEDED (KIP-599). */
 const quotaErrorsSince = 5;
 
 const byIdSince = 6;

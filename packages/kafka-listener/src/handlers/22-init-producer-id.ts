@@ -21,7 +21,7 @@ export const initProducerId = handler({
 });
 
 const errorVersions = { fencedSince: 4, abortableSince: 5 };
-const halfAnIdentity = failure(
+const incompleteIdentity = failure(
   "INVALID_REQUEST",
   "Send both the producer id and the epoch, or neither",
 );
@@ -32,15 +32,18 @@ async function init(
   context: Context<"initProducer" | "initTransactions">,
 ): Promise<ProducerIdentity | Failure> {
   const { transactionalId, transactionTimeoutMs, producerId, producerEpoch } = request;
-  const isHalfAnIdentity = (producerId === -1) !== (producerEpoch === -1);
+  const isIncomplete = (producerId === -1) !== (producerEpoch === -1);
   // As in Kafka, the id that an idempotent producer sends is ignored. @platformatic/kafka sends id
   // 0 when it has none, and the batches of two such producers would be mistaken for duplicates.
   if (transactionalId === null) {
     const result = await context.broker.initProducer({ known: null }, context);
-    return isHalfAnIdentity && !isFailure<ProducerIdentity>(result) ? halfAnIdentity : result;
+    // The operation runs first, so that a denial takes precedence over the validation.
+    return isIncomplete && !isFailure<ProducerIdentity>(result) ? incompleteIdentity : result;
   }
-  if (isHalfAnIdentity) {
-    return denialOf(context, "write", transactionalIdResource(transactionalId)) ?? halfAnIdentity;
+  if (isIncomplete) {
+    return (
+      denialOf(context, "write", transactionalIdResource(transactionalId)) ?? incompleteIdentity
+    );
   }
   const known = producerId === -1 ? null : { producerId, producerEpoch };
   return context.broker.initTransactions(

@@ -35,6 +35,7 @@ export const createPartitions = handler({
   },
 });
 
+/** The first version whose clients understand THROTTLING_QUOTA_EXCEEDED (KIP-599). */
 const quotaErrorsSince = 3;
 
 const noAssignments = failure(

@@ -18,6 +18,7 @@ const permissions = ["unknown", "any", "deny", "allow"];
 type Creation = RequestOf<typeof apis.createAcls>["creations"][number];
 type Filter = RequestOf<typeof apis.describeAcls>;
 
+/** Replaces the codes of a CreateAcls entry with names. An invalid code becomes "unknown". */
 export function toRequestedAcl(creation: Creation): RequestedAcl {
   return {
     resourceType: nameOf(resourceTypes, creation.resourceType),
@@ -30,6 +31,7 @@ export function toRequestedAcl(creation: Creation): RequestedAcl {
   };
 }
 
+/** Replaces the codes of a DescribeAcls or DeleteAcls filter with names, like `toRequestedAcl`. */
 export function toAclFilter(filter: Filter): AclFilter {
   return {
     resourceType: nameOf(resourceTypes, filter.resourceTypeFilter),
@@ -61,6 +63,7 @@ export function entryFields({ principal, host, operation, permission }: Acl) {
   };
 }
 
+/** Returns Kafka's code of an operation, which is also its bit in `authorized_operations`. */
 export function operationCode(operation: Acl["operation"]): number {
   return operations.indexOf(operation);
 }

@@ -1,7 +1,7 @@
 import { assert } from "@sordini/base";
 import { PersistentMap } from "../persistent-map.ts";
 import { type Acl, aclResourceTypes, wildcardName } from "./acl.ts";
-import { type AddressBits, parseNetwork } from "./addresses.ts";
+import { type AddressBits, parseNetwork } from "../ip-addresses.ts";
 import { emptyTree, type PrefixTree, valueAt, valuesAlong, withValue } from "./prefix-tree.ts";
 
 /** The ACLs of an image. It is immutable, and a change copies only the path to one ACL. */
@@ -33,6 +33,7 @@ export const noAcls: AclIndex = {
   byPrincipal: PersistentMap.empty(),
 };
 
+/** Returns whether the index contains an ACL whose fields all equal those of `acl`. */
 export function hasAcl(index: AclIndex, acl: Acl): boolean {
   return index.byPrincipal.get(acl.principal)?.has(keyOf(acl)) === true;
 }

@@ -1,6 +1,6 @@
 import { bounded, type Failure, failure, quoted } from "@sordini/base";
 import { aclFieldLengthMax } from "../limits.ts";
-import { parseNetwork } from "./addresses.ts";
+import { parseNetwork } from "../ip-addresses.ts";
 
 /** Kafka's resource types, in the order of their codes. Nothing checks the last two. */
 export const aclResourceTypes = [
@@ -51,7 +51,8 @@ export interface Acl {
 /** An ACL as a client sent it. It is validated only after the client has been authorized. */
 export type RequestedAcl = Readonly<Record<keyof Acl, string>>;
 
-export const clusterName = "kafka-cluster";
+/** The name by which Kafka's ACLs refer to the cluster. It is the same for every cluster. */
+export const clusterResourceName = "kafka-cluster";
 export const wildcardName = "*";
 export const wildcardPrincipal = "User:*";
 
@@ -97,13 +98,13 @@ export function textLengthOf({ resourceName, principal, host }: RequestedAcl): n
 }
 
 function checkNames({ resourceType, resourceName, principal, host }: RequestedAcl): Failure | null {
-  if (resourceType === "cluster" && resourceName !== clusterName) {
-    return invalid(`The only valid name for the cluster resource is ${clusterName}`);
+  if (resourceType === "cluster" && resourceName !== clusterResourceName) {
+    return invalid(`The only valid name for the cluster resource is ${clusterResourceName}`);
   }
   if (resourceName === "") return invalid("The resource name of an ACL must not be empty");
   if ([resourceName, principal, host].some(({ length }) => length > aclFieldLengthMax)) {
     return invalid(
-      `An ACL's resource name, principal and host may each have ${aclFieldLengthMax} characters`,
+      `An ACL's resource name, principal or host must not exceed ${aclFieldLengthMax} characters`,
     );
   }
   // As in Kafka, any other text is accepted as a host, and matches no client.

@@ -1,7 +1,7 @@
 import { unreachable } from "@sordini/base";
 import { type Acl, formatAcl, wildcardPrincipal } from "./acl.ts";
 import { type AclEntry, type AclIndex, entriesOf, patternsCovering } from "./acl-index.ts";
-import { type AddressBits, contains } from "./addresses.ts";
+import { type AddressBits, contains } from "../ip-addresses.ts";
 
 // Decides requests as Kafka's StandardAuthorizer does (docs/adr/0046).
 
@@ -97,8 +97,8 @@ export function formatRule(decision: AclDecision): string {
   }
 }
 
-/** The further operation that an ACL allows. A deny ACL implies nothing. */
-const impliedBy: Partial<Record<Acl["operation"], Acl["operation"]>> = {
+/** The additional operation that an allow ACL grants. A deny ACL implies nothing. */
+const impliedOperations: Partial<Record<Acl["operation"], Acl["operation"]>> = {
   read: "describe",
   write: "describe",
   delete: "describe",
@@ -113,6 +113,6 @@ function applies(
   const coversOperation =
     acl.operation === operation ||
     acl.operation === "all" ||
-    (acl.permission === "allow" && impliedBy[acl.operation] === operation);
+    (acl.permission === "allow" && impliedOperations[acl.operation] === operation);
   return coversOperation && network !== null && contains(network, address);
 }

@@ -47,7 +47,7 @@ export function findAcls(index: AclIndex, filter: AclFilter): Acl[] {
   return sortedAcls(candidatesFor(index, filter).filter(({ acl }) => selects(filter, acl)));
 }
 
-/** Uses the index to return few ACLs, which include all that the filter selects. */
+/** Uses the index to narrow the search. The result includes every ACL that the filter selects. */
 export function candidatesFor(index: AclIndex, filter: AclFilter): readonly AclEntry[] {
   const { resourceName, principal } = filter;
   if (resourceName === null) {
@@ -58,6 +58,7 @@ export function candidatesFor(index: AclIndex, filter: AclFilter): readonly AclE
     .flatMap((acls) => (principal === null ? acls.values().flat() : (acls.get(principal) ?? [])));
 }
 
+/** Returns whether the ACL matches every field of the filter. */
 export function selects(filter: AclFilter, acl: Acl): boolean {
   return (
     (filter.resourceType === "any" || filter.resourceType === acl.resourceType) &&

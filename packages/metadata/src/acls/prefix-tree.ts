@@ -13,6 +13,7 @@ export interface PrefixTree<V> {
 
 export const emptyTree: PrefixTree<never> = { label: "", value: undefined, children: [] };
 
+/** Returns the value of exactly this key, if it has one. */
 export function valueAt<V>(tree: PrefixTree<V>, key: string): V | undefined {
   let node: PrefixTree<V> | undefined = tree;
   for (let position = 0; node !== undefined; node = childAt(node, key, position)) {

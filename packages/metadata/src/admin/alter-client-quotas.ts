@@ -11,7 +11,7 @@ import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
 import { quotaEntitiesMax, quotaUserLengthMax } from "../limits.ts";
 import { Draft, type Plan } from "../plan/draft.ts";
-import { canonicalIp } from "../quotas/canonical-ip.ts";
+import { canonicalIp } from "../ip-addresses.ts";
 import {
   clientQuotaKeys,
   ipQuotaKeys,

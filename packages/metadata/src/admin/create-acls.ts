@@ -8,7 +8,7 @@ import {
 } from "@sordini/base";
 import { type Acl, parseAcl, type RequestedAcl, textLengthOf } from "../acls/acl.ts";
 import { countSimilarAcls, hasAcl } from "../acls/acl-index.ts";
-import { describeAcl } from "../audited-changes.ts";
+import { auditedAcl } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
 import { aclsMax, aclsPerPrincipalAndPatternMax, aclTextPerPlanMax } from "../limits.ts";
@@ -42,12 +42,12 @@ export const createAcls: AdminCommandDefinition<CreateAcls, CreateAclsReply> = {
   fields: { acls: list(aclShape, entriesPerRequestMax) },
   authorize: (_, permissions) => permissions.check("alter", clusterResource),
   audit: ({ acls }, reply) =>
-    acls.map((acl, index) => ({ ...describeAcl(acl), result: reply?.results[index] })),
+    acls.map((acl, index) => ({ ...auditedAcl(acl), result: reply?.results[index] })),
   plan: planCreateAcls,
   awaitsReplay: true,
 };
 
-/** A request that exceeds a limit fails as a whole, because it might otherwise lose its denials. */
+/** A request over a limit fails as a whole, so that its allow ACLs never lack its deny ACLs. */
 function* planCreateAcls(
   image: Image,
   { acls }: CreateAcls,
@@ -61,8 +61,8 @@ function* planCreateAcls(
     if (results.length % itemsPerTickMax === 0) yield;
     if (isFailure<Acl>(acl) || hasAcl(draft.image.acls, acl)) continue;
     textLength += textLengthOf(acl);
-    if (textLength > aclTextPerPlanMax) return tooLarge;
-    if (draft.image.acls.size >= aclsMax) return tooMany;
+    if (textLength > aclTextPerPlanMax) return requestTooLarge;
+    if (draft.image.acls.size >= aclsMax) return tooManyAcls;
     if (countSimilarAcls(draft.image.acls, acl) >= aclsPerPrincipalAndPatternMax) {
       return tooManyHosts;
     }
@@ -71,12 +71,12 @@ function* planCreateAcls(
   return draft.plan({ kind: "createAcls", results });
 }
 
-const tooLarge = failure(
+const requestTooLarge = failure(
   "INVALID_REQUEST",
   `The ACLs of one request may have at most ${aclTextPerPlanMax} characters; send several requests`,
 );
 
-const tooMany = failure(
+const tooManyAcls = failure(
   "POLICY_VIOLATION",
   `A cluster may have at most ${aclsMax} ACLs. Delete some, or combine them into prefixed ACLs.`,
 );

@@ -9,7 +9,7 @@ import {
 import { type Acl, textLengthOf } from "../acls/acl.ts";
 import { type AclEntry, type AclIndex, hasAcl, sortedAcls } from "../acls/acl-index.ts";
 import { type AclFilter, candidatesFor, checkAclFilter, selects } from "../acls/filter.ts";
-import { type AuditedChange, describeAcl } from "../audited-changes.ts";
+import { type AuditedChange, auditedAcl } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import type { Image } from "../image.ts";
 import { aclsExaminedPerPlanMax, aclTextPerPlanMax } from "../limits.ts";
@@ -111,9 +111,9 @@ const tooBroad = failure(
 function auditDeleteAcls({ filters }: DeleteAcls, reply: DeleteAclsReply | null): AuditedChange[] {
   return filters.flatMap((filter, index): AuditedChange[] => {
     const result = reply?.results[index];
-    if (result !== undefined && "acls" in result) return result.acls.map(describeAcl);
+    if (result !== undefined && "acls" in result) return result.acls.map(auditedAcl);
     const { resourceName, principal, host } = filter;
     const names = { resourceName: resourceName ?? "any", principal: principal ?? "any" };
-    return [{ ...describeAcl({ ...filter, ...names, host: host ?? "any" }), result }];
+    return [{ ...auditedAcl({ ...filter, ...names, host: host ?? "any" }), result }];
   });
 }

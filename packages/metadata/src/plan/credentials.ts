@@ -4,6 +4,8 @@ import {
   hexEncode,
   isHex,
   type ScramCredential,
+  scramIterationsMax,
+  scramIterationsMin,
   type ScramMechanism,
   scramMechanisms,
 } from "@sordini/base";
@@ -16,9 +18,6 @@ export interface NewCredential extends EncodedCredential {
   readonly mechanism: string;
 }
 
-/** The range that Kafka accepts. Fewer are too easy to guess offline, and more slow down logins. */
-const iterationsMin = 4_096;
-const iterationsMax = 16_384;
 const keyBytes: Readonly<Record<ScramMechanism, number>> = {
   "SCRAM-SHA-256": 32,
   "SCRAM-SHA-512": 64,
@@ -60,9 +59,9 @@ export function checkCredential(credential: NewCredential): Failure | null {
   const { mechanism, salt, iterations, storedKey, serverKey } = credential;
   const unknown = checkMechanism(mechanism);
   if (unknown !== null) return unknown;
-  const range = `use ${iterationsMin} to ${iterationsMax}`;
-  if (iterations < iterationsMin) return unacceptable(`Too few iterations: ${range}`);
-  if (iterations > iterationsMax) return unacceptable(`Too many iterations: ${range}`);
+  const range = `use ${scramIterationsMin} to ${scramIterationsMax}`;
+  if (iterations < scramIterationsMin) return unacceptable(`Too few iterations: ${range}`);
+  if (iterations > scramIterationsMax) return unacceptable(`Too many iterations: ${range}`);
   if (salt === "" || salt.length > 2 * saltBytesMax || !isHex(salt)) {
     return unacceptable(`The salt must have 1 to ${saltBytesMax} bytes`);
   }

@@ -1,5 +1,5 @@
 import { type Failure, failure, quoted } from "@sordini/base";
-import { canonicalIp } from "./canonical-ip.ts";
+import { canonicalIp } from "../ip-addresses.ts";
 import {
   type EntityQuotas,
   isQuotaEntityType,

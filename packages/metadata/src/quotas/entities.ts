@@ -14,7 +14,7 @@ export const ipQuotaKeys = ["connection_creation_rate"] as const;
 export type ClientQuotaKey = (typeof clientQuotaKeys)[number];
 
 /** The entity types, under their names in Kafka's protocol. */
-export const quotaEntityTypes = ["user", "client-id", "ip"] as const;
+const quotaEntityTypes = ["user", "client-id", "ip"] as const;
 
 export type QuotaEntityType = (typeof quotaEntityTypes)[number];
 
@@ -61,6 +61,7 @@ export function partsOfEntity(entity: QuotaEntity): readonly QuotaEntityPart[] {
   });
 }
 
+/** Returns whether a type from a request is one of `quotaEntityTypes`. */
 export function isQuotaEntityType(type: string): type is QuotaEntityType {
   return (quotaEntityTypes as readonly string[]).includes(type);
 }

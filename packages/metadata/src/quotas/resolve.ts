@@ -1,4 +1,4 @@
-import { canonicalIp } from "./canonical-ip.ts";
+import { canonicalIp } from "../ip-addresses.ts";
 import { type ClientQuotaKey, type QuotaEntity, quotaEntityKey, type Quotas } from "./entities.ts";
 
 /** The names by which quotas tell clients apart. */

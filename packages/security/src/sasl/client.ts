@@ -1,6 +1,12 @@
 // The client's side of the SASL mechanisms. The SDK bundles this entry, so it loads no library.
 
-import { quoted, type SaslMechanism, type ScramMechanism } from "@sordini/base";
+import {
+  quoted,
+  type SaslMechanism,
+  scramIterationsMax,
+  scramIterationsMin,
+  type ScramMechanism,
+} from "@sordini/base";
 import type { SaslOptions, Secret } from "../client-options.ts";
 import {
   clientKeyOf,
@@ -8,8 +14,6 @@ import {
   isSameSecret,
   type SaslCrypto,
   scramCredentialOf,
-  scramIterationsMax,
-  scramIterationsMin,
   systemCrypto,
   xor,
 } from "./scram-keys.ts";
@@ -23,8 +27,6 @@ export {
   type SaslCrypto,
   scramCredentialOf,
   scramHashes,
-  scramIterationsMax,
-  scramIterationsMin,
 } from "./scram-keys.ts";
 
 /**

@@ -4,10 +4,6 @@ import { createHash, createHmac, pbkdf2, randomBytes, timingSafeEqual } from "no
 import { promisify } from "node:util";
 import type { ScramCredential, ScramMechanism } from "@sordini/base";
 
-/** The range of iterations that Kafka accepts. The minimum is also its default. */
-export const scramIterationsMin = 4_096;
-export const scramIterationsMax = 16_384;
-
 export interface SaltingOptions {
   readonly mechanism: ScramMechanism;
   readonly password: string;

@@ -1,7 +1,13 @@
-import type { ScramCredential, ScramMechanism, ScramUsers, Timers } from "@sordini/base";
+import {
+  type ScramCredential,
+  scramIterationsMin,
+  type ScramMechanism,
+  type ScramUsers,
+  type Timers,
+} from "@sordini/base";
 import { usersPollMs, usersWaitMsMax } from "./limits.ts";
 import type { Unavailable } from "./mechanism.ts";
-import { hmac, saltFrom, scramHashes, scramIterationsMin } from "./scram-keys.ts";
+import { hmac, saltFrom, scramHashes } from "./scram-keys.ts";
 
 /** The users of a listener that has no metadata. */
 export const noUsers: ScramUsers = {

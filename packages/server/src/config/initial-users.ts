@@ -1,5 +1,10 @@
 import { readFile } from "node:fs/promises";
-import { type ScramMechanism, scramMechanisms } from "@sordini/base";
+import {
+  scramIterationsMax,
+  scramIterationsMin,
+  type ScramMechanism,
+  scramMechanisms,
+} from "@sordini/base";
 import { checkInitialCredential, type InitialCredential, newCredential } from "@sordini/metadata";
 import * as scram from "@sordini/security/sasl-client";
 import { ConfigError } from "./given-settings.ts";
@@ -79,7 +84,7 @@ function parseEntry(entry: Entry): Definition[] {
     user,
     mechanism,
     salt: scram.randomSalt(),
-    iterations: scram.scramIterationsMin,
+    iterations: scramIterationsMin,
     secret: { password },
   }));
 }
@@ -93,10 +98,10 @@ function parseAddScram(entry: Entry): Definition {
   }
   const options = parseOptions(entry, list);
   const salt = options.get("salt");
-  const iterations = Number(options.get("iterations") ?? scram.scramIterationsMin);
-  const { scramIterationsMin: min, scramIterationsMax: max } = scram;
-  if (!Number.isInteger(iterations) || iterations < min || iterations > max) {
-    throw invalid(entry, `Use ${min} to ${max} iterations`);
+  const iterations = Number(options.get("iterations") ?? scramIterationsMin);
+  const isInRange = iterations >= scramIterationsMin && iterations <= scramIterationsMax;
+  if (!Number.isInteger(iterations) || !isInRange) {
+    throw invalid(entry, `Use ${scramIterationsMin} to ${scramIterationsMax} iterations`);
   }
   return {
     user: options.get("name") ?? "",

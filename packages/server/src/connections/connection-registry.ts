@@ -1,4 +1,4 @@
-import type { Clock } from "@sordini/base";
+import { type Clock, withoutPort } from "@sordini/base";
 import type { ConnectionDescription, ConnectionTable } from "@sordini/broker";
 import { type ConnectionIdentity, principalOf } from "@sordini/security";
 import { closedPlaintextMax, closedPlaintextMs } from "./limits.ts";
@@ -89,5 +89,5 @@ export class ConnectionRegistry implements ConnectionTable {
 
 /** Omits the port, which changes with each connection. */
 function clientKeyOf({ address, listener, protocol, clientId }: ConnectionDescription): string {
-  return `${listener} ${protocol} ${address.slice(0, address.lastIndexOf(":"))} ${clientId}`;
+  return `${listener} ${protocol} ${withoutPort(address)} ${clientId}`;
 }

@@ -1,5 +1,11 @@
 import type { Duplex } from "node:stream";
-import { type AuditSink, FairScheduler, type LogSink, RateLimitedLogger } from "@sordini/base";
+import {
+  type AuditSink,
+  FairScheduler,
+  type LogSink,
+  RateLimitedLogger,
+  withoutPort,
+} from "@sordini/base";
 import type { TlsFailure, TlsServer } from "@sordini/security/tls";
 import { systemClock, systemTimers } from "../ports/time.ts";
 import type { AcceptedConnection, Serve } from "./acceptor.ts";
@@ -53,7 +59,7 @@ export function serveTls(options: ServeTlsOptions): Serve {
     stream.once("close", cancelDeadline);
     detectTls(stream, (isTls) => {
       if (isTls) {
-        const host = address.slice(0, address.lastIndexOf(":"));
+        const host = withoutPort(address);
         handshakes.enqueue(`${listener} ${host}`, () => {
           if (!stream.destroyed) void secure(connection, cancelDeadline);
         });

@@ -1,11 +1,7 @@
 import { createHash } from "node:crypto";
-import { anonymousPrincipal, type Rng } from "@sordini/base";
+import { anonymousPrincipal, type Rng, scramIterationsMin } from "@sordini/base";
 import { type Acl, type NewCredential, newCredential } from "@sordini/metadata";
-import {
-  type SaslCrypto,
-  scramCredentialOf,
-  scramIterationsMin,
-} from "@sordini/security/sasl-client";
+import { type SaslCrypto, scramCredentialOf } from "@sordini/security/sasl-client";
 
 // The principals and resources of a run with security.
 

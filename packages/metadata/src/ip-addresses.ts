@@ -1,6 +1,6 @@
-// An IP address has many spellings, so the host of an ACL is never compared as text (KAFKA-13698).
-// Both sides are converted to the address family followed by the address's bits. A network is then
-// a prefix of every address that it contains.
+// An IP address has many spellings, so ACLs and quotas never compare the text that they were given
+// (KAFKA-13698). An address is converted to its family followed by its bits. A network is then a
+// prefix of every address that it contains.
 
 /** An address or a network, such as `v4:00001010` for 10.0.0.0/8. */
 export type AddressBits = string;
@@ -30,6 +30,19 @@ export function parseNetwork(text: string): AddressBits | null {
 /** Returns whether the address is in the network. */
 export function contains(network: AddressBits, address: AddressBits): boolean {
   return address.startsWith(network);
+}
+
+/**
+ * Returns the one spelling of an IP address that Java prints, or null if the text is not an
+ * address. An IPv4-mapped IPv6 address becomes its IPv4 address, and a zone is dropped.
+ */
+export function canonicalIp(text: string): string | null {
+  const [family, bits] = parseAddress(text)?.split(":") ?? [];
+  if (bits === undefined) return null;
+  const isIpv4 = family === "v4";
+  const groups = bits.match(isIpv4 ? /.{8}/g : /.{16}/g) ?? [];
+  const numbers = groups.map((group) => Number.parseInt(group, 2));
+  return isIpv4 ? numbers.join(".") : numbers.map((number) => number.toString(16)).join(":");
 }
 
 function unmapped(bits: AddressBits): AddressBits {
