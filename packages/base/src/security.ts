@@ -6,6 +6,16 @@ export const anonymousPrincipal = "User:ANONYMOUS";
 export const securityProtocols = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"] as const;
 export type SecurityProtocol = (typeof securityProtocols)[number];
 
+/** Returns whether a listener with this protocol encrypts its connections. */
+export function usesTls(protocol: SecurityProtocol): boolean {
+  return protocol === "SSL" || protocol === "SASL_SSL";
+}
+
+/** Returns whether the clients of a listener with this protocol must log in. */
+export function usesSasl(protocol: SecurityProtocol): boolean {
+  return protocol === "SASL_PLAINTEXT" || protocol === "SASL_SSL";
+}
+
 export const scramMechanisms = ["SCRAM-SHA-256", "SCRAM-SHA-512"] as const;
 export type ScramMechanism = (typeof scramMechanisms)[number];
 

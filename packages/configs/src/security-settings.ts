@@ -27,7 +27,7 @@ const secret = (doc: string): ServerSetting => ({ type: password(), defaultValue
 const storeType = (store: string): ServerSetting => ({
   type: oneOfAnyCase(["JKS", "PKCS12", "PEM"]),
   defaultValue: null,
-  doc: `The format of the ${store}. It can be omitted, because the contents decide.`,
+  doc: `The format of the ${store}. It can be omitted, because it is detected from the contents.`,
 });
 
 const tlsSettings: Settings = {
@@ -115,7 +115,7 @@ const saslSettings: Settings = {
   "sasl.oauthbearer.expected.audience": {
     type: anyText("list"),
     defaultValue: null,
-    doc: "The values of which a token's `aud` claim must contain one. OAUTHBEARER requires it.",
+    doc: "A token's `aud` claim must contain one of these values. OAUTHBEARER requires it.",
   },
   "sasl.oauthbearer.sub.claim.name": text("The claim that holds the user name.", "sub"),
   "sasl.oauthbearer.clock.skew.seconds": {

@@ -88,7 +88,7 @@ export const refusedKeys: readonly {
   },
 ];
 
-/** Kafka's own classes describe what Sordini does anyway. */
+/** Returns whether the class is one of Kafka's own, whose behavior is built into Sordini. */
 function isBuiltInClass(name: string): boolean {
   const builtIn = [
     "DefaultKafkaPrincipalBuilder",

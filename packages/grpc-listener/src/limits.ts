@@ -26,10 +26,10 @@ export const headerBytesMax = 16 << 10;
  * producers and cost more CPU. The budget for received bytes bounds all windows together.
  */
 export const receiveWindowBytes = 4 << 20;
-/** The open calls of a connection that has not logged in to a SASL listener. */
+/** The most calls that a connection to a SASL listener may have open before it has logged in. */
 export const callsBeforeLoginMax = 4;
 /** The largest request of a method that needs no login. A token must fit into it. */
-export const openMessageBytesMax = 64 << 10;
+export const publicMessageBytesMax = 64 << 10;
 
 // Memory and scheduling, for the connections of both protocols
 

@@ -12,7 +12,7 @@ import {
   transactionService,
   userService,
 } from "@sordini/rpc";
-import { consumeMessageBytesMax, controlMessageBytesMax, openMessageBytesMax } from "./limits.ts";
+import { consumeMessageBytesMax, controlMessageBytesMax, publicMessageBytesMax } from "./limits.ts";
 
 /** Who may call a method. "anyone" includes connections that have not logged in. */
 export type Audience = "anyone" | "clients" | "peers";
@@ -28,15 +28,15 @@ export interface RegisteredMethod {
 }
 
 /** Describes a method that is being added to a server for `audience`. */
-export function register(method: Method, audience: "clients" | "peers"): RegisteredMethod {
+export function registrationOf(method: Method, audience: "clients" | "peers"): RegisteredMethod {
   const isUnary = !method.requestStream && !method.responseStream;
   // A peer's own requests must not wait behind the commands that it forwards for clients.
   const isLimited = isUnary && audience === "clients" && !commands.has(method);
-  if (openMethods.has(method)) {
+  if (publicMethods.has(method)) {
     return {
       definition: method,
       audience: "anyone",
-      messageBytesMax: openMessageBytesMax,
+      messageBytesMax: publicMessageBytesMax,
       isLimited,
     };
   }
@@ -45,13 +45,13 @@ export function register(method: Method, audience: "clients" | "peers"): Registe
 }
 
 /** The only methods that need no login. Load balancers and orchestrators have no credentials. */
-const openMethods = new Set<Method>([
+const publicMethods = new Set<Method>([
   authenticationService.authenticate,
   healthService.check,
   healthService.watch,
 ]);
 
-/** All other methods have `controlMessageBytesMax`. */
+/** The size limits for requests. All other methods have `controlMessageBytesMax`. */
 const messageLimits = new Map<Method, number>([
   [clientService.produce, messageBytesMax],
   [clientService.consume, consumeMessageBytesMax],

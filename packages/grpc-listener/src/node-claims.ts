@@ -66,7 +66,7 @@ export function initialClaimOf(method: Method): NodeClaim {
 }
 
 /**
- * Wraps the handler of a method for nodes, so that it never sees a message that names another node
+ * Wraps the handler of a method for nodes, so that it never sees a message that names a node other
  * than the caller. A stream must also pass through `InputGuard`, which stops delivering messages as
  * soon as the stream has failed.
  */

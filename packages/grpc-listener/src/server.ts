@@ -37,7 +37,7 @@ import {
   streamResetsMax,
   streamsPerPeerMax,
 } from "./limits.ts";
-import { type RegisteredMethod, register } from "./methods.ts";
+import { type RegisteredMethod, registrationOf } from "./methods.ts";
 import { guardClaims, type PeerCheck } from "./node-claims.ts";
 import { authenticationHandlers } from "./services/authentication.ts";
 import { clientIdIn } from "./services/request-context.ts";
@@ -134,7 +134,7 @@ export class GrpcServer {
     new ReflectionService(definition).addToServer({
       addService: (service, served) => {
         for (const method of Object.values(service)) {
-          this.#methods.set(method.path, register(method, "clients"));
+          this.#methods.set(method.path, registrationOf(method, "clients"));
         }
         this.#server.addService(service, served);
       },
@@ -167,7 +167,7 @@ export class GrpcServer {
   ): void {
     const checkPeer = this.#checkPeer;
     const entries = Object.entries(service).map(([name, method]) => {
-      const registered = register(method, audience);
+      const registered = registrationOf(method, audience);
       this.#methods.set(method.path, registered);
       const isChecked = registered.audience === "peers" && checkPeer !== null;
       return [name, isChecked ? guardClaims(method, handlers[name], checkPeer) : handlers[name]];
@@ -240,7 +240,9 @@ export class GrpcServer {
     if (rejection === null) {
       connection.onCallOpened(method?.audience);
       stream.once("close", () => connection.onCallClosed());
-    } else guard.reject(rejection);
+    } else {
+      guard.reject(rejection);
+    }
     dropOverflowingTimeout(headers);
     const schedule = (work: () => void): void => unaryCalls.enqueue(connection, work);
     const handOver = (): void => {

@@ -5,6 +5,7 @@ import { codec, path, request, response, unary } from "./method-parts.ts";
 const security = sordini.security.v1;
 const service = "sordini.security.v1.AclService";
 
+/** Creates, lists, deletes and checks ACLs (docs/adr/0046). */
 export const aclService = {
   createAcls: {
     ...unary,

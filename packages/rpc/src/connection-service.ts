@@ -3,6 +3,7 @@ import { codec, path, request, response, unary } from "./method-parts.ts";
 
 const security = sordini.security.v1;
 
+/** Lists a broker's connections, and the clients that have used plaintext (docs/adr/0045). */
 export const connectionService = {
   listConnections: {
     ...unary,

@@ -12,10 +12,12 @@ export interface Codec<Sent, Received> {
   readonly deserialize: (bytes: Buffer) => Received;
 }
 
+/** `name` is the full name of the service, a slash and the name of the method. */
 export function path(name: string) {
   return { path: `/${name}` };
 }
 
+/** Returns a method's request codec. Decoding refuses a request that exceeds `bounds`. */
 export function request<Sent, Received>(
   { serialize, deserialize }: Codec<Sent, Received>,
   bounds: EntryBounds = {},
@@ -23,10 +25,12 @@ export function request<Sent, Received>(
   return { requestSerialize: serialize, requestDeserialize: bounded(deserialize, bounds) };
 }
 
+/** Returns a method's response codec. */
 export function response<Sent, Received>({ serialize, deserialize }: Codec<Sent, Received>) {
   return { responseSerialize: serialize, responseDeserialize: deserialize };
 }
 
+/** Returns the codec of a generated message class. */
 export function codec<Properties>(
   message: MessageClass<Properties>,
 ): Codec<Properties, Complete<Properties>> {

@@ -7,6 +7,7 @@ const security = sordini.security.v1;
 const entityParts = { what: "entity parts", max: 2 * entriesPerRequestMax };
 const quotas = { what: "quotas", max: entriesPerRequestMax };
 
+/** Describes and changes client quotas (docs/adr/0047). */
 export const quotaService = {
   describeQuotas: {
     ...unary,

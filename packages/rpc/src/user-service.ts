@@ -7,6 +7,7 @@ const security = sordini.security.v1;
 const users = { what: "users", max: entriesPerRequestMax };
 const credentials = { what: "credentials", max: scramMechanisms.length };
 
+/** Manages the SCRAM users (docs/adr/0048). */
 export const userService = {
   describeUsers: {
     ...unary,

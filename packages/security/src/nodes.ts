@@ -64,8 +64,9 @@ export function checkCalledNode(
   if (found !== null) return checkCertifiedNode(found, expected);
   if (!mustNameNode) return null;
   return (
-    "The certificate names no node, although that of this node does. Create it with `sordini " +
-    "certs`, or set sordini.node.principals while the cluster has both kinds of certificates."
+    "The other node's certificate names no node, unlike this node's. Create it with " +
+    "`sordini certs`, or set sordini.node.principals while the cluster has both kinds of " +
+    "certificates."
   );
 }
 

@@ -117,7 +117,7 @@ export class BrokerNode {
       listenerContext,
       audienceOf: ({ name }) => audienceOf(config, name),
     });
-    warnAboutExposedListeners(listeners, listenerContext);
+    warnAboutExposedListeners(listeners, options);
     const peers = createGrpcPeers(options.clusterId, {
       log,
       channelTo: listenerContext.nodes.channelTo,

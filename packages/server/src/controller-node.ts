@@ -103,7 +103,7 @@ export class ControllerNode {
       transport.close();
       throw error;
     });
-    warnAboutExposedListeners(listeners, listenerContext);
+    warnAboutExposedListeners(listeners, options);
     const health = new Health();
     for (const { server } of listeners) {
       server.add(

@@ -57,12 +57,12 @@ function listenersOfRoles(config: ServerConfig): (readonly [NodeRole, Listener])
   const accessible = brokerListeners.filter(
     ({ name }) => security.protocolOf(name) === "PLAINTEXT" || name === replicationListener,
   );
-  return [
-    ...[...accessible, ...brokerListeners]
-      .slice(0, 1)
-      .map((listener) => ["broker", listener] as const),
-    ...config.controllerListeners.slice(0, 1).map((listener) => ["controller", listener] as const),
-  ];
+  const brokerListener = accessible[0] ?? brokerListeners[0];
+  const [controllerListener] = config.controllerListeners;
+  const listeners: [NodeRole, Listener][] = [];
+  if (brokerListener !== undefined) listeners.push(["broker", brokerListener]);
+  if (controllerListener !== undefined) listeners.push(["controller", controllerListener]);
+  return listeners;
 }
 
 function localAddressOf({ name, host, port }: Listener): { host: string; port: number } {

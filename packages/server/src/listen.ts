@@ -1,7 +1,10 @@
+import type { LogSink } from "@sordini/base";
 import type { Listener } from "@sordini/configs";
 import type { Endpoint } from "@sordini/broker";
 import { GrpcServer } from "@sordini/grpc-listener";
+import { requiresAuthentication } from "./config/listener-security.ts";
 import { isLoopback } from "./config/machine.ts";
+import type { ServerConfig } from "./config/server-config.ts";
 import { type ClientServers, serveBothProtocols } from "./connections/both-protocols.ts";
 import { Acceptor, type ConnectionPool, type Serve } from "./connections/acceptor.ts";
 import { LazyKafkaServer } from "./connections/lazy-kafka-server.ts";
@@ -107,7 +110,7 @@ function withSecurity(serveProtocols: Serve, listener: string, context: Listener
   const serve = sasl.withSessions(listener, serveProtocols);
   const server = tls.serverOf(listener);
   if (server === null) return serve;
-  const servePlaintext = tls.acceptsPlaintext ? serve : null;
+  const servePlaintext = tls.acceptsPlaintext(listener) ? serve : null;
   return serveTls({ listener, server, serveSecure: serve, servePlaintext, log, audit });
 }
 
@@ -135,10 +138,10 @@ function listenAdvice(code: string | undefined, host: string): string {
 /** Logs a warning for each listener that other machines can use without authentication. */
 export function warnAboutExposedListeners(
   listeners: readonly OpenListener[],
-  { tls, log }: Pick<ListenerContext, "tls" | "log">,
+  { config, log }: { readonly config: ServerConfig; readonly log: LogSink },
 ): void {
   for (const { name, host, port } of listeners) {
-    if (isLoopback(host) || tls.requiresAuthentication(name)) continue;
+    if (isLoopback(host) || requiresAuthentication(config, name)) continue;
     log.warn("A listener is open to the network without authentication", {
       listener: name,
       host,

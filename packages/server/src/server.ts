@@ -52,6 +52,7 @@ export async function startServer(
 ): Promise<RunningServer | null> {
   const directories = await withFileAdvice(() => acquireDirectories(config));
   let tls: ListenerTls | null = null;
+  let audit: OpenAuditLog | null = null;
   let server: RunningServer | null = null;
   try {
     tls = await ListenerTls.open(config, log);
@@ -60,20 +61,22 @@ export async function startServer(
       checkRequiredSecurity(requiredSecurityOf(config, directories.first)),
     );
     warnAboutOpenPeers(config, log);
-    const audit = await openAuditLog(config, log);
+    audit = await openAuditLog(config, log);
     const voters =
       config.voters.length > 0
         ? config.voters
         : await withFileAdvice(() =>
             discoverControllers(config, { log, stop, channelTo: nodes.channelTo }),
           );
+    if (voters === null) return null;
     const options = { log, stop, audit, tls, nodes, storeRequiredSecurity };
-    server = voters && (await startRoles(directories, { ...config, voters }, options));
+    server = await startRoles(directories, { ...config, voters }, options);
     return server;
   } finally {
     if (server === null) {
       tls?.close();
       await directories.release();
+      await audit?.close();
     }
   }
 }

@@ -24,6 +24,7 @@ export interface PasswordLogin {
   readonly password: string;
 }
 
+/** Returns the settings for a cluster without TLS or SASL. */
 export function plaintextSettings(bootstrap: string): ClientSettings {
   return {
     clientOptions: { bootstrap },
@@ -40,6 +41,7 @@ export interface Trust {
   readonly caFile: string;
 }
 
+/** Returns the settings of a user who logs in with SCRAM-SHA-512 over TLS. */
 export function saslSettings(
   { bootstrap, ca, caFile }: Trust,
   { username, password }: Omit<PasswordLogin, "mechanism">,
@@ -72,6 +74,7 @@ export function saslSettings(
   };
 }
 
+/** Returns the settings of a user who presents a certificate. */
 export function mutualTlsSettings(
   { bootstrap, ca, caFile }: Trust,
   { cert, key, keyStoreFile }: Readonly<Record<"cert" | "key" | "keyStoreFile", string>>,

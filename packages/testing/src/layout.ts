@@ -30,7 +30,7 @@ export interface LayoutOptions {
 /** Chooses the listeners and ports of each node. */
 export async function chooseLayouts(options: LayoutOptions): Promise<NodeLayout[]> {
   const { count, firstPort, hasProxy, isSecure } = options;
-  // In a secure cluster, clients and nodes authenticate differently, so each have a listener.
+  // In a secure cluster, clients and nodes authenticate differently, and on separate listeners.
   const [clientName, ...internalNames] = isSecure ? ["CLIENT", "INTERNAL"] : ["PLAINTEXT"];
   const ports = await freePorts(count * 2 * (2 + internalNames.length));
   const takePort = (): number => ports.pop() as number;

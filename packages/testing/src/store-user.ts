@@ -34,8 +34,9 @@ export async function storeUser(
   const waitFor = async (bootstrap: string): Promise<void> => {
     await using broker = new Client({ ...admin.clientOptions, bootstrap });
     while (!(await isKnownTo(broker.admin()))) {
-      if (deadline.aborted)
-        throw new Error(`The broker at ${bootstrap} did not receive ${principal}`);
+      if (deadline.aborted) {
+        throw new Error(`The broker at ${bootstrap} did not learn about ${principal} in time`);
+      }
       await setTimeout(pollIntervalMs);
     }
   };
@@ -46,8 +47,14 @@ type UserAcl = Omit<NewAcl, "principal">;
 
 /** Allowing "read" or "write" implies "describe", so these match the sets of kafka-acls.sh. */
 function aclsOf(permissions: UserPermissions): UserAcl[] {
-  const { produce = [], consume = [], groups = [], transactionalIds = [], ...rest } = permissions;
-  const { acls = [], ...unknown } = rest;
+  const {
+    produce = [],
+    consume = [],
+    groups = [],
+    transactionalIds = [],
+    acls = [],
+    ...unknown
+  } = permissions;
   const [misspelled] = Object.keys(unknown);
   if (misspelled !== undefined) {
     const known = "produce, consume, groups, transactionalIds, acls";

@@ -55,9 +55,15 @@ export function aclHandlers(broker: BrokerApi, listener: string): Handlers<typeo
 
 /** Copies each field by name, because a decoded message inherits its empty fields. */
 function toRequestedAcl(message: RequestedAcl): RequestedAcl {
-  const { resourceType, resourceName, patternType, principal, host, operation } = message;
-  const { permission } = message;
-  return { resourceType, resourceName, patternType, principal, host, operation, permission };
+  return {
+    resourceType: message.resourceType,
+    resourceName: message.resourceName,
+    patternType: message.patternType,
+    principal: message.principal,
+    host: message.host,
+    operation: message.operation,
+    permission: message.permission,
+  };
 }
 
 function toFilter(message: Partial<FilterMessage>): AclFilter {

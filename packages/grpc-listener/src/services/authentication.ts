@@ -82,7 +82,9 @@ class Login {
     if (challenge.isComplete) {
       this.#end(true);
       this.#stream.end();
-    } else if (this.#hasInputEnded) this.#fail(abandoned);
+    } else if (this.#hasInputEnded) {
+      this.#fail(abandoned);
+    }
   }
 
   #fail(reason: Failure): void {

@@ -9,7 +9,7 @@ import {
 
 const { ServingStatus } = grpc.health.v1.HealthCheckResponse;
 
-/** The service that is serving while all log directories can be written. It cannot be watched. */
+/** This service reports SERVING while all log directories are writable. It cannot be watched. */
 export const storageServiceName = "sordini.storage";
 
 /** Implements the standard gRPC health service. The service "" is the whole server. */

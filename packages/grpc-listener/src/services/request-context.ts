@@ -34,7 +34,7 @@ function clientIdOf({ metadata }: Origin): string {
   return clientIdIn(String(agent));
 }
 
-/** gRPC libraries put the application's name before their own in the user agent. */
+/** Returns the application's name, which gRPC libraries put before their own in a user agent. */
 export function clientIdIn(userAgent: string): string {
   // Without the {1,32} limit, 16 KiB of repeated "grpc-" would take 50 ms to match on every call.
   return bounded(userAgent.replace(/ ?grpc-[a-z-]{1,32}\/.*$/, ""));

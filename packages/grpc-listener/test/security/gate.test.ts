@@ -3,7 +3,7 @@ import * as rpc from "@sordini/rpc";
 import { clientService, healthService, type Method } from "@sordini/rpc";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { callsBeforeLoginMax, openMessageBytesMax } from "../../src/limits.ts";
+import { callsBeforeLoginMax, publicMessageBytesMax } from "../../src/limits.ts";
 import { GrpcServer } from "../../src/server.ts";
 import { Health } from "../../src/services/health.ts";
 import { contextsOn } from "../../src/services/request-context.ts";
@@ -97,7 +97,7 @@ describe("before a login", () => {
 
   test("a connection gets only small messages and few streams", async () => {
     const client = new RawClient((await servingSasl(recordingServer().server)).port);
-    const large = new Uint8Array(openMessageBytesMax + 1);
+    const large = new Uint8Array(publicMessageBytesMax + 1);
     expect(await client.call(healthService.check.path, large)).toBe(status.RESOURCE_EXHAUSTED);
     for (let count = 0; count < callsBeforeLoginMax; count++) client.open(healthService.watch.path);
     expect(await client.call(healthService.check.path)).toBe(status.RESOURCE_EXHAUSTED);

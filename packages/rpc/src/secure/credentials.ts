@@ -86,7 +86,7 @@ const refusedHandshakeDelayMs = 1_000;
 class Connector implements experimental.SecureConnector {
   /** Why the latest TLS handshake failed, if it did. */
   handshakeError: ConnectError | null = null;
-  /** Why the latest failed login failed. */
+  /** The error of the most recent login that failed. */
   loginError: ConnectError | null = null;
   readonly destroy: () => void;
   readonly #options: SecureOptions;
@@ -101,7 +101,7 @@ class Connector implements experimental.SecureConnector {
       options.login === null ? CallCredentials.createEmpty() : this.#holdCallsUntilLogin();
   }
 
-  /** grpc-js calls this before each attempt, also one in which TCP will fail to connect. */
+  /** grpc-js calls this before each attempt, even if the TCP connection then fails. */
   async waitForReady(): Promise<void> {
     if (!this.#hasReachedServer) this.handshakeError = null;
     this.#hasReachedServer = false;

@@ -7,7 +7,7 @@ export interface JaasEntry {
   readonly options: ReadonlyMap<string, string>;
 }
 
-/** The message has a position but never quotes the text, which contains passwords. */
+/** The text is not valid JAAS. The message has a position but never quotes a password. */
 export class JaasSyntaxError extends Error {
   override readonly name = "JaasSyntaxError";
 }

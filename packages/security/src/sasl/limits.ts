@@ -2,9 +2,9 @@
 
 /** How long a client has for its first login, and for each re-authentication that it starts. */
 export const loginDeadlineMs = 10_000;
-/** The least time between two re-authentications of a connection, as in Kafka (KIP-368). */
+/** The minimum time between two re-authentications of a connection, as in Kafka (KIP-368). */
 export const reauthenticationIntervalMsMin = 1_000;
-/** How long requests may still finish after a login has expired, or an error may take to leave. */
+/** How long a connection stays open after its login has expired or failed, to send responses. */
 export const closingGraceMs = 2_000;
 
 /** How long a login waits for the node to load its users, and how often it checks. */
@@ -13,7 +13,7 @@ export const usersPollMs = 50;
 /** The PLAIN logins of a listener that may wait for a comparison with stored keys (1-16 ms). */
 export const passwordChecksMax = 500;
 
-/** The least time between two downloads of a key set, however many tokens name unknown keys. */
+/** The minimum time between two downloads of a key set, however many tokens name unknown keys. */
 export const keySetReloadIntervalMsMin = 10_000;
 /** A login may wait for a download, so this is well below `loginDeadlineMs`. */
 export const keySetTimeoutMs = 3_000;

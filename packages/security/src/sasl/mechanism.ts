@@ -1,6 +1,9 @@
 import type { Millis, ScramCredential, ScramMechanism } from "@sordini/base";
 
-/** Processes one message of a client. A mechanism is its first step, so it keeps no state. */
+/**
+ * Processes one message of a client. A mechanism provides only its first step. Each later step is a
+ * closure that holds the state of one login.
+ */
 export type Step = (message: string) => Outcome | Promise<Outcome>;
 
 export type Outcome = Challenge | Accepted | Refused | Unavailable;
@@ -50,16 +53,17 @@ export interface Unavailable {
   readonly reason: string;
 }
 
+/** Refuses a login, with a reason that the client may see. */
 export function refused(user: string | null, reason: string): Refused {
   return { kind: "refused", user, reason };
 }
 
-/** The client cannot tell from this error whether the user exists. */
+/** Refuses a login without revealing whether the user exists. Only the logs show `detail`. */
 export function invalidCredentials(user: string, detail: string): Refused {
   return { ...refused(user, "Invalid username or password"), detail };
 }
 
-/** No mechanism lets a client act as another user (CVE-2017-12610). */
+/** Refuses a client that asks to act as another user (CVE-2017-12610). */
 export function foreignAuthorizationId(user: string): Refused {
   return refused(user, "The authorization id must be empty or equal to the username");
 }

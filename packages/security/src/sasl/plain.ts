@@ -41,6 +41,7 @@ export class PlainMechanism {
     this.#options = options;
   }
 
+  /** Processes the only message of a login. */
   async start(message: string): Promise<Outcome> {
     const [authorizationId, user = "", password = "", extra] = message.split("\0", 4);
     if (user === "" || password === "" || extra !== undefined) {

@@ -61,19 +61,22 @@ export function saltFrom(random: Uint8Array): Uint8Array {
   return Buffer.from(bits.toString(36));
 }
 
+/** Returns the RFC's ClientKey, of which a server stores only the hash. */
 export function clientKeyOf({ mechanism, saltedPassword }: SaltedPassword): Uint8Array {
   return hmac(mechanism, saltedPassword, "Client Key");
 }
 
+/** Computes an HMAC with the mechanism's hash function. */
 export function hmac(mechanism: ScramMechanism, key: Uint8Array, text: string): Uint8Array {
   return createHmac(scramHashes[mechanism].name, key).update(text).digest();
 }
 
+/** Applies the mechanism's hash function. */
 export function hash(mechanism: ScramMechanism, bytes: Uint8Array): Uint8Array {
   return createHash(scramHashes[mechanism].name).update(bytes).digest();
 }
 
-/** The result has the length of `left`. */
+/** Combines two arrays with exclusive or. The result has the length of `left`. */
 export function xor(left: Uint8Array, right: Uint8Array): Uint8Array {
   return left.map((byte, index) => byte ^ (right[index] ?? 0));
 }

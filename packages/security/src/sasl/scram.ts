@@ -51,7 +51,7 @@ interface Account {
   readonly proof: Proof | null;
 }
 
-/** The node's user has the salt that it would have if it did not exist. */
+/** The nodes' user gets the salt of a decoy, so that a client cannot tell that it exists. */
 async function nodeAccount(secret: NodeSecret, options: ScramOptions): Promise<Account> {
   const { mechanism, saltKey, crypto } = options;
   const { salt, iterations } = decoyCredential(saltKey, secret.username, mechanism);
@@ -115,7 +115,8 @@ function finish(clientFinal: string, challenged: Challenged): Outcome {
   if (channelBinding !== base64Of(first.gs2Header)) {
     return refused(user, "The SCRAM channel binding does not match the first message");
   }
-  // librdkafka before 2.6.1 repeats its own nonce in front. Nothing else may (CVE-2024-56128).
+  // librdkafka before 2.6.1 prepends its own nonce again. Any other prefix would allow a replay
+  // (CVE-2024-56128).
   if (sentNonce !== nonce && sentNonce !== first.nonce + nonce) {
     return refused(user, "The SCRAM nonce is not the one of this login");
   }

@@ -134,10 +134,10 @@ export class ServerSession implements SaslSession {
     this.#state = { kind: "verifying" };
     const startMs = this.#context.clock.monotonicMs();
     const text = textOf(message);
-    const outcome = await (text === null
-      ? refused(null, "The SASL message is not valid UTF-8")
-      : state.step(text));
-    return this.#apply(outcome, startMs);
+    if (text === null) {
+      return this.#refuse(refused(null, "The SASL message is not valid UTF-8"), startMs);
+    }
+    return this.#apply(await state.step(text), startMs);
   }
 
   /** Reports whether the connection has no request or stream in flight. It starts idle. */
@@ -222,8 +222,8 @@ export class ServerSession implements SaslSession {
     const unsubscribe =
       proof.kind === "storedPassword"
         ? users.onRemoved((removed, mechanism) => {
-            if (removed === user && mechanism === proof.mechanism)
-              this.#close("Its user was deleted");
+            if (removed !== user || mechanism !== proof.mechanism) return;
+            this.#close("Its user was deleted");
           })
         : null;
     return () => {
@@ -270,7 +270,7 @@ export class ServerSession implements SaslSession {
     return error;
   }
 
-  /** Ends the session after an error, and leaves the listener a moment to send it. */
+  /** Ends the session after an error, and gives the listener a moment to send it. */
   #end(): void {
     if (this.#state.kind === "ended") return;
     this.#revoke();

@@ -172,9 +172,9 @@ function inlineEntries(settings: Settings): JaasEntry[] | null {
   const text = settings.optional("sasl.jaas.config") ?? "";
   if (text.trim() === "") return null;
   const source = settings.describe("sasl.jaas.config");
-  const entries = parsing(source, () => parseJaasEntries(text));
-  if (entries.some(({ module }) => module === plainModule || module === scramModule))
-    return entries;
+  const entries = withSyntaxAdvice(source, () => parseJaasEntries(text));
+  const isSupported = ({ module }: JaasEntry) => module === plainModule || module === scramModule;
+  if (entries.some(isSupported)) return entries;
   throw new SaslConfigError(
     `${source} must name the login module ${plainModule} or ${scramModule}.`,
   );
@@ -192,14 +192,15 @@ function fileEntries(settings: Settings, listener: string): JaasEntry[] {
     const setting = settings.describe("sordini.sasl.jaas.file");
     throw new SaslConfigError(`${source} cannot be read (${code}): check ${setting}.`);
   }
-  const sections = parsing(source, () => parseJaasFile(text));
+  const sections = withSyntaxAdvice(source, () => parseJaasFile(text));
   const ownSection = `${listener.toLowerCase()}.KafkaServer`;
   const entries = sections.get(ownSection) ?? sections.get("KafkaServer");
   if (entries !== undefined) return entries;
   throw new SaslConfigError(`${source} needs a section named KafkaServer or ${ownSection}.`);
 }
 
-function parsing<T>(source: string, parse: () => T): T {
+/** Calls `parse`, and turns a syntax error into a SaslConfigError that names `source`. */
+function withSyntaxAdvice<T>(source: string, parse: () => T): T {
   try {
     return parse();
   } catch (error) {

@@ -1,10 +1,8 @@
 // The text encodings in the messages of the SASL mechanisms.
 
-export const noBytes = new Uint8Array(0);
-
 const strictUtf8 = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
 
-/** Returns null if the bytes are not valid UTF-8. */
+/** Decodes a message. Returns null if the bytes are not valid UTF-8. */
 export function textOf(bytes: Uint8Array): string | null {
   try {
     return strictUtf8.decode(bytes);
@@ -13,6 +11,7 @@ export function textOf(bytes: Uint8Array): string | null {
   }
 }
 
+/** Encodes bytes, or the UTF-8 bytes of a string, in base64. */
 export function base64Of(bytes: Uint8Array | string): string {
   return Buffer.from(bytes).toString("base64");
 }

@@ -45,7 +45,7 @@ export async function readKeyMaterial(settings: TlsSettings): Promise<KeyMateria
   return parseKeyMaterial(await readStores(settings), settings);
 }
 
-/** The first half of `readKeyMaterial`. It is cheap enough for polling. */
+/** Reads the stores without parsing them, which is cheap enough to poll. Throws TlsConfigError. */
 export async function readStores(settings: TlsSettings): Promise<StoreSources> {
   return {
     keystore: await readStore("keystore", settings),
@@ -53,7 +53,7 @@ export async function readStores(settings: TlsSettings): Promise<StoreSources> {
   };
 }
 
-/** The second half of `readKeyMaterial`. */
+/** Parses the stores that `readStores` has returned. Throws TlsConfigError. */
 export async function parseKeyMaterial(
   { keystore, truststore }: StoreSources,
   settings: TlsSettings,

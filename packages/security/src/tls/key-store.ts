@@ -26,7 +26,7 @@ export interface KeyStoreOptions {
 type Unsubscribe = () => void;
 
 const dayMs = 24 * 60 * 60 * 1_000;
-/** Warnings start this long before a certificate expires, or in its last fifth if that is later. */
+/** Warnings start this long before the expiry, but only in the last fifth of the validity. */
 const expiryWarningMs = 30 * dayMs;
 
 /** Stores that have passed every check that does not depend on the time. */

@@ -78,8 +78,8 @@ function expand(replacement: string, matcher: ReturnType<RE2JS["matcher"]>): str
       // The longest number that is a group counts. If there is none, the reference is literal text.
       for (let length = digits.length; length > 0; length -= 1) {
         const group = Number(digits.slice(0, length));
-        if (group <= matcher.groupCount())
-          return (matcher.group(group) ?? "") + digits.slice(length);
+        if (group > matcher.groupCount()) continue;
+        return (matcher.group(group) ?? "") + digits.slice(length);
       }
       return reference;
     },

@@ -33,7 +33,7 @@ export interface SecureConnection {
   readonly certificate: ClientCertificate | null;
 }
 
-/** The connection has been closed. */
+/** Says why a connection was refused or closed. */
 export interface TlsFailure {
   /** Whether the client's certificate is at fault, or TLS could not be negotiated at all. */
   readonly kind: "certificate" | "handshake";
@@ -69,7 +69,7 @@ export class TlsServer {
     });
   }
 
-  /** The server follows the key store until that is closed. Throws TlsConfigError. */
+  /** Creates a server that applies each reload of the key store. Throws TlsConfigError. */
   static async create(options: TlsServerOptions): Promise<TlsServer> {
     const { keyStore, settings, clientAuth } = options;
     const { key, ca } = keyStore.current();

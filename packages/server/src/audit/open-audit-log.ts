@@ -26,11 +26,11 @@ export async function openAuditLog(config: ServerConfig, log: LogSink): Promise<
 
 /** A node without any security knows nothing about its clients that would be worth recording. */
 function defaultDestination(config: ServerConfig): "stdout" | "off" {
-  const { brokerListeners, controllerListeners, security, settings } = config;
+  const { brokerListeners, controllerListeners, security, acls } = config;
   const hasSecureListener = [...brokerListeners, ...controllerListeners].some(
     ({ name }) => security.protocolOf(name) !== "PLAINTEXT",
   );
-  const hasAuthorizer = (settings.get("authorizer.class.name") ?? "") !== "";
+  const hasAuthorizer = acls !== undefined;
   return hasSecureListener || hasAuthorizer ? "stdout" : "off";
 }
 

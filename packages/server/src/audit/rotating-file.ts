@@ -74,7 +74,7 @@ export class RotatingFile implements AuditOutput {
     this.#writing = null;
   }
 
-  /** Returns the number that it has reported. */
+  /** Reports the dropped lines. Returns their number, or 0 if the report could not be queued. */
   #reportDropped(): number {
     const dropped = this.#dropped;
     if (dropped === 0) return 0;

@@ -16,14 +16,14 @@ export function readAclSettings(settings: ReadonlyMap<string, string>): AclSetti
   }
   if (!isEnabled) return undefined;
   return {
-    superUsers: parseSuperUsers(settings.get("super.users") ?? ""),
+    superUsers: new Set(parsePrincipals(settings.get("super.users") ?? "")),
     allowsEveryoneIfNoAclFound: settings.get("allow.everyone.if.no.acl.found") === "true",
     isAuditOnly,
   };
 }
 
-/** The separator is a semicolon, because a certificate's subject contains commas. */
-function parseSuperUsers(text: string): ReadonlySet<string> {
+/** Splits a list of principals at semicolons, because a certificate's subject contains commas. */
+export function parsePrincipals(text: string): string[] {
   const principals = text.split(";").map((principal) => principal.trim());
-  return new Set(principals.filter((principal) => principal !== ""));
+  return principals.filter((principal) => principal !== "");
 }

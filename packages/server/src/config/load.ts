@@ -1,3 +1,4 @@
+import { usesTls } from "@sordini/base";
 import {
   adviceForRefusedKey,
   parseList,
@@ -153,7 +154,7 @@ function toServerConfig(
     ...controllers,
     ownController: ownController(controllers, { ...identity, ...listeners }),
     ...listeners,
-    internalListener: securedInternalListener(listeners, security),
+    internalListener: internalListenerOf(listeners, security),
     security,
     logDirectory: given.typed("log.dirs") as string,
     metadataDirectory: given.optional("metadata.log.dir"),
@@ -166,13 +167,13 @@ function toServerConfig(
   };
 }
 
-function securedInternalListener(
+function internalListenerOf(
   { internalListener, brokerListeners }: Listeners,
   { protocolOf }: SecurityConfig,
 ): Listeners["internalListener"] {
   if (internalListener === null) return null;
-  const usesTls = protocolOf(internalListener.name).endsWith("SSL");
-  return usesTls ? withCertifiedHost(internalListener, brokerListeners) : internalListener;
+  if (!usesTls(protocolOf(internalListener.name))) return internalListener;
+  return withCertifiedHost(internalListener, brokerListeners);
 }
 
 function readListeners(

@@ -1,4 +1,4 @@
-import { nearestNames } from "@sordini/base";
+import { nearestNames, usesSasl, usesTls } from "@sordini/base";
 import {
   ignoredKeys,
   refusedKeys,
@@ -81,19 +81,17 @@ export function noticesOfSecurity(given: GivenSettings, config: ServerConfig): N
   const { security, brokerListeners, controllerListeners } = config;
   const names = [...brokerListeners, ...controllerListeners].map(({ name }) => name);
   const protocols = [...names, security.controllerListenerName].map(security.protocolOf);
-  const isUnused = (key: string, part: string): boolean =>
-    given.propertyOf(key) !== null && !protocols.some((protocol) => protocol.includes(part));
+  const isGiven = (key: string): boolean => given.propertyOf(key) !== null;
   const advice = "set the protocol of a listener in listener.security.protocol.map";
   const messages: string[] = [];
-  if (isUnused("ssl.keystore.location", "SSL")) {
+  if (isGiven("ssl.keystore.location") && !protocols.some(usesTls)) {
     messages.push(`A key store is set, but no listener uses TLS: ${advice}`);
   }
-  if (isUnused("sasl.enabled.mechanisms", "SASL")) {
+  if (isGiven("sasl.enabled.mechanisms") && !protocols.some(usesSasl)) {
     messages.push(`SASL mechanisms are set, but no listener uses SASL: ${advice}`);
   }
-  const hasAclSettings =
-    given.propertyOf("super.users") ?? given.propertyOf("allow.everyone.if.no.acl.found");
-  if (hasAclSettings !== null && given.optional("authorizer.class.name") === null) {
+  const hasAclSettings = isGiven("super.users") || isGiven("allow.everyone.if.no.acl.found");
+  if (hasAclSettings && given.optional("authorizer.class.name") === null) {
     messages.push("Every client may do everything, because authorizer.class.name is not set");
   }
   return messages.map((message) => ({ level: "warn", message }));

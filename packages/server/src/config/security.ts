@@ -50,7 +50,7 @@ export function readSecurity(input: SecurityInput): SecurityConfig {
       return protocol;
     },
     forListener(listener, mechanism) {
-      const name = listener === internalListenerName && internal ? internal.settingsOf : listener;
+      const name = listener === internalListenerName && internal ? internal.settingsFrom : listener;
       const prefix = `listener.name.${name.toLowerCase()}.`;
       const prefixes = mechanism ? [`${prefix}${mechanism.toLowerCase()}.`, prefix] : [prefix];
       return scopedSettings({ given, properties }, prefixes);
@@ -63,15 +63,16 @@ export function isPrefixedSecurityKey(key: string): boolean {
   return Object.hasOwn(listenerSecuritySettings, parsePrefixedKey(key)?.key ?? "");
 }
 
+const securityKeyPattern = /(^|\.)(ssl|sasl|authorizer)\.|\.connections\.max\.reauth\.ms$/;
+
 /**
  * Validates a prefixed setting. An unknown security key stops the start, unlike other unknown
  * keys, because a misspelled `ssl.client.auth` would leave a listener open.
  */
 function checkSecurityKey(property: Property): void {
   const { key, source } = property;
-  if (!/(^|\.)(ssl|sasl|authorizer)\.|\.connections\.max\.reauth\.ms$/.test(key)) return;
-  const prefixed = parsePrefixedKey(key);
-  const plainKey = prefixed?.key ?? key;
+  if (!securityKeyPattern.test(key)) return;
+  const plainKey = parsePrefixedKey(key)?.key ?? key;
   const definition = listenerSecuritySettings[plainKey];
   if (definition !== undefined && key !== key.toLowerCase()) {
     throw new ConfigError(`${source}: ${key} must be in lower case: ${key.toLowerCase()}`);
@@ -80,6 +81,8 @@ function checkSecurityKey(property: Property): void {
     if (property.value.trim() !== "") validate(definition.type, property, property.value);
     return;
   }
+  // In `listener.name.ssl.max.connections`, only the name of the listener matches the pattern.
+  if (serverConfigs.has(plainKey) && !securityKeyPattern.test(plainKey)) return;
   const patterns = [...ignoredKeys, ...refusedKeys.map((rule) => rule.key)];
   if (serverConfigs.has(key) || patterns.some((pattern) => pattern.test(plainKey))) return;
   throw new ConfigError(`${source}: ${key} is not a known setting. ${adviceFor(property)}`);
@@ -178,7 +181,7 @@ const byStrength: readonly SecurityProtocol[] = ["SASL_SSL", "SSL", "SASL_PLAINT
 function internalSecurity(
   { given, listeners, controllerListenerName }: SecurityInput,
   protocols: ReadonlyMap<string, SecurityProtocol>,
-): { readonly protocol: SecurityProtocol; readonly settingsOf: string } {
+): { readonly protocol: SecurityProtocol; readonly settingsFrom: string } {
   const clientListeners = listeners.brokerListeners.map(({ name }) => name);
   const withProtocol = (protocol: SecurityProtocol, names: readonly string[]) =>
     names.find((name) => protocols.get(name) === protocol);
@@ -194,6 +197,6 @@ function internalSecurity(
   const ofControllers = allowed.find((each) => each === protocols.get(controllerListenerName));
   const protocol = chosen ?? ofControllers ?? strongest;
   const names = [controllerListenerName, ...clientListeners];
-  const settingsOf = withProtocol(protocol, names) ?? withProtocol(strongest, names);
-  return { protocol, settingsOf: settingsOf ?? controllerListenerName };
+  const settingsFrom = withProtocol(protocol, names) ?? withProtocol(strongest, names);
+  return { protocol, settingsFrom: settingsFrom ?? controllerListenerName };
 }

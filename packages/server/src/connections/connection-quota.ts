@@ -18,8 +18,8 @@ export interface ConnectionQuotaOptions extends ConnectionLimits {
   /** What the log calls each limit: the name of its setting, if it has one. */
   readonly limitNames: Readonly<Record<keyof ConnectionLimits, string>>;
   /**
-   * Whether the quota is reserved for other nodes. Anyone can connect to it, so a connection keeps
-   * its slot only while there is room, until it has made a call as a node. Default: false.
+   * Whether the quota is reserved for other nodes. Anyone can connect to it, so a new connection
+   * may replace any that has not made a call as a node yet. Default: false.
    */
   readonly isForPeers?: boolean;
 }
@@ -118,7 +118,7 @@ export class ConnectionQuota {
     return this.#countByHost.get(host) ?? 0;
   }
 
-  /** Closes one connection of `host` (of any host, if null). Returns false if all must stay. */
+  /** Closes one connection of `host` (of any host, if null). Returns false if none can be. */
   #evict(host: string | null): boolean {
     for (const entry of this.#replaceable()) {
       if (host !== null && entry.connection.host !== host) continue;

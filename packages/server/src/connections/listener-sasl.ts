@@ -6,10 +6,12 @@ import {
   type LogSink,
   RateLimitedLogger,
   type ScramUsers,
+  usesSasl,
   type Uuid,
 } from "@sordini/base";
 import type { Listener } from "@sordini/configs";
 import type { SaslListener, SaslListenerPorts, SaslSettings } from "@sordini/security/sasl";
+import { isMigratingToTls, servesNodes } from "../config/listener-security.ts";
 import { isLoopback } from "../config/machine.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";
@@ -38,7 +40,10 @@ export class ListenerSasl {
     this.#warnings = new RateLimitedLogger({ log, now, pauseMs: limitLogIntervalMs });
   }
 
-  /** Controllers have no stored users, whose salts a decoy must resemble. Throws ServerError. */
+  /**
+   * A controller listener has no stored users, so the salts of unknown users need not survive a
+   * restart. Throws ServerError.
+   */
   async prepareControllerListeners(): Promise<void> {
     for (const listener of this.#config.controllerListeners) {
       await this.#prepare(listener, { users: null, saltKey: randomBytes(32) });
@@ -60,13 +65,11 @@ export class ListenerSasl {
 
   /** Returns a function that gives each connection a SASL session, if the listener uses SASL. */
   withSessions(listener: string, serve: Serve): Serve {
-    const protocol = this.#config.security.protocolOf(listener);
-    if (!protocol.startsWith("SASL")) return serve;
+    if (!usesSasl(this.#config.security.protocolOf(listener))) return serve;
     const sasl = this.#listeners.get(listener);
     assert(sasl !== undefined, "a SASL listener must be prepared before it opens");
     // During a migration to TLS, the clients that still use plaintext have no credentials either.
-    const exemptsPlaintext =
-      protocol === "SASL_SSL" && this.#config.text("sordini.tls.migration") !== "none";
+    const exemptsPlaintext = isMigratingToTls(this.#config, listener);
     return (connection) => {
       if (exemptsPlaintext && !connection.identity.isEncrypted) serve(connection);
       else if (!connection.stream.destroyed) serve(this.#withSession(connection, listener, sasl));
@@ -110,14 +113,14 @@ export class ListenerSasl {
     listener: Listener,
     ports: Pick<SaslListenerPorts, "users" | "saltKey">,
   ): Promise<void> {
-    const { security, replicationListener, controllerListeners } = this.#config;
+    const { security } = this.#config;
     const { name } = listener;
-    if (!security.protocolOf(name).startsWith("SASL")) return;
+    if (!usesSasl(security.protocolOf(name))) return;
     const sasl = await import("@sordini/security/sasl");
     try {
       const settings = sasl.readSaslSettings(
         { listener: name, settingsOf: (mechanism) => security.forListener(name, mechanism) },
-        { servesNodes: name === replicationListener || controllerListeners.includes(listener) },
+        { servesNodes: servesNodes(this.#config, name) },
       );
       this.#warnAboutExposedSecrets(listener, settings);
       const audit = { record: (event: AuditEvent) => this.#record(event) };

@@ -1,6 +1,7 @@
-import type { LogSink } from "@sordini/base";
+import { type LogSink, usesTls } from "@sordini/base";
 import type { ScopedSettings } from "@sordini/configs";
 import type * as Tls from "@sordini/security/tls";
+import { isMigratingToTls, servesNodes } from "../config/listener-security.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";
 import { ServerError } from "../server-error.ts";
@@ -13,8 +14,6 @@ interface AdvertisedHost {
 
 /** The key stores and TLS servers of a node's SSL and SASL_SSL listeners (docs/adr/0042). */
 export class ListenerTls {
-  /** Whether those listeners also accept plaintext, because the cluster is migrating to TLS. */
-  readonly acceptsPlaintext: boolean;
   readonly #config: ServerConfig;
   readonly #log: LogSink;
   readonly #keyStores = new Map<string, Tls.KeyStore>();
@@ -23,7 +22,6 @@ export class ListenerTls {
   readonly #servers = new Map<string, Tls.TlsServer>();
 
   private constructor(config: ServerConfig, log: LogSink) {
-    this.acceptsPlaintext = config.text("sordini.tls.migration") !== "none";
     this.#config = config;
     this.#log = log;
   }
@@ -32,9 +30,9 @@ export class ListenerTls {
   static async open(config: ServerConfig, log: LogSink): Promise<ListenerTls> {
     const { protocolOf, controllerListenerName } = config.security;
     const opened = new ListenerTls(config, log);
-    const names = new Set([...ownListenersOf(config).keys(), controllerListenerName]);
+    const names = new Set([...advertisedHostsOf(config).keys(), controllerListenerName]);
     for (const name of names) {
-      if (!protocolOf(name).endsWith("SSL")) continue;
+      if (!usesTls(protocolOf(name))) continue;
       const tls = await import("@sordini/security/tls");
       await opened.#add(name, tls).catch((error: unknown) => {
         opened.close();
@@ -58,15 +56,9 @@ export class ListenerTls {
     return this.#servers.get(listener) ?? null;
   }
 
-  /** Returns whether every connection to a listener must present a certificate or log in. */
-  requiresAuthentication(listener: string): boolean {
-    const { security, brokerListeners } = this.#config;
-    const protocol = security.protocolOf(listener);
-    if (!protocol.endsWith("SSL")) return protocol === "SASL_PLAINTEXT";
-    if (this.acceptsPlaintext) return false;
-    // Calls between nodes need a certificate whatever `ssl.client.auth` says.
-    const servesClients = brokerListeners.some(({ name }) => name === listener);
-    return protocol === "SASL_SSL" || !servesClients || this.#clientAuthOf(listener) === "required";
+  /** Returns whether a TLS listener also accepts plaintext, because of a migration to TLS. */
+  acceptsPlaintext(listener: string): boolean {
+    return isMigratingToTls(this.#config, listener);
   }
 
   /** Returns the stores with these settings, which reload until `close`. Throws TlsConfigError. */
@@ -93,12 +85,12 @@ export class ListenerTls {
   }
 
   async #add(name: string, tls: typeof Tls): Promise<void> {
-    const { security, replicationListener, controllerListeners } = this.#config;
+    const { security } = this.#config;
     const settings = security.forListener(name);
     const keyStore = await this.openKeyStore(settings);
     this.#keyStores.set(name, keyStore);
-    const host = ownListenersOf(this.#config).get(name);
-    if (host === undefined) return;
+    const host = advertisedHostsOf(this.#config).get(name);
+    if (host === undefined) return; // This node only connects to the listener.
 
     const usesSasl = security.protocolOf(name) === "SASL_SSL";
     const clientAuth = this.#clientAuthOf(name);
@@ -112,8 +104,7 @@ export class ListenerTls {
       keyStore,
       settings,
       clientAuth,
-      servesPeers:
-        name === replicationListener || controllerListeners.some((each) => each.name === name),
+      servesPeers: servesNodes(this.#config, name),
       usesSasl,
       clock: systemClock,
       timers: systemTimers,
@@ -149,8 +140,8 @@ export class ListenerTls {
   }
 }
 
-/** Returns the name of each listener that the node opens, and its advertised host if it has one. */
-function ownListenersOf(config: ServerConfig): Map<string, string | null> {
+/** Maps each listener that the node opens to its advertised host, or to null if it has none. */
+function advertisedHostsOf(config: ServerConfig): Map<string, string | null> {
   const { brokerListeners, controllerListeners, internalListener, ownController } = config;
   const listeners = [...brokerListeners, ...controllerListeners];
   if (internalListener !== null) listeners.push(internalListener);

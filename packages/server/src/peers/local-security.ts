@@ -1,5 +1,7 @@
+import { usesTls } from "@sordini/base";
 import type { NodeRole } from "@sordini/grpc-listener/health-check";
 import type { ClientSecurity, TlsOptions } from "@sordini/security";
+import { servesNodes } from "../config/listener-security.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import { ServerError } from "../server-error.ts";
 import { dialingSettingsOf } from "./dialing-settings.ts";
@@ -14,12 +16,11 @@ export async function localSecurityOf(
   config: ServerConfig,
   target: { readonly listener: string; readonly role: NodeRole },
 ): Promise<ClientSecurity> {
-  const { listener, role } = target;
-  const servesNodes = role === "controller" || listener === config.replicationListener;
-  const usesTls = config.security.protocolOf(listener).endsWith("SSL");
+  const { listener } = target;
+  const protocol = config.security.protocolOf(listener);
   return {
-    tls: usesTls ? await localTlsOptionsOf(config, listener) : undefined,
-    sasl: servesNodes ? await nodeLoginOf(config, target) : undefined,
+    tls: usesTls(protocol) ? await localTlsOptionsOf(config, listener) : undefined,
+    sasl: servesNodes(config, listener) ? await nodeLoginOf(config, target) : undefined,
   };
 }
 

@@ -1,3 +1,4 @@
+import { usesSasl } from "@sordini/base";
 import type { NodeRole } from "@sordini/grpc-listener";
 import type { PasswordOptions } from "@sordini/security";
 import type { ServerConfig } from "../config/server-config.ts";
@@ -11,7 +12,7 @@ export async function nodeLoginOf(
   { security }: ServerConfig,
   { listener, role }: { readonly listener: string; readonly role: NodeRole },
 ): Promise<PasswordOptions | undefined> {
-  if (!security.protocolOf(listener).startsWith("SASL")) return undefined;
+  if (!usesSasl(security.protocolOf(listener))) return undefined;
   const { nodeSaslOptions, SaslConfigError } = await import("@sordini/security/sasl");
   const settingsOf = (mechanism?: string) => security.forListener(listener, mechanism);
   try {

@@ -1,5 +1,7 @@
+import { usesSasl } from "@sordini/base";
 import type { NodeRole } from "@sordini/grpc-listener";
 import { defaultNodePrincipals, type OwnIdentity, type PasswordOptions } from "@sordini/security";
+import { parsePrincipals } from "../config/acl-settings.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import type { NodeSecurity } from "../connections/listener-context.ts";
 import type { ListenerTls } from "../connections/listener-tls.ts";
@@ -35,7 +37,7 @@ export async function openNodeSecurity(
     if (config.security.protocolOf(listener) === "PLAINTEXT") continue;
     const isDialed = dialingRoles.length > 0;
     const credentials = {
-      certificates: await certificatesOf(peerListener, { config, tls }),
+      certificates: await loadCertificates(peerListener, { config, tls }),
       login: isDialed ? await nodeLoginOf(config, peerListener) : undefined,
     };
     principals.set(listener, nodePrincipalsOf(config, listener, credentials.certificates));
@@ -51,11 +53,10 @@ export async function openNodeSecurity(
       return { security, checkCertificate: certificates?.checkFor(expected), grpcOptions };
     },
     policyOf(listener) {
-      const { protocolOf } = config.security;
-      if (protocolOf(listener) === "PLAINTEXT") return null;
+      if (config.security.protocolOf(listener) === "PLAINTEXT") return null;
       return {
         principals: principals.get(listener) ?? new Set(),
-        acceptsPlaintext: tls.acceptsPlaintext && protocolOf(listener).endsWith("SSL"),
+        acceptsPlaintext: tls.acceptsPlaintext(listener),
       };
     },
   };
@@ -79,7 +80,8 @@ function peerListenersOf(config: ServerConfig): PeerListener[] {
   return listeners;
 }
 
-async function certificatesOf(
+/** Returns undefined if the listener does not use TLS. Throws ServerError. */
+async function loadCertificates(
   { listener, role, dialingRoles }: PeerListener,
   { config, tls }: { readonly config: ServerConfig; readonly tls: ListenerTls },
 ): Promise<NodeCertificates | undefined> {
@@ -110,19 +112,17 @@ function nodePrincipalsOf(
   certificates: NodeCertificates | undefined,
 ): ReadonlySet<string> {
   const settings = security.forListener(listener);
-  const listOf = (key: string): string[] =>
-    (settings.optional(key) ?? "").split(";").flatMap((each) => each.trim() || []);
   const key = "sordini.node.principals";
-  if (settings.isGiven(key)) return new Set(listOf(key));
+  if (settings.isGiven(key)) return new Set(parsePrincipals(settings.optional(key) ?? ""));
 
-  const usesSasl = security.protocolOf(listener).startsWith("SASL");
+  const superUsers = parsePrincipals(settings.optional("super.users") ?? "");
   const principals = new Set<string>();
   const addDefaults = (): void => {
     const own: OwnIdentity = certificates?.ownIdentity() ?? { principal: null, isCertified: false };
     // With SASL, the nodes' password identifies a node. Their user name does not, because a token
     // or a stored user can have it too.
-    const principal = usesSasl ? null : own.principal;
-    const defaults = defaultNodePrincipals({ ...own, principal }, listOf("super.users"));
+    const principal = usesSasl(security.protocolOf(listener)) ? null : own.principal;
+    const defaults = defaultNodePrincipals({ ...own, principal }, superUsers);
     for (const each of defaults) principals.add(each);
   };
   addDefaults();

@@ -1,4 +1,5 @@
 import { FileError, type Files, readWhole, replaceFile } from "@sordini/storage";
+import { requiresAuthentication, requiresTls } from "../config/listener-security.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import { NodeFiles } from "../files-node.ts";
 import { ServerError } from "../server-error.ts";
@@ -22,7 +23,10 @@ export interface RequiredSecurityOptions {
   readonly allowsDowngrade: boolean;
 }
 
-/** Includes the controllers' listener on a broker, which would otherwise connect in plaintext. */
+/**
+ * Returns the options for `checkRequiredSecurity`. On a broker they include the controllers'
+ * listener, so that a downgrade cannot make the broker connect to it in plaintext.
+ */
 export function requiredSecurityOf(
   config: ServerConfig,
   directory: string,
@@ -40,17 +44,10 @@ export function requiredSecurityOf(
 }
 
 function requirementsOf(config: ServerConfig, listener: string): readonly Requirement[] {
-  const { security, brokerListeners } = config;
-  const protocol = security.protocolOf(listener);
-  if (protocol === "PLAINTEXT") return [];
-  if (protocol === "SASL_PLAINTEXT") return ["authentication"];
-  // During a migration, a TLS listener also admits anonymous clients in plaintext.
-  if (config.text("sordini.tls.migration") !== "none") return [];
-  const isForNodesOnly = !brokerListeners.some(({ name }) => name === listener);
-  const needsCertificate =
-    security.forListener(listener).optional("ssl.client.auth") === "required";
-  const authenticates = protocol === "SASL_SSL" || isForNodesOnly || needsCertificate;
-  return authenticates ? ["TLS", "authentication"] : ["TLS"];
+  const requirements: Requirement[] = [];
+  if (requiresTls(config, listener)) requirements.push("TLS");
+  if (requiresAuthentication(config, listener)) requirements.push("authentication");
+  return requirements;
 }
 
 /**

@@ -28,7 +28,7 @@ function exposedPeerListenersOf(config: ServerConfig): Listener[] {
   const { brokerListeners, controllerListeners, internalListener, replicationListener } = config;
   const isPlaintext = ({ name }: Listener): boolean =>
     config.security.protocolOf(name) === "PLAINTEXT";
-  const hasAuthorizer = config.settings.has("authorizer.class.name");
+  const hasAuthorizer = config.acls !== undefined;
   if (!hasAuthorizer && brokerListeners.every(isPlaintext)) return [];
   const peerListeners = [
     ...controllerListeners,

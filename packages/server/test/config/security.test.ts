@@ -139,3 +139,10 @@ test("S12: a password reaches neither the broker's settings nor DescribeConfigs"
     synonyms: [],
   });
 });
+
+test("a listener named SSL does not make its other settings security settings", () => {
+  const loadWith = (setting: string) => () => load("SSL:SSL,CONTROLLER:SSL", setting);
+  expect(loadWith("listener.name.ssl.max.connections=100")).not.toThrow();
+  // The name of the setting lacks its own "ssl.", so ignoring it would leave the listener open.
+  expect(loadWith("listener.name.ssl.client.auth=required")).toThrow("is not a known setting");
+});

@@ -11,6 +11,7 @@ import {
   issueNodeCertificate,
 } from "@sordini/security/certificates";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { requiresAuthentication } from "../../src/config/listener-security.ts";
 import { handshakeMsMax, handshakesPerTickMax } from "../../src/connections/limits.ts";
 import { ca, closed, nextReply, node, TlsListener } from "./tls-listener.ts";
 
@@ -316,10 +317,10 @@ describe("the start", () => {
     ["SSL", required, true],
     ["SASL_SSL", {}, true],
     ["SASL_SSL", { "sordini.tls.migration": "dial-tls" }, false],
-  ])("whether %s with %j requires authentication: %s", async (protocol, settings, expected) => {
+  ])("whether %s with %j requires authentication: %s", (protocol, settings, expected) => {
     const protocols = { "listener.security.protocol.map": `CLIENT:${protocol},CONTROLLER:SSL` };
-    const tls = await new TlsListener().open({ ...protocols, ...settings });
-    expect(tls.requiresAuthentication("CLIENT")).toBe(expected);
+    const config = new TlsListener().configOf({ ...protocols, ...settings });
+    expect(requiresAuthentication(config, "CLIENT")).toBe(expected);
   });
 });
 

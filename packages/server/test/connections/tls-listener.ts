@@ -1,11 +1,12 @@
 import { once } from "node:events";
-import { mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync } from "node:fs";
 import type { Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type ConnectionOptions, connect, type TLSSocket } from "node:tls";
 import type { AuditEvent, LogSink } from "@sordini/base";
 import { type ConnectionIdentity, principalOf } from "@sordini/security";
+import { writeFileAtomically } from "@sordini/security/atomic-file";
 import { createCa, issueNodeCertificate } from "@sordini/security/certificates";
 import { onTestFinished } from "vitest";
 import { loadConfig } from "../../src/config/load.ts";
@@ -42,21 +43,20 @@ export class TlsListener {
 
   /** Replaces a file atomically. */
   write(name: string, contents: string): void {
-    writeFileSync(join(this.directory, "new"), contents);
-    renameSync(join(this.directory, "new"), join(this.directory, name));
+    writeFileAtomically(join(this.directory, name), contents, { isSecret: true });
   }
 
   async open(settings: Settings = {}): Promise<ListenerTls> {
     const record = (message: string, fields = {}) => void this.logged.push({ ...fields, message });
     const log: LogSink = { debug: record, info: record, warn: record, error: record };
     const audit = { record: (event: AuditEvent) => void this.audited.push(event) };
-    const config = this.#configOf(settings);
+    const config = this.configOf(settings);
     const tls = await ListenerTls.open(config, log);
     onTestFinished(() => tls.close());
     const server = tls.serverOf("CLIENT");
     if (server === null) return tls;
     const serveSecure: Serve = (connection) => (this.serve ?? this.#echo)(connection);
-    const servePlaintext = tls.acceptsPlaintext ? serveSecure : null;
+    const servePlaintext = tls.acceptsPlaintext("CLIENT") ? serveSecure : null;
     const serve = serveTls({ listener: "CLIENT", server, serveSecure, servePlaintext, log, audit });
     const nodes = { channelTo: () => ({}), policyOf: () => null };
     const quota = createListenerContext(config, { log, audit, tls, nodes }).clients;
@@ -89,7 +89,7 @@ export class TlsListener {
     else if (!readTlsIntoFixedBuffer(stream, receive)) throw new Error("Node has changed");
   };
 
-  #configOf(settings: Settings) {
+  configOf(settings: Settings) {
     const all = {
       "process.roles": "broker",
       "node.id": "1",
