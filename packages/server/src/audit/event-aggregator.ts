@@ -1,4 +1,4 @@
-import type { AuditEvent } from "@sordini/base";
+import { type AuditEvent, withoutPort } from "@sordini/base";
 
 /** An event, or several events that were folded into one line. */
 export interface AuditEntry extends Partial<AuditEvent> {
@@ -33,7 +33,7 @@ export class EventAggregator {
   admit(event: AuditEvent): boolean {
     const category = this.#categoryOf(event);
     // A client that reconnects has a new port each time.
-    const folded = { ...event, address: event.address.replace(/:\d+$/, "") };
+    const folded = { ...event, address: withoutPort(event.address) };
     const key = JSON.stringify(folded);
     const repeats = category.repeats.get(key);
     if (repeats !== undefined) {
