@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { entriesPerStepMax, slowRequestsRunningMax, trackedEntriesMax } from "../src/limits.ts";
-import type { Authorizer } from "../src/requests/authorizer.ts";
+import { type Authorizer, Permissions } from "../src/requests/authorizer.ts";
 import { type BrokerApi, createBrokerApi } from "../src/requests/broker-api.ts";
 import { operation, type RequestContext } from "../src/requests/operation.ts";
 import { type PipelineOptions, RequestPipeline } from "../src/requests/pipeline.ts";
@@ -139,6 +139,21 @@ test("a permission on a topic name does not cover a topic with that id", async (
     context,
   );
   expect(submit).toHaveBeenCalledWith({ ...command, topicIds: [] }, context);
+});
+
+test.each([
+  ["the name if the caller may describe the topic", true, "orders"],
+  ["only the id otherwise", false, "A".repeat(22)],
+])("the denial of a topic id shows %s", (_, mayDescribe, shown) => {
+  const authorizer: Authorizer = {
+    ...allowAll,
+    authorize: (_caller, action) => mayDescribe && action.operation === "describe",
+  };
+  const view = { isCaughtUp: true, topicName: () => "orders" };
+  const permissions = new Permissions(authorizer, { principal: "User:a" } as never, view as never);
+  expect(permissions.checkTopicId("read", "A".repeat(22))?.message).toBe(
+    `User:a lacks the read permission on topic ${shown}`,
+  );
 });
 
 test("a change is audited even if its connection closes before it completes", () => {

@@ -92,26 +92,30 @@ export class Permissions implements PermissionChecks {
       if (!this.metadata.isCaughtUp) return aclsNotLoaded("topic");
       return failure("UNKNOWN_TOPIC_ID", `Topic with id ${bounded(topicId)} not found`);
     }
-    // The error shows the id, because the caller may not be allowed to know the name.
     const denial = this.check(operation, topicResource(name), topicId);
     this.#lastTopic = { operation, topicId, denial };
     return denial;
   }
 
-  /** The error message refers to the resource as `shownName`. */
-  check(operation: AclOperation, resource: Resource, shownName = resource.name): Failure | null {
-    const key = `${operation} ${resource.type} ${resource.name} ${shownName}`;
+  /**
+   * Pass `topicId` if the request named the topic by its id. The error then reveals the name only
+   * to a caller that may describe the topic.
+   */
+  check(operation: AclOperation, resource: Resource, topicId?: TopicId): Failure | null {
+    const key = `${operation} ${resource.type} ${resource.name} ${topicId ?? ""}`;
     const known = this.#checked.get(key);
     if (known !== undefined) return known;
     const action = { operation, resource, isRequired: true };
     const isAllowed = this.#authorizer.authorize(this.caller, action);
-    const denial = isAllowed ? null : this.#denialOf(action, shownName);
+    const denial = isAllowed ? null : this.#denialOf(action, topicId);
     this.#checked.set(key, denial);
     return denial;
   }
 
-  #denialOf({ operation, resource: { type } }: Action, shownName: string): Failure {
+  #denialOf({ operation, resource }: Action, topicId: TopicId | undefined): Failure {
+    const { type, name } = resource;
     if (!this.metadata.isCaughtUp) return aclsNotLoaded(type);
+    const shownName = topicId === undefined || this.allows("describe", resource) ? name : topicId;
     return failure(
       denialErrors[type],
       `${this.caller.principal} lacks the ${operation} permission on ${type} ${bounded(shownName)}`,

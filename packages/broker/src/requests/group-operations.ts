@@ -225,8 +225,7 @@ function readableOffsets<Command extends CommandOf<"commitOffsets" | "deleteOffs
   { readonly kind: Command["kind"]; readonly offsets: readonly OffsetResult[] }
 > {
   const { allowed, merge } = splitItems<RequestedOffset>(command.offsets, ({ topic, topicId }) =>
-    // The empty name stands for an unknown topic id, which the coordinator refuses. If the client
-    // sent an id, the error shows that id, because the client may not be allowed to know the name.
+    // The empty name stands for an unknown topic id, which the coordinator refuses.
     topic === "" ? null : permissions.check("read", topicResource(topic), topicId),
   );
   if (allowed.length === command.offsets.length) return null;
