@@ -117,6 +117,21 @@ describe("sordini acl", () => {
   });
 });
 
+test("topic describe shows the partitions to a client that may not read the configs", async () => {
+  await client.admin().createTopics([{ name: "visible", partitions: 1 }]);
+  await rowsOf("acl allow ANONYMOUS --topic visible --operation describe");
+  expect(await rowsOf("topic describe visible")).toEqual([
+    "PARTITION LEADER EPOCH REPLICAS ISR",
+    "0 1 0 1 1",
+    "The configs are hidden, because you lack the describeConfigs permission on this topic.",
+  ]);
+  const { lines } = await run("topic describe visible -o json");
+  expect(JSON.parse(lines.join(""))).toMatchObject({ name: "visible", configs: null });
+
+  await rowsOf("acl deny ANONYMOUS --topic visible --operation describe");
+  expect(await run("topic describe visible")).toMatchObject({ exitCode: 1, lines: [] });
+});
+
 describe("the SDK", () => {
   const acl = { principal: "User:a", operation: "read", resourceType: "topic" } as const;
 
@@ -142,7 +157,10 @@ describe("the SDK", () => {
     await records.next();
     const ended = records.next().catch((error: unknown) => error);
     await rowsOf("acl allow ANONYMOUS --topic revoked --operation write");
-    expect(await ended).toMatchObject({ code: "TOPIC_AUTHORIZATION_FAILED" });
+    expect(await ended).toMatchObject({
+      code: "TOPIC_AUTHORIZATION_FAILED",
+      message: expect.stringContaining("lacks the read permission on topic revoked"),
+    });
   });
 });
 

@@ -1,5 +1,11 @@
 import type { Command } from "commander";
-import type { ConfigEntry, PartitionDescription, TopicDescription } from "@sordini/client";
+import {
+  type Admin,
+  type ConfigEntry,
+  type PartitionDescription,
+  SordiniError,
+  type TopicDescription,
+} from "@sordini/client";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context, Terminal } from "../context.ts";
 import { counted } from "../output/amounts.ts";
@@ -20,6 +26,9 @@ const configColumns: readonly Column<ConfigEntry>[] = [
   { title: "SOURCE", value: ({ source }) => source },
 ];
 
+const hiddenConfigsNote =
+  "The configs are hidden, because you lack the describeConfigs permission on this topic.\n";
+
 /** `sordini topic describe NAME` */
 export function topicDescribe(context: Context): Command {
   return watchableCommand("describe", {
@@ -33,12 +42,11 @@ export function topicDescribe(context: Context): Command {
     .addOption(outputOption())
     .action(async (name: string, options: { output: OutputFormat }, command: Command) => {
       await withAdmin(context, command, async (admin) => {
-        const [[topic], [described]] = await Promise.all([
+        const [[topic], configs] = await Promise.all([
           admin.describeTopics([name]),
-          admin.describeConfigs([{ type: "topic", name }]),
+          visibleConfigs(admin, name),
         ]);
         if (topic === undefined) return; // Unreachable: describeTopics rejects for a missing topic.
-        const configs = described?.entries ?? [];
         await printObject(context, options.output, {
           object: { ...topic, configs },
           text: () => describe(topic, { configs, stdout: context.stdout }),
@@ -47,16 +55,31 @@ export function topicDescribe(context: Context): Command {
     });
 }
 
+/** Returns null if the caller may not read the topic's configs. */
+async function visibleConfigs(admin: Admin, name: string): Promise<readonly ConfigEntry[] | null> {
+  try {
+    const [described] = await admin.describeConfigs([{ type: "topic", name }]);
+    return described?.entries ?? [];
+  } catch (error) {
+    if (error instanceof SordiniError && error.code === "TOPIC_AUTHORIZATION_FAILED") return null;
+    throw error;
+  }
+}
+
 /** Lists only non-default settings, so that they stand out. `-o json` includes all of them. */
 function describe(
   { name, topicId, partitions }: TopicDescription,
-  { configs, stdout }: { readonly configs: readonly ConfigEntry[]; readonly stdout: Terminal },
+  {
+    configs,
+    stdout,
+  }: { readonly configs: readonly ConfigEntry[] | null; readonly stdout: Terminal },
 ): string {
-  const changed = configs.filter(({ source }) => source !== "default");
+  const changed = (configs ?? []).filter(({ source }) => source !== "default");
   const heading = `topic ${name}, ${counted(partitions.length, "partition")}, id ${topicId}`;
   return [
     `${heading}\n`,
     formatTable(partitionColumns, partitions, stdout),
     ...(changed.length === 0 ? [] : [formatTable(configColumns, changed, stdout)]),
+    ...(configs === null ? [hiddenConfigsNote] : []),
   ].join("\n");
 }
