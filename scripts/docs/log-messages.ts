@@ -22,6 +22,8 @@ export const computedMessages: Readonly<Record<string, readonly string[]>> = {
     "Ignoring unknown setting ...",
     "Ignoring ..., which has no value",
     "Using the nearest supported value ...",
+    "No client matches ...",
+    "ACLs are not enforced in audit-only mode",
     "This node does not listen on its port in controller.quorum.voters ...",
   ],
 };

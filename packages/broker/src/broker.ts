@@ -80,7 +80,7 @@ export class Broker {
   }
 
   /** The users against which the listeners check passwords. */
-  get scramUsers(): ScramUsers {
+  get scramUsers(): ScramUsers & { readonly isEmpty: boolean } {
     return this.#components.credentials;
   }
 

@@ -130,6 +130,9 @@ export class BrokerNode {
     };
     const broker: Broker = createBroker(options, { peers, listeners, onFencing });
     listenerContext.sasl.setUsers(broker.scramUsers);
+    void ready.then(() => {
+      if (broker.scramUsers.isEmpty) listenerContext.sasl.warnAboutMissingUsers();
+    });
     listenerContext.clients.limitRate((host) => broker.api.admitConnection(host));
     for (const listener of listeners) addServices(listener, { ...options, broker, health });
     if (config.boolean("sordini.grpc.reflection")) {

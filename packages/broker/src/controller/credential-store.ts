@@ -22,6 +22,10 @@ export class CredentialStore implements ScramUsers {
     return this.#view.isCaughtUp;
   }
 
+  get isEmpty(): boolean {
+    return this.#image.users.size === 0;
+  }
+
   credentialOf(user: string, mechanism: ScramMechanism): ScramCredential | undefined {
     const credential = this.#image.users.get(user)?.[mechanism];
     if (credential === undefined) return undefined;

@@ -1,4 +1,5 @@
 import { nearestNames, usesSasl, usesTls } from "@sordini/base";
+import type { AclSettings } from "@sordini/broker";
 import {
   ignoredKeys,
   refusedKeys,
@@ -94,5 +95,19 @@ export function noticesOfSecurity(given: GivenSettings, config: ServerConfig): N
   if (hasAclSettings && given.optional("authorizer.class.name") === null) {
     messages.push("Every client may do everything, because authorizer.class.name is not set");
   }
-  return messages.map((message) => ({ level: "warn", message }));
+  const notices = messages.map((message): Notice => ({ level: "warn", message }));
+  return config.acls === undefined ? notices : [...notices, ...noticesOfAcls(config.acls)];
+}
+
+function noticesOfAcls({ superUsers, isAuditOnly }: AclSettings): Notice[] {
+  const advice = "write User:NAME, and separate principals with semicolons";
+  const notices = [...superUsers]
+    .filter((entry) => !entry.startsWith("User:") || /[,\s]User:/.test(entry))
+    .map((entry): Notice => {
+      return { level: "warn", message: `No client matches "${entry}" in super.users: ${advice}` };
+    });
+  if (isAuditOnly) {
+    notices.push({ level: "warn", message: "ACLs are not enforced in audit-only mode" });
+  }
+  return notices;
 }

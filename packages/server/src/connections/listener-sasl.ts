@@ -30,6 +30,8 @@ export class ListenerSasl {
   readonly #audit: AuditSink;
   readonly #warnings: RateLimitedLogger;
   readonly #listeners = new Map<string, SaslListener>();
+  /** The listeners on which clients can log in only as stored users. */
+  readonly #needingUsers = new Set<string>();
   #users: ScramUsers | null = null;
 
   constructor(config: ServerConfig, log: LogSink, audit: AuditSink) {
@@ -61,6 +63,22 @@ export class ListenerSasl {
   /** The broker is created after its listeners have opened, and then provides its users. */
   setUsers(users: ScramUsers): void {
     this.#users = users;
+  }
+
+  /** Warns about the client listeners that are unusable while the cluster has no stored user. */
+  warnAboutMissingUsers(): void {
+    const { brokerListeners, replicationListener } = this.#config;
+    const listeners = brokerListeners
+      .map(({ name }) => name)
+      .filter((name) => name !== replicationListener || brokerListeners.length === 1)
+      .filter((name) => this.#needingUsers.has(name));
+    if (listeners.length === 0) return;
+    this.#log.warn("No client can log in, because the cluster has no users", {
+      listeners,
+      advice:
+        "Set sordini.initial.users.file on the controllers and restart them, " +
+        "or run `sordini user set` on a listener without SASL",
+    });
   }
 
   /** Returns a function that gives each connection a SASL session, if the listener uses SASL. */
@@ -123,6 +141,7 @@ export class ListenerSasl {
         { servesNodes: servesNodes(this.#config, name) },
       );
       this.#warnAboutExposedSecrets(listener, settings);
+      if (settings.mechanisms.every(needsStoredUsers)) this.#needingUsers.add(name);
       const audit = { record: (event: AuditEvent) => this.#record(event) };
       const shared = { audit, log: this.#log, clock: systemClock, timers: systemTimers };
       this.#listeners.set(name, await sasl.SaslListener.create(settings, { ...ports, ...shared }));
@@ -153,6 +172,11 @@ export class ListenerSasl {
     const fields = { listener, address, principal, mechanism, reason };
     this.#warnings.report("failed", { logMessage: "A SASL login failed", fields });
   }
+}
+
+function needsStoredUsers(settings: SaslSettings["mechanisms"][number]): boolean {
+  if (settings.mechanism === "PLAIN") return settings.passwords.size === 0;
+  return settings.mechanism !== "OAUTHBEARER";
 }
 
 /** Returns users that count as not loaded while `current` returns null. */

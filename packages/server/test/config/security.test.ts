@@ -102,6 +102,18 @@ test.each([
   ]);
 });
 
+test.each([
+  ["super.users=User:a;admin", ['No client matches "admin" in super.users']],
+  ["super.users=User:a,User:b", ["separate principals with semicolons"]],
+  ["super.users=User:a; User:CN=ops,O=Acme", []],
+  ["sordini.acl.audit.only=true", ["ACLs are not enforced"]],
+])("with an authorizer, %s gives the warnings %j", (line, messages) => {
+  const authorizer = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+  expect(load("A:PLAINTEXT", `authorizer.class.name=${authorizer}\n${line}`).notices).toEqual(
+    messages.map((message) => ({ level: "warn", message: expect.stringContaining(message) })),
+  );
+});
+
 test.each(["listener.name.typo.ssl.client.auth", "listener.name.a.plain.ssl.client.auth"])(
   "%s stops the start, because the listener would stay open",
   (key) => {

@@ -38,7 +38,7 @@ async function prepare(more = "") {
     sasl.withSessions(listener, serve)({ stream, address: "b:1", identity, ...callbacks });
     return serve.mock.calls[0]?.[0] as AcceptedConnection;
   };
-  return { accept, log };
+  return { accept, log, sasl };
 }
 
 test.each([
@@ -67,6 +67,15 @@ test("the login deadline closes the socket that has taken over the connection", 
   accept("OPEN").onSocketReplaced(replacement);
   await vi.advanceTimersByTimeAsync(10_000);
   expect(replacement.destroyed).toBe(true);
+});
+
+test("the warning about missing users names the listeners that have no other logins", async () => {
+  const { sasl, log } = await prepare("listener.name.secure.sasl.enabled.mechanisms=SCRAM-SHA-512");
+  log.warn.mockClear();
+  sasl.warnAboutMissingUsers();
+  expect(log.warn.mock.calls).toMatchObject([
+    ["No client can log in, because the cluster has no users", { listeners: ["SECURE"] }],
+  ]);
 });
 
 test("PLAIN without TLS gets a warning unless only this machine can connect", async () => {
