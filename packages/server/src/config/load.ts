@@ -23,6 +23,7 @@ import {
   type Notice,
   noticesOfAdjusted,
   noticesOfKey,
+  noticesOfPrefix,
   noticesOfSecurity,
   noticesOfVoters,
 } from "./notices.ts";
@@ -51,6 +52,7 @@ export function loadConfig(
   const config = toServerConfig(given, latest, machine);
   const notices = [
     ...[...latest.values()].flatMap(noticesOfKey),
+    ...[...latest.values()].flatMap((property) => noticesOfPrefix(property, config)),
     ...noticesOfAdjusted(given, config),
     ...noticesOfVoters(config),
     ...noticesOfSecurity(given, config),

@@ -9,7 +9,7 @@ import {
 } from "@sordini/configs";
 import type { GivenSettings } from "./given-settings.ts";
 import type { Property } from "./properties.ts";
-import { isPrefixedSecurityKey } from "./security.ts";
+import { appliesToNoListener, isPrefixedSecurityKey } from "./security.ts";
 import type { ServerConfig } from "./server-config.ts";
 
 /** A log line about a setting that is ignored, unknown or adjusted. It does not prevent startup. */
@@ -44,6 +44,15 @@ export function noticesOfKey({ key, value, source, origin }: Property): Notice[]
   const near = equivalentKeys("broker", key) ?? nearestNames(key, [...definitionsByName.keys()]);
   const hint = near.length > 0 ? `; did you mean ${near.join(" or ")}?` : "";
   return [{ level: "warn", message: `Ignoring unknown setting ${key} (${source})${hint}` }];
+}
+
+/** Warns about a TLS or SASL setting whose prefix is wrong, so that the plain key applies instead. */
+export function noticesOfPrefix({ key, source }: Property, { security }: ServerConfig): Notice[] {
+  if (!appliesToNoListener(key, security.knownListeners)) return [];
+  const names = [...security.knownListeners].join(", ").toLowerCase();
+  const advice = `the listeners are ${names}, and no ssl setting takes a mechanism`;
+  const message = `Ignoring ${key} (${source}), which applies to no listener; ${advice}`;
+  return [{ level: "warn", message }];
 }
 
 /** Reports each number that is valid for Kafka but that this server replaces by a nearby one. */

@@ -18,6 +18,8 @@ export interface SecurityConfig {
   readonly controllerListenerName: string;
   /** Accepts each listener of this node, including INTER.BROKER, and `controllerListenerName`. */
   readonly protocolOf: (listener: string) => SecurityProtocol;
+  /** The names that a prefix may have. They include those of other nodes with the same settings. */
+  readonly knownListeners: ReadonlySet<string>;
   /** Returns the settings of a listener, or of one SASL mechanism on it. */
   forListener(listener: string, mechanism?: string): ScopedSettings;
 }
@@ -44,6 +46,7 @@ export function readSecurity(input: SecurityInput): SecurityConfig {
   checkInterBrokerProtocol(given, protocols.get(listeners.replicationListener ?? ""));
   return {
     controllerListenerName,
+    knownListeners: known,
     protocolOf(listener) {
       const protocol = protocols.get(listener);
       if (protocol === undefined) throw new Error(`Unknown listener: ${listener}`);
@@ -61,6 +64,14 @@ export function readSecurity(input: SecurityInput): SecurityConfig {
 /** Returns whether the key is a TLS or SASL setting with a listener's prefix. */
 export function isPrefixedSecurityKey(key: string): boolean {
   return Object.hasOwn(listenerSecuritySettings, parsePrefixedKey(key)?.key ?? "");
+}
+
+/** Returns whether a TLS or SASL setting has a prefix with which no listener reads it. */
+export function appliesToNoListener(key: string, knownListeners: ReadonlySet<string>): boolean {
+  const prefixed = parsePrefixedKey(key);
+  if (prefixed === null || !isPrefixedSecurityKey(key)) return false;
+  if (prefixed.mechanism !== null && prefixed.key.startsWith("ssl.")) return true;
+  return !knownListeners.has(prefixed.listener);
 }
 
 const securityKeyPattern = /(^|\.)(ssl|sasl|authorizer)\.|\.connections\.max\.reauth\.ms$/;
@@ -93,9 +104,7 @@ function checkSecurityKey(property: Property): void {
  * open. `known` includes the listeners of other nodes, which may share this node's settings.
  */
 function checkClientAuthPrefix({ key, source }: Property, known: ReadonlySet<string>): void {
-  const prefixed = parsePrefixedKey(key);
-  if (prefixed?.key !== "ssl.client.auth") return;
-  if (prefixed.mechanism === null && known.has(prefixed.listener)) return;
+  if (parsePrefixedKey(key)?.key !== "ssl.client.auth" || !appliesToNoListener(key, known)) return;
   const names = [...known].join(", ").toLowerCase();
   throw new ConfigError(
     `${source}: ${key} applies to no listener. Write listener.name.NAME.ssl.client.auth, where ` +

@@ -121,6 +121,28 @@ test.each(["listener.name.typo.ssl.client.auth", "listener.name.a.plain.ssl.clie
   },
 );
 
+test.each([
+  "listener.name.typo.ssl.truststore.location",
+  "listener.name.typo.plain.connections.max.reauth.ms",
+  "listener.name.a.plain.ssl.truststore.location",
+])("%s gets a warning, because it applies to no listener", (key) => {
+  const message = expect.stringMatching(`^Ignoring ${key} .* applies to no listener`);
+  expect(load("A:SSL,CONTROLLER:SSL", `${key}=1`).notices).toEqual([{ level: "warn", message }]);
+});
+
+test("a controller accepts the prefixes of listeners that only brokers have", () => {
+  const shared = `
+    node.id=1
+    process.roles=controller
+    controller.quorum.voters=1@127.0.0.1:9093
+    controller.listener.names=CONTROLLER
+    listeners=CONTROLLER://127.0.0.1:9093
+    listener.security.protocol.map=controller:SSL,outside:SSL
+    listener.name.outside.ssl.client.auth=required
+    listener.name.outside.ssl.truststore.location=clients.pem`;
+  expect(loadConfig(parseProperties(shared, "server.properties")).notices).toEqual([]);
+});
+
 test("S12: the lines of a private key that lack their backslashes are not logged", () => {
   const lines = ["-----BEGIN PRIVATE KEY-----", "planted+0/A", "planted1=", "planted2=="];
   const { notices } = load("A:SSL,CONTROLLER:SSL", `ssl.keystore.key=${lines.join("\n")}`);
