@@ -116,9 +116,10 @@ export class Permissions implements PermissionChecks {
     const { type, name } = resource;
     if (!this.metadata.isCaughtUp) return aclsNotLoaded(type);
     const shownName = topicId === undefined || this.allows("describe", resource) ? name : topicId;
+    const principal = bounded(this.caller.principal);
     return failure(
       denialErrors[type],
-      `${this.caller.principal} lacks the ${operation} permission on ${type} ${bounded(shownName)}`,
+      `${principal} lacks the ${operation} permission on ${type} ${bounded(shownName)}`,
     );
   }
 }
