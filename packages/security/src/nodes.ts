@@ -1,4 +1,4 @@
-import type { NodeId } from "@sordini/base";
+import { anonymousPrincipal, type NodeId } from "@sordini/base";
 import type { CertifiedNode, ConnectionIdentity } from "./identity.ts";
 
 // These pure functions decide whether the other end of a connection is a node of this cluster
@@ -91,12 +91,14 @@ export interface OwnIdentity {
 /**
  * Returns the default of `sordini.node.principals`. Kafka's deployments share one identity among
  * their nodes, or list each in `super.users`. If certificates name nodes, the default is empty, so
- * that an administrator never passes as a node.
+ * that an administrator never passes as a node. It never contains the anonymous principal, which
+ * `super.users` often lists for a PLAINTEXT listener and a mapping rule may give to any client.
  */
 export function defaultNodePrincipals(
   { principal, isCertified }: OwnIdentity,
   superUsers: readonly string[],
 ): readonly string[] {
   if (isCertified) return [];
-  return principal === null ? superUsers : [principal, ...superUsers];
+  const principals = principal === null ? superUsers : [principal, ...superUsers];
+  return principals.filter((each) => each !== anonymousPrincipal);
 }

@@ -100,3 +100,8 @@ test("super users count as nodes by default only if certificates name no nodes",
   expect(byDefault(false)).toEqual([principal, "User:admin"]);
   expect(byDefault(true)).toEqual([]);
 });
+
+test("the anonymous principal, which a mapping rule can give to anyone, is no default node", () => {
+  const own = { principal: "User:CN=kafka", isCertified: false };
+  expect(defaultNodePrincipals(own, ["User:ANONYMOUS"])).toEqual([own.principal]);
+});

@@ -12,6 +12,8 @@ export const usersWaitMsMax = 5_000;
 export const usersPollMs = 50;
 /** The PLAIN logins of a listener that may wait for a comparison with stored keys (1-16 ms). */
 export const passwordChecksMax = 500;
+/** The further logins that may wait if each is the only one of its host. */
+export const reservedPasswordChecks = 500;
 
 /** The minimum time between two downloads of a key set, however many tokens name unknown keys. */
 export const keySetReloadIntervalMsMin = 10_000;

@@ -59,7 +59,7 @@ async function firstStepOf(
   switch (settings.mechanism) {
     case "PLAIN": {
       const plain = new PlainMechanism({ ...settings, ...ports });
-      return (message) => plain.start(message);
+      return (message, address) => plain.start(message, address);
     }
     case "SCRAM-SHA-256":
     case "SCRAM-SHA-512":

@@ -1,10 +1,10 @@
 import type { Millis, ScramCredential, ScramMechanism } from "@sordini/base";
 
 /**
- * Processes one message of a client. A mechanism provides only its first step. Each later step is a
- * closure that holds the state of one login.
+ * Processes one message of the client at `address` (`host:port`). A mechanism provides only its
+ * first step. Each later step is a closure that holds the state of one login.
  */
-export type Step = (message: string) => Outcome | Promise<Outcome>;
+export type Step = (message: string, address: string) => Outcome | Promise<Outcome>;
 
 export type Outcome = Challenge | Accepted | Refused | Unavailable;
 

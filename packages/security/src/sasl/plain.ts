@@ -1,5 +1,11 @@
-import { scramMechanisms, type ScramUsers, type Timers } from "@sordini/base";
-import { passwordChecksMax } from "./limits.ts";
+import {
+  FairScheduler,
+  scramMechanisms,
+  type ScramUsers,
+  type Timers,
+  withoutPort,
+} from "@sordini/base";
+import { passwordChecksMax, reservedPasswordChecks } from "./limits.ts";
 import {
   foreignAuthorizationId,
   invalidCredentials,
@@ -27,22 +33,32 @@ export interface PlainOptions {
   readonly crypto: SaslCrypto;
 }
 
+interface Attempt {
+  readonly user: string;
+  readonly password: string;
+  readonly host: string;
+}
+
 /**
  * The server's side of PLAIN (RFC 4616). A name that the JAAS configuration does not have is
  * checked against the stored SCRAM credentials, so that one user can log in with either mechanism.
  */
 export class PlainMechanism {
   readonly #options: PlainOptions;
-  /** Passwords are salted one at a time, because file I/O shares the thread pool. */
-  #lastSalting: Promise<unknown> = Promise.resolve();
+  /**
+   * Passwords are salted one at a time, because file I/O shares the thread pool. Hosts are served
+   * round robin, so that a flood from one of them does not hold up the others.
+   */
+  readonly #saltings: FairScheduler;
   #saltingCount = 0;
 
   constructor(options: PlainOptions) {
     this.#options = options;
+    this.#saltings = new FairScheduler({ timers: options.timers, concurrency: 1 });
   }
 
   /** Processes the only message of a login. */
-  async start(message: string): Promise<Outcome> {
+  async start(message: string, address: string): Promise<Outcome> {
     const [authorizationId, user = "", password = "", extra] = message.split("\0", 4);
     if (user === "" || password === "" || extra !== undefined) {
       return refused(null, "The PLAIN message must contain a username and a password");
@@ -50,7 +66,7 @@ export class PlainMechanism {
     if (authorizationId !== "" && authorizationId !== user) return foreignAuthorizationId(user);
     const proof = this.#checkConfigured(user, password);
     if (proof !== null) return { kind: "accepted", message: "", user, proof };
-    return this.#checkStored(user, password);
+    return this.#checkStored({ user, password, host: withoutPort(address) });
   }
 
   #checkConfigured(user: string, password: string): Proof | null {
@@ -63,10 +79,11 @@ export class PlainMechanism {
   }
 
   /** Every wrong password passes through here, so that all failures cost the same work. */
-  async #checkStored(user: string, password: string): Promise<Outcome> {
+  async #checkStored({ user, password, host }: Attempt): Promise<Outcome> {
     const { users, timers, saltKey, nodeSecret, passwords } = this.#options;
     if (!(await awaitUsers(users, timers))) return usersNotLoaded;
-    if (this.#saltingCount >= passwordChecksMax) {
+    const reserve = this.#saltings.hasQueued(host) ? 0 : reservedPasswordChecks;
+    if (this.#saltingCount >= passwordChecksMax + reserve) {
       return { kind: "unavailable", reason: "Too many passwords are waiting to be checked" };
     }
     const isConfigured = nodeSecret?.username === user || passwords.has(user);
@@ -74,7 +91,7 @@ export class PlainMechanism {
     const mechanism = proof?.mechanism ?? "SCRAM-SHA-256";
     const expected = proof?.credential ?? decoyCredential(saltKey, user, mechanism);
     const cost = { mechanism, salt: expected.salt, iterations: expected.iterations };
-    const saltedPassword = await this.#salt({ ...cost, password });
+    const saltedPassword = await this.#salt(host, { ...cost, password });
     const { storedKey } = scramCredentialOf({ ...cost, saltedPassword });
     if (isSameSecret(storedKey, expected.storedKey) && proof !== null) {
       return { kind: "accepted", message: "", user, proof };
@@ -83,11 +100,13 @@ export class PlainMechanism {
     return invalidCredentials(user, isKnown ? "The password is wrong" : "The user does not exist");
   }
 
-  async #salt(options: SaltingOptions): Promise<Uint8Array> {
-    const salting = this.#lastSalting.then(() => this.#options.crypto.saltPassword(options));
-    this.#lastSalting = salting;
+  async #salt(host: string, options: SaltingOptions): Promise<Uint8Array> {
     this.#saltingCount += 1;
-    const saltedPassword = await salting;
+    if (!this.#saltings.tryStart(host)) {
+      await new Promise<void>((resolve) => this.#saltings.enqueue(host, resolve));
+    }
+    const saltedPassword = await this.#options.crypto.saltPassword(options);
+    this.#saltings.finish(host);
     this.#saltingCount -= 1;
     return saltedPassword;
   }

@@ -1,4 +1,5 @@
 import {
+  anonymousPrincipal,
   type AuditSink,
   bounded,
   type Clock,
@@ -137,7 +138,7 @@ export class ServerSession implements SaslSession {
     if (text === null) {
       return this.#refuse(refused(null, "The SASL message is not valid UTF-8"), startMs);
     }
-    return this.#apply(await state.step(text), startMs);
+    return this.#apply(await state.step(text, this.#connection.address), startMs);
   }
 
   /** Reports whether the connection has no request or stream in flight. It starts idle. */
@@ -177,6 +178,10 @@ export class ServerSession implements SaslSession {
   }
 
   #checkAccepted({ user, proof }: Accepted): Refused | null {
+    // The login would gain what `super.users` and the ACLs grant on listeners without logins.
+    if (`User:${user}` === anonymousPrincipal) {
+      return refused(user, "The name ANONYMOUS is reserved for clients that have not logged in");
+    }
     if (proof.kind === "storedPassword" && !this.#isCurrent(user, proof)) {
       return invalidCredentials(user, "The credential was changed or deleted during the login");
     }

@@ -101,6 +101,11 @@ test.each<[string, () => Promise<string>]>([
   expect(JSON.stringify(listener.events)).not.toContain((await token).split(".")[1]);
 });
 
+test("a token cannot make its holder the anonymous principal", async () => {
+  const reply = await present(await listen(), sign({ sub: "ANONYMOUS" }));
+  expect(reply).toMatchObject({ ...failed, login: null });
+});
+
 test("after the error challenge, even a valid token fails", async () => {
   const { session } = (await listen()).connect();
   session.handshake("OAUTHBEARER");

@@ -1,7 +1,13 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { LoginError, saltPassword, startLogin } from "../../src/sasl/client.ts";
 import { passwordChecksMax } from "../../src/sasl/limits.ts";
-import { clientKeyOf, hmac, scramCredentialOf, xor } from "../../src/sasl/scram-keys.ts";
+import {
+  clientKeyOf,
+  hmac,
+  type SaltingOptions,
+  scramCredentialOf,
+  xor,
+} from "../../src/sasl/scram-keys.ts";
 import {
   alice,
   createListener,
@@ -234,6 +240,30 @@ describe("PLAIN", () => {
     expect(crypto.saltPassword).toHaveBeenCalledOnce();
     expect(connections.filter(({ close }) => close.mock.calls.length > 0)).toHaveLength(1);
   });
+
+  test("a flood from one address does not delay or refuse a login from another", async () => {
+    const saltPassword = async (options: SaltingOptions) => {
+      await new Promise((resolve) => setTimeout(resolve, 10));
+      return syncCrypto.saltPassword(options);
+    };
+    const { connectFrom } = await createListener({}, { crypto: { ...syncCrypto, saltPassword } });
+    for (let port = 0; port < 2 * passwordChecksMax; port++) {
+      const { session } = connectFrom(`10.0.0.2:${port}`);
+      void logIn(session, { mechanism: "plain", ...alice, password: "guess" });
+    }
+    const { session } = connectFrom("10.0.0.3:1");
+    void logIn(session, { mechanism: "plain", ...alice });
+    await vi.advanceTimersByTimeAsync(50);
+    expect(session.login?.principal).toBe("User:alice");
+  });
+});
+
+test.each(passwordMechanisms)("%s refuses the name of anonymous clients", async (mechanism) => {
+  const { users, connect } = await createListener();
+  const user = { username: "ANONYMOUS", password: "secret" };
+  users.set(user.username, { mechanism: "SCRAM-SHA-256", ...user });
+  users.set(user.username, { mechanism: "SCRAM-SHA-512", ...user });
+  expect(await logIn(connect().session, { mechanism, ...user })).toMatchObject(failed);
 });
 
 describe("SCRAM", () => {

@@ -73,6 +73,7 @@ test("a closed connection leaves no timer and no listener", async () => {
   const reply = say(loggingIn.session, "\0alice\0secret");
   for (const { session } of [idle, loggedIn, loggingIn]) session.closed();
   await reply;
+  await vi.advanceTimersByTimeAsync(0); // The scheduler of PLAIN ends its tick.
   expect([vi.getTimerCount(), users.listeners.size]).toEqual([0, 0]);
   expect(loggingIn.session.login).toBeNull();
 });

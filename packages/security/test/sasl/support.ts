@@ -118,11 +118,11 @@ export async function createListener(
       ...options,
     },
   );
-  const connect = () => {
+  const connectFrom = (address: string) => {
     const close = vi.fn<(reason: string) => void>();
-    return { session: listener.open({ address: "10.0.0.1:1", close }), close };
+    return { session: listener.open({ address, close }), close };
   };
-  return { users, events, log, connect };
+  return { users, events, log, connectFrom, connect: () => connectFrom("10.0.0.1:1") };
 }
 
 /** Runs the real client against a session, and returns the server's last reply. */
