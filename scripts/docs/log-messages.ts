@@ -20,6 +20,7 @@ export const computedMessages: Readonly<Record<string, readonly string[]>> = {
   "raft-node.ts: opened.reason": ["The Raft log is corrupt ...", "The Raft log was corrupt ..."],
   "run-server.ts: message": [
     "Ignoring unknown setting ...",
+    "Ignoring ..., which applies to no listener",
     "Ignoring ..., which has no value",
     "Using the nearest supported value ...",
     "No client matches ...",

@@ -46,7 +46,7 @@ export function noticesOfKey({ key, value, source, origin }: Property): Notice[]
   return [{ level: "warn", message: `Ignoring unknown setting ${key} (${source})${hint}` }];
 }
 
-/** Warns about a TLS or SASL setting whose prefix is wrong, so that the plain key applies instead. */
+/** Warns about a TLS or SASL setting that is ignored because its prefix is wrong. */
 export function noticesOfPrefix({ key, source }: Property, { security }: ServerConfig): Notice[] {
   if (!appliesToNoListener(key, security.knownListeners)) return [];
   const names = [...security.knownListeners].join(", ").toLowerCase();
