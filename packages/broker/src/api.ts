@@ -276,8 +276,11 @@ export interface FetchCursor<P extends FetchPartition> {
   readonly hasCapacity: boolean;
   /** Adds a partition, or moves it to another offset. Its `bytesMax` applies to each round. */
   assign(partition: P): void;
-  /** Returns the assigned partitions. */
-  assigned(): P[];
+  /**
+   * Returns the assigned partitions if one was added or the ACLs have changed since the previous
+   * call, and otherwise none.
+   */
+  takeUnchecked(): P[];
   forget(partition: PartitionRef): void;
   /** Returns the offsets of a partition or its error, without reading any batches. */
   describe(partition: P): FetchedPartition | PartitionFailure;

@@ -100,6 +100,8 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   #unsentBytes = 0;
   #isWaitingForMemory = false;
   #isScheduled = false;
+  /** True if a partition was added or the ACLs have changed since `takeUnchecked`. */
+  #needsPermissionCheck = false;
   isOpen = true;
 
   constructor(caller: string, location: ConsumerLocation, host: CursorHost) {
@@ -119,7 +121,9 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
 
   assign(requested: P): void {
     assert(this.isOpen, "a partition was assigned to a closed cursor");
+    const sizeBefore = this.size;
     this.forget(requested);
+    if (this.size === sizeBefore) this.#needsPermissionCheck = true;
     const rank = requested.rank ?? this.#nextRank++;
     const partition = new CursorPartition(requested, rank, (changed) => this.#onChanged(changed));
     this.#partitions.set(partitionKey(requested), partition);
@@ -127,7 +131,9 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
     this.#onChanged(partition);
   }
 
-  assigned(): P[] {
+  takeUnchecked(): P[] {
+    if (!this.#needsPermissionCheck) return [];
+    this.#needsPermissionCheck = false;
     return Array.from(this.#partitions.values(), (partition) => partition.requested);
   }
 
@@ -197,6 +203,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
 
   /** Ends the wait of the running round if the caller may no longer read one of its partitions. */
   recheckPermissions(): void {
+    this.#needsPermissionCheck = true;
     if (this.#round?.recheckPermissions === undefined) return;
     this.#host.scheduler.enqueue(this.caller, () => {
       this.#host.scheduler.charge(1 + this.size);

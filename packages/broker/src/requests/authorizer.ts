@@ -51,8 +51,8 @@ export class Permissions implements PermissionChecks {
   /** True if `allows` has refused something only because the ACLs are not loaded yet. */
   isIncomplete = false;
   readonly #authorizer: Authorizer;
-  /** A request lists a topic once for each partition, but the authorizer is consulted only once. */
-  readonly #checked = new Map<string, Failure | null>();
+  /** A request may name a resource many times, but each denial is audited only once. */
+  #denials: Map<string, Failure> | null = null;
   /** The partitions of a topic are usually adjacent, so this saves most lookups by id. */
   #lastTopic: { operation: AclOperation; topicId: TopicId; denial: Failure | null } | null = null;
 
@@ -76,7 +76,7 @@ export class Permissions implements PermissionChecks {
 
   /** Discards the cached decisions, because the ACLs may change while a request waits. */
   clearCache(): void {
-    this.#checked.clear();
+    this.#denials = null;
     this.#lastTopic = null;
   }
 
@@ -102,13 +102,14 @@ export class Permissions implements PermissionChecks {
    * to a caller that may describe the topic.
    */
   check(operation: AclOperation, resource: Resource, topicId?: TopicId): Failure | null {
-    const key = `${operation} ${resource.type} ${resource.name} ${topicId ?? ""}`;
-    const known = this.#checked.get(key);
+    const keyOf = (): string => `${operation} ${resource.type} ${resource.name} ${topicId ?? ""}`;
+    const known = this.#denials?.get(keyOf());
     if (known !== undefined) return known;
     const action = { operation, resource, isRequired: true };
-    const isAllowed = this.#authorizer.authorize(this.caller, action);
-    const denial = isAllowed ? null : this.#denialOf(action, topicId);
-    this.#checked.set(key, denial);
+    if (this.#authorizer.authorize(this.caller, action)) return null;
+    const denial = this.#denialOf(action, topicId);
+    this.#denials ??= new Map();
+    this.#denials.set(keyOf(), denial);
     return denial;
   }
 

@@ -67,7 +67,7 @@ export const produce = operation<AppendRequest, object>({
 const completed = {};
 
 /** A cursor as a listener holds it. Only the `fetch` operation can read batches through it. */
-export type ClientCursor<P extends FetchPartition> = Omit<FetchCursor<P>, "next">;
+export type ClientCursor<P extends FetchPartition> = Omit<FetchCursor<P>, "next" | "takeUnchecked">;
 
 export interface CursorRequest<P extends FetchPartition> {
   readonly cursor: ClientCursor<P>;
@@ -79,12 +79,12 @@ export const fetch = operation<
   CursorRequest<FetchPartition>,
   readonly CursorResult<FetchPartition>[]
 >({
-  // Every round checks all partitions, because a cursor outlives changes of the ACLs.
+  // A cursor outlives changes of the ACLs, so its partitions are checked again after each change.
   authorize({ cursor, round }, permissions) {
     const denied: CursorResult<FetchPartition>[] = [];
     const recheckPermissions = (): boolean => {
       permissions.clearCache();
-      for (const requested of cursor.assigned()) {
+      for (const requested of (cursor as FetchCursor<FetchPartition>).takeUnchecked()) {
         const result = permissions.checkTopicId("read", requested.topicId);
         if (result === null) continue;
         cursor.forget(requested);
@@ -93,8 +93,7 @@ export const fetch = operation<
       return denied.length > 0;
     };
     const maxWaitMs = recheckPermissions() ? 0 : round.maxWaitMs;
-    // The results are checked too, because the ACLs can change while the round runs, and a consume
-    // stream can assign more partitions.
+    // Every result is checked too, so no records leave the broker on an earlier decision.
     const checkResult = ({ requested, result }: CursorResult<FetchPartition>) => {
       const denial = permissions.checkTopicId("read", requested.topicId);
       if (denial === null) return { requested, result };

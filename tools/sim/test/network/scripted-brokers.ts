@@ -195,11 +195,11 @@ export class ScriptedBrokers {
         return positions.size;
       },
       hasCapacity: true,
+      takeUnchecked: () => [],
       assign: (requested) => {
         positions.set(requested.partition, { requested, offset: requested.offset });
         this.network.time.soon(() => this.#changed());
       },
-      assigned: () => Array.from(positions.values(), ({ requested }) => requested),
       forget: ({ partition }) => void positions.delete(partition),
       describe: (requested) => this.#read(brokerId, requested),
       next,
