@@ -19,7 +19,7 @@ const sendingMsMax = 1_500;
 
 /** Produces faster than its quota allows, and ignores `throttle_time_ms`. */
 export class ThrottledProducer extends SecureClient {
-  /** When the last accepted batch was sent. */
+  /** When the last batch that reached its partition was sent. */
   lastProgressMs: Millis = 0;
   readonly #accepted = new WeakMap<BrokerWatch, AcceptedBatch[]>();
   /** In some runs the client tries to escape its debt by reconnecting after each batch. */
@@ -45,6 +45,8 @@ export class ThrottledProducer extends SecureClient {
     const sent = { sentAtMs: this.cluster.nowMs, since: watch.mark() };
     const wallMs = this.client.process.wallMs();
     const { error, bytes } = await this.records.produce(connection, { acks: 1, wallMs });
+    // A clock fault can outlast the other faults. Such a batch has passed the throttle too.
+    if (error === "INVALID_TIMESTAMP") this.lastProgressMs = sent.sentAtMs;
     if (error !== "NONE") return false;
     const earlier = this.#accepted.get(watch) ?? [];
     this.#checkRate(watch, earlier);
