@@ -49,6 +49,8 @@ export class OddRequests {
     switch (type.kind) {
       case "bool":
         return this.#oneIn(2);
+      case "float64":
+        return this.#pick([0, -1, 1e9, Number.NaN, Number.POSITIVE_INFINITY]);
       case "uint16":
         return this.#pick([0, 65_535]);
       case "int8":
