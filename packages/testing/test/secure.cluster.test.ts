@@ -36,8 +36,10 @@ test("the SDK's options still work after kafkajs has logged in", async () => {
 });
 
 test.each(["scram-sha-512", "scram-sha-256", "plain"])("kafkajs logs in with %s", async (name) => {
-  const { sasl, ...options } = cluster.kafkajsOptions;
-  const login = { ...sasl!, mechanism: name as "plain" };
+  const options = cluster.kafkajsOptions;
+  // kafkajs stores its authenticator in the `sasl` object, so a copy would keep the old mechanism.
+  const { username, password } = options.sasl!;
+  const login = { username, password, mechanism: name as "plain" };
   const admin = new Kafka({ ...options, sasl: login, logLevel: logLevel.NOTHING }).admin();
   onTestFinished(() => admin.disconnect());
   await admin.connect();
