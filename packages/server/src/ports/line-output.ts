@@ -30,6 +30,7 @@ export class LineOutput {
   #waitingBytes = 0;
   #lost = 0;
   #retry: NodeJS.Timeout | undefined;
+  #isClosed = false;
 
   constructor({ descriptor, waitingBytesMax: bytesMax }: LineOutputOptions) {
     this.#descriptor = withoutBlocking(descriptor);
@@ -43,6 +44,7 @@ export class LineOutput {
 
   /** Writes or queues one or more lines, including their line endings. */
   write(text: string): void {
+    if (this.#isClosed) return;
     const bytes = Buffer.from(text);
     if (this.#waitingBytes + bytes.length > this.#bytesMax) {
       this.#lost++;
@@ -62,9 +64,21 @@ export class LineOutput {
     }
   }
 
+  /**
+   * Drops the queued lines and all later ones. Call this before closing the descriptor, because a
+   * retry would otherwise write to the next file or socket that receives the same number.
+   */
+  close(): void {
+    this.#isClosed = true;
+    this.#waiting.length = 0;
+    clearTimeout(this.#retry);
+  }
+
   #writeWaiting(): void {
     this.#retry = undefined;
-    if (this.#attempt() !== "done") {
+    const outcome = this.#attempt();
+    if (this.#isClosed) return;
+    if (outcome !== "done") {
       this.#retry = setTimeout(() => this.#writeWaiting(), retryMs);
       this.#retry.unref();
       return;
@@ -88,7 +102,9 @@ export class LineOutput {
         if (written === first.length) this.#waiting.shift();
         else this.#waiting[0] = first.subarray(written);
       } catch (error) {
-        return (error as NodeJS.ErrnoException).code === "EAGAIN" ? "busy" : "refused";
+        const { code } = error as NodeJS.ErrnoException;
+        if (code === "EBADF") this.close();
+        return code === "EAGAIN" ? "busy" : "refused";
       }
     }
   }

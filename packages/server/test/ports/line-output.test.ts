@@ -3,16 +3,18 @@ import { closeSync, constants, mkdtempSync, openSync, readSync, rmSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { afterEach, beforeEach, expect, test } from "vitest";
-import { LineOutput } from "../../src/ports/line-output.ts";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { LineOutput, type LineOutputOptions } from "../../src/ports/line-output.ts";
 
 let directory: string;
 const opened: number[] = [];
+const outputs: LineOutput[] = [];
 
 beforeEach(() => {
   directory = mkdtempSync(join(tmpdir(), "sordini-lines-"));
 });
 afterEach(() => {
+  for (const output of outputs.splice(0)) output.close();
   for (const descriptor of opened.splice(0)) closeSync(descriptor);
   rmSync(directory, { recursive: true });
 });
@@ -21,6 +23,12 @@ function open(path: string, flags: number): number {
   const descriptor = openSync(path, flags);
   opened.push(descriptor);
   return descriptor;
+}
+
+function outputTo(options: LineOutputOptions): LineOutput {
+  const output = new LineOutput(options);
+  outputs.push(output);
+  return output;
 }
 
 /** Creates a 64 KiB pipe and returns its non-blocking read end and blocking write end. */
@@ -50,7 +58,7 @@ const line = (index: number): string => `${`line ${index} `.padEnd(1_000, "x")}\
 
 test("a stalled reader does not block writes, and dropped lines are counted", async () => {
   const [reader, descriptor] = pipe();
-  const output = new LineOutput({ descriptor, waitingBytesMax: 100_000 });
+  const output = outputTo({ descriptor, waitingBytesMax: 100_000 });
   const losses: number[] = [];
   output.onLinesDropped((count) => losses.push(count));
   for (let index = 0; index < 2_000; index++) output.write(line(index));
@@ -71,7 +79,7 @@ test("a stalled reader does not block writes, and dropped lines are counted", as
 
 test("flushBeforeExit waits for the reader only briefly", async () => {
   const [reader, descriptor] = pipe();
-  const output = new LineOutput({ descriptor });
+  const output = outputTo({ descriptor });
   for (let index = 0; index < 100; index++) output.write(line(index));
   const startMs = performance.now();
   output.flushBeforeExit();
@@ -84,15 +92,31 @@ test("flushBeforeExit waits for the reader only briefly", async () => {
 });
 
 test("a full disk, a closed pipe and a closed descriptor do not throw", () => {
-  const full = new LineOutput({ descriptor: open("/dev/full", constants.O_WRONLY) });
+  const full = outputTo({ descriptor: open("/dev/full", constants.O_WRONLY) });
   for (let index = 0; index < 2_000; index++) full.write(line(index));
   full.flushBeforeExit();
   const [reader, descriptor] = pipe();
-  const left = new LineOutput({ descriptor });
+  const left = outputTo({ descriptor });
   closeSync(opened.splice(opened.indexOf(reader), 1)[0] as number);
   for (let index = 0; index < 2_000; index++) left.write(line(index));
   left.flushBeforeExit();
   const closed = openSync(join(directory, "file"), "w");
   closeSync(closed);
-  new LineOutput({ descriptor: closed }).write("x\n");
+  outputTo({ descriptor: closed }).write("x\n");
+});
+
+test("no retry is left to write to a descriptor number that may be reused", () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const full = outputTo({ descriptor: open("/dev/full", constants.O_WRONLY) });
+  full.write("x\n");
+  expect(vi.getTimerCount()).toBe(1);
+  full.close();
+  expect(vi.getTimerCount()).toBe(0);
+
+  const descriptor = openSync(join(directory, "file"), "w");
+  const output = outputTo({ descriptor });
+  closeSync(descriptor);
+  output.write("x\n");
+  expect(vi.getTimerCount()).toBe(0);
 });
