@@ -34,7 +34,7 @@ export function plaintextSettings(bootstrap: string): ClientSettings {
   };
 }
 
-/** A client's view of the cluster's CA. */
+/** The cluster's address, and the CA that a client must trust to connect to it. */
 export interface Trust {
   readonly bootstrap: string;
   readonly ca: string;

@@ -6,8 +6,9 @@ export type MayDescribe = (caller: Caller, topic: string) => boolean;
 
 interface Member {
   caller: Caller;
-  /** The argument and the result of the latest call of `filter`. */
+  /** The topics that the member's pattern matched when they were last filtered. */
   matched: readonly string[];
+  /** Those of `matched` that the member may describe. */
   visible: readonly string[];
 }
 
@@ -63,7 +64,7 @@ export class MemberPermissions implements TopicVisibility {
     }
   }
 
-  /** Like `retain`, for one member. */
+  /** Forgets one member if it has left the group or no longer subscribes by a pattern. */
   retainMember(
     { groupId, memberId }: { readonly groupId: string; readonly memberId: string },
     group: ConsumerGroup | undefined,

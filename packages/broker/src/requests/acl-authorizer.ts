@@ -74,7 +74,10 @@ export class AclAuthorizer implements Authorizer {
     return false;
   }
 
-  /** In audit-only mode a denial is returned too, so that the check that follows is recorded. */
+  /**
+   * Returns whether the operation is allowed on any resource of the type. It ignores audit-only
+   * mode, because after a refusal the request falls back to `authorize`, which records the denial.
+   */
   authorizeAny(caller: Caller, operation: AclOperation, resourceType: Resource["type"]): boolean {
     const { view, settings } = this.#options;
     if (!view.isCaughtUp) return this.#isAllowedWithoutAcls(caller);
@@ -96,7 +99,7 @@ export class AclAuthorizer implements Authorizer {
     return settings.isAuditOnly || settings.superUsers.has(principal);
   }
 
-  /** Records a denial in audit-only mode, and returns the result for `authorize`. */
+  /** Records a denial in audit-only mode. Returns whether the action counts as allowed anyway. */
   #recordWouldDeny(caller: Caller, action: Action, decision: AclDecision): boolean {
     const { audit } = this.#options;
     const { operation, resource, isRequired } = action;

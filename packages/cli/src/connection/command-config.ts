@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { InvalidArgumentError } from "commander";
 import type { TlsOptions } from "@sordini/security";
 import { JaasSyntaxError, parseJaasEntries } from "@sordini/security/jaas";
-import { readKeyMaterial, TlsConfigError, type TlsSettings } from "@sordini/security/tls";
+import { readKeyMaterial, TlsConfigError, type SecuritySettings } from "@sordini/security/tls";
 import { parseProperties, PropertiesError } from "@sordini/server/properties";
 import { bootstrapAddresses, oneOf } from "../arguments.ts";
 import { UserError } from "../errors.ts";
@@ -51,7 +51,7 @@ function loginOf(properties: ClientProperties): Settings {
   };
 }
 
-class ClientProperties implements TlsSettings {
+class ClientProperties implements SecuritySettings {
   readonly file: string;
   readonly #properties: ReadonlyMap<string, { readonly value: string; readonly source: string }>;
 

@@ -121,7 +121,7 @@ export class ProduceSession {
       { acks, partitions: appends, transaction, onResult },
       context,
     );
-    // The client should stop now, and not only when this request has its results.
+    // A throttled client loses its credit now, instead of when this request's results are sent.
     if (this.#throttle.isActive) this.#flushSoon();
   }
 

@@ -6,6 +6,7 @@ import {
   type ScramMechanism,
 } from "@sordini/base";
 import type { PasswordOptions } from "../client-options.ts";
+import { listOf, type SecuritySettings } from "../settings.ts";
 import { type JaasEntry, JaasSyntaxError, parseJaasEntries, parseJaasFile } from "./jaas.ts";
 
 /** The SASL settings are invalid. The message names the setting and contains no secret. */
@@ -16,12 +17,7 @@ export class SaslConfigError extends Error {
 /** A listener's name, and the settings that apply to it or to one of its mechanisms. */
 export interface ListenerSettings {
   readonly listener: string;
-  readonly settingsOf: (mechanism?: SaslMechanism) => Settings;
-}
-
-interface Settings {
-  optional(key: string): string | null;
-  describe(key: string): string;
+  readonly settingsOf: (mechanism?: SaslMechanism) => SecuritySettings;
 }
 
 /** The validated SASL settings of one listener. */
@@ -136,16 +132,9 @@ const clientNames = {
   "SCRAM-SHA-512": "scram-sha-512",
 } as const;
 
-function enabledMechanisms(settings: Settings): SaslMechanism[] {
+function enabledMechanisms(settings: SecuritySettings): SaslMechanism[] {
   const names = listOf(settings.optional("sasl.enabled.mechanisms")?.toUpperCase() ?? "");
   return [...new Set(names)].flatMap((name) => saslMechanisms.filter((each) => each === name));
-}
-
-function listOf(text: string): string[] {
-  return text
-    .split(",")
-    .map((each) => each.trim())
-    .filter((each) => each !== "");
 }
 
 type PasswordMechanism = keyof typeof clientNames;
@@ -168,7 +157,7 @@ function jaasEntriesOf(source: ListenerSettings, mechanism: PasswordMechanism): 
   return [...modules].flatMap((module) => entries.filter((entry) => entry.module === module));
 }
 
-function inlineEntries(settings: Settings): JaasEntry[] | null {
+function inlineEntries(settings: SecuritySettings): JaasEntry[] | null {
   const text = settings.optional("sasl.jaas.config") ?? "";
   if (text.trim() === "") return null;
   const source = settings.describe("sasl.jaas.config");
@@ -180,7 +169,7 @@ function inlineEntries(settings: Settings): JaasEntry[] | null {
   );
 }
 
-function fileEntries(settings: Settings, listener: string): JaasEntry[] {
+function fileEntries(settings: SecuritySettings, listener: string): JaasEntry[] {
   const path = settings.optional("sordini.sasl.jaas.file") ?? "";
   if (path === "") return [];
   const source = `The JAAS file ${path}`;
@@ -230,7 +219,7 @@ function passwordsIn(entries: readonly JaasEntry[]): Map<string, string> {
   return passwords;
 }
 
-function readTokenSettings(settings: Settings): TokenSettings {
+function readTokenSettings(settings: SecuritySettings): TokenSettings {
   const number = (name: string) => Number(settings.optional(`sasl.oauthbearer.${name}`));
   const required = (name: string): string => {
     const value = settings.optional(`sasl.oauthbearer.${name}`) ?? "";

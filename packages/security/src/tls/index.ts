@@ -1,3 +1,4 @@
+export type { SecuritySettings } from "../settings.ts";
 export * from "./certificate-names.ts";
 export {
   certificatesOf,
@@ -8,5 +9,5 @@ export {
 export * from "./key-store.ts";
 export * from "./principal-rules.ts";
 export * from "./protocol-options.ts";
-export { TlsConfigError, type TlsSettings } from "./settings.ts";
+export { TlsConfigError } from "./settings.ts";
 export * from "./tls-server.ts";

@@ -1,6 +1,7 @@
 import { X509Certificate } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import { nonEmpty, TlsConfigError, type TlsSettings } from "./settings.ts";
+import type { SecuritySettings } from "../settings.ts";
+import { nonEmpty, TlsConfigError } from "./settings.ts";
 import { parseStore, type StoreSource } from "./store-formats.ts";
 
 /** The contents of a key store and a trust store in PEM format, as Node's `tls` takes them. */
@@ -41,12 +42,12 @@ export const storeSettingKeys: readonly string[] = [
  * may be inline PEM or a file in PEM, PKCS#12 or JKS format. Throws TlsConfigError if a file is
  * missing or malformed, a password is wrong, or the key matches no certificate.
  */
-export async function readKeyMaterial(settings: TlsSettings): Promise<KeyMaterial> {
+export async function readKeyMaterial(settings: SecuritySettings): Promise<KeyMaterial> {
   return parseKeyMaterial(await readStores(settings), settings);
 }
 
 /** Reads the stores without parsing them, which is cheap enough to poll. Throws TlsConfigError. */
-export async function readStores(settings: TlsSettings): Promise<StoreSources> {
+export async function readStores(settings: SecuritySettings): Promise<StoreSources> {
   return {
     keystore: await readStore("keystore", settings),
     truststore: await readStore("truststore", settings),
@@ -56,7 +57,7 @@ export async function readStores(settings: TlsSettings): Promise<StoreSources> {
 /** Parses the stores that `readStores` has returned. Throws TlsConfigError. */
 export async function parseKeyMaterial(
   { keystore, truststore }: StoreSources,
-  settings: TlsSettings,
+  settings: SecuritySettings,
 ): Promise<KeyMaterial> {
   const own = keystore === null ? null : await parseKeystore(keystore, settings);
   const ca = truststore === null ? undefined : await parseTruststore(truststore, settings);
@@ -70,7 +71,7 @@ export function certificatesOf(pem: string | undefined): X509Certificate[] {
 
 async function readStore(
   kind: StoreSource["kind"],
-  settings: TlsSettings,
+  settings: SecuritySettings,
 ): Promise<StoreSource | null> {
   const locationKey = `ssl.${kind}.location`;
   const path = nonEmpty(settings, locationKey);
@@ -97,7 +98,7 @@ async function readStore(
   }
 }
 
-async function parseKeystore(source: StoreSource, settings: TlsSettings) {
+async function parseKeystore(source: StoreSource, settings: SecuritySettings) {
   const { key, certificates } = await parseStore(source, settings);
   if (key === null || certificates.length === 0) {
     const missing = key === null ? "private key" : "certificate";
@@ -121,7 +122,7 @@ async function parseKeystore(source: StoreSource, settings: TlsSettings) {
   return { cert: toPem([...chain]), key: key.export({ format: "pem", type: "pkcs8" }).toString() };
 }
 
-async function parseTruststore(source: StoreSource, settings: TlsSettings): Promise<string> {
+async function parseTruststore(source: StoreSource, settings: SecuritySettings): Promise<string> {
   const { certificates } = await parseStore(source, settings);
   if (certificates.length > 0) return toPem(certificates);
   throw new TlsConfigError(

@@ -2,6 +2,7 @@ import { once } from "node:events";
 import { duplexPair } from "node:stream";
 import { connect, createSecureContext, type SecureContextOptions, TLSSocket } from "node:tls";
 import type { Clock, LogSink, Millis, Timer, Timers } from "@sordini/base";
+import type { SecuritySettings } from "../settings.ts";
 import { subjectOf } from "./certificate-names.ts";
 import {
   certificatesOf,
@@ -11,11 +12,11 @@ import {
   type StoreSources,
 } from "./key-material.ts";
 import { protocolOptionsOf } from "./protocol-options.ts";
-import { TlsConfigError, type TlsSettings } from "./settings.ts";
+import { TlsConfigError } from "./settings.ts";
 import { expiryMsOf, trustedUntilMs } from "./trust.ts";
 
 export interface KeyStoreOptions {
-  readonly settings: TlsSettings;
+  readonly settings: SecuritySettings;
   /** How often the files are compared with their previous contents. */
   readonly reloadIntervalMs: Millis;
   readonly clock: Pick<Clock, "wallMs">;
@@ -162,7 +163,7 @@ export class KeyStore {
   }
 }
 
-async function load(sources: StoreSources, settings: TlsSettings): Promise<Loaded> {
+async function load(sources: StoreSources, settings: SecuritySettings): Promise<Loaded> {
   const protocolOptions = protocolOptionsOf(settings);
   const material = await parseKeyMaterial(sources, settings);
   const chain = certificatesOf(material.cert);

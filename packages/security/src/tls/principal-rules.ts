@@ -1,5 +1,6 @@
 import type { RE2JS } from "re2js";
-import { nonEmpty, TlsConfigError, type TlsSettings } from "./settings.ts";
+import type { SecuritySettings } from "../settings.ts";
+import { nonEmpty, TlsConfigError } from "./settings.ts";
 
 /** Maps a certificate's subject to a user name. Returns null if no rule applies. */
 export type PrincipalMapper = (subject: string) => string | null;
@@ -16,7 +17,7 @@ const replacementSyntax = /\\(.)|\$\{(\w+)\}|\$(\d+)/g;
  * `DEFAULT`, of which the first that matches the whole subject applies. Patterns run in linear
  * time, so they cannot use lookaround or back references. Throws TlsConfigError.
  */
-export async function principalMapperOf(settings: TlsSettings): Promise<PrincipalMapper> {
+export async function principalMapperOf(settings: SecuritySettings): Promise<PrincipalMapper> {
   const text = nonEmpty(settings, rulesKey) ?? "DEFAULT";
   const invalid = (reason: string): TlsConfigError =>
     new TlsConfigError(

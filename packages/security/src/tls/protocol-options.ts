@@ -1,5 +1,6 @@
 import { getCiphers } from "node:tls";
-import { TlsConfigError, type TlsSettings } from "./settings.ts";
+import { listOf, type SecuritySettings } from "../settings.ts";
+import { TlsConfigError } from "./settings.ts";
 
 const versions = ["TLSv1.2", "TLSv1.3"] as const;
 type Version = (typeof versions)[number];
@@ -35,9 +36,9 @@ const defaultSuites = [
  * versions before TLS 1.2 are never enabled, and neither is a version without a cipher suite.
  * Throws TlsConfigError for an unknown suite, or if no version remains.
  */
-export function protocolOptionsOf(settings: TlsSettings): ProtocolOptions {
-  const protocols = listOf(settings, "ssl.enabled.protocols") ?? versions;
-  const suites = listOf(settings, "ssl.cipher.suites") ?? defaultSuites;
+export function protocolOptionsOf(settings: SecuritySettings): ProtocolOptions {
+  const protocols = listOr(settings.optional("ssl.enabled.protocols"), versions);
+  const suites = listOr(settings.optional("ssl.cipher.suites"), defaultSuites);
   const supported = new Set(getCiphers());
   const unknown = suites.find((suite) => !supported.has(opensslNameOf(suite).toLowerCase()));
   if (unknown !== undefined) {
@@ -60,8 +61,9 @@ export function protocolOptionsOf(settings: TlsSettings): ProtocolOptions {
   return { minVersion, maxVersion, ciphers: suites.map(opensslNameOf).join(":") };
 }
 
-function listOf(settings: TlsSettings, key: string): readonly string[] | null {
-  return settings.optional(key)?.match(/[^,\s]+/g) ?? null;
+function listOr(text: string | null, defaults: readonly string[]): readonly string[] {
+  const items = listOf(text);
+  return items.length > 0 ? items : defaults;
 }
 
 function versionOf(suite: string): Version {

@@ -1,10 +1,4 @@
-/** The `ssl.*` settings of one listener, or of a client's properties file. */
-export interface TlsSettings {
-  /** Returns the value of a key such as `ssl.keystore.location`, or null if it has none. */
-  optional(key: string): string | null;
-  /** Returns the key as the user wrote it, for error messages. */
-  describe(key: string): string;
-}
+import type { SecuritySettings } from "../settings.ts";
 
 /** A problem with a TLS setting or a store. The message names the setting and the fix. */
 export class TlsConfigError extends Error {
@@ -12,7 +6,7 @@ export class TlsConfigError extends Error {
 }
 
 /** Returns the value of a setting, or null if it is missing or empty. */
-export function nonEmpty(settings: TlsSettings, key: string): string | null {
+export function nonEmpty(settings: SecuritySettings, key: string): string | null {
   const value = settings.optional(key);
   return value === "" ? null : value;
 }

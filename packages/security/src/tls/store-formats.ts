@@ -1,5 +1,6 @@
 import { createPrivateKey, type KeyObject, X509Certificate } from "node:crypto";
-import { nonEmpty, TlsConfigError, type TlsSettings } from "./settings.ts";
+import type { SecuritySettings } from "../settings.ts";
+import { nonEmpty, TlsConfigError } from "./settings.ts";
 
 /** A key store or trust store that has been read, but not parsed. */
 export interface StoreSource {
@@ -26,7 +27,7 @@ const pemBlock = /-----BEGIN ([A-Z\d ]+)-----(.*?)-----END \1-----/gs;
  */
 export async function parseStore(
   source: StoreSource,
-  settings: TlsSettings,
+  settings: SecuritySettings,
 ): Promise<StoreContents> {
   const start = source.bytes.toString("hex", 0, 16);
   try {
@@ -43,7 +44,7 @@ export async function parseStore(
   }
 }
 
-function parsePem(source: StoreSource, settings: TlsSettings): StoreContents {
+function parsePem(source: StoreSource, settings: SecuritySettings): StoreContents {
   const text = source.bytes.toString("latin1").replaceAll("\\n", "\n");
   const blocks = [...text.matchAll(pemBlock)].map(([, label = "", body = ""]) => ({ label, body }));
   if (blocks.length === 0) throw new Error(text === "" ? "it is empty" : "its format is unknown");
@@ -69,7 +70,7 @@ function parsePem(source: StoreSource, settings: TlsSettings): StoreContents {
   }
 }
 
-async function parseJks(source: StoreSource, settings: TlsSettings): Promise<StoreContents> {
+async function parseJks(source: StoreSource, settings: SecuritySettings): Promise<StoreContents> {
   const { default: jks } = await import("jks-js");
   const password = storePasswordOf(source, settings);
   const entries = withStorePassword(source, settings, () => jks.parseJks(source.bytes, password));
@@ -93,7 +94,10 @@ async function parseJks(source: StoreSource, settings: TlsSettings): Promise<Sto
   }
 }
 
-async function parsePkcs12(source: StoreSource, settings: TlsSettings): Promise<StoreContents> {
+async function parsePkcs12(
+  source: StoreSource,
+  settings: SecuritySettings,
+): Promise<StoreContents> {
   const { decodePkcs12 } = await import("./pkcs12.ts");
   const password = storePasswordOf(source, settings);
   const decoded = withStorePassword(source, settings, () => decodePkcs12(source.bytes, password));
@@ -103,12 +107,12 @@ async function parsePkcs12(source: StoreSource, settings: TlsSettings): Promise<
   return { key: createPrivateKey({ key, format: "der", type: "pkcs8" }), certificates };
 }
 
-function storePasswordOf({ kind }: StoreSource, settings: TlsSettings): string {
+function storePasswordOf({ kind }: StoreSource, settings: SecuritySettings): string {
   return settings.optional(`ssl.${kind}.password`) ?? "";
 }
 
 /** Calls `parse`, and replaces a library's complaint about the password with advice. */
-function withStorePassword<T>(source: StoreSource, settings: TlsSettings, parse: () => T): T {
+function withStorePassword<T>(source: StoreSource, settings: SecuritySettings, parse: () => T): T {
   try {
     return parse();
   } catch (error) {
@@ -120,7 +124,7 @@ function withStorePassword<T>(source: StoreSource, settings: TlsSettings, parse:
   }
 }
 
-function wrongKeyPassword({ name }: StoreSource, settings: TlsSettings): TlsConfigError {
+function wrongKeyPassword({ name }: StoreSource, settings: SecuritySettings): TlsConfigError {
   const setting = settings.describe("ssl.key.password");
   return new TlsConfigError(
     `Cannot decrypt the private key in ${name}. Set ${setting} to the key's password.`,

@@ -3,20 +3,21 @@ import type { Duplex } from "node:stream";
 import { createSecureContext, type SecureContext, type TLSSocket } from "node:tls";
 import { bounded, type Clock, type Timers } from "@sordini/base";
 import type { ClientCertificate } from "../identity.ts";
+import type { SecuritySettings } from "../settings.ts";
 import { certifiedNodeOf, subjectOf } from "./certificate-names.ts";
 import { CertificateWatch } from "./certificate-watch.ts";
 import { acceptHandshake, type Handshake } from "./handshake.ts";
 import type { KeyStore } from "./key-store.ts";
 import { type PrincipalMapper, principalMapperOf } from "./principal-rules.ts";
 import { type ProtocolOptions, protocolOptionsOf } from "./protocol-options.ts";
-import { TlsConfigError, type TlsSettings } from "./settings.ts";
+import { TlsConfigError } from "./settings.ts";
 
 /** The values of `ssl.client.auth`. */
 export type ClientAuth = "none" | "requested" | "required";
 
 export interface TlsServerOptions {
   readonly keyStore: Pick<KeyStore, "current" | "onChanged">;
-  readonly settings: TlsSettings;
+  readonly settings: SecuritySettings;
   readonly clientAuth: ClientAuth;
   /** Other nodes identify themselves by a certificate even if `clientAuth` is "none". */
   readonly servesPeers: boolean;
@@ -119,7 +120,8 @@ export class TlsServer {
     if (leaf === undefined) return clientAuth === "required" ? missingCertificate : anonymous;
     const subject = subjectOf(leaf);
     if (untrustedReason !== null) {
-      // With "none", the request was meant for nodes, and a client may send whatever it has.
+      // With `ssl.client.auth=none`, the listener requests a certificate only to recognize other
+      // nodes. A client that sends an unrelated one is therefore anonymous, and is not refused.
       return clientAuth === "none" ? anonymous : untrusted(subject, untrustedReason);
     }
     const certificate = this.#describe(leaf, subject);

@@ -15,7 +15,7 @@ export const foldLimits: FoldLimits = { linesPerSourceMax: 100, linesPerCategory
 /** The capacity of an output's queue. It holds the lines of the largest admin request. */
 export const queuedBytesMax = 16 << 20;
 
-/** A description has several parts, such as the principal and the resource of an ACL. */
+/** The longest rule or detail. It may hold several names, such as the parts of an ACL. */
 const descriptionLengthMax = 1_000;
 
 /** The destination of the audit log. It has a bounded queue, and never blocks or throws. */

@@ -22,7 +22,7 @@ export interface SecureCluster extends AsyncDisposable {
   readonly tls: Access;
   readonly mutualTls: Access;
   readonly sasl: Readonly<Record<SaslMechanism, Access>>;
-  /** Its logins expire after `loginLifetimeMs`. */
+  /** A SCRAM listener whose logins expire after `loginLifetimeMs`, to test re-authentication. */
   readonly expiring: Access;
   readonly superUser: Access;
   /** Sordini's SDK, logged in as the super user. */
