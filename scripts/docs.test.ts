@@ -11,6 +11,7 @@ import { cliPage, unknownWordsIn } from "./docs/cli-reference.ts";
 import { errorsPage } from "./docs/error-reference.ts";
 import { protocolDifferencesPage } from "./docs/protocol-differences.ts";
 import { computedMessages, messagesIn, serverSources } from "./docs/log-messages.ts";
+import { metricsPage } from "./docs/metrics-reference.ts";
 import { isForUsers, parsePage, readPage, readPages, root } from "./docs/pages.ts";
 import { sdkPage, testingPage } from "./docs/sdk-reference.ts";
 import { sections } from "./docs/sidebar.ts";
@@ -49,6 +50,7 @@ test("scripts/docs/sidebar.ts lists every page of the site", () => {
 test("the references are what `npm run gen` writes", () => {
   expect(read("docs/reference/cli.md")).toBe(cliPage());
   expect(read("docs/reference/errors.md")).toBe(errorsPage());
+  expect(read("docs/reference/metrics.md")).toBe(metricsPage());
   expect(read("docs/reference/sdk.md")).toBe(sdkPage());
   expect(read("docs/reference/testing.md")).toBe(testingPage());
   expect(read("docs/migrate/protocol-differences.md")).toBe(protocolDifferencesPage());

@@ -6,12 +6,14 @@ import { compatibilityPage } from "@sordini/compat/compatibility-page";
 import { readResults } from "@sordini/compat/results";
 import { cliPage } from "./cli-reference.ts";
 import { errorsPage } from "./error-reference.ts";
+import { metricsPage } from "./metrics-reference.ts";
 import { root } from "./pages.ts";
 import { protocolDifferencesPage } from "./protocol-differences.ts";
 import { sdkPage, testingPage } from "./sdk-reference.ts";
 
 writeFileSync(join(root, "docs/reference/cli.md"), cliPage());
 writeFileSync(join(root, "docs/reference/errors.md"), errorsPage());
+writeFileSync(join(root, "docs/reference/metrics.md"), metricsPage());
 writeFileSync(join(root, "docs/reference/sdk.md"), sdkPage());
 writeFileSync(join(root, "docs/reference/testing.md"), testingPage());
 writeFileSync(join(root, "docs/migrate/protocol-differences.md"), protocolDifferencesPage());

@@ -52,6 +52,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "SDK API": "reference/sdk",
     "Testing API": "reference/testing",
     Configuration: "configuration",
+    Metrics: "reference/metrics",
     Errors: "reference/errors",
     Compatibility: "compatibility",
     "How we test": "how-we-test",

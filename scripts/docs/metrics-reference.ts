@@ -1,0 +1,38 @@
+// Generates docs/reference/metrics.md from the table that defines the metrics.
+
+import { type MetricSection, metricSections } from "@sordini/server/metric-definitions";
+import { code, generatedNote, prose, table } from "./markdown.ts";
+
+const intro = `# Metrics
+
+A node with an HTTP listener serves metrics in Prometheus's text format. Names that start with
+\`kafka_\` are those of kafka_exporter and of Strimzi, so their dashboards and alerts work.
+
+- \`/metrics\` has the node's own series. Scrape it on every node. Only the leader of a partition or
+  the coordinator of a group reports its series, so sums over all nodes are correct.
+- \`/metrics/cluster\` has kafka_exporter's series for the whole cluster, and any broker serves it.
+  Use it for dashboards that select a single \`instance\`. If you scrape both paths, give them
+  different \`job\` labels, or sums will count these series twice.
+
+A scrape never waits for another node. Consumer lag and \`/metrics/cluster\` need the offsets of
+other brokers, which a broker requests in the background for as long as it is being scraped. These
+values are a few seconds old. A series whose value is unknown or out of date is left out, so the
+first scrape after a start or a long pause lacks them.
+`;
+
+export function metricsPage(): string {
+  const note = generatedNote("packages/server/src/metrics/definitions.ts");
+  return [intro, note, ...metricSections.map(sectionText)].join("\n");
+}
+
+function sectionText({ title, reportedBy, isClusterWide, metrics }: MetricSection): string {
+  const rows = Object.entries(metrics).map(([name, { type, labels, help }]) => [
+    code(name),
+    type,
+    labels.map(code).join(", "),
+    prose(help),
+  ]);
+  const paths = isClusterWide ? " Also on `/metrics/cluster`." : "";
+  const titles = ["Name", "Type", "Labels", "Meaning"];
+  return [`## ${title}\n`, `${reportedBy}${paths}\n`, table(titles, rows)].join("\n");
+}
