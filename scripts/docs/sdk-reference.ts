@@ -46,7 +46,7 @@ export function sdkPage(): string {
 /** Returns docs/reference/testing.md. */
 export function testingPage(): string {
   return referencePage("packages/testing", testingIntro, {
-    Clusters: ["./cluster.ts"],
+    Clusters: ["./cluster.ts", "./options.ts"],
     "Client settings": ["./client-settings.ts"],
     Security: ["./security.ts"],
     Nodes: ["./node-process.ts"],

@@ -3,12 +3,12 @@ import { freePorts } from "./ports.ts";
 /** Where one node listens. */
 export interface NodeLayout {
   readonly nodeId: number;
-  /** The first is for clients, and the last for controllers. */
+  /** The first is for clients. If the node is a controller, the last is for controllers. */
   readonly listeners: readonly ListenerLayout[];
   /** The advertised address of the client listener. */
   readonly address: string;
-  /** The node's entry in `controller.quorum.voters`. */
-  readonly voter: string;
+  /** The node's entry in `controller.quorum.voters`, or null if it is only a broker. */
+  readonly voter: string | null;
 }
 
 export interface ListenerLayout {
@@ -20,37 +20,44 @@ export interface ListenerLayout {
 }
 
 export interface LayoutOptions {
-  readonly count: number;
   /** The client port of node 1, or undefined for free ports. */
   readonly firstPort: number | undefined;
   readonly hasProxy: boolean;
   readonly isSecure: boolean;
+  /** Whether the nodes are controllers as well as brokers. */
+  readonly isController: boolean;
 }
 
 /** Chooses the listeners and ports of each node. */
-export async function chooseLayouts(options: LayoutOptions): Promise<NodeLayout[]> {
-  const { count, firstPort, hasProxy, isSecure } = options;
+export async function chooseLayouts(
+  nodeIds: readonly number[],
+  { firstPort, hasProxy, isSecure, isController }: LayoutOptions,
+): Promise<NodeLayout[]> {
   // In a secure cluster, clients and nodes authenticate differently, and on separate listeners.
   const [clientName, ...internalNames] = isSecure ? ["CLIENT", "INTERNAL"] : ["PLAINTEXT"];
-  const ports = await freePorts(count * 2 * (2 + internalNames.length));
+  const ports = await freePorts(nodeIds.length * 2 * (2 + internalNames.length));
   const takePort = (): number => ports.pop() as number;
   const listener = (name: string, port = takePort()): ListenerLayout => {
     return { name, port, advertisedPort: hasProxy ? takePort() : port };
   };
-  return Array.from({ length: count }, (_, index) => {
-    const nodeId = index + 1;
-    const client = listener(clientName, firstPort === undefined ? undefined : firstPort + index);
+  return nodeIds.map((nodeId) => {
+    const clientPort = firstPort === undefined ? undefined : firstPort + nodeId - 1;
+    const client = listener(clientName, clientPort);
+    const listeners = [client, ...internalNames.map((name) => listener(name))];
+    const address = `127.0.0.1:${client.advertisedPort}`;
+    if (!isController) return { nodeId, listeners, address, voter: null };
     const controller = listener("CONTROLLER");
-    return {
-      nodeId,
-      listeners: [client, ...internalNames.map((name) => listener(name)), controller],
-      address: `127.0.0.1:${client.advertisedPort}`,
-      voter: `${nodeId}@127.0.0.1:${controller.advertisedPort}`,
-    };
+    const voter = `${nodeId}@127.0.0.1:${controller.advertisedPort}`;
+    return { nodeId, listeners: [...listeners, controller], address, voter };
   });
 }
 
 /** Formats `listeners` or `advertised.listeners`. */
 export function listenersText({ listeners }: NodeLayout, port: "port" | "advertisedPort"): string {
   return listeners.map((listener) => `${listener.name}://127.0.0.1:${listener[port]}`).join(",");
+}
+
+/** Returns the nodes' client addresses, separated by commas. */
+export function bootstrapOf(nodes: readonly Pick<NodeLayout, "address">[]): string {
+  return nodes.map(({ address }) => address).join(",");
 }

@@ -10,6 +10,7 @@ const serverMain = createRequire(import.meta.url).resolve("@sordini/server/main"
 
 export interface NodeProcessOptions {
   readonly nodeId: number;
+  readonly address: string;
   readonly configFile: string;
   /** The file that the process's stderr is appended to. */
   readonly logFile: string;
@@ -36,6 +37,8 @@ export interface ProcessExit {
 export class NodeProcess {
   /** The node's `node.id`. */
   readonly nodeId: number;
+  /** The `host:port` at which clients reach the node. */
+  readonly address: string;
   /** The file that the node's log messages are appended to. */
   readonly logFile: string;
   /** The node's `log.dirs`. */
@@ -54,6 +57,7 @@ export class NodeProcess {
   constructor(options: NodeProcessOptions) {
     const { nodeId, configFile, logFile, dataDirectory, proxies, onLogLine } = options;
     this.nodeId = nodeId;
+    this.address = options.address;
     this.#configFile = configFile;
     this.logFile = logFile;
     this.dataDirectory = dataDirectory;

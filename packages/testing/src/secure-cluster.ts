@@ -7,7 +7,8 @@ import { writeFileAtomically } from "@sordini/security/atomic-file";
 import { CertificateDirectory, type StoredCertificate } from "@sordini/security/certificates";
 import { subjectOf } from "@sordini/security/tls";
 import { mutualTlsSettings, saslSettings } from "./client-settings.ts";
-import type { NodeLayout } from "./layout.ts";
+import { bootstrapOf, type NodeLayout } from "./layout.ts";
+import type { NodeProcess } from "./node-process.ts";
 import type {
   ClientCertificate,
   ClusterSecurity,
@@ -19,49 +20,47 @@ import type {
 export interface SecureClusterOptions extends SecureOptions {
   /** The directory for the certificates and the password. */
   readonly directory: string;
-  readonly nodes: readonly NodeLayout[];
-  readonly isRunning: (nodeId: number) => boolean;
+  /** Returns the cluster's current nodes. */
+  readonly nodes: () => readonly NodeProcess[];
 }
 
-/** Creates or reuses the CA and the super user, and issues a new certificate for each node. */
+/** Returns a user's settings for the given bootstrap addresses. */
+type UserAt = (bootstrap: string) => ClusterUser;
+
+/** Creates or reuses the CA and the super user. */
 export async function secureCluster(options: SecureClusterOptions): Promise<SecureCluster> {
   const certificates = await CertificateDirectory.open(options.directory);
-  const stores = new Map<number, StoredCertificate>();
-  for (const { nodeId } of options.nodes) {
-    stores.set(nodeId, await certificates.issueNode({ nodeId, hosts: ["127.0.0.1", "localhost"] }));
-  }
   const password = options.authentication === "mtls" ? null : adminPassword(certificates.path);
-  const admin = await describeUser({ name: "admin", password }, certificates, options.nodes);
-  return new SecureCluster(options, { certificates, stores, admin });
-}
-
-interface Credentials {
-  readonly certificates: CertificateDirectory;
-  readonly stores: ReadonlyMap<number, StoredCertificate>;
-  readonly admin: ClusterUser;
+  const adminAt = await describeUser({ name: "admin", password }, certificates);
+  return new SecureCluster(options, certificates, adminAt);
 }
 
 export class SecureCluster implements ClusterSecurity {
-  readonly admin: ClusterUser;
   readonly ca: ClusterSecurity["ca"];
   readonly caFile: string;
   readonly directory: string;
   readonly #options: SecureClusterOptions;
   readonly #certificates: CertificateDirectory;
-  readonly #stores: Credentials["stores"];
+  readonly #adminAt: UserAt;
+  readonly #stores = new Map<number, StoredCertificate>();
 
-  constructor(options: SecureClusterOptions, { certificates, stores, admin }: Credentials) {
-    this.admin = admin;
+  constructor(options: SecureClusterOptions, certificates: CertificateDirectory, adminAt: UserAt) {
     this.ca = certificates.ca;
     this.caFile = certificates.caFile;
     this.directory = certificates.path;
     this.#options = options;
     this.#certificates = certificates;
-    this.#stores = stores;
+    this.#adminAt = adminAt;
   }
 
-  /** Returns the settings that secure the listeners CLIENT, INTERNAL and CONTROLLER of a node. */
-  serverSettings(nodeId: number): Record<string, string> {
+  get admin(): ClusterUser {
+    return this.#adminAt(bootstrapOf(this.#options.nodes()));
+  }
+
+  /** Issues a new certificate for a node, and returns the settings that secure its listeners. */
+  async secureNode({ nodeId, voter }: NodeLayout): Promise<Record<string, string>> {
+    const hosts = ["127.0.0.1", "localhost"];
+    this.#stores.set(nodeId, await this.#certificates.issueNode({ nodeId, hosts }));
     const { keyStoreFile, trustStoreFile } = this.storesOf(nodeId);
     const { name, principal, password } = this.admin;
     const protocol = password === null ? "SSL" : "SASL_SSL";
@@ -71,10 +70,10 @@ export class SecureCluster implements ClusterSecurity {
       "ssl.keystore.location": keyStoreFile,
       "ssl.truststore.location": trustStoreFile,
       "listener.name.internal.ssl.client.auth": "required",
-      "listener.name.controller.ssl.client.auth": "required",
       "authorizer.class.name": "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
       "super.users": principal,
     };
+    if (voter !== null) settings["listener.name.controller.ssl.client.auth"] = "required";
     if (password === null) {
       settings["listener.name.client.ssl.client.auth"] = "required";
     } else {
@@ -85,10 +84,11 @@ export class SecureCluster implements ClusterSecurity {
   }
 
   async createUser(name: string, permissions: UserPermissions = {}): Promise<ClusterUser> {
-    const { nodes, isRunning } = this.#options;
+    const nodes = this.#options.nodes();
     const password = this.admin.password === null ? null : randomPassword();
-    const user = await describeUser({ name, password }, this.#certificates, nodes);
-    const brokers = nodes.filter(({ nodeId }) => isRunning(nodeId)).map(({ address }) => address);
+    const userAt = await describeUser({ name, password }, this.#certificates);
+    const user = userAt(bootstrapOf(nodes));
+    const brokers = nodes.filter(({ isRunning }) => isRunning).map(({ address }) => address);
     const { storeUser } = await import("./store-user.ts");
     await storeUser(user, permissions, { admin: this.admin, brokers });
     return user;
@@ -110,17 +110,20 @@ export class SecureCluster implements ClusterSecurity {
 async function describeUser(
   { name, password }: Pick<ClusterUser, "name" | "password">,
   certificates: CertificateDirectory,
-  nodes: readonly NodeLayout[],
-): Promise<ClusterUser> {
-  const bootstrap = nodes.map(({ address }) => address).join(",");
-  const trust = { bootstrap, ca: certificates.ca.cert, caFile: certificates.caFile };
+): Promise<UserAt> {
+  const trust = { ca: certificates.ca.cert, caFile: certificates.caFile };
   if (password !== null) {
-    const settings = saslSettings(trust, { username: name, password });
-    return { name, principal: `User:${name}`, password, ...settings };
+    return (bootstrap) => {
+      const settings = saslSettings({ ...trust, bootstrap }, { username: name, password });
+      return { name, principal: `User:${name}`, password, ...settings };
+    };
   }
   const certificate = await certificates.issueClient({ name });
   const principal = `User:${subjectOf(new X509Certificate(certificate.cert))}`;
-  return { name, principal, password, ...mutualTlsSettings(trust, certificate) };
+  return (bootstrap) => {
+    const settings = mutualTlsSettings({ ...trust, bootstrap }, certificate);
+    return { name, principal, password, ...settings };
+  };
 }
 
 /** The password is kept in a file, because a resumed cluster already has the user. */

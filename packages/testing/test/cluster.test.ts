@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type ClusterOptions, createCluster } from "../src/cluster.ts";
+import { type BrokerOptions, type ClusterOptions, createCluster } from "../src/index.ts";
 
 test.each([
   [{ brokers: 0 }, "at least 1, got 0"],
@@ -18,4 +18,12 @@ test("a plain cluster has client settings, but no users", async () => {
   expect(cluster.clientOptions).toEqual({ bootstrap: "127.0.0.1:9000,127.0.0.1:9001" });
   expect(cluster.kafkajsOptions).toEqual({ brokers: ["127.0.0.1:9000", "127.0.0.1:9001"] });
   expect(() => cluster.security).toThrow("Start it with { secure: true }");
+});
+
+test("addBroker rejects a misspelled option and a closed cluster", async () => {
+  const cluster = await createCluster({ brokers: 1 });
+  await cluster.close();
+  const misspelled = cluster.addBroker({ racks: "a" } as BrokerOptions);
+  await expect(misspelled).rejects.toThrow('Unknown broker option "racks"');
+  await expect(cluster.addBroker()).rejects.toThrow("the cluster is closed");
 });

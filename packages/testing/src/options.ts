@@ -1,0 +1,86 @@
+import type { ListenerProxy, ProxiedListener } from "./proxy.ts";
+import type { SecureOptions } from "./security.ts";
+
+/** Options for `startCluster` and `createCluster`. */
+export interface ClusterOptions {
+  /** The number of nodes. Each node is both a broker and a controller. Default: 3. */
+  readonly brokers?: number;
+  /**
+   * The directory for configuration, data and logs. It is kept when the cluster closes, and a later
+   * cluster resumes from it. Default: a temporary directory.
+   */
+  readonly dataDirectory?: string;
+  /**
+   * The client port of node 1. The other nodes use the following ports. Default: free ports chosen
+   * by the operating system.
+   */
+  readonly port?: number;
+  /**
+   * Enables TLS on every listener, mutual TLS between the nodes, and ACLs. The cluster gets its own
+   * CA, and a super user whose settings are in `cluster.clientOptions`. Default: false.
+   */
+  readonly secure?: boolean | SecureOptions;
+  /** Server settings (`server.properties` keys) for every node. They override the defaults. */
+  readonly settings?: Readonly<Record<string, string>>;
+  /** Returns settings for one node. They override `settings`. */
+  readonly nodeSettings?: (nodeId: number) => Readonly<Record<string, string>>;
+  /**
+   * Called with each line that a node logs, which is JSON or plain text. If this option is not set,
+   * an unknown setting is reported as a warning of the current process.
+   */
+  readonly onLogLine?: (nodeId: number, line: string) => void;
+  /** A command prefix for starting a node, such as `["nice"]`. The command must `exec` the node. */
+  readonly launcher?: readonly string[];
+  /** Creates a proxy in front of a listener, to inject faults. Called once for each listener. */
+  readonly proxy?: (listener: ProxiedListener) => ListenerProxy;
+}
+
+/** Options for `cluster.addBroker`. */
+export interface BrokerOptions {
+  /** The broker's `broker.rack`. */
+  readonly rack?: string;
+  /** Server settings for this broker. They override the cluster's `settings` and `nodeSettings`. */
+  readonly settings?: Readonly<Record<string, string>>;
+}
+
+const knownOptions: Readonly<Record<keyof ClusterOptions, true>> = {
+  brokers: true,
+  dataDirectory: true,
+  port: true,
+  secure: true,
+  settings: true,
+  nodeSettings: true,
+  onLogLine: true,
+  launcher: true,
+  proxy: true,
+};
+
+/** Validates at run time, because in plain JavaScript `{ broker: 1 }` would start three nodes. */
+export function validateOptions(options: ClusterOptions): void {
+  const unknown = Object.keys(options).find((name) => !(name in knownOptions));
+  if (unknown !== undefined) {
+    const known = Object.keys(knownOptions).join(", ");
+    throw new TypeError(`Unknown cluster option "${unknown}". Valid options: ${known}`);
+  }
+  const { brokers = 3 } = options;
+  if (!Number.isSafeInteger(brokers) || brokers < 1) {
+    throw new RangeError(`brokers must be an integer of at least 1, got ${String(brokers)}`);
+  }
+  const { secure = false } = options;
+  if (typeof secure !== "boolean" && !isSecureOptions(secure)) {
+    throw new TypeError('secure must be a boolean or { authentication: "sasl" | "mtls" }');
+  }
+}
+
+/** Throws for a misspelled option, which would otherwise be ignored. */
+export function validateBrokerOptions(options: BrokerOptions): void {
+  const unknown = Object.keys(options).find((name) => name !== "rack" && name !== "settings");
+  if (unknown === undefined) return;
+  throw new TypeError(`Unknown broker option "${unknown}". Valid options: rack, settings`);
+}
+
+function isSecureOptions(value: unknown): boolean {
+  if (typeof value !== "object" || value === null) return false;
+  const { authentication = "sasl", ...unknown } = value as SecureOptions;
+  return ["sasl", "mtls"].includes(authentication) && Object.keys(unknown).length === 0;
+}
