@@ -7,8 +7,10 @@ import { ClusterView } from "./controller/cluster-view.ts";
 import { ControllerClient } from "./controller/controller-client.ts";
 import { CredentialStore } from "./controller/credential-store.ts";
 import { MetadataSync } from "./controller/metadata-sync.ts";
+import { BacklogReader } from "./fetch/backlogs.ts";
 import { FetchPath } from "./fetch/fetch.ts";
 import { OffsetLister } from "./fetch/list-offsets.ts";
+import { TimeLookupQueue } from "./fetch/time-lookup-queue.ts";
 import { Groups } from "./groups/groups.ts";
 import type { MayDescribe } from "./groups/member-permissions.ts";
 import { AclAuthorizer } from "./requests/acl-authorizer.ts";
@@ -76,6 +78,7 @@ function createShared(options: BrokerOptions, { hasSession }: StartedState) {
     credentials: new CredentialStore(view),
     authorizer: options.authorizer ?? createAuthorizer(options, view),
     waits: new LeaderWaits({ partitions, view, timers, wheel, nodeId, sync }),
+    timeLookups: new TimeLookupQueue({ clock, timers }),
     quotas: new ClientQuotas({ view, clock, timers }),
     produceBudget: new Budget({
       total: produceInFlightBytesMax,
@@ -135,6 +138,7 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
     producerIds,
     fetch: new FetchPath({ ...shared, rack, selectsByRack }),
     offsets: new OffsetLister(shared),
+    backlogs: new BacklogReader(shared),
     deleter: new RecordDeleter(shared),
     groups,
     exchange,

@@ -4,6 +4,7 @@ export type * from "./broker-options.ts";
 export * from "./admission/caller.ts";
 export { admitCommand, controllerCommandLimits } from "./admission/admin-commands.ts";
 export type { Pause } from "./admission/large-requests.ts";
+export type { Backlog, ConsumerPosition } from "./fetch/backlogs.ts";
 export type * from "./ports.ts";
 export { Throttle } from "./quotas/throttle.ts";
 export * from "./limits.ts";

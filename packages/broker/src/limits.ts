@@ -95,6 +95,9 @@ export const fetchWaitMsMax = 600_000;
 export const timeLookupRequestsMax = 1_000;
 /** A request lets other requests run after this many timestamp lookups. */
 export const timeLookupsPerStepMax = 8;
+/** The number and size of the reads that search for the first record of a backlog. */
+export const backlogReadsMax = 5;
+export const backlogReadBytes = 256 * 1024;
 
 // Replication
 

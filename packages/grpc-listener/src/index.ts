@@ -14,6 +14,7 @@ export { connectionHandlers } from "./services/connections.ts";
 export { controllerHandlers, quorumHandlers } from "./services/controller.ts";
 export { groupHandlers } from "./services/group.ts";
 export { Health } from "./services/health.ts";
+export { lagHandlers } from "./services/lag.ts";
 export { nodeHandlers } from "./services/node.ts";
 export { quotaHandlers } from "./services/quotas.ts";
 export { raftHandlers } from "./services/raft.ts";

@@ -18,6 +18,7 @@ export {
 export { EncodedMessage, encodedField } from "./encoded.ts";
 export { refusalOf } from "./entries.ts";
 export type * from "./handlers.ts";
+export { lagService } from "./lag-service.ts";
 export * from "./limits.ts";
 export type { SecurityProblem } from "./security-problem.ts";
 export { quotaService } from "./quota-service.ts";

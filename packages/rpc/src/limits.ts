@@ -6,6 +6,8 @@ import { recordBatchBytesMax } from "@sordini/base";
 
 /** The resources in one DescribeConfigs request. Each adds several kilobytes to the response. */
 export const describedConfigsPerRequestMax = 2_000;
+/** The groups in one DescribeGroupProgress request. Each may have thousands of offsets. */
+export const groupsPerRequestMax = 32;
 
 /**
  * The largest message that carries records: the largest batch that a topic may accept, plus the

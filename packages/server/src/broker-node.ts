@@ -13,6 +13,7 @@ import {
   type GrpcPeers,
   Health,
   nodeHandlers,
+  lagHandlers,
   quotaHandlers,
   replicationHandlers,
   transactionPeerHandlers,
@@ -27,6 +28,7 @@ import {
   groupService,
   healthService,
   nodeService,
+  lagService,
   quotaService,
   replicationService,
   transactionPeerService,
@@ -189,6 +191,7 @@ function addServices(
     server.add(userService, userHandlers(broker.api, name));
     server.add(aclService, aclHandlers(broker.api, name));
     server.add(adminService, brokerAdminHandlers(broker.api, name));
+    server.add(lagService, lagHandlers(broker.api, name));
     server.add(quotaService, quotaHandlers(broker.api, name));
     server.add(connectionService, connectionHandlers(broker.api, name));
     kafka?.open(broker.api);

@@ -1,28 +1,13 @@
-import type { Call, CallerId } from "../admission/caller.ts";
-import {
-  Budget,
-  type Clock,
-  type Failure,
-  failure,
-  FairScheduler,
-  isFailure,
-  type Millis,
-  type Timers,
-} from "@sordini/base";
+import { type Failure, failure, isFailure } from "@sordini/base";
+import type { Call } from "../admission/caller.ts";
 import type { ListedOffset, ListOffsetsPartition, PartitionFailure } from "../api.ts";
-import {
-  clientShare,
-  slowRequestsRunningMax,
-  timeLookupRequestsMax,
-  timeLookupsPerStepMax,
-} from "../limits.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import { boundsOf, readableEnd } from "./fetch-reader.ts";
+import type { TimeLookupQueue } from "./time-lookup-queue.ts";
 
 export interface OffsetListerOptions extends ReplicaLookup {
-  readonly clock: Clock;
-  readonly timers: Timers;
+  readonly timeLookups: TimeLookupQueue;
 }
 
 const latest = -1;
@@ -34,79 +19,30 @@ interface Found {
   readonly timestampMs: number;
 }
 
-const timedOut = failure(
-  "REQUEST_TIMED_OUT",
-  "The request timed out behind other timestamp lookups",
-);
-
-const tooManyLookups = failure(
-  "THROTTLING_QUOTA_EXCEEDED",
-  "Too many timestamp lookups are queued. Retry later.",
-);
-
 const notFound: Found = { offset: -1, timestampMs: -1 };
 
 /**
  * Handles ListOffsets: finds the offset for a timestamp, the latest offset (-1), the earliest (-2),
  * or that of the largest timestamp (-3, KIP-734). Only the records that a consumer with the
  * requested isolation level can read are considered.
- *
- * A timestamp lookup reads from the log and may decompress a batch. Each request therefore runs one
- * lookup at a time, and only a few requests run concurrently.
  */
 export class OffsetLister {
   readonly #lookup: ReplicaLookup;
-  readonly #clock: Clock;
-  /** The requests with timestamp lookups that are queued or running. */
-  readonly #requests = new Budget({
-    total: timeLookupRequestsMax,
-    perClient: timeLookupRequestsMax * clientShare,
-  });
-  readonly #scheduler: FairScheduler;
+  readonly #timeLookups: TimeLookupQueue;
 
-  constructor({ partitions, view, clock, timers }: OffsetListerOptions) {
+  constructor({ partitions, view, timeLookups }: OffsetListerOptions) {
     this.#lookup = { partitions, view };
-    this.#clock = clock;
-    this.#scheduler = new FairScheduler({ timers, concurrency: slowRequestsRunningMax });
+    this.#timeLookups = timeLookups;
   }
 
   /** Resolves to one result per partition, in request order. Storage errors are results too. */
-  async list(
+  list(
     requested: readonly ListOffsetsPartition[],
-    { caller, timeoutMs }: Call,
+    call: Call,
   ): Promise<readonly (ListedOffset | PartitionFailure)[]> {
-    if (!requested.some(isByTime)) return Promise.all(requested.map((each) => this.#listOne(each)));
-    if (!this.#requests.hasCapacity(caller.address)) return requested.map(() => tooManyLookups);
-    const dueMs = this.#clock.monotonicMs() + timeoutMs;
-    this.#requests.acquire(caller.address, 1);
-    try {
-      return await this.#lookUp(requested, { caller: caller.address, dueMs });
-    } finally {
-      this.#requests.release(caller.address, 1);
-    }
-  }
-
-  /** Runs the lookups. It yields its slot after every few, and reads nothing after the timeout. */
-  async #lookUp(
-    partitions: readonly ListOffsetsPartition[],
-    { caller, dueMs }: { readonly caller: CallerId; readonly dueMs: Millis },
-  ) {
-    const listed: (ListedOffset | PartitionFailure)[] = [];
-    const isLate = () => this.#clock.monotonicMs() >= dueMs;
-    for (let start = 0; start < partitions.length; start += timeLookupsPerStepMax) {
-      if (isLate()) break;
-      if (start > 0 || !this.#scheduler.tryStart(caller)) {
-        await new Promise<void>((resolve) => this.#scheduler.enqueue(caller, resolve));
-      }
-      try {
-        for (const partition of partitions.slice(start, start + timeLookupsPerStepMax)) {
-          listed.push(isLate() ? timedOut : await this.#listOne(partition));
-        }
-      } finally {
-        this.#scheduler.finish(caller);
-      }
-    }
-    return partitions.map((_, index) => listed[index] ?? timedOut);
+    const listOne = (partition: ListOffsetsPartition) => this.#listOne(partition);
+    if (!requested.some(isByTime)) return Promise.all(requested.map(listOne));
+    return this.#timeLookups.run(requested, call, listOne);
   }
 
   async #listOne(requested: ListOffsetsPartition): Promise<ListedOffset | PartitionFailure> {
@@ -114,8 +50,7 @@ export class OffsetLister {
     if (isFailure<LeaderReplica>(leader)) return leader;
     const highWatermark = leader.visibleHighWatermark;
     if (highWatermark === undefined && requested.timestampMs !== earliest) {
-      const message = `The new leader of ${leader.name} does not know its high watermark yet`;
-      return failure("OFFSET_NOT_AVAILABLE", message);
+      return highWatermarkNotKnown(leader);
     }
     try {
       const found = await find(leader, requested);
@@ -126,6 +61,12 @@ export class OffsetLister {
       return leader.toReadError(error);
     }
   }
+}
+
+/** Returns the error of a leader whose high watermark may be below its predecessor's (KIP-207). */
+export function highWatermarkNotKnown({ name }: LeaderReplica): Failure {
+  const message = `The new leader of ${name} does not know its high watermark yet`;
+  return failure("OFFSET_NOT_AVAILABLE", message);
 }
 
 /** Returns whether finding the offset may require reading the log. */

@@ -18,6 +18,7 @@ import type { Throttle } from "../quotas/throttle.ts";
 import * as aclOperations from "./acl-operations.ts";
 import { adminOperations, changeQuorum } from "./admin-operations.ts";
 import { Permissions } from "./authorizer.ts";
+import { describeBacklogs } from "./backlog-operations.ts";
 import { listConnections } from "./connection-operations.ts";
 import type { BrokerCore } from "./core.ts";
 import * as groupOperations from "./group-operations.ts";
@@ -41,6 +42,7 @@ export const operations = {
   ...adminOperations,
   ...aclOperations,
   changeQuorum,
+  describeBacklogs,
   listConnections,
 };
 

@@ -3,6 +3,7 @@ import type { DirectoryDescription } from "../api.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { ControllerClient } from "../controller/controller-client.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
+import type { BacklogReader } from "../fetch/backlogs.ts";
 import type { FetchPath } from "../fetch/fetch.ts";
 import type { OffsetLister } from "../fetch/list-offsets.ts";
 import type { GroupsApi } from "../groups/api.ts";
@@ -34,6 +35,7 @@ export interface BrokerCore {
   readonly producerIds: ProducerIds;
   readonly fetch: FetchPath;
   readonly offsets: OffsetLister;
+  readonly backlogs: BacklogReader;
   readonly deleter: RecordDeleter;
   readonly groups: GroupsApi;
   readonly transactions: TransactionsApi;

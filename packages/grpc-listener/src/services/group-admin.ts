@@ -70,7 +70,7 @@ async function listGroups(broker: BrokerApi, indexes: readonly number[], context
 }
 
 /** Requests the descriptions of both protocols together, because a group may change its type. */
-async function describeGroup(broker: BrokerApi, groupId: string, context: RequestContext) {
+export async function describeGroup(broker: BrokerApi, groupId: string, context: RequestContext) {
   const missing = noSuchGroup(groupId);
   const [classic, consumer] = await Promise.all([
     broker.describeGroups([groupId], context),

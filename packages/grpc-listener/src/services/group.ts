@@ -21,7 +21,8 @@ export function groupHandlers(broker: BrokerApi, listener: string): Handlers<typ
   };
 }
 
-async function fetchOffsets(
+/** Implements FetchOffsets. */
+export async function fetchOffsets(
   broker: BrokerApi,
   request: ReceivedRequestOf<typeof groupService.fetchOffsets>,
   context: RequestContext,
@@ -42,6 +43,7 @@ async function fetchOffsets(
     offset: committed?.offset ?? -1,
     leaderEpoch: committed?.leaderEpoch ?? -1,
     metadata: committed?.metadata ?? "",
+    committedAtMs: committed?.committedAt ?? 0,
   }));
   return { offsets };
 }

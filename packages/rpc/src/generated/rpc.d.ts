@@ -2931,6 +2931,9 @@ export namespace sordini {
                 /** PartitionOffset leaderEpoch. */
                 leaderEpoch: number;
 
+                /** PartitionOffset committedAtMs. */
+                committedAtMs: number;
+
                 /**
                  * Creates a new PartitionOffset instance using the specified properties.
                  * @param [properties] Properties to set
@@ -2980,6 +2983,9 @@ export namespace sordini {
 
                     /** PartitionOffset leaderEpoch */
                     leaderEpoch?: (number|null);
+
+                    /** PartitionOffset committedAtMs */
+                    committedAtMs?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -12320,6 +12326,529 @@ export namespace sordini {
 
                 /** Shape of a ListedConnection. */
                 type $Shape = sordini.security.v1.ListedConnection.$Properties;
+            }
+        }
+    }
+
+    /** Namespace operations. */
+    namespace operations {
+
+        /** Namespace v1. */
+        namespace v1 {
+
+            /**
+             * Properties of a DescribeBacklogsRequest.
+             * @deprecated Use sordini.operations.v1.DescribeBacklogsRequest.$Properties instead.
+             */
+            interface IDescribeBacklogsRequest extends sordini.operations.v1.DescribeBacklogsRequest.$Properties {
+            }
+
+            /** Represents a DescribeBacklogsRequest. */
+            class DescribeBacklogsRequest {
+
+                /**
+                 * Constructs a new DescribeBacklogsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.DescribeBacklogsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribeBacklogsRequest positions. */
+                positions: sordini.operations.v1.ConsumerPosition.$Properties[];
+
+                /** DescribeBacklogsRequest timeoutMs. */
+                timeoutMs: number;
+
+                /**
+                 * Creates a new DescribeBacklogsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeBacklogsRequest instance
+                 */
+                static create(properties: sordini.operations.v1.DescribeBacklogsRequest.$Shape): sordini.operations.v1.DescribeBacklogsRequest & sordini.operations.v1.DescribeBacklogsRequest.$Shape;
+                static create(properties?: sordini.operations.v1.DescribeBacklogsRequest.$Properties): sordini.operations.v1.DescribeBacklogsRequest;
+
+                /**
+                 * Encodes the specified DescribeBacklogsRequest message. Does not implicitly {@link sordini.operations.v1.DescribeBacklogsRequest.verify|verify} messages.
+                 * @param message DescribeBacklogsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.DescribeBacklogsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeBacklogsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.DescribeBacklogsRequest & sordini.operations.v1.DescribeBacklogsRequest.$Shape} DescribeBacklogsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.DescribeBacklogsRequest & sordini.operations.v1.DescribeBacklogsRequest.$Shape;
+            }
+
+            namespace DescribeBacklogsRequest {
+
+                /** Properties of a DescribeBacklogsRequest. */
+                interface $Properties {
+
+                    /** DescribeBacklogsRequest positions */
+                    positions?: (sordini.operations.v1.ConsumerPosition.$Properties[]|null);
+
+                    /** DescribeBacklogsRequest timeoutMs */
+                    timeoutMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeBacklogsRequest. */
+                type $Shape = sordini.operations.v1.DescribeBacklogsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a ConsumerPosition.
+             * @deprecated Use sordini.operations.v1.ConsumerPosition.$Properties instead.
+             */
+            interface IConsumerPosition extends sordini.operations.v1.ConsumerPosition.$Properties {
+            }
+
+            /** Represents a ConsumerPosition. */
+            class ConsumerPosition {
+
+                /**
+                 * Constructs a new ConsumerPosition.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.ConsumerPosition.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ConsumerPosition topicId. */
+                topicId: string;
+
+                /** ConsumerPosition partition. */
+                partition: number;
+
+                /** ConsumerPosition leaderEpoch. */
+                leaderEpoch: number;
+
+                /** ConsumerPosition offset. */
+                offset: number;
+
+                /**
+                 * Creates a new ConsumerPosition instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ConsumerPosition instance
+                 */
+                static create(properties: sordini.operations.v1.ConsumerPosition.$Shape): sordini.operations.v1.ConsumerPosition & sordini.operations.v1.ConsumerPosition.$Shape;
+                static create(properties?: sordini.operations.v1.ConsumerPosition.$Properties): sordini.operations.v1.ConsumerPosition;
+
+                /**
+                 * Encodes the specified ConsumerPosition message. Does not implicitly {@link sordini.operations.v1.ConsumerPosition.verify|verify} messages.
+                 * @param message ConsumerPosition message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.ConsumerPosition.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ConsumerPosition message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.ConsumerPosition & sordini.operations.v1.ConsumerPosition.$Shape} ConsumerPosition
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.ConsumerPosition & sordini.operations.v1.ConsumerPosition.$Shape;
+            }
+
+            namespace ConsumerPosition {
+
+                /** Properties of a ConsumerPosition. */
+                interface $Properties {
+
+                    /** ConsumerPosition topicId */
+                    topicId?: (string|null);
+
+                    /** ConsumerPosition partition */
+                    partition?: (number|null);
+
+                    /** ConsumerPosition leaderEpoch */
+                    leaderEpoch?: (number|null);
+
+                    /** ConsumerPosition offset */
+                    offset?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ConsumerPosition. */
+                type $Shape = sordini.operations.v1.ConsumerPosition.$Properties;
+            }
+
+            /**
+             * Properties of a DescribeBacklogsResponse.
+             * @deprecated Use sordini.operations.v1.DescribeBacklogsResponse.$Properties instead.
+             */
+            interface IDescribeBacklogsResponse extends sordini.operations.v1.DescribeBacklogsResponse.$Properties {
+            }
+
+            /** Represents a DescribeBacklogsResponse. */
+            class DescribeBacklogsResponse {
+
+                /**
+                 * Constructs a new DescribeBacklogsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.DescribeBacklogsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribeBacklogsResponse backlogs. */
+                backlogs: sordini.operations.v1.Backlog.$Properties[];
+
+                /**
+                 * Creates a new DescribeBacklogsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeBacklogsResponse instance
+                 */
+                static create(properties: sordini.operations.v1.DescribeBacklogsResponse.$Shape): sordini.operations.v1.DescribeBacklogsResponse & sordini.operations.v1.DescribeBacklogsResponse.$Shape;
+                static create(properties?: sordini.operations.v1.DescribeBacklogsResponse.$Properties): sordini.operations.v1.DescribeBacklogsResponse;
+
+                /**
+                 * Encodes the specified DescribeBacklogsResponse message. Does not implicitly {@link sordini.operations.v1.DescribeBacklogsResponse.verify|verify} messages.
+                 * @param message DescribeBacklogsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.DescribeBacklogsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeBacklogsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.DescribeBacklogsResponse & sordini.operations.v1.DescribeBacklogsResponse.$Shape} DescribeBacklogsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.DescribeBacklogsResponse & sordini.operations.v1.DescribeBacklogsResponse.$Shape;
+            }
+
+            namespace DescribeBacklogsResponse {
+
+                /** Properties of a DescribeBacklogsResponse. */
+                interface $Properties {
+
+                    /** DescribeBacklogsResponse backlogs */
+                    backlogs?: (sordini.operations.v1.Backlog.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeBacklogsResponse. */
+                type $Shape = sordini.operations.v1.DescribeBacklogsResponse.$Properties;
+            }
+
+            /**
+             * Properties of a Backlog.
+             * @deprecated Use sordini.operations.v1.Backlog.$Properties instead.
+             */
+            interface IBacklog extends sordini.operations.v1.Backlog.$Properties {
+            }
+
+            /** Represents a Backlog. */
+            class Backlog {
+
+                /**
+                 * Constructs a new Backlog.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.Backlog.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Backlog errorCode. */
+                errorCode: number;
+
+                /** Backlog errorMessage. */
+                errorMessage: string;
+
+                /** Backlog currentLeader. */
+                currentLeader?: (sordini.client.v1.CurrentLeader.$Properties|null);
+
+                /** Backlog logStart. */
+                logStart: number;
+
+                /** Backlog highWatermark. */
+                highWatermark: number;
+
+                /** Backlog ageMs. */
+                ageMs?: (number|null);
+
+                /**
+                 * Creates a new Backlog instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Backlog instance
+                 */
+                static create(properties: sordini.operations.v1.Backlog.$Shape): sordini.operations.v1.Backlog & sordini.operations.v1.Backlog.$Shape;
+                static create(properties?: sordini.operations.v1.Backlog.$Properties): sordini.operations.v1.Backlog;
+
+                /**
+                 * Encodes the specified Backlog message. Does not implicitly {@link sordini.operations.v1.Backlog.verify|verify} messages.
+                 * @param message Backlog message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.Backlog.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Backlog message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.Backlog & sordini.operations.v1.Backlog.$Shape} Backlog
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.Backlog & sordini.operations.v1.Backlog.$Shape;
+            }
+
+            namespace Backlog {
+
+                /** Properties of a Backlog. */
+                interface $Properties {
+
+                    /** Backlog errorCode */
+                    errorCode?: (number|null);
+
+                    /** Backlog errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** Backlog currentLeader */
+                    currentLeader?: (sordini.client.v1.CurrentLeader.$Properties|null);
+
+                    /** Backlog logStart */
+                    logStart?: (number|null);
+
+                    /** Backlog highWatermark */
+                    highWatermark?: (number|null);
+
+                    /** Backlog ageMs */
+                    ageMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Backlog. */
+                type $Shape = sordini.operations.v1.Backlog.$Properties;
+            }
+
+            /**
+             * Properties of a DescribeGroupProgressRequest.
+             * @deprecated Use sordini.operations.v1.DescribeGroupProgressRequest.$Properties instead.
+             */
+            interface IDescribeGroupProgressRequest extends sordini.operations.v1.DescribeGroupProgressRequest.$Properties {
+            }
+
+            /** Represents a DescribeGroupProgressRequest. */
+            class DescribeGroupProgressRequest {
+
+                /**
+                 * Constructs a new DescribeGroupProgressRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.DescribeGroupProgressRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribeGroupProgressRequest groupIds. */
+                groupIds: string[];
+
+                /**
+                 * Creates a new DescribeGroupProgressRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeGroupProgressRequest instance
+                 */
+                static create(properties: sordini.operations.v1.DescribeGroupProgressRequest.$Shape): sordini.operations.v1.DescribeGroupProgressRequest & sordini.operations.v1.DescribeGroupProgressRequest.$Shape;
+                static create(properties?: sordini.operations.v1.DescribeGroupProgressRequest.$Properties): sordini.operations.v1.DescribeGroupProgressRequest;
+
+                /**
+                 * Encodes the specified DescribeGroupProgressRequest message. Does not implicitly {@link sordini.operations.v1.DescribeGroupProgressRequest.verify|verify} messages.
+                 * @param message DescribeGroupProgressRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.DescribeGroupProgressRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeGroupProgressRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.DescribeGroupProgressRequest & sordini.operations.v1.DescribeGroupProgressRequest.$Shape} DescribeGroupProgressRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.DescribeGroupProgressRequest & sordini.operations.v1.DescribeGroupProgressRequest.$Shape;
+            }
+
+            namespace DescribeGroupProgressRequest {
+
+                /** Properties of a DescribeGroupProgressRequest. */
+                interface $Properties {
+
+                    /** DescribeGroupProgressRequest groupIds */
+                    groupIds?: (string[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeGroupProgressRequest. */
+                type $Shape = sordini.operations.v1.DescribeGroupProgressRequest.$Properties;
+            }
+
+            /**
+             * Properties of a DescribeGroupProgressResponse.
+             * @deprecated Use sordini.operations.v1.DescribeGroupProgressResponse.$Properties instead.
+             */
+            interface IDescribeGroupProgressResponse extends sordini.operations.v1.DescribeGroupProgressResponse.$Properties {
+            }
+
+            /** Represents a DescribeGroupProgressResponse. */
+            class DescribeGroupProgressResponse {
+
+                /**
+                 * Constructs a new DescribeGroupProgressResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.DescribeGroupProgressResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribeGroupProgressResponse groups. */
+                groups: sordini.operations.v1.GroupProgress.$Properties[];
+
+                /**
+                 * Creates a new DescribeGroupProgressResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeGroupProgressResponse instance
+                 */
+                static create(properties: sordini.operations.v1.DescribeGroupProgressResponse.$Shape): sordini.operations.v1.DescribeGroupProgressResponse & sordini.operations.v1.DescribeGroupProgressResponse.$Shape;
+                static create(properties?: sordini.operations.v1.DescribeGroupProgressResponse.$Properties): sordini.operations.v1.DescribeGroupProgressResponse;
+
+                /**
+                 * Encodes the specified DescribeGroupProgressResponse message. Does not implicitly {@link sordini.operations.v1.DescribeGroupProgressResponse.verify|verify} messages.
+                 * @param message DescribeGroupProgressResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.DescribeGroupProgressResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeGroupProgressResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.DescribeGroupProgressResponse & sordini.operations.v1.DescribeGroupProgressResponse.$Shape} DescribeGroupProgressResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.DescribeGroupProgressResponse & sordini.operations.v1.DescribeGroupProgressResponse.$Shape;
+            }
+
+            namespace DescribeGroupProgressResponse {
+
+                /** Properties of a DescribeGroupProgressResponse. */
+                interface $Properties {
+
+                    /** DescribeGroupProgressResponse groups */
+                    groups?: (sordini.operations.v1.GroupProgress.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeGroupProgressResponse. */
+                type $Shape = sordini.operations.v1.DescribeGroupProgressResponse.$Properties;
+            }
+
+            /**
+             * Properties of a GroupProgress.
+             * @deprecated Use sordini.operations.v1.GroupProgress.$Properties instead.
+             */
+            interface IGroupProgress extends sordini.operations.v1.GroupProgress.$Properties {
+            }
+
+            /** Represents a GroupProgress. */
+            class GroupProgress {
+
+                /**
+                 * Constructs a new GroupProgress.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.GroupProgress.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** GroupProgress description. */
+                description?: (sordini.admin.v1.DescribeGroupResponse.$Properties|null);
+
+                /** GroupProgress committed. */
+                committed?: (sordini.group.v1.FetchOffsetsResponse.$Properties|null);
+
+                /**
+                 * Creates a new GroupProgress instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns GroupProgress instance
+                 */
+                static create(properties: sordini.operations.v1.GroupProgress.$Shape): sordini.operations.v1.GroupProgress & sordini.operations.v1.GroupProgress.$Shape;
+                static create(properties?: sordini.operations.v1.GroupProgress.$Properties): sordini.operations.v1.GroupProgress;
+
+                /**
+                 * Encodes the specified GroupProgress message. Does not implicitly {@link sordini.operations.v1.GroupProgress.verify|verify} messages.
+                 * @param message GroupProgress message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.GroupProgress.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a GroupProgress message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.GroupProgress & sordini.operations.v1.GroupProgress.$Shape} GroupProgress
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.GroupProgress & sordini.operations.v1.GroupProgress.$Shape;
+            }
+
+            namespace GroupProgress {
+
+                /** Properties of a GroupProgress. */
+                interface $Properties {
+
+                    /** GroupProgress description */
+                    description?: (sordini.admin.v1.DescribeGroupResponse.$Properties|null);
+
+                    /** GroupProgress committed */
+                    committed?: (sordini.group.v1.FetchOffsetsResponse.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a GroupProgress. */
+                type $Shape = sordini.operations.v1.GroupProgress.$Properties;
             }
         }
     }

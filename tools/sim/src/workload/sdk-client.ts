@@ -6,6 +6,7 @@ import {
   brokerAdminHandlers,
   clientHandlers,
   groupHandlers,
+  lagHandlers,
   quotaHandlers,
   transactionHandlers,
 } from "@sordini/grpc-listener";
@@ -13,6 +14,7 @@ import {
   adminService,
   clientService,
   groupService,
+  lagService,
   quotaService,
   transactionService,
 } from "@sordini/rpc";
@@ -71,6 +73,7 @@ function serverOf(cluster: SimCluster, nodeId: NodeId): InMemoryServer | undefin
   server.add(clientService, clientHandlers(broker.api, listenerName, process));
   server.add(groupService, groupHandlers(broker.api, listenerName));
   server.add(transactionService, transactionHandlers(broker.api, listenerName));
+  server.add(lagService, lagHandlers(broker.api, listenerName));
   server.add(quotaService, quotaHandlers(broker.api, listenerName));
   server.add(adminService, brokerAdminHandlers(broker.api, listenerName));
   servers.set(broker, server);

@@ -4,6 +4,7 @@ import {
   clientService,
   connectionService,
   groupService,
+  lagService,
   type Method,
   quotaService,
   transactionService,
@@ -205,6 +206,13 @@ const aclCases = casesOf(aclService, {
   ],
 });
 
+const lagCases = casesOf(lagService, {
+  describeBacklogs: reads([onTopic("describe")], (each) => ({ positions: [partitionOf(each)] })),
+  describeGroupProgress: reads([onGroup("describe"), toBeListed(onTopic("describe"))], (each) => ({
+    groupIds: [each.groupId],
+  })),
+});
+
 const userEntityOf = ({ unusedName }: Targets) => [{ type: "user", name: unusedName }];
 
 const quotaCases = casesOf(quotaService, {
@@ -237,6 +245,7 @@ export const grpcCases: readonly GrpcCase[] = [
   ...transactionCases,
   ...adminCases,
   ...aclCases,
+  ...lagCases,
   ...quotaCases,
   ...userCases,
   ...connectionCases,

@@ -3,6 +3,7 @@ import { anonymousPrincipal } from "@sordini/base";
 import {
   aclHandlers,
   brokerAdminHandlers,
+  lagHandlers,
   quotaHandlers,
   clientHandlers,
   connectionHandlers,
@@ -19,6 +20,7 @@ import { type LocatedBatch, readBatchHeader } from "@sordini/records";
 import {
   aclService,
   adminService,
+  lagService,
   quotaService,
   bytesOf,
   clientService,
@@ -406,6 +408,18 @@ describe("a node responds to any request", () => {
         }),
       },
     );
+  });
+
+  test("for the lag of groups", async () => {
+    const target = () => {
+      const handlers = lagHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
+      return { node: 1, service: lagService, handlers };
+    };
+    const positions = few(fc.record({ ...partitionFields, offset: int64 }));
+    await fuzz(target, {
+      describeBacklogs: fc.record({ positions, timeoutMs }),
+      describeGroupProgress: fc.record({ groupIds: few(text) }),
+    });
   });
 
   test("for its connections", async () => {

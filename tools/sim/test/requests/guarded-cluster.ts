@@ -6,6 +6,7 @@ import {
   clientHandlers,
   connectionHandlers,
   groupHandlers,
+  lagHandlers,
   quotaHandlers,
   transactionHandlers,
   userHandlers,
@@ -20,6 +21,7 @@ import {
   connectionService,
   groupService,
   type Method,
+  lagService,
   quotaService,
   transactionService,
   userService,
@@ -41,6 +43,7 @@ export const grpcMethods = {
   ...aclService,
   ...adminService,
   ...userService,
+  ...lagService,
   ...quotaService,
   ...connectionService,
   ...transactionService,
@@ -185,6 +188,7 @@ export class GuardedCluster {
     server.add(transactionService, transactionHandlers(broker.api, listenerName));
     server.add(userService, userHandlers(broker.api, listenerName));
     server.add(aclService, aclHandlers(broker.api, listenerName));
+    server.add(lagService, lagHandlers(broker.api, listenerName));
     server.add(quotaService, quotaHandlers(broker.api, listenerName));
     server.add(adminService, brokerAdminHandlers(broker.api, listenerName));
     server.add(connectionService, connectionHandlers(broker.api, listenerName));

@@ -1,0 +1,152 @@
+import { type Clock, isFailure, type Millis, type Offset } from "@sordini/base";
+import { type BatchHeader, deleteHorizonBit, iterateBatches } from "@sordini/records";
+import type { AbortedBatches } from "@sordini/replication";
+import type { Call } from "../admission/caller.ts";
+import type { PartitionFailure } from "../api.ts";
+import { backlogReadBytes, backlogReadsMax } from "../limits.ts";
+import {
+  findLeaderReplica,
+  type PartitionWithEpoch,
+  type ReplicaLookup,
+} from "../replicas/find-leader.ts";
+import type { LeaderReplica } from "../replicas/leader-replica.ts";
+import { highWatermarkNotKnown } from "./list-offsets.ts";
+import type { TimeLookupQueue } from "./time-lookup-queue.ts";
+
+/** A consumer's position in a partition, usually its committed offset. */
+export interface ConsumerPosition extends PartitionWithEpoch {
+  /** The first offset that has not been consumed. An offset below the log start means the start. */
+  readonly offset: Offset;
+}
+
+/** What a consumer has yet to read in one partition. */
+export interface Backlog {
+  readonly logStart: Offset;
+  readonly highWatermark: Offset;
+  /**
+   * The age of the first record at or after the position, by the leader's wall clock. It is 0 if
+   * there is no such record, or if its timestamp is in the future. Transaction markers and aborted
+   * records do not count. It is null if the record has no timestamp or was not found in time.
+   */
+  readonly ageMs: Millis | null;
+}
+
+export interface BacklogReaderOptions extends ReplicaLookup {
+  readonly clock: Clock;
+  readonly timeLookups: TimeLookupQueue;
+}
+
+/**
+ * Measures consumer lag in time, for the partitions that this broker leads. It
+ * looks only at batch headers, so it never decompresses anything, and a consumer that has caught up
+ * costs no read at all.
+ */
+export class BacklogReader {
+  readonly #options: BacklogReaderOptions;
+
+  constructor(options: BacklogReaderOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Resolves to one result for each position, in the same order. The offsets are taken at once. The
+   * ages are looked up until the call's timeout, and the remaining ones are null. The caller splits
+   * a list of more than `entriesPerStepMax` positions.
+   */
+  async describe(
+    positions: readonly ConsumerPosition[],
+    call: Call,
+  ): Promise<readonly (Backlog | PartitionFailure)[]> {
+    const backlogs = positions.map((position) => this.#withoutReading(position));
+    const unread = [...positions.entries()].filter(([index]) => lacksAge(backlogs[index]));
+    if (unread.length === 0) return backlogs;
+    await this.#options.timeLookups.run(unread, call, async ([index, position]) => {
+      backlogs[index] = await this.#withAge(position);
+    });
+    return backlogs;
+  }
+
+  #withoutReading(position: ConsumerPosition): Backlog | PartitionFailure {
+    const leader = findLeaderReplica(this.#options, position);
+    return isFailure<LeaderReplica>(leader) ? leader : offsetsOf(leader, position);
+  }
+
+  /** Finds the leader again, because it may have changed while the lookup was queued. */
+  async #withAge(position: ConsumerPosition): Promise<Backlog | PartitionFailure> {
+    const leader = findLeaderReplica(this.#options, position);
+    if (isFailure<LeaderReplica>(leader)) return leader;
+    const backlog = offsetsOf(leader, position);
+    if (!lacksAge(backlog)) return backlog;
+    try {
+      const range = { from: position.offset, end: backlog.highWatermark };
+      const timestampMs = await firstTimestamp(leader, range);
+      if (timestampMs === "noRecord") return { ...backlog, ageMs: 0 };
+      if (timestampMs === "unknown") return backlog;
+      return { ...backlog, ageMs: Math.max(0, this.#options.clock.wallMs() - timestampMs) };
+    } catch (error) {
+      return leader.toReadError(error);
+    }
+  }
+}
+
+/** Returns the backlog without its age, unless it is empty. */
+function offsetsOf(
+  leader: LeaderReplica,
+  { offset }: ConsumerPosition,
+): Backlog | PartitionFailure {
+  const { logStart, visibleHighWatermark: highWatermark } = leader;
+  if (highWatermark === undefined) return highWatermarkNotKnown(leader);
+  const isEmpty = Math.max(offset, logStart) >= highWatermark;
+  return { logStart, highWatermark, ageMs: isEmpty ? 0 : null };
+}
+
+function lacksAge(
+  result: Backlog | PartitionFailure | undefined,
+): result is Backlog & { ageMs: null } {
+  return result !== undefined && !isFailure<Backlog>(result) && result.ageMs === null;
+}
+
+/** Returns the timestamp of the first record in the range that a consumer would receive. */
+async function firstTimestamp(
+  leader: LeaderReplica,
+  { from, end }: { readonly from: Offset; readonly end: Offset },
+): Promise<Millis | "noRecord" | "unknown"> {
+  const aborted = leader.lastStable === undefined ? null : leader.abortedBatches();
+  let offset = from;
+  for (let reads = 0; reads < backlogReadsMax; reads++) {
+    // Retention may have raised the log start during the previous read.
+    offset = Math.max(offset, leader.logStart);
+    if (offset >= Math.min(end, leader.logEnd)) break;
+    // The first batch is nearly always the right one, so the first read takes only that.
+    const read = await leader.read({ offset, bytesMax: reads === 0 ? 1 : backlogReadBytes, end });
+    for (const recordSet of read.recordSets) {
+      for (const { header } of iterateBatches(recordSet)) {
+        if (!isDelivered(header, aborted)) continue;
+        const timestampMs = timestampIn(header, offset);
+        return timestampMs < 0 ? "unknown" : timestampMs;
+      }
+    }
+    // An empty read means that compaction has left a gap up to the end.
+    if (read.sizeBytes === 0 && offset >= leader.logStart) return "noRecord";
+    offset = read.nextOffset;
+  }
+  return offset >= end ? "noRecord" : "unknown";
+}
+
+/** False for a marker, an aborted batch, and a batch that compaction has emptied. */
+function isDelivered(header: BatchHeader, aborted: AbortedBatches | null): boolean {
+  if (header.isControl || header.recordCount === 0) return false;
+  return !header.isTransactional || aborted?.transactionOf(header) === undefined;
+}
+
+/**
+ * The header has only the timestamp of the batch's original first record and the largest one. For
+ * any other record the largest is used, so the age may be too low by the time that the batch spans.
+ */
+function timestampIn(header: BatchHeader, offset: Offset): Millis {
+  const startsAtFirstRecord =
+    offset <= header.baseOffset && header.recordCount === header.lastOffsetDelta + 1;
+  const hasFirstTimestamp =
+    header.timestampType === "createTime" && (header.attributes & deleteHorizonBit) === 0;
+  return startsAtFirstRecord && hasFirstTimestamp ? header.baseTimestamp : header.maxTimestamp;
+}
