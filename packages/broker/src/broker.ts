@@ -7,7 +7,7 @@ import {
   type Millis,
   type ScramUsers,
 } from "@sordini/base";
-import { newestMetadataVersion, replicasOn } from "@sordini/metadata";
+import { type Image, newestMetadataVersion, replicasOn } from "@sordini/metadata";
 import type { PartitionLog } from "@sordini/storage";
 import type { MetadataView } from "./api.ts";
 import type { BrokerOptions } from "./broker-options.ts";
@@ -234,7 +234,7 @@ export class Broker {
     return this.#components.partitions;
   }
 
-  get metadata(): MetadataView {
+  get metadata(): MetadataView & { readonly image: Image } {
     return this.#components.view;
   }
 

@@ -20,7 +20,8 @@ export { coordinatorPartitionOf } from "./coordinator/internal-topic.ts";
 export type { ReplicaView } from "./replicas/partition.ts";
 export * from "./replication-stream.ts";
 export { logConfigOf } from "./maintenance/replica-logs.ts";
-export type { AclSettings } from "./requests/acl-authorizer.ts";
+export { CredentialStore } from "./controller/credential-store.ts";
+export { AclAuthorizer, type AclSettings } from "./requests/acl-authorizer.ts";
 export type { Action, Authorizer } from "./requests/authorizer.ts";
 export {
   type BrokerApi,

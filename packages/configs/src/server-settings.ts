@@ -11,6 +11,7 @@ import {
 } from "./config-types.ts";
 import { dynamicSettings } from "./dynamic-settings.ts";
 import { parseProtocols } from "./endpoints.ts";
+import { httpSettings } from "./http-settings.ts";
 import { ignoredDynamicSettings, ignoredStaticSettings } from "./ignored-settings.ts";
 import { parseList, trimValue } from "./java-syntax.ts";
 import { clusterIdBytesMax } from "./limits.ts";
@@ -262,9 +263,11 @@ export const serverConfigs: ReadonlyMap<string, ConfigDefinition> = new Map(
     ...ignoredDefinitions(ignoredStaticSettings, "read-only"),
     ...ignoredDefinitions(ignoredDynamicSettings, "per-broker"),
     ...readOnlySettings.map((setting) => ({ ...setting, update: "read-only" as const })),
-    ...Object.entries({ ...listenerSecuritySettings, ...nodeSecuritySettings }).map(
-      ([key, setting]) => ({ key, ...setting, update: "read-only" as const }),
-    ),
+    ...Object.entries({
+      ...listenerSecuritySettings,
+      ...nodeSecuritySettings,
+      ...httpSettings,
+    }).map(([key, setting]) => ({ key, ...setting, update: "read-only" as const })),
     ...Object.entries(dynamicSettings).map(([key, setting]) => ({ key, ...setting })),
     ...[...topicConfigs.values()].map(brokerDefaultOf),
   ]

@@ -155,6 +155,11 @@ export class Controller {
     return this.#metadata.image;
   }
 
+  /** False until this node has applied what was committed when it first reached the quorum. */
+  get isCaughtUp(): boolean {
+    return this.#node.isCaughtUp;
+  }
+
   get isActive(): boolean {
     return this.#active !== null;
   }

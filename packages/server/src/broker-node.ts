@@ -91,7 +91,7 @@ export class BrokerNode {
   readonly endpoints: readonly (Endpoint & { readonly name: string })[];
   /** Resolves once the broker has registered, caught up with the metadata and been unfenced. */
   readonly ready: Promise<void>;
-  readonly #broker: Broker;
+  readonly broker: Broker;
   readonly #listeners: readonly OpenListener[];
   readonly #peers: GrpcPeers;
   readonly #health: Health;
@@ -99,7 +99,7 @@ export class BrokerNode {
   private constructor({ broker, listeners, peers, health, ready }: BrokerNodeParts) {
     this.endpoints = boundEndpointsOf(listeners);
     this.ready = ready;
-    this.#broker = broker;
+    this.broker = broker;
     this.#listeners = listeners;
     this.#peers = peers;
     this.#health = health;
@@ -153,7 +153,7 @@ export class BrokerNode {
   /** Stops the broker. A controlled shutdown first waits for partition leadership to move. */
   async stop({ controlled }: { readonly controlled: boolean }): Promise<void> {
     this.#health.setServing(false);
-    await this.#broker.shutdown(controlled ? undefined : 0);
+    await this.broker.shutdown(controlled ? undefined : 0);
     closeListeners(this.#listeners);
     this.#peers.close();
   }

@@ -59,7 +59,7 @@ export interface ControllerNodeOptions {
 /** The controller role of this process: Raft store, transport, controller and its listeners. */
 export class ControllerNode {
   readonly endpoints: readonly (Endpoint & { readonly name: string })[];
-  readonly #controller: Controller;
+  readonly controller: Controller;
   readonly #listeners: readonly OpenListener[];
   readonly #transport: GrpcRaftTransport;
 
@@ -69,7 +69,7 @@ export class ControllerNode {
     readonly transport: GrpcRaftTransport;
   }) {
     this.endpoints = boundEndpointsOf(parts.listeners);
-    this.#controller = parts.controller;
+    this.controller = parts.controller;
     this.#listeners = parts.listeners;
     this.#transport = parts.transport;
   }
@@ -134,7 +134,7 @@ export class ControllerNode {
   }
 
   async stop(): Promise<void> {
-    await this.#controller.stop();
+    await this.controller.stop();
     this.#transport.close();
     closeListeners(this.#listeners);
   }

@@ -7,6 +7,7 @@ import { PropertiesError } from "./config/properties.ts";
 import { type ConfigSources, readConfigResolvingHosts } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import { scheduleCompileCacheFlush } from "./flush-compile-cache.ts";
+import type { HttpListener } from "./http/http-listener.ts";
 import { collectWithinLimit } from "./memory-limit.ts";
 import { tuneProcess } from "./node-flags.ts";
 import { LineOutput } from "./ports/line-output.ts";
@@ -35,10 +36,9 @@ export async function runServer(sources: ConfigSources): Promise<number> {
     for (const { level, message } of notices) log[level](message);
     await setImmediate(); // Handles a signal that arrived while the modules were loading.
     if (stop.aborted) return 0;
-    const reason = await runWithRestarts(() => runOnce({ config, log, stop, output }), {
-      log,
-      stop,
-    });
+    const http = await openHttpListener(config, log);
+    const run = () => runOnce({ config, log, stop, output, http });
+    const reason = await runWithRestarts(run, { log, stop }).finally(() => http?.close());
     if (reason === null) return 0;
     stderr.write(`sordini: ${reason}\n`);
     return 1;
@@ -47,6 +47,13 @@ export async function runServer(sources: ConfigSources): Promise<number> {
     stderr.write(`sordini: ${(error as Error).message}\n`);
     return 1;
   }
+}
+
+/** A node without an HTTP listener does not load its code. Throws ServerError. */
+async function openHttpListener(config: ServerConfig, log: LogSink): Promise<HttpListener | null> {
+  if (config.http === null) return null;
+  const { HttpListener } = await import("./http/http-listener.ts");
+  return HttpListener.open({ config, http: config.http, log });
 }
 
 /** Opens stdout and stderr, and flushes stderr when the process exits. */
@@ -100,9 +107,11 @@ export type ServerEnd =
   | { readonly kind: "failed" | "restart"; readonly reason: string };
 
 /** Starts a server, waits until it must stop, and shuts it down. Throws ServerError. */
-async function runOnce({ config, log, stop, output }: ServerRun): Promise<ServerEnd> {
+async function runOnce({ config, log, stop, output, http }: ServerRun): Promise<ServerEnd> {
+  http?.onStarting();
   const server = await startServer(config, { log, stop });
   if (server === null) return { kind: "stopped" };
+  http?.onStarted(server.served);
   const ended: Promise<ServerEnd> = Promise.race([
     whenStopped(stop).then(() => ({ kind: "stopped" }) as const),
     server.failed.then((reason) => ({ kind: "failed", reason }) as const),
@@ -111,10 +120,11 @@ async function runOnce({ config, log, stop, output }: ServerRun): Promise<Server
   const isReady = await Promise.race([server.ready.then(() => true), ended.then(() => false)]);
   if (isReady) {
     cacheLoadedCode(); // This cannot wait, because short tests kill their servers within a second.
-    output.stdout.write(`${servingLine(server)}\n`);
+    output.stdout.write(`${servingLine(server, http?.urls ?? [])}\n`);
     scheduleCompileCacheFlush();
   }
   const end = await ended;
+  http?.onStopping();
   const startMs = performance.now();
   log.info("Stopping the server", { reason: end.kind === "stopped" ? stop.reason : end.reason });
   await shutDown(server, output.stderr);
@@ -128,10 +138,12 @@ interface ServerRun {
   readonly log: ServerLog;
   readonly stop: AbortSignal;
   readonly output: Output;
+  readonly http: HttpListener | null;
 }
 
-function servingLine({ clusterId, nodeId, endpoints }: RunningServer): string {
-  const addresses = endpoints.map(({ name, host, port }) => `${name}://${host}:${port}`).join(" ");
+function servingLine({ clusterId, nodeId, endpoints }: RunningServer, urls: string[]): string {
+  const listeners = endpoints.map(({ name, host, port }) => `${name}://${host}:${port}`);
+  const addresses = [...listeners, ...urls].join(" ");
   return `sordini node ${nodeId} of cluster ${clusterId} is serving ${addresses}`;
 }
 

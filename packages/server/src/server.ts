@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import type { Uuid } from "@sordini/base";
+import { assert, type Uuid } from "@sordini/base";
 import type { Endpoint } from "@sordini/broker";
 import {
   adviceFor,
@@ -17,6 +17,7 @@ import { ListenerTls } from "./connections/listener-tls.ts";
 import { ControllerNode } from "./controller-node.ts";
 import { discoverControllers } from "./discover-controllers.ts";
 import { NodeFiles } from "./files-node.ts";
+import type { ServedNode } from "./http/served-node.ts";
 import { lockNodeDirectories, type NodeDirectories } from "./node-directories.ts";
 import { openNodeSecurity } from "./peers/node-security.ts";
 import { checkRequiredSecurity, requiredSecurityOf } from "./peers/required-security.ts";
@@ -37,6 +38,8 @@ export interface RunningServer {
   readonly failed: Promise<string>;
   /** Resolves to the reason when the server needs a restart. Never rejects. */
   readonly wantsRestart: Promise<string>;
+  /** What the HTTP listener reports about this node. */
+  readonly served: ServedNode;
   /** Performs a controlled shutdown. */
   stop(): Promise<void>;
 }
@@ -121,6 +124,8 @@ async function startRoles(
     await controller?.stop();
     throw error;
   }
+  const metadata = broker?.broker.metadata ?? controller?.controller;
+  assert(metadata !== undefined, "a node must have a role");
   return {
     nodeId: config.nodeId,
     clusterId,
@@ -128,6 +133,13 @@ async function startRoles(
     ready: broker?.ready ?? Promise.resolve(),
     failed,
     wantsRestart,
+    served: {
+      nodeId: config.nodeId,
+      metadata,
+      broker: broker?.broker ?? null,
+      metrics: null,
+      audit: audit.sink,
+    },
     stop: async () => {
       try {
         await broker?.stop({ controlled: config.boolean("controlled.shutdown.enable") });

@@ -122,6 +122,7 @@ export class RaftNode {
   #stopped = false;
   #applied: Index;
   #appliedTerm: Term;
+  #isCaughtUp = false;
   #persisted = 0;
   #gated: { readonly after: number; readonly send: Transmission }[] = [];
   #proposals: Proposal[] = [];
@@ -185,6 +186,11 @@ export class RaftNode {
     return this.#applied;
   }
 
+  /** Whether this node has, at some time since its start, applied all that a leader had committed. */
+  get isCaughtUp(): boolean {
+    return this.#isCaughtUp;
+  }
+
   get leader(): Peer | null {
     return knownLeader(this.#core);
   }
@@ -204,6 +210,10 @@ export class RaftNode {
     if (this.#stopped) return;
     const { to, message } = decodeMessage(bytes);
     this.#handle({ kind: "message", from, to, message });
+    // A new leader's commit index is current only once an entry of its term has been committed.
+    if (message.kind === "append" && message.term === this.#appliedTerm) {
+      this.#isCaughtUp ||= this.#applied >= message.commit;
+    }
   }
 
   /** Reports a broken connection to or from a controller, as a hint that it may be down. */
@@ -368,6 +378,7 @@ export class RaftNode {
     const lead = this.#leadFrom;
     if (lead === null || this.#applied < lead.index) return;
     this.#leadFrom = null;
+    this.#isCaughtUp = true;
     this.#options.machine.onLeading(lead.term);
   }
 

@@ -65,22 +65,28 @@ export interface KeySetSettings {
   readonly backoffMsMax: Millis;
 }
 
-/**
- * Reads a listener's settings and its JAAS file. The node's own secret is accepted only if the
- * listener `servesNodes`. Throws SaslConfigError.
- */
+export interface SaslListenerOptions {
+  /** Whether the node's own secret is accepted. */
+  readonly servesNodes: boolean;
+  /** Default: `sasl.enabled.mechanisms`. */
+  readonly enabled?: readonly SaslMechanism[] | undefined;
+}
+
+/** Reads a listener's settings and its JAAS file. Throws SaslConfigError. */
 export function readSaslSettings(
   source: ListenerSettings,
-  { servesNodes }: { readonly servesNodes: boolean },
+  { servesNodes, enabled }: SaslListenerOptions,
 ): SaslSettings {
   const settings = source.settingsOf();
-  const mechanisms = enabledMechanisms(settings).map((mechanism): MechanismSettings => {
-    if (mechanism === "OAUTHBEARER") return readTokenSettings(source.settingsOf(mechanism));
-    const entries = jaasEntriesOf(source, mechanism);
-    const nodeSecret = servesNodes ? nodeSecretIn(entries) : null;
-    if (mechanism !== "PLAIN") return { mechanism, nodeSecret };
-    return { mechanism, nodeSecret, passwords: passwordsIn(entries) };
-  });
+  const mechanisms = (enabled ?? enabledMechanisms(settings)).map(
+    (mechanism): MechanismSettings => {
+      if (mechanism === "OAUTHBEARER") return readTokenSettings(source.settingsOf(mechanism));
+      const entries = jaasEntriesOf(source, mechanism);
+      const nodeSecret = servesNodes ? nodeSecretIn(entries) : null;
+      if (mechanism !== "PLAIN") return { mechanism, nodeSecret };
+      return { mechanism, nodeSecret, passwords: passwordsIn(entries) };
+    },
+  );
   // Kafka allows a limit for each mechanism. The strictest one applies to the whole listener.
   const lifetimesMs = mechanisms
     .map(({ mechanism }) =>

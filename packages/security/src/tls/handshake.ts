@@ -19,6 +19,8 @@ export interface HandshakeOptions {
   readonly requestCert: boolean;
   /** Whether a client without a certificate receives an alert. */
   readonly requireCert: boolean;
+  /** The only protocol that a client may choose with ALPN. Kafka's clients do not use ALPN. */
+  readonly alpnProtocol: string;
 }
 
 /** A completed handshake. It says nothing about the client until `untrustedReason` is checked. */
@@ -37,14 +39,14 @@ export interface Handshake {
  */
 export async function acceptHandshake(
   stream: Duplex,
-  { secureContext, requestCert, requireCert }: HandshakeOptions,
+  { secureContext, requestCert, requireCert, alpnProtocol }: HandshakeOptions,
 ): Promise<Handshake> {
   const socket = new TLSSocket(stream, {
     isServer: true,
     secureContext,
     requestCert,
     rejectUnauthorized: requireCert,
-    ALPNProtocols: ["h2"], // gRPC clients insist on it, and Kafka clients do not use ALPN.
+    ALPNProtocols: [alpnProtocol],
   });
   const internals = socket as unknown as SocketInternals;
   internals._releaseControl();
@@ -54,7 +56,7 @@ export async function acceptHandshake(
 
   internals.secureConnecting = false;
   // The first bytes decide the protocol. Node would refuse HTTP/2 from a proxy that omits ALPN.
-  socket.alpnProtocol = "h2";
+  socket.alpnProtocol = alpnProtocol;
   const chain: X509Certificate[] = [];
   // Only the first call returns the issuers.
   for (let each = socket.getPeerX509Certificate(); each; each = each.issuerCertificate) {

@@ -23,6 +23,8 @@ export interface TlsServerOptions {
   readonly servesPeers: boolean;
   /** With SASL, the login names the client, so no mapping rule has to match its certificate. */
   readonly usesSasl: boolean;
+  /** The application protocol. Default: `h2`, because gRPC clients insist on it. */
+  readonly alpnProtocol?: string;
   readonly clock: Clock;
   readonly timers: Timers;
 }
@@ -98,11 +100,12 @@ export class TlsServer {
     stream: Duplex,
     onInvalid: (failure: TlsFailure) => void,
   ): Promise<SecureConnection | TlsFailure> {
-    const { clientAuth, servesPeers } = this.#options;
+    const { clientAuth, servesPeers, alpnProtocol = "h2" } = this.#options;
     const outcome = await acceptHandshake(stream, {
       secureContext: this.#secureContext,
       requestCert: servesPeers || clientAuth !== "none",
       requireCert: clientAuth === "required",
+      alpnProtocol,
     })
       .then((handshake) => this.#identify(handshake, onInvalid))
       .catch(failureOf);

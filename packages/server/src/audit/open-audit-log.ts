@@ -31,7 +31,8 @@ function defaultDestination(config: ServerConfig): "stdout" | "off" {
     ({ name }) => security.protocolOf(name) !== "PLAINTEXT",
   );
   const hasAuthorizer = acls !== undefined;
-  return hasSecureListener || hasAuthorizer ? "stdout" : "off";
+  const hasHttpLogins = (config.http?.authentication.length ?? 0) > 0;
+  return hasSecureListener || hasAuthorizer || hasHttpLogins ? "stdout" : "off";
 }
 
 /** The descriptor is never closed, so a restart of the server in this process reuses it. */

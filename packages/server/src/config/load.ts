@@ -16,6 +16,7 @@ import {
   withStandaloneVoter,
 } from "./controllers.ts";
 import { ConfigError, GivenSettings, showSetting } from "./given-settings.ts";
+import { readHttpConfig } from "./http.ts";
 import { withCertifiedHost } from "./internal-listener.ts";
 import { ListenerConflict, type Listeners, resolveListeners } from "./listeners.ts";
 import { type Machine, thisMachine } from "./machine.ts";
@@ -158,6 +159,7 @@ function toServerConfig(
     ...listeners,
     internalListener: internalListenerOf(listeners, security),
     security,
+    http: readHttpConfig(given),
     logDirectory: given.typed("log.dirs") as string,
     metadataDirectory: given.optional("metadata.log.dir"),
     rack: given.optional("broker.rack"),

@@ -8,6 +8,7 @@ import {
   serverConfigs,
 } from "@sordini/configs";
 import type { GivenSettings } from "./given-settings.ts";
+import { isHttps } from "./http.ts";
 import type { Property } from "./properties.ts";
 import { appliesToNoListener, isPrefixedSecurityKey } from "./security.ts";
 import type { ServerConfig } from "./server-config.ts";
@@ -94,7 +95,8 @@ export function noticesOfSecurity(given: GivenSettings, config: ServerConfig): N
   const isGiven = (key: string): boolean => given.propertyOf(key) !== null;
   const advice = "set the protocol of a listener in listener.security.protocol.map";
   const messages: string[] = [];
-  if (isGiven("ssl.keystore.location") && !protocols.some(usesTls)) {
+  const hasTls = protocols.some(usesTls) || config.http?.endpoints.some(isHttps) === true;
+  if (isGiven("ssl.keystore.location") && !hasTls) {
     messages.push(`A key store is set, but no listener uses TLS: ${advice}`);
   }
   if (isGiven("sasl.enabled.mechanisms") && !protocols.some(usesSasl)) {

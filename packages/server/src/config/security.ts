@@ -8,6 +8,7 @@ import {
   serverConfigs,
 } from "@sordini/configs";
 import { ConfigError, type GivenSettings, validate } from "./given-settings.ts";
+import { httpListenerName } from "./http.ts";
 import { internalListenerName } from "./internal-listener.ts";
 import type { Listeners } from "./listeners.ts";
 import type { Property } from "./properties.ts";
@@ -41,6 +42,7 @@ export function readSecurity(input: SecurityInput): SecurityConfig {
   const protocols = protocolsOf(input);
   const known = new Set([...protocols.keys(), ...(input.protocols?.keys() ?? securityProtocols)]);
   for (const property of properties.values()) checkClientAuthPrefix(property, known);
+  if (given.optional("sordini.http.listeners") !== null) known.add(httpListenerName);
   const internal = listeners.internalListener && internalSecurity(input, protocols);
   if (internal !== null) protocols.set(internalListenerName, internal.protocol);
   checkInterBrokerProtocol(given, protocols.get(listeners.replicationListener ?? ""));

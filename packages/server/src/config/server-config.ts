@@ -1,6 +1,7 @@
 import type { AclSettings } from "@sordini/broker";
 import type { Voter } from "@sordini/configs";
 import type { NamedControllers } from "./controllers.ts";
+import type { HttpConfig } from "./http.ts";
 import type { Listeners } from "./listeners.ts";
 import type { SecurityConfig } from "./security.ts";
 
@@ -14,6 +15,8 @@ export interface ServerConfig extends Listeners, NamedControllers {
   /** Where other nodes reach this controller; null on a node that is not a controller. */
   readonly ownController: Voter | null;
   readonly security: SecurityConfig;
+  /** Null unless `sordini.http.listeners` is set. */
+  readonly http: HttpConfig | null;
   readonly logDirectory: string;
   /** The metadata directory. If null, it is inside the log directory. */
   readonly metadataDirectory: string | null;

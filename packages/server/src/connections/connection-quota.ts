@@ -18,10 +18,10 @@ export interface ConnectionQuotaOptions extends ConnectionLimits {
   /** What the log calls each limit: the name of its setting, if it has one. */
   readonly limitNames: Readonly<Record<keyof ConnectionLimits, string>>;
   /**
-   * Whether the quota is reserved for other nodes. Anyone can connect to it, so a new connection
-   * may replace any that has not made a call as a node yet. Default: false.
+   * Whether a new connection may replace any that has not made a call as a node yet, even a busy
+   * one. This keeps clients from locking out other nodes and probes. Default: false.
    */
-  readonly isForPeers?: boolean;
+  readonly replacesUnverified?: boolean;
 }
 
 /** An admitted connection's part of the quota. */
@@ -54,7 +54,7 @@ export class ConnectionQuota {
   readonly #countByHost = new Map<string, number>();
   /** The idle connections, in the order in which they became idle. */
   readonly #idle = new Set<Entry>();
-  /** In a quota for other nodes, the connections that are not known to be nodes, oldest first. */
+  /** With `replacesUnverified`, the connections that are not known to be nodes, oldest first. */
   readonly #unverified = new Set<Entry>();
   #checkRate: CheckRate = () => null;
   #count = 0;
@@ -102,7 +102,7 @@ export class ConnectionQuota {
     this.#count += 1;
     this.#countByHost.set(host, this.#countOf(host) + 1);
     this.#idle.add(entry);
-    if (this.#options.isForPeers === true) this.#unverified.add(entry);
+    if (this.#options.replacesUnverified === true) this.#unverified.add(entry);
     return {
       onIdle: (isIdle) => {
         this.#idle.delete(entry);

@@ -43,7 +43,6 @@ export function createListenerContext(
   config: ServerConfig,
   { log, audit, tls, nodes }: Pick<ListenerContext, "log" | "audit" | "tls" | "nodes">,
 ): ListenerContext {
-  const idleMs = config.number("connections.max.idle.ms");
   const perAddress = config.settings.get("max.connections.per.ip");
   const clientLimits = {
     ...clientLimitsOf({
@@ -58,7 +57,7 @@ export function createListenerContext(
   // Several nodes may share an address, and each needs a handful of connections.
   const { peersMax } = socketLimits();
   const peerLimits = {
-    isForPeers: true,
+    replacesUnverified: true,
     connectionsMax: peersMax,
     connectionsPerAddressMax: defaultPerAddressMax(peersMax),
     limitNames: {
@@ -77,8 +76,14 @@ export function createListenerContext(
     nodes,
     connections: new ConnectionRegistry(systemClock),
     requestBytesMax: config.number("socket.request.max.bytes"),
-    idleMsMax: idleMs < 0 ? Number.POSITIVE_INFINITY : idleMs,
+    idleMsMax: idleMsMaxOf(config),
   };
+}
+
+/** Returns `connections.max.idle.ms`, or Infinity if idle connections stay open. */
+export function idleMsMaxOf(config: ServerConfig): number {
+  const idleMs = config.number("connections.max.idle.ms");
+  return idleMs < 0 ? Number.POSITIVE_INFINITY : idleMs;
 }
 
 /** Returns the configured limits for clients, reduced to the available file descriptors. */

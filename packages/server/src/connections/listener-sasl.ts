@@ -5,12 +5,14 @@ import {
   type AuditSink,
   type LogSink,
   RateLimitedLogger,
+  type SaslMechanism,
   type ScramUsers,
   usesSasl,
   type Uuid,
 } from "@sordini/base";
 import type { Listener } from "@sordini/configs";
 import type { SaslListener, SaslListenerPorts, SaslSettings } from "@sordini/security/sasl";
+import { httpListenerName } from "../config/http.ts";
 import { isMigratingToTls, servesNodes } from "../config/listener-security.ts";
 import { isLoopback } from "../config/machine.ts";
 import type { ServerConfig } from "../config/server-config.ts";
@@ -18,6 +20,8 @@ import { systemClock, systemTimers } from "../ports/time.ts";
 import { ServerError } from "../server-error.ts";
 import type { AcceptedConnection, Serve } from "./acceptor.ts";
 import { limitLogIntervalMs } from "./limits.ts";
+
+type UserPorts = Pick<SaslListenerPorts, "users" | "saltKey">;
 
 /**
  * The mechanisms of a node's SASL_PLAINTEXT and SASL_SSL listeners (docs/adr/0043). A listener is
@@ -58,6 +62,16 @@ export class ListenerSasl {
     const ports = { users: deferredUsers(() => this.#users), saltKey: Buffer.from(clusterId) };
     for (const listener of brokerListeners) await this.#prepare(listener, ports);
     if (internalListener !== null) await this.#prepare(internalListener, ports);
+  }
+
+  /**
+   * Returns the mechanisms that check the credentials of HTTP requests. They never reveal a salt, so
+   * its key need not survive a restart. Throws ServerError.
+   */
+  async prepareHttp(enabled: readonly SaslMechanism[], users: ScramUsers): Promise<SaslListener> {
+    const ports = { users, saltKey: randomBytes(32) };
+    const { mechanisms } = await this.#create(httpListenerName, ports, enabled);
+    return mechanisms;
   }
 
   /** The broker is created after its listeners have opened, and then provides its users. */
@@ -127,24 +141,27 @@ export class ListenerSasl {
     };
   }
 
-  async #prepare(
-    listener: Listener,
-    ports: Pick<SaslListenerPorts, "users" | "saltKey">,
-  ): Promise<void> {
-    const { security } = this.#config;
+  async #prepare(listener: Listener, ports: UserPorts): Promise<void> {
     const { name } = listener;
-    if (!usesSasl(security.protocolOf(name))) return;
+    if (!usesSasl(this.#config.security.protocolOf(name))) return;
+    const { settings, mechanisms } = await this.#create(name, ports);
+    this.#warnAboutExposedSecrets(listener, settings);
+    if (settings.mechanisms.every(needsStoredUsers)) this.#needingUsers.add(name);
+    this.#listeners.set(name, mechanisms);
+  }
+
+  async #create(name: string, ports: UserPorts, enabled?: readonly SaslMechanism[]) {
+    const { security } = this.#config;
     const sasl = await import("@sordini/security/sasl");
     try {
       const settings = sasl.readSaslSettings(
         { listener: name, settingsOf: (mechanism) => security.forListener(name, mechanism) },
-        { servesNodes: servesNodes(this.#config, name) },
+        { servesNodes: servesNodes(this.#config, name), enabled },
       );
-      this.#warnAboutExposedSecrets(listener, settings);
-      if (settings.mechanisms.every(needsStoredUsers)) this.#needingUsers.add(name);
       const audit = { record: (event: AuditEvent) => this.#record(event) };
       const shared = { audit, log: this.#log, clock: systemClock, timers: systemTimers };
-      this.#listeners.set(name, await sasl.SaslListener.create(settings, { ...ports, ...shared }));
+      const mechanisms = await sasl.SaslListener.create(settings, { ...ports, ...shared });
+      return { settings, mechanisms };
     } catch (error) {
       if (!(error instanceof sasl.SaslConfigError)) throw error;
       throw new ServerError(`Cannot set up SASL for the listener ${name}. ${error.message}`);

@@ -1,6 +1,7 @@
 import { type LogSink, usesTls } from "@sordini/base";
 import type { ScopedSettings } from "@sordini/configs";
 import type * as Tls from "@sordini/security/tls";
+import { httpListenerName } from "../config/http.ts";
 import { isMigratingToTls, servesNodes } from "../config/listener-security.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";
@@ -21,7 +22,7 @@ export class ListenerTls {
   readonly #keyStoresBySettings = new Map<string, Tls.KeyStore>();
   readonly #servers = new Map<string, Tls.TlsServer>();
 
-  private constructor(config: ServerConfig, log: LogSink) {
+  constructor(config: ServerConfig, log: LogSink) {
     this.#config = config;
     this.#log = log;
   }
@@ -77,6 +78,27 @@ export class ListenerTls {
       }));
     this.#keyStoresBySettings.set(values, keyStore);
     return keyStore;
+  }
+
+  /** Creates the TLS server of the https listeners. Throws ServerError. */
+  async createHttpsServer(clientAuth: Tls.ClientAuth): Promise<Tls.TlsServer> {
+    const tls = await import("@sordini/security/tls");
+    const settings = this.#config.security.forListener(httpListenerName);
+    try {
+      return await tls.TlsServer.create({
+        keyStore: await this.openKeyStore(settings),
+        settings,
+        clientAuth,
+        servesPeers: false,
+        usesSasl: false,
+        alpnProtocol: "http/1.1",
+        clock: systemClock,
+        timers: systemTimers,
+      });
+    } catch (error) {
+      if (!(error instanceof tls.TlsConfigError)) throw error;
+      throw new ServerError(`Cannot set up TLS for the https listener. ${error.message}`);
+    }
   }
 
   /** Stops watching the files. */

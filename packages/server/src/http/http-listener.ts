@@ -1,0 +1,169 @@
+import type { AuditSink, LogSink } from "@sordini/base";
+import {
+  type HttpConfig,
+  type HttpEndpoint,
+  httpListenerName,
+  isHttps,
+  urlOf,
+} from "../config/http.ts";
+import type { ServerConfig } from "../config/server-config.ts";
+import { Acceptor, type ConnectionPool, type Serve } from "../connections/acceptor.ts";
+import { ConnectionQuota } from "../connections/connection-quota.ts";
+import { idleMsMaxOf } from "../connections/listener-context.ts";
+import { ListenerTls } from "../connections/listener-tls.ts";
+import { serveTls } from "../connections/serve-tls.ts";
+import { systemClock, systemTimers } from "../ports/time.ts";
+import { ServerError } from "../server-error.ts";
+import { Access } from "./access.ts";
+import { serveHttp } from "./http-server.ts";
+import { connectionsMax, connectionsPerAddressMax } from "./limits.ts";
+import { Readiness } from "./readiness.ts";
+import { createRoutes } from "./routes.ts";
+import { Scrapes } from "./scrapes.ts";
+import type { NodePhase, ServedNode } from "./served-node.ts";
+import { warnAboutExposure } from "./warnings.ts";
+
+export interface HttpListenerOptions {
+  readonly config: ServerConfig;
+  readonly http: HttpConfig;
+  readonly log: LogSink;
+}
+
+/**
+ * The HTTP ports of a process (docs/adr/0055). They open before the node starts and stay open while
+ * it restarts, so that an orchestrator never mistakes a long recovery for a dead process.
+ */
+export class HttpListener {
+  /** The addresses that are bound, with port 0 replaced by the actual port. */
+  readonly urls: string[] = [];
+  readonly #options: HttpListenerOptions;
+  readonly #acceptors: Acceptor[] = [];
+  #tls: ListenerTls | null = null;
+  #phase: NodePhase = { kind: "starting" };
+  /** The audit log belongs to the node. Until one has started, no credentials grant anything. */
+  readonly #audit: AuditSink = {
+    record: (event) => {
+      if (this.#phase.kind === "running") this.#phase.node.audit.record(event);
+    },
+  };
+
+  private constructor(options: HttpListenerOptions) {
+    this.#options = options;
+  }
+
+  /** Opens all ports, or none. Throws ServerError. */
+  static async open(options: HttpListenerOptions): Promise<HttpListener> {
+    const listener = new HttpListener(options);
+    try {
+      await listener.#open();
+      return listener;
+    } catch (error) {
+      listener.close();
+      throw error;
+    }
+  }
+
+  /** Reports that the node is starting, which it may do again after it has stopped. */
+  onStarting(): void {
+    this.#phase = { kind: "starting" };
+  }
+
+  /** Reports that the node's roles have started. They may still be waiting for the quorum. */
+  onStarted(node: ServedNode): void {
+    this.#phase = { kind: "running", node };
+  }
+
+  /** Reports that the node has begun to shut down. */
+  onStopping(): void {
+    this.#phase = { kind: "stopping" };
+  }
+
+  /** Closes the ports and all their connections immediately. */
+  close(): void {
+    for (const acceptor of this.#acceptors) acceptor.close();
+    this.#tls?.close();
+  }
+
+  async #open(): Promise<void> {
+    const { config, http, log } = this.#options;
+    const { authentication } = http;
+    const audit = this.#audit;
+    const access =
+      authentication.length === 0 ? null : Access.create({ config, authentication, log, audit });
+    // The ports do not wait for `access`, which may have to download the keys for tokens.
+    const results = await Promise.allSettled([access, this.#listen(this.#createServer(access))]);
+    const failed = results.find((result) => result.status === "rejected");
+    if (failed !== undefined) throw failed.reason as Error;
+    warnAboutExposure(http, { hasAcls: config.acls !== undefined, log });
+  }
+
+  #createServer(access: Promise<Access> | null): Serve {
+    const { config, http, log } = this.#options;
+    const timers = systemTimers;
+    const catchUpMsMax = config.number("sordini.http.ready.timeout.ms");
+    const routes = createRoutes({
+      http,
+      phase: () => this.#phase,
+      readiness: new Readiness({ catchUpMsMax, clock: systemClock, log }),
+      scrapes: new Scrapes({ timers, log }),
+      access,
+      log,
+    });
+    return serveHttp(routes, { idleMsMax: idleMsMaxOf(config), timers });
+  }
+
+  async #listen(serve: Serve): Promise<void> {
+    const { http, log } = this.#options;
+    const quota = new ConnectionQuota(quotaOptions, log);
+    const serveHttps = http.endpoints.some(isHttps) ? await this.#withTls(serve) : serve;
+    for (const endpoint of http.endpoints) {
+      const acceptor = await bind(endpoint, {
+        quota,
+        serve: isHttps(endpoint) ? serveHttps : serve,
+      });
+      this.#acceptors.push(acceptor);
+      const url = urlOf({ ...endpoint, port: acceptor.port });
+      this.urls.push(url);
+      log.info("Listening", { listener: url, host: endpoint.host, port: acceptor.port });
+    }
+  }
+
+  async #withTls(serveSecure: Serve): Promise<Serve> {
+    const { config, http, log } = this.#options;
+    // A certificate is never required during the handshake, because the probes have none.
+    const clientAuth = http.authentication.includes("certificate") ? "requested" : "none";
+    this.#tls = new ListenerTls(config, log);
+    const server = await this.#tls.createHttpsServer(clientAuth);
+    const listener = httpListenerName;
+    return serveTls({
+      listener,
+      server,
+      serveSecure,
+      servePlaintext: null,
+      log,
+      audit: this.#audit,
+    });
+  }
+}
+
+/** No HTTP connection is ever verified as a node, so a probe can always replace an older one. */
+const quotaOptions = {
+  connectionsMax,
+  connectionsPerAddressMax,
+  replacesUnverified: true,
+  limitNames: {
+    connectionsMax: "HTTP connections",
+    connectionsPerAddressMax: "HTTP connections from one address",
+  },
+};
+
+async function bind(endpoint: HttpEndpoint, pool: ConnectionPool): Promise<Acceptor> {
+  try {
+    return await Acceptor.open(endpoint, [pool]);
+  } catch (error) {
+    throw new ServerError(
+      `Cannot listen on ${urlOf(endpoint)}: ${(error as Error).message}. ` +
+        "Choose a free port and a local address in `sordini.http.listeners`.",
+    );
+  }
+}

@@ -1,0 +1,104 @@
+import { createHash } from "node:crypto";
+import { Budget, FairScheduler, isFailure, type Timers, withoutPort } from "@sordini/base";
+import type { SaslListener, ServerSession } from "@sordini/security/sasl";
+import type { AcceptedConnection } from "../connections/acceptor.ts";
+import { loginsMax, loginsPerAddressMax } from "./limits.ts";
+
+/** The contents of an `Authorization` header, as the only message of a SASL mechanism. */
+export interface Credentials {
+  readonly mechanism: "PLAIN" | "OAUTHBEARER";
+  readonly message: Buffer;
+}
+
+export type LoginResult =
+  | { readonly kind: "accepted"; readonly principal: string }
+  | { readonly kind: "refused" }
+  /** Too many logins are waiting, so the credentials were not checked. */
+  | { readonly kind: "busy" };
+
+interface Login {
+  /** Identifies the credentials, because a proxy sends those of many users on one connection. */
+  readonly digest: string;
+  readonly session: ServerSession;
+}
+
+/** Parses the schemes Basic (RFC 7617) and Bearer (RFC 6750). Returns null for anything else. */
+export function parseAuthorization(header: string): Credentials | null {
+  const [, scheme, value] = /^(basic|bearer) +([\w.~+/=-]+)$/i.exec(header) ?? [];
+  if (scheme === undefined || value === undefined) return null;
+  if (scheme.toLowerCase() === "bearer") {
+    return {
+      mechanism: "OAUTHBEARER",
+      message: Buffer.from(`n,,\x01auth=Bearer ${value}\x01\x01`),
+    };
+  }
+  const message = Buffer.concat([Buffer.of(0), Buffer.from(value, "base64")]);
+  const colon = message.indexOf(":");
+  if (colon === -1) return null;
+  message[colon] = 0;
+  return { mechanism: "PLAIN", message };
+}
+
+/**
+ * Checks credentials with the SASL mechanisms (docs/adr/0043), which hash passwords off the event
+ * loop, delay failures and write the audit log. A connection keeps its session, so a scraper's
+ * password is checked again only after the login has expired or its user has been deleted.
+ */
+export class Logins {
+  readonly #sasl: SaslListener;
+  readonly #logins = new WeakMap<AcceptedConnection, Login>();
+  readonly #waiting = new Budget({ total: loginsMax, perClient: loginsPerAddressMax });
+  /**
+   * An address runs one login at a time, and a failed one keeps the slot during its delay. More
+   * connections therefore do not let a client guess faster.
+   */
+  readonly #scheduler: FairScheduler;
+
+  constructor(sasl: SaslListener, timers: Timers) {
+    this.#sasl = sasl;
+    this.#scheduler = new FairScheduler({ timers, concurrency: loginsMax });
+  }
+
+  async logIn(connection: AcceptedConnection, credentials: Credentials): Promise<LoginResult> {
+    const { mechanism, message } = credentials;
+    const digest = createHash("sha256").update(mechanism).update(message).digest("base64");
+    const known = this.#logins.get(connection);
+    const login = known?.digest === digest ? known.session.login : null;
+    if (login !== null) return { kind: "accepted", principal: login.principal };
+
+    const host = withoutPort(connection.address);
+    if (!this.#waiting.hasCapacity(host)) return { kind: "busy" };
+    this.#waiting.acquire(host, 1);
+    await new Promise<void>((resolve) => this.#scheduler.enqueue(host, resolve));
+    try {
+      return await this.#verify(connection, { ...credentials, digest });
+    } finally {
+      this.#scheduler.finish(host);
+      this.#waiting.release(host, 1);
+    }
+  }
+
+  async #verify(
+    connection: AcceptedConnection,
+    { mechanism, message, digest }: Credentials & Pick<Login, "digest">,
+  ): Promise<LoginResult> {
+    // The connection can stay open when its login ends, because each request checks the login.
+    const session = this.#sasl.open({ address: connection.address, close: () => undefined });
+    const outcome = session.handshake(mechanism) ?? (await session.authenticate(message));
+    const { login } = session;
+    if (login === null || connection.stream.destroyed) {
+      session.closed();
+      const isUndecided = isFailure(outcome) && outcome.error === "NETWORK_EXCEPTION";
+      return { kind: isUndecided ? "busy" : "refused" };
+    }
+    this.#remember(connection, { digest, session });
+    return { kind: "accepted", principal: login.principal };
+  }
+
+  #remember(connection: AcceptedConnection, login: Login): void {
+    const closeSession = (): void => this.#logins.get(connection)?.session.closed();
+    if (this.#logins.has(connection)) closeSession();
+    else connection.stream.once("close", closeSession);
+    this.#logins.set(connection, login);
+  }
+}
