@@ -9,6 +9,8 @@ export interface NodeLayout {
   readonly address: string;
   /** The node's entry in `controller.quorum.voters`, or null if it is only a broker. */
   readonly voter: string | null;
+  /** The address of the HTTP listener, or null if the node has none. */
+  readonly httpUrl: string | null;
 }
 
 export interface ListenerLayout {
@@ -22,6 +24,8 @@ export interface ListenerLayout {
 export interface LayoutOptions {
   /** The client port of node 1, or undefined for free ports. */
   readonly firstPort: number | undefined;
+  /** As in the options of the cluster. */
+  readonly http: boolean | { readonly port: number };
   readonly hasProxy: boolean;
   readonly isSecure: boolean;
   /** Whether the nodes are controllers as well as brokers. */
@@ -31,11 +35,11 @@ export interface LayoutOptions {
 /** Chooses the listeners and ports of each node. */
 export async function chooseLayouts(
   nodeIds: readonly number[],
-  { firstPort, hasProxy, isSecure, isController }: LayoutOptions,
+  { firstPort, http, hasProxy, isSecure, isController }: LayoutOptions,
 ): Promise<NodeLayout[]> {
   // In a secure cluster, clients and nodes authenticate differently, and on separate listeners.
   const [clientName, ...internalNames] = isSecure ? ["CLIENT", "INTERNAL"] : ["PLAINTEXT"];
-  const ports = await freePorts(nodeIds.length * 2 * (2 + internalNames.length));
+  const ports = await freePorts(nodeIds.length * (2 * (2 + internalNames.length) + 1));
   const takePort = (): number => ports.pop() as number;
   const listener = (name: string, port = takePort()): ListenerLayout => {
     return { name, port, advertisedPort: hasProxy ? takePort() : port };
@@ -45,10 +49,12 @@ export async function chooseLayouts(
     const client = listener(clientName, clientPort);
     const listeners = [client, ...internalNames.map((name) => listener(name))];
     const address = `127.0.0.1:${client.advertisedPort}`;
-    if (!isController) return { nodeId, listeners, address, voter: null };
+    const httpPort = typeof http === "boolean" ? takePort() : http.port + nodeId - 1;
+    const httpUrl = http === false ? null : `http${isSecure ? "s" : ""}://127.0.0.1:${httpPort}`;
+    if (!isController) return { nodeId, listeners, address, voter: null, httpUrl };
     const controller = listener("CONTROLLER");
     const voter = `${nodeId}@127.0.0.1:${controller.advertisedPort}`;
-    return { nodeId, listeners: [...listeners, controller], address, voter };
+    return { nodeId, listeners: [...listeners, controller], address, voter, httpUrl };
   });
 }
 

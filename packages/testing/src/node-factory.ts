@@ -50,6 +50,7 @@ export class NodeFactory {
       // Brokers must also replicate through the proxied listener.
       ...(options.proxy === undefined ? {} : { "inter.broker.listener.name": "PLAINTEXT" }),
       "log.dirs": join(nodeDirectory, "data"),
+      ...(layout.httpUrl === null ? {} : { "sordini.http.listeners": layout.httpUrl }),
       ...this.#shared,
       ...(await security?.secureNode(layout)),
       ...options.settings,
@@ -65,6 +66,7 @@ export class NodeFactory {
     return new NodeProcess({
       nodeId,
       address: layout.address,
+      httpUrl: layout.httpUrl,
       configFile,
       proxies: createProxies(layout, options),
       launcher: options.launcher ?? [],
@@ -79,11 +81,12 @@ export class NodeFactory {
 /** Chooses the listeners and ports of nodes in a cluster with these options. */
 export function layoutsFor(
   nodeIds: readonly number[],
-  { port, proxy, secure = false }: ClusterOptions,
+  { port, proxy, secure = false, http = false }: ClusterOptions,
   { isController }: { readonly isController: boolean },
 ): Promise<NodeLayout[]> {
   return chooseLayouts(nodeIds, {
     firstPort: port,
+    http,
     hasProxy: proxy !== undefined,
     isSecure: secure !== false,
     isController,

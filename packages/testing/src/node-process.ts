@@ -11,6 +11,7 @@ const serverMain = createRequire(import.meta.url).resolve("@sordini/server/main"
 export interface NodeProcessOptions {
   readonly nodeId: number;
   readonly address: string;
+  readonly httpUrl: string | null;
   readonly configFile: string;
   /** The file that the process's stderr is appended to. */
   readonly logFile: string;
@@ -43,6 +44,7 @@ export class NodeProcess {
   readonly logFile: string;
   /** The node's `log.dirs`. */
   readonly dataDirectory: string;
+  readonly #httpUrl: string | null;
   readonly #configFile: string;
   readonly #proxies: readonly ListenerProxy[];
   readonly #launcher: readonly string[];
@@ -58,6 +60,7 @@ export class NodeProcess {
     const { nodeId, configFile, logFile, dataDirectory, proxies, onLogLine } = options;
     this.nodeId = nodeId;
     this.address = options.address;
+    this.#httpUrl = options.httpUrl;
     this.#configFile = configFile;
     this.logFile = logFile;
     this.dataDirectory = dataDirectory;
@@ -65,6 +68,15 @@ export class NodeProcess {
     this.#onSpawn = options.onSpawn;
     this.#launcher = options.launcher;
     this.#onLogLine = onLogLine;
+  }
+
+  /**
+   * The address of the probes and metrics, such as `http://127.0.0.1:8080`. It stays the same after
+   * a restart. Throws unless the cluster was created with `http`.
+   */
+  get httpUrl(): string {
+    if (this.#httpUrl !== null) return this.#httpUrl;
+    throw new Error("This cluster has no HTTP listeners. Start it with { http: true }.");
   }
 
   /** Whether the process is running. */

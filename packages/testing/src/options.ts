@@ -20,6 +20,12 @@ export interface ClusterOptions {
    * CA, and a super user whose settings are in `cluster.clientOptions`. Default: false.
    */
   readonly secure?: boolean | SecureOptions;
+  /**
+   * Serves the probes and Prometheus metrics at each node's `httpUrl`. With `{ port }`, node 1 uses
+   * that port and the other nodes the following ones. A secure cluster uses HTTPS, and requires a
+   * user's password or certificate for the metrics. Default: false.
+   */
+  readonly http?: boolean | { readonly port: number };
   /** Server settings (`server.properties` keys) for every node. They override the defaults. */
   readonly settings?: Readonly<Record<string, string>>;
   /** Returns settings for one node. They override `settings`. */
@@ -48,6 +54,7 @@ const knownOptions: Readonly<Record<keyof ClusterOptions, true>> = {
   dataDirectory: true,
   port: true,
   secure: true,
+  http: true,
   settings: true,
   nodeSettings: true,
   onLogLine: true,
@@ -69,6 +76,10 @@ export function validateOptions(options: ClusterOptions): void {
   const { secure = false } = options;
   if (typeof secure !== "boolean" && !isSecureOptions(secure)) {
     throw new TypeError('secure must be a boolean or { authentication: "sasl" | "mtls" }');
+  }
+  const { http = false } = options;
+  if (typeof http !== "boolean" && !Number.isSafeInteger(http?.port)) {
+    throw new TypeError("http must be a boolean or { port: number }");
   }
 }
 

@@ -58,7 +58,7 @@ export class SecureCluster implements ClusterSecurity {
   }
 
   /** Issues a new certificate for a node, and returns the settings that secure its listeners. */
-  async secureNode({ nodeId, voter }: NodeLayout): Promise<Record<string, string>> {
+  async secureNode({ nodeId, voter, httpUrl }: NodeLayout): Promise<Record<string, string>> {
     const hosts = ["127.0.0.1", "localhost"];
     this.#stores.set(nodeId, await this.#certificates.issueNode({ nodeId, hosts }));
     const { keyStoreFile, trustStoreFile } = this.storesOf(nodeId);
@@ -74,6 +74,9 @@ export class SecureCluster implements ClusterSecurity {
       "super.users": principal,
     };
     if (voter !== null) settings["listener.name.controller.ssl.client.auth"] = "required";
+    if (httpUrl !== null) {
+      settings["sordini.http.authentication"] = password === null ? "certificate" : "basic";
+    }
     if (password === null) {
       settings["listener.name.client.ssl.client.auth"] = "required";
     } else {

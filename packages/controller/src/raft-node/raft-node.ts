@@ -186,7 +186,7 @@ export class RaftNode {
     return this.#applied;
   }
 
-  /** Whether this node has, at some time since its start, applied all that a leader had committed. */
+  /** Becomes true once this node has applied all entries that a leader has committed. */
   get isCaughtUp(): boolean {
     return this.#isCaughtUp;
   }

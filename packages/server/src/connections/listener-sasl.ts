@@ -65,8 +65,8 @@ export class ListenerSasl {
   }
 
   /**
-   * Returns the mechanisms that check the credentials of HTTP requests. They never reveal a salt, so
-   * its key need not survive a restart. Throws ServerError.
+   * Returns the mechanisms that check the credentials of HTTP requests. They never reveal a salt,
+   * so its key need not survive a restart. Throws ServerError.
    */
   async prepareHttp(enabled: readonly SaslMechanism[], users: ScramUsers): Promise<SaslListener> {
     const ports = { users, saltKey: randomBytes(32) };

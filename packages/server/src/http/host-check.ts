@@ -11,7 +11,8 @@ import type { HttpEnv } from "./http-server.ts";
  * 127.0.0.1, and a browser then lets it read the responses (DNS rebinding). The `Host` header still
  * has the attacker's name in that case.
  *
- * The node cannot know its names on other interfaces, so there it checks only if they are configured.
+ * The node cannot know its names on other interfaces, so it checks connections to those only if
+ * `sordini.http.allowed.hosts` is set.
  */
 export function checkHost({ allowedHosts, endpoints }: HttpConfig): MiddlewareHandler<HttpEnv> {
   const own = ["localhost", hostname(), ...endpoints.map(({ host }) => host)];

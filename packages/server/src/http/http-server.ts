@@ -48,7 +48,7 @@ export function serveHttp(app: Hono<HttpEnv>, { idleMsMax, timers }: ServeHttpOp
   const onRequest = (incoming: IncomingMessage, outgoing: ServerResponse): void => {
     const state = stateOf(incoming);
     const { stream, onIdle } = state.connection;
-    // Node would run pipelined requests concurrently, without any limit. No common client sends them.
+    // Node would run pipelined requests concurrently, without a limit. Browsers do not send them.
     if (state.response?.writableEnded === false) stream.destroy();
     if (stream.destroyed) return;
     state.response = outgoing;
