@@ -225,6 +225,10 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "Start a broker that holds the partition.",
   ],
   ELECTION_NOT_NEEDED: ["The partition already has the requested leader.", "Treat it as success."],
+  NO_REASSIGNMENT_IN_PROGRESS: [
+    "The partition is not moving, so there is nothing to cancel.",
+    "Check its replicas: the move may have completed.",
+  ],
   GROUP_SUBSCRIBED_TO_TOPIC: [
     "Offsets cannot be deleted while the group reads the topic.",
     "Stop its consumers first.",
@@ -281,6 +285,10 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   ILLEGAL_SASL_STATE: [
     "The client sent a SASL message out of order, or to a listener without SASL.",
     "Check that the client and the listener use the same security protocol.",
+  ],
+  LOG_DIR_NOT_FOUND: [
+    "The path is not a log directory of the broker.",
+    "Use a path from its `log.dirs`.",
   ],
   SASL_AUTHENTICATION_FAILED: [
     "The broker did not accept the user name, the password or the token.",

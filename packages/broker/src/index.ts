@@ -40,5 +40,6 @@ export type {
 } from "./requests/metadata-operations.ts";
 export { chunksOf, mapInSlices, type RequestContext } from "./requests/operation.ts";
 export type { ClientCursor } from "./requests/partition-operations.ts";
+export type { ListedReassignment } from "./requests/reassignment-operations.ts";
 export type { AbortRequest } from "./requests/transaction-operations.ts";
 export type { CompletedRequest, PipelineOptions, RequestObserver } from "./requests/pipeline.ts";

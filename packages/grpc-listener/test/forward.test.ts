@@ -141,7 +141,7 @@ testRoundTrip({
 
 testRoundTrip({
   command: { kind: "unregisterBroker", brokerId: 7 },
-  reply: { kind: "unregisterBroker", remaining: 0 },
+  reply: { kind: "unregisterBroker", remaining: 0, replicasLeft: 0 },
 });
 
 testRoundTrip({

@@ -42,6 +42,7 @@ class Touched {
     switch (record.kind) {
       case "brokerRegistered":
       case "brokerChanged":
+      case "brokerModeSet":
       case "brokerUnregistered":
         this.brokers.add(record.brokerId);
         break;
@@ -50,6 +51,7 @@ class Touched {
         break;
       case "partition":
       case "partitionChanged":
+      case "partitionReassigned":
         this.#partitions(record.topicId).add(record.partition);
         break;
       case "topicRemoved":

@@ -9,7 +9,7 @@ import {
   utf8Encode,
 } from "@sordini/base";
 import { aclOperations, aclPatternTypes, aclPermissions, aclResourceTypes } from "./acls/acl.ts";
-import type { MetadataRecord, RecordKind } from "./records.ts";
+import { brokerModes, type MetadataRecord, type RecordKind } from "./records.ts";
 
 // Records have the same encoding in the Raft log, in snapshots and on the stream to brokers: a
 // batch is one JSON array in UTF-8 (docs/adr/0011). Metadata changes are rare and small, so a log
@@ -172,9 +172,18 @@ const acl: Check = {
     aclOperations.some((each) => each === v.operation) &&
     aclPermissions.some((each) => each === v.permission),
 };
+const brokerMode: Check = {
+  expected: brokerModes.join(" or "),
+  holds: (v) => brokerModes.some((mode) => mode === v),
+};
+const reassignment: Check = {
+  expected: "a reassignment with the adding, removing and original replicas",
+  holds: (v) => isObject(v) && [v.adding, v.removing, v.original].every(list(count).holds),
+};
 
 const brokerFields = { brokerId: count, brokerEpoch: count };
 const partitionFields = { topicId: uuid, partition: count };
+const replicaFields = { replicas: list(count), reassignment: optional(reassignment) };
 const leaderFields = {
   isr: list(count),
   leader: leaderId,
@@ -197,6 +206,7 @@ const layouts: {
     fenced: flag,
     inControlledShutdown: flag,
     supportedLevel: optional(count),
+    mode: optional(brokerMode),
   },
   brokerChanged: {
     ...brokerFields,
@@ -204,11 +214,13 @@ const layouts: {
     inControlledShutdown: optional(flag),
     supportedLevel: optional(count),
   },
+  brokerModeSet: { brokerId: count, mode: brokerMode },
   brokerUnregistered: brokerFields,
   brokerEpochGiven: { lastBrokerEpoch: count },
   topic: { topicId: uuid, name: text, internal: flag },
-  partition: { ...partitionFields, replicas: list(count), ...leaderFields },
+  partition: { ...partitionFields, ...replicaFields, ...leaderFields },
   partitionChanged: { ...partitionFields, ...leaderFields },
+  partitionReassigned: { ...partitionFields, ...replicaFields, ...leaderFields },
   topicRemoved: { topicId: uuid },
   configSet: { resource, key: text, value: nullable(text) },
   quotaSet: { entity: quotaEntity, key: text, value: nullable(positive) },

@@ -3,7 +3,7 @@ import { type AclIndex, noAcls } from "./acls/acl-index.ts";
 import type { PersistentList } from "./persistent-list.ts";
 import { PersistentMap } from "./persistent-map.ts";
 import type { Quotas } from "./quotas/entities.ts";
-import type { BrokerRegistered, ConfigResource, PartitionState } from "./records.ts";
+import type { BrokerMode, BrokerRegistered, ConfigResource, PartitionState } from "./records.ts";
 import { emptyScramImage, type ScramImage } from "./scram.ts";
 
 // An image is the immutable state of the metadata log at one offset. Consecutive images share all
@@ -21,6 +21,8 @@ export interface Image {
   readonly collidingNames: PersistentMap<string, readonly string[]>;
   /** An index of the replicas on each broker. Brokers without replicas have no entry. */
   readonly replicasByBroker: PersistentMap<NodeId, ReplicaIndex>;
+  /** An index of the partitions that are moving. */
+  readonly reassignments: ReplicaIndex;
   /** The configs by `configResourceKey`. Resources without configs have no entry. */
   readonly configs: PersistentMap<string, ResourceConfigs>;
   /** It stays the same object until an ACL changes. */
@@ -65,6 +67,7 @@ export const emptyImage: Image = {
   topicIds: PersistentMap.empty(),
   collidingNames: PersistentMap.empty(),
   replicasByBroker: PersistentMap.empty(),
+  reassignments: PersistentMap.empty(),
   configs: PersistentMap.empty(),
   acls: noAcls,
   quotas: PersistentMap.empty(),
@@ -109,9 +112,26 @@ export function isLive(broker: BrokerImage | undefined): boolean {
   return broker !== undefined && !broker.fenced && !broker.inControlledShutdown;
 }
 
+/** Returns the mode of a broker. An id that is not registered counts as active. */
+export function brokerModeOf(image: Image, brokerId: NodeId): BrokerMode {
+  return image.brokers.get(brokerId)?.mode ?? "active";
+}
+
+/** Returns the number of replicas that are assigned to the broker id. */
+export function replicaCountOf(image: Image, brokerId: NodeId): number {
+  let count = 0;
+  for (const [, numbers] of image.replicasByBroker.get(brokerId) ?? []) count += numbers.length;
+  return count;
+}
+
 /** Returns the partitions with a replica on the broker, sorted by topic id and partition. */
 export function replicasOn(image: Image, brokerId: NodeId): readonly PartitionState[] {
-  const topics = [...(image.replicasByBroker.get(brokerId) ?? [])];
+  return partitionsIn(image, image.replicasByBroker.get(brokerId) ?? PersistentMap.empty());
+}
+
+/** Returns the partitions that an index lists, sorted by topic id and partition. */
+export function partitionsIn(image: Image, index: ReplicaIndex): readonly PartitionState[] {
+  const topics = [...index];
   const states: PartitionState[] = [];
   for (const [topicId, numbers] of topics.sort((a, b) => compareText(a[0], b[0]))) {
     const { partitions } = image.topics.get(topicId) as TopicImage;

@@ -10,6 +10,8 @@ export const partitionsPerPlanMax = 10_000;
  * node replays in one event-loop tick.
  */
 export const changesPerPlanMax = 1_000;
+/** The maximum number of partitions that move at once. One plan can complete or cancel them all. */
+export const reassignmentsMax = partitionsPerPlanMax;
 /** The maximum number of registered brokers, including fenced ones. Every node holds them all. */
 export const registeredBrokersMax = 1_000;
 /**

@@ -11,6 +11,9 @@ const feature = "metadata.version";
 /** From this level on, the log may contain ACLs, SCRAM credentials and quotas. */
 export const securityLevel = 4;
 
+/** From this level on, partitions can be reassigned and brokers have modes (docs/adr/0049). */
+export const reassignmentLevel = 5;
+
 /**
  * The lowest level at which each record kind may be written. Give a new kind the next unused level.
  * Its planner must check the finalized level and keep the old behaviour below that level.
@@ -18,11 +21,13 @@ export const securityLevel = 4;
 export const levelOfKind: Readonly<Record<RecordKind, number>> = {
   brokerRegistered: 1,
   brokerChanged: 1,
+  brokerModeSet: reassignmentLevel,
   brokerUnregistered: 1,
   brokerEpochGiven: 1,
   topic: 1,
   partition: 1,
   partitionChanged: 1,
+  partitionReassigned: reassignmentLevel,
   topicRemoved: 1,
   configSet: 1,
   aclCreated: securityLevel,

@@ -46,6 +46,78 @@ export function placeReplicas(
   });
 }
 
+/** The replicas of an existing partition. */
+export interface ReplicaSet {
+  readonly replicas: readonly NodeId[];
+  readonly isr: readonly NodeId[];
+  readonly leader: NodeId;
+}
+
+/** Changes the number of replicas of existing partitions, and keeps the brokers evenly loaded. */
+export class ReplicaResizer {
+  readonly #brokers: ReadonlyMap<NodeId, PlacementBroker>;
+  readonly #replicaCounts = new Map<NodeId, number>();
+
+  /** `brokers` are those that may receive new replicas. */
+  constructor(
+    brokers: readonly PlacementBroker[],
+    { replicaCountOf }: { readonly replicaCountOf: (brokerId: NodeId) => number },
+  ) {
+    this.#brokers = new Map(brokers.map((broker) => [broker.brokerId, broker]));
+    for (const { brokerId } of brokers) this.#replicaCounts.set(brokerId, replicaCountOf(brokerId));
+  }
+
+  /**
+   * Returns the new replicas, in which the remaining ones keep their order. To grow, it uses the
+   * criteria of `placeReplicas`. To shrink, it keeps the leader, then in-sync replicas, then
+   * different racks, and relieves the fullest brokers. Enough brokers must exist.
+   */
+  resize(current: ReplicaSet, replicationFactor: number): readonly NodeId[] {
+    const { replicas, isr, leader } = current;
+    const held = replicas.map(
+      (brokerId) => this.#brokers.get(brokerId) ?? { brokerId, rack: null, live: false },
+    );
+    if (replicationFactor >= replicas.length) {
+      const chosen = [...held];
+      while (chosen.length < replicationFactor) {
+        const left = [...this.#brokers.values()].filter((broker) => !chosen.includes(broker));
+        const added = this.#choose(left, chosen, ({ live }) => (live ? 0 : 1));
+        this.#addLoad(added, 1);
+        chosen.push(added);
+      }
+      return chosen.map(({ brokerId }) => brokerId);
+    }
+    const rank = ({ brokerId, live }: PlacementBroker): number => {
+      if (brokerId === leader) return 0;
+      if (isr.includes(brokerId)) return live ? 1 : 2;
+      return live ? 3 : 4;
+    };
+    const kept: PlacementBroker[] = [];
+    while (kept.length < replicationFactor) {
+      const left = held.filter((broker) => !kept.includes(broker));
+      kept.push(this.#choose(left, kept, rank));
+    }
+    for (const broker of held) if (!kept.includes(broker)) this.#addLoad(broker, -1);
+    return held.filter((broker) => kept.includes(broker)).map(({ brokerId }) => brokerId);
+  }
+
+  #choose(
+    candidates: readonly PlacementBroker[],
+    chosen: readonly PlacementBroker[],
+    rank: (broker: PlacementBroker) => number,
+  ): PlacementBroker {
+    return cheapest(candidates, (broker) => [
+      rank(broker),
+      chosen.filter((other) => other.rack === broker.rack).length,
+      this.#replicaCounts.get(broker.brokerId) ?? 0,
+    ]);
+  }
+
+  #addLoad({ brokerId }: PlacementBroker, change: number): void {
+    this.#replicaCounts.set(brokerId, (this.#replicaCounts.get(brokerId) ?? 0) + change);
+  }
+}
+
 /** The number of replicas and leaders that each broker has received in this request. */
 class Load {
   readonly #leaders = new Map<NodeId, number>();

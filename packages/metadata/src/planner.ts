@@ -84,7 +84,7 @@ function planCommand(
 ): PlanResult<CommandReply> {
   switch (command.kind) {
     case "alterPartition":
-      return planAlterPartition(image, command);
+      return planAlterPartition(image, command, context);
     case "allocateProducerIds":
       return planAllocateProducerIds(image, command);
     case "registerBroker":
@@ -94,7 +94,7 @@ function planCommand(
     case "fenceBroker":
       return planFenceBroker(image, command, context);
     case "shutDownBroker":
-      return planShutDownBroker(image, command);
+      return planShutDownBroker(image, command, context);
     case "createInitialUsers":
       return planCreateInitialUsers(image, command);
     default:

@@ -14,11 +14,13 @@ import type { ScramRecord } from "./scram.ts";
 export type MetadataRecord =
   | BrokerRegistered
   | BrokerChanged
+  | BrokerModeSet
   | BrokerUnregistered
   | BrokerEpochGiven
   | TopicRecord
   | PartitionRecord
   | PartitionChanged
+  | PartitionReassigned
   | TopicRemoved
   | ConfigSet
   | AclCreated
@@ -53,6 +55,24 @@ export interface BrokerRegistered {
   readonly inControlledShutdown: boolean;
   /** The highest metadata.version that the broker supports. It defaults to 1. */
   readonly supportedLevel?: number;
+  /** It is absent for an active broker. A new registration keeps the mode of the previous one. */
+  readonly mode?: BrokerMode;
+}
+
+export const brokerModes = ["active", "maintenance", "draining"] as const;
+
+/**
+ * A broker in `maintenance` keeps its replicas in sync, but leads only the partitions that no
+ * active broker can lead. A `draining` broker also receives no new replicas, and the controller
+ * moves its replicas away.
+ */
+export type BrokerMode = (typeof brokerModes)[number];
+
+export interface BrokerModeSet {
+  readonly kind: "brokerModeSet";
+  readonly v: 1;
+  readonly brokerId: NodeId;
+  readonly mode: BrokerMode;
 }
 
 /** Updates a broker's registration. Absent fields keep their values. */
@@ -93,16 +113,31 @@ export interface TopicRecord {
 export interface PartitionState {
   readonly topicId: TopicId;
   readonly partition: number;
-  /** In order of preference: the first is the preferred leader. */
+  /**
+   * In order of preference: the first is the preferred leader. During a reassignment, this is the
+   * target followed by the replicas that are being removed.
+   */
   readonly replicas: readonly NodeId[];
+  /** It is present only while the partition moves. */
+  readonly reassignment?: Reassignment;
   /** The in-sync replicas, sorted. They are always a non-empty subset of `replicas`. */
   readonly isr: readonly NodeId[];
   /** A member of `isr`, or -1 if the partition has no leader. */
   readonly leader: NodeId;
-  /** Incremented on each change of `leader`, including a change to -1. */
+  /** Incremented on each change of `leader`, including to -1, and when a replica is removed. */
   readonly leaderEpoch: Epoch;
   /** Incremented on every change. AlterPartition uses it for compare-and-set (KIP-497, I19). */
   readonly partitionEpoch: number;
+}
+
+/** A move of a partition to other brokers (KIP-455, docs/adr/0049). */
+export interface Reassignment {
+  /** The replicas of the target that are not in `original`. */
+  readonly adding: readonly NodeId[];
+  /** The replicas that are not in the target. They are removed when the move completes. */
+  readonly removing: readonly NodeId[];
+  /** The assignment that a cancellation restores. A new target does not change it. */
+  readonly original: readonly NodeId[];
 }
 
 export interface PartitionRecord extends PartitionState {
@@ -110,10 +145,19 @@ export interface PartitionRecord extends PartitionState {
   readonly v: 1;
 }
 
-export interface PartitionChanged extends Omit<PartitionState, "replicas"> {
+/** Changes the leader or the ISR. The replicas and a running reassignment stay as they are. */
+export interface PartitionChanged extends Omit<PartitionState, "replicas" | "reassignment"> {
   readonly kind: "partitionChanged";
   readonly v: 1;
 }
+
+/** Replaces the whole state, to start, redirect, complete or cancel a reassignment. */
+export interface PartitionReassigned extends PartitionState {
+  readonly kind: "partitionReassigned";
+  readonly v: 1;
+}
+
+export type PartitionUpdate = PartitionChanged | PartitionReassigned;
 
 /** Deletes a topic together with its partitions and configs. */
 export interface TopicRemoved {

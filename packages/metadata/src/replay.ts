@@ -6,22 +6,21 @@ import {
   configResourceKey,
   configsOf,
   type Image,
-  type ReplicaIndex,
   type TopicImage,
 } from "./image.ts";
 import { PersistentList } from "./persistent-list.ts";
-import { PersistentMap } from "./persistent-map.ts";
 import { replayQuotaSet } from "./quotas/entities.ts";
+import { replayPartitions, replayPartitionUpdates, topicWithId } from "./replay-partitions.ts";
 import { replayScram } from "./scram.ts";
 import { collisionName, hasCollisionCharacters } from "./topic-names.ts";
 import type {
   BrokerChanged,
+  BrokerModeSet,
   BrokerRegistered,
   ConfigSet,
   MetadataRecord,
-  PartitionChanged,
   PartitionRecord,
-  PartitionState,
+  PartitionUpdate,
   TopicRecord,
 } from "./records.ts";
 
@@ -35,6 +34,8 @@ export function replay(image: Image, record: MetadataRecord): Image {
       return replayBrokerRegistered(image, record);
     case "brokerChanged":
       return replayBrokerChanged(image, record);
+    case "brokerModeSet":
+      return replayBrokerModeSet(image, record);
     case "brokerUnregistered":
       brokerWithEpoch(image, record);
       return { ...image, brokers: image.brokers.delete(record.brokerId) };
@@ -46,7 +47,8 @@ export function replay(image: Image, record: MetadataRecord): Image {
     case "partition":
       return replayPartitions(image, [record]);
     case "partitionChanged":
-      return replayPartitionChanges(image, [record]);
+    case "partitionReassigned":
+      return replayPartitionUpdates(image, [record]);
     case "topicRemoved":
       return replayTopicRemoved(image, record.topicId);
     case "configSet":
@@ -85,12 +87,13 @@ export function replayAll(image: Image, records: readonly MetadataRecord[]): Ima
 export function replayGroup(image: Image, group: readonly MetadataRecord[]): Image {
   const first = group[0] as MetadataRecord;
   if (first.kind === "partition") return replayPartitions(image, group as PartitionRecord[]);
-  if (first.kind !== "partitionChanged") return replay(image, first);
-  return replayPartitionChanges(image, group as PartitionChanged[]);
+  if (!isPartitionUpdate(first)) return replay(image, first);
+  return replayPartitionUpdates(image, group as PartitionUpdate[]);
 }
 
 /**
- * Groups consecutive partition records of one kind and topic. Any other record is its own group.
+ * Groups consecutive records that create, or that update, partitions of one topic. Any other record
+ * is its own group.
  */
 export function* groupRecords(
   records: readonly MetadataRecord[],
@@ -105,8 +108,14 @@ export function* groupRecords(
 }
 
 function isSibling(record: MetadataRecord | undefined, first: MetadataRecord): boolean {
-  if (first.kind !== "partition" && first.kind !== "partitionChanged") return false;
-  return record?.kind === first.kind && record.topicId === first.topicId;
+  if (first.kind === "partition") {
+    return record?.kind === "partition" && record.topicId === first.topicId;
+  }
+  return isPartitionUpdate(first) && isPartitionUpdate(record) && record.topicId === first.topicId;
+}
+
+function isPartitionUpdate(record: MetadataRecord | undefined): record is PartitionUpdate {
+  return record?.kind === "partitionChanged" || record?.kind === "partitionReassigned";
 }
 
 function replayBrokerRegistered(image: Image, record: BrokerRegistered): Image {
@@ -132,6 +141,14 @@ function replayBrokerChanged(image: Image, record: BrokerChanged): Image {
     ...(record.supportedLevel === undefined ? {} : { supportedLevel: record.supportedLevel }),
   };
   return { ...image, brokers: image.brokers.set(record.brokerId, broker) };
+}
+
+function replayBrokerModeSet(image: Image, { brokerId, mode }: BrokerModeSet): Image {
+  const before = image.brokers.get(brokerId);
+  assert(before !== undefined, `broker ${brokerId} is not registered`);
+  const { mode: _, ...active } = before;
+  const broker = mode === "active" ? active : { ...active, mode };
+  return { ...image, brokers: image.brokers.set(brokerId, broker) };
 }
 
 function brokerWithEpoch(
@@ -167,106 +184,6 @@ function withColliding(
   return names.length > 0 ? collidingNames.set(key, names) : collidingNames.delete(key);
 }
 
-/** Adds new partitions of one topic in bulk, because a topic may have thousands. */
-function replayPartitions(image: Image, records: readonly PartitionRecord[]): Image {
-  const { topicId } = records[0] as PartitionRecord;
-  const topic = topicWithId(image, topicId);
-  const added: PartitionState[] = [];
-  const addedTo = new Map<NodeId, number[]>();
-  for (const record of records) {
-    const state = stateOf(record, topic.topicId);
-    const { partition, replicas } = state;
-    const next = topic.partitions.size + added.length;
-    if (partition !== next) {
-      assert(false, `partition ${partition} of ${topic.name} does not follow ${next - 1}`);
-    }
-    assertConsistent(state);
-    added.push(state);
-    for (const brokerId of replicas) {
-      const numbers = addedTo.get(brokerId);
-      if (numbers === undefined) addedTo.set(brokerId, [partition]);
-      else numbers.push(partition);
-    }
-  }
-  const { replicasByBroker } = image;
-  const replicas = [...addedTo].map(([brokerId, numbers]): [NodeId, ReplicaIndex] => {
-    const held: ReplicaIndex = replicasByBroker.get(brokerId) ?? PersistentMap.empty();
-    return [brokerId, held.set(topicId, [...(held.get(topicId) ?? []), ...numbers])];
-  });
-  const partitions = topic.partitions.append(added);
-  return {
-    ...image,
-    topics: image.topics.set(topicId, { ...topic, partitions }),
-    replicasByBroker: replicasByBroker.setAll(replicas),
-  };
-}
-
-/**
- * Copies the fields explicitly, which is faster than a spread, and shares the topic's id string.
- */
-function stateOf(record: PartitionRecord, topicId: TopicId): PartitionState {
-  const { partition, replicas, isr, leader, leaderEpoch, partitionEpoch } = record;
-  return { topicId, partition, replicas, isr, leader, leaderEpoch, partitionEpoch };
-}
-
-/**
- * Applies changes to one topic with a single copy, because a broker failure can cause thousands.
- */
-function replayPartitionChanges(image: Image, records: readonly PartitionChanged[]): Image {
-  const topic = topicWithId(image, (records[0] as PartitionChanged).topicId);
-  const changed = new Map<number, PartitionState>();
-  for (const record of records) {
-    const { partition } = record;
-    const before = changed.get(partition) ?? topic.partitions.get(partition);
-    if (before === undefined) assert(false, `partition ${partition} of ${topic.name} is unknown`);
-    changed.set(partition, stateAfter(before, record));
-  }
-  const partitions = topic.partitions.setAll(changed);
-  return { ...image, topics: image.topics.set(topic.topicId, { ...topic, partitions }) };
-}
-
-function stateAfter(before: PartitionState, record: PartitionChanged): PartitionState {
-  const { topicId, partition, replicas } = before;
-  const { isr, leader, leaderEpoch, partitionEpoch } = record;
-  if (partitionEpoch !== before.partitionEpoch + 1) {
-    assert(false, `partition epoch ${partitionEpoch} after ${before.partitionEpoch} (I19)`);
-  }
-  if (leaderEpoch !== before.leaderEpoch + (leader === before.leader ? 0 : 1)) {
-    assert(false, `leader epoch ${leaderEpoch} after ${before.leaderEpoch}`);
-  }
-  const state = { topicId, partition, replicas, isr, leader, leaderEpoch, partitionEpoch };
-  assertConsistent(state);
-  return state;
-}
-
-function topicWithId(image: Image, topicId: TopicId): TopicImage {
-  const topic = image.topics.get(topicId);
-  assert(topic !== undefined, `topic id ${topicId} is unknown`);
-  return topic;
-}
-
-function assertConsistent(state: PartitionState): void {
-  const problem = findInconsistency(state);
-  assert(problem === null, problem ?? "");
-}
-
-function findInconsistency({ replicas, isr, leader }: PartitionState): string | null {
-  if (!replicas.every(isFirstOccurrence)) return `replicas ${replicas.join()} contain a duplicate`;
-  if (isr.length === 0) return "the last in-sync replica was removed (I16)";
-  let before = -1;
-  for (const member of isr) {
-    if (!replicas.includes(member)) return `ISR member ${member} is not a replica`;
-    if (before >= member) return `ISR ${isr.join()} is not sorted`;
-    before = member;
-  }
-  if (leader === -1 || isr.includes(leader)) return null;
-  return `leader ${leader} is not in sync (I16)`;
-}
-
-function isFirstOccurrence(replica: NodeId, index: number, replicas: readonly NodeId[]): boolean {
-  return replicas.indexOf(replica) === index;
-}
-
 function replayTopicRemoved(image: Image, topicId: TopicId): Image {
   const topic = topicWithId(image, topicId);
   const holders = new Set<NodeId>();
@@ -284,6 +201,7 @@ function replayTopicRemoved(image: Image, topicId: TopicId): Image {
   return {
     ...image,
     replicasByBroker,
+    reassignments: image.reassignments.delete(topicId),
     topics: image.topics.delete(topicId),
     topicIds: image.topicIds.delete(topic.name),
     collidingNames: withColliding(image, topic.name, (names) =>

@@ -24,6 +24,8 @@ export function renderRecord(record: MetadataRecord, image: Image): string {
       const change = { fenced, inControlledShutdown, supportedLevel };
       return `broker ${record.brokerId} ${JSON.stringify(change).replaceAll(/[{}"]/g, "")}`;
     }
+    case "brokerModeSet":
+      return `broker ${record.brokerId} mode=${record.mode}`;
     case "brokerUnregistered":
       return `broker ${record.brokerId} unregistered`;
     case "brokerEpochGiven":
@@ -34,6 +36,8 @@ export function renderRecord(record: MetadataRecord, image: Image): string {
       return `partition ${topicName(record.topicId)}-${record.partition}`;
     case "partitionChanged":
       return `partition ${topicName(record.topicId)}-${record.partition} changed`;
+    case "partitionReassigned":
+      return `partition ${topicName(record.topicId)}-${record.partition} reassigned`;
     case "topicRemoved":
       return `topic ${topicName(record.topicId)} removed`;
     case "configSet": {
@@ -101,8 +105,9 @@ export function renderTopic(topic: TopicImage): readonly string[] {
 function renderPartition(topic: string, state: PartitionState): string {
   const { partition, replicas, isr, leader, leaderEpoch, partitionEpoch } = state;
   const leaderText = leader === -1 ? "none" : leader;
+  const move = Object.entries(state.reassignment ?? {}).map(([key, ids]) => ` ${key}=${ids}`);
   return (
     `  ${topic}-${partition} replicas=${replicas.join()} isr=${isr.join()} leader=${leaderText} ` +
-    `leaderEpoch=${leaderEpoch} partitionEpoch=${partitionEpoch}`
+    `leaderEpoch=${leaderEpoch} partitionEpoch=${partitionEpoch}${move.join("")}`
   );
 }

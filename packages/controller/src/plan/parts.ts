@@ -1,5 +1,6 @@
 import { entriesPerRequestMax, failure, isFailure } from "@sordini/base";
 import {
+  type AlterReassignments,
   type Command,
   type CommandReply,
   type CreateTopics,
@@ -68,7 +69,9 @@ function partsOf(
 ): readonly Command[] {
   if (command.kind === "createTopics") return partsOfCreate(command, defaultPartitions);
   if (command.kind === "deleteTopics") return partsOfDelete(command, image);
-  if (command.kind === "electLeaders") return partsOfElect(command);
+  if (command.kind === "electLeaders" || command.kind === "alterReassignments") {
+    return partsByPartition(command);
+  }
   return [command];
 }
 
@@ -122,10 +125,10 @@ function groupIntoParts<T>(
   return parts;
 }
 
-function partsOfElect(command: ElectLeaders): readonly ElectLeaders[] {
+function partsByPartition<C extends ElectLeaders | AlterReassignments>(command: C): readonly C[] {
   const { partitions } = command;
   if (partitions === null || partitions.length > partitionsPerPlanMax) return [command];
-  const parts: ElectLeaders[] = [];
+  const parts: C[] = [];
   for (let from = 0; from === 0 || from < partitions.length; from += changesPerPlanMax) {
     parts.push({ ...command, partitions: partitions.slice(from, from + changesPerPlanMax) });
   }
@@ -141,6 +144,12 @@ function mergeReplies(before: CommandReply, after: CommandReply): CommandReply {
   }
   if (before.kind === "electLeaders" && after.kind === "electLeaders") {
     return { kind: "electLeaders", results: [...before.results, ...after.results] };
+  }
+  if (before.kind === "alterReassignments" && after.kind === "alterReassignments") {
+    return { kind: "alterReassignments", results: [...before.results, ...after.results] };
+  }
+  if (before.kind === "setBrokerMode" && after.kind === "setBrokerMode") {
+    return { ...after, leadersMoved: before.leadersMoved + after.leadersMoved };
   }
   return after;
 }

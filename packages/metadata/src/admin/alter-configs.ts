@@ -1,4 +1,4 @@
-import { entriesPerRequestMax, type Failure, failure, isFailure } from "@sordini/base";
+import { entriesPerRequestMax, type Failure, failure, isFailure, type Steps } from "@sordini/base";
 import { checkConfig, configTypeOf, parseList, storedValue } from "@sordini/configs";
 import { type AuditedChange, auditedCluster, describeConfigPair } from "../audited-changes.ts";
 import { type Decision, type PermissionChecks, resourceOfConfig } from "../authorization.ts";
@@ -8,6 +8,7 @@ import { editedLengthPerPlanMax } from "../limits.ts";
 import { checkCompactionLags, checkConfigResource, checkPairs } from "../plan/configs.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import { checkGroupConfigs } from "../plan/group-configs.ts";
+import { completeUnblockedMoves } from "../plan/partition-updates.ts";
 import type { ConfigPair, ConfigResource } from "../records.ts";
 import {
   boolean,
@@ -103,11 +104,11 @@ function authorizeAlterConfigs(
 }
 
 /** Sets or deletes individual keys (KIP-339). One invalid key leaves its resource unchanged. */
-function planAlterConfigs(
+function* planAlterConfigs(
   image: Image,
   command: AlterConfigs,
   context: PlanContext,
-): Plan<AlterConfigsReply> | Failure {
+): Steps<Plan<AlterConfigsReply> | Failure> {
   if (!isSmallEnough(image, command)) {
     const message = `A request can change at most ${entriesPerRequestMax} configurations`;
     return failure("POLICY_VIOLATION", message);
@@ -130,6 +131,8 @@ function planAlterConfigs(
     for (const pair of [...pairs, ...resets]) setConfig(draft, resource, pair);
     return { resource };
   });
+  if (draft.image !== image)
+    yield* draft.addPartitions(completeUnblockedMoves(draft.image, context));
   return draft.plan({ kind: "alterConfigs", results }, { validateOnly });
 }
 

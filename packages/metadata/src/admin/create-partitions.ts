@@ -16,6 +16,7 @@ import {
   type ReplicaAssignment,
 } from "../plan/assignments.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
+import { targetReplicas } from "../reassignments.ts";
 import { boolean, int32, list, struct, text } from "../shapes.ts";
 import { unknownTopicName } from "../topic-names.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
@@ -126,7 +127,8 @@ function* expandTopic(
       `The request adds ${counted(added, "partition")}, but assigns ${assignments.length}`,
     );
   }
-  const replicationFactor = topic.partitions.get(0)?.replicas.length ?? 0;
+  const first = topic.partitions.get(0);
+  const replicationFactor = first === undefined ? 0 : targetReplicas(first).length;
   const assignment =
     assignments.length > 0
       ? assignManually(draft.image, assignments, { firstPartition, replicationFactor })

@@ -9,11 +9,17 @@ import {
 } from "@sordini/base";
 import { type AuditedChange, auditedCluster } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
-import { type Image, isLive, partitionsOf, topicByName, topicsOf } from "../image.ts";
+import { brokerModeOf, type Image, isLive, partitionsOf, topicByName, topicsOf } from "../image.ts";
 import { changesPerPlanMax, partitionsPerPlanMax } from "../limits.ts";
-import { Draft, type Plan } from "../plan/draft.ts";
-import { electClean, electUnclean, type Leadership, partitionChanged } from "../plan/leadership.ts";
-import type { PartitionState } from "../records.ts";
+import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
+import {
+  electClean,
+  electUnclean,
+  type Leadership,
+  leaderAfterHandover,
+} from "../plan/elections.ts";
+import { updatePartition } from "../plan/partition-updates.ts";
+import type { BrokerMode, PartitionState } from "../records.ts";
 import { int32, list, nullable, oneOf, struct, text } from "../shapes.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
@@ -62,11 +68,12 @@ type Election = ElectLeaders["election"];
 function planElectLeaders(
   image: Image,
   { election, partitions }: ElectLeaders,
+  context: PlanContext,
 ): Plan<ElectLeadersReply> | Failure | Steps<Plan<ElectLeadersReply>> {
   if (election !== "preferred" && election !== "unclean") {
     return failure("INVALID_REQUEST", "The election type must be preferred or unclean");
   }
-  if (partitions === null) return electWhereNeeded(image, election);
+  if (partitions === null) return electWhereNeeded(image, election, context);
   if (partitions.length > partitionsPerPlanMax) {
     const message = `A request can elect leaders for at most ${partitionsPerPlanMax} partitions`;
     return failure("INVALID_REQUEST", message);
@@ -80,13 +87,17 @@ function planElectLeaders(
     }
     const elected = elect(draft.image, state, election);
     if ("error" in elected) return { ...elected, topic, partition };
-    draft.add(partitionChanged(state, elected));
+    draft.add(updatePartition(draft.image, { state, next: { ...state, ...elected } }, context));
     return { topic, partition, leader: elected.leader };
   });
   return draft.plan({ kind: "electLeaders", results });
 }
 
-function* electWhereNeeded(image: Image, election: Election): Steps<Plan<ElectLeadersReply>> {
+function* electWhereNeeded(
+  image: Image,
+  election: Election,
+  context: PlanContext,
+): Steps<Plan<ElectLeadersReply>> {
   const draft = new Draft(image);
   const results: ElectedLeader[] = [];
   let seen = 0;
@@ -95,7 +106,7 @@ function* electWhereNeeded(image: Image, election: Election): Steps<Plan<ElectLe
     if (seen % itemsPerTickMax === 0) yield;
     const elected = elect(image, state, election);
     if ("error" in elected) continue;
-    draft.add(partitionChanged(state, elected));
+    draft.add(updatePartition(image, { state, next: { ...state, ...elected } }, context));
     results.push({ topic, partition: state.partition, leader: elected.leader });
     if (results.length === changesPerPlanMax) break;
   }
@@ -109,33 +120,42 @@ function* allPartitions(image: Image): Generator<readonly [string, PartitionStat
 }
 
 function elect(image: Image, state: PartitionState, election: Election): Leadership | Failure {
-  const mayLead = (id: NodeId) => isLive(image.brokers.get(id));
-  return election === "preferred" ? electPreferred(state, mayLead) : electAny(state, mayLead);
+  return election === "preferred" ? electPreferred(image, state) : electAny(image, state);
 }
 
-function electPreferred(
-  { replicas, isr, leader }: PartitionState,
-  mayLead: (id: NodeId) => boolean,
-): Leadership | Failure {
+/**
+ * A preferred replica that is in maintenance or draining is elected only if the partition has no
+ * leader. The election also finishes a handover that a change of the controller has interrupted.
+ */
+function electPreferred(image: Image, state: PartitionState): Leadership | Failure {
+  const { replicas, isr, leader } = state;
   const preferred = replicas[0] as NodeId;
+  const mode = brokerModeOf(image, preferred);
+  const mayLead = isLive(image.brokers.get(preferred)) && leader !== preferred && mode === "active";
+  if (isr.includes(preferred) && mayLead) return { leader: preferred, isr };
+  const successor = leader === -1 ? electClean(image, state) : leaderAfterHandover(image, state);
+  if (successor !== leader) return { leader: successor, isr };
   if (leader === preferred) {
     return failure("ELECTION_NOT_NEEDED", `Preferred replica ${preferred} is already the leader`);
   }
-  if (isr.includes(preferred) && mayLead(preferred)) return { leader: preferred, isr };
-  const reason = isr.includes(preferred) ? "not available" : "not in sync";
+  const reason = isr.includes(preferred) ? unavailability[mode] : "not in sync";
   return failure("PREFERRED_LEADER_NOT_AVAILABLE", `Preferred replica ${preferred} is ${reason}`);
 }
 
+const unavailability: Readonly<Record<BrokerMode, string>> = {
+  active: "not available",
+  maintenance: "in maintenance",
+  draining: "being drained",
+};
+
 /** An explicit unclean election overrides unclean.leader.election.enable (KIP-460). */
-function electAny(
-  { replicas, isr, leader }: PartitionState,
-  mayLead: (id: NodeId) => boolean,
-): Leadership | Failure {
+function electAny(image: Image, state: PartitionState): Leadership | Failure {
+  const { replicas, isr, leader } = state;
   if (leader !== -1)
     return failure("ELECTION_NOT_NEEDED", `Broker ${leader} is already the leader`);
-  const clean = electClean(replicas, isr, mayLead);
+  const clean = electClean(image, state);
   if (clean !== -1) return { leader: clean, isr };
-  const unclean = electUnclean(replicas, mayLead);
+  const unclean = electUnclean(image, state);
   if (unclean !== null) return unclean;
   const message = `None of the replicas is available: ${replicas.join(", ")}`;
   return failure("ELIGIBLE_LEADERS_NOT_AVAILABLE", message);

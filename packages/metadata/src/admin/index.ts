@@ -3,6 +3,8 @@
 
 export * from "./alter-client-quotas.ts";
 export * from "./alter-configs.ts";
+export * from "./alter-reassignments.ts";
+export * from "./alter-replication-factor.ts";
 export * from "./alter-users.ts";
 export * from "./create-acls.ts";
 export * from "./create-partitions.ts";
@@ -11,5 +13,6 @@ export * from "./delete-acls.ts";
 export * from "./delete-topics.ts";
 export * from "./elect-leaders.ts";
 export * from "./finalize-metadata-version.ts";
+export * from "./set-broker-mode.ts";
 export * from "./unregister-broker.ts";
 export * from "./update-features.ts";

@@ -1,7 +1,7 @@
 import { type Failure, failure, type NodeId, type Steps } from "@sordini/base";
 import { clusterResource } from "../authorization.ts";
 import type { Progress } from "../broker-commands.ts";
-import type { Image } from "../image.ts";
+import { type Image, replicaCountOf } from "../image.ts";
 import { notRegistered } from "../plan/brokers.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import { removeFromIsrs } from "../plan/leadership.ts";
@@ -16,6 +16,8 @@ export interface UnregisterBroker {
 
 export interface UnregisterBrokerReply extends Progress {
   readonly kind: "unregisterBroker";
+  /** The number of replicas that are still assigned to the id, and should be moved away. */
+  readonly replicasLeft: number;
 }
 
 export const unregisterBroker: AdminCommandDefinition<UnregisterBroker, UnregisterBrokerReply> = {
@@ -50,5 +52,6 @@ function* planUnregisterBroker(
       brokerEpoch: broker.brokerEpoch,
     });
   }
-  return draft.plan({ kind: "unregisterBroker", remaining });
+  const replicasLeft = replicaCountOf(draft.image, brokerId);
+  return draft.plan({ kind: "unregisterBroker", remaining, replicasLeft });
 }

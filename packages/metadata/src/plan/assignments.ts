@@ -1,9 +1,10 @@
 import { bounded, type Failure, failure, type NodeId } from "@sordini/base";
 import { counted } from "../counted.ts";
-import { brokersOf, type Image, isLive } from "../image.ts";
-import { placeReplicas } from "../placement.ts";
+import { brokerModeOf, brokersOf, type Image, isLive } from "../image.ts";
+import { type PlacementBroker, placeReplicas } from "../placement.ts";
 import type { PartitionRecord } from "../records.ts";
 import type { PlanContext } from "./draft.ts";
+import { electClean } from "./elections.ts";
 
 export interface ReplicaAssignment {
   readonly partition: number;
@@ -22,17 +23,11 @@ export function assignByPlacement(
   request: { readonly partitions: number; readonly replicationFactor: number },
   context: PlanContext,
 ): Assignment | Failure {
-  const { replicationFactor } = request;
-  const brokers = brokersOf(image).map((broker) => ({ ...broker, live: isLive(broker) }));
-  if (replicationFactor > brokers.length) {
-    return failure(
-      "INVALID_REPLICATION_FACTOR",
-      `Replication factor ${replicationFactor} needs ${counted(replicationFactor, "broker")}, ` +
-        `but the cluster has ${brokers.length}`,
-    );
-  }
+  const tooFew = checkBrokerCount(image, request.replicationFactor);
+  if (tooFew !== null) return tooFew;
+  const brokers = placementBrokers(image);
   if (!brokers.some((broker) => broker.live)) {
-    const isAnyRunning = brokers.some((broker) => !broker.fenced);
+    const isAnyRunning = brokers.some(({ brokerId }) => !image.brokers.get(brokerId)?.fenced);
     const advice = isAnyRunning
       ? "the running brokers are shutting down or have a full disk"
       : "start a broker";
@@ -44,10 +39,30 @@ export function assignByPlacement(
   return placeReplicas(brokers, { ...request, rng: context.rng });
 }
 
+/** Returns the brokers that may receive new replicas, which are all that are not draining. */
+export function placementBrokers(image: Image): readonly PlacementBroker[] {
+  return brokersOf(image)
+    .filter(({ mode }) => mode !== "draining")
+    .map((broker) => ({ brokerId: broker.brokerId, rack: broker.rack, live: isLive(broker) }));
+}
+
+/** Returns INVALID_REPLICATION_FACTOR if too few brokers may receive new replicas. */
+export function checkBrokerCount(image: Image, replicationFactor: number): Failure | null {
+  const count = placementBrokers(image).length;
+  if (replicationFactor <= count) return null;
+  const draining = image.brokers.size - count;
+  const note = draining === 0 ? "" : `, not counting ${counted(draining, "draining broker")}`;
+  return failure(
+    "INVALID_REPLICATION_FACTOR",
+    `Replication factor ${replicationFactor} needs ${counted(replicationFactor, "broker")}, ` +
+      `but the cluster has ${count}${note}`,
+  );
+}
+
 /**
  * Validates a manual assignment. Partition numbers must be consecutive from `firstPartition`, and
  * each partition needs `replicationFactor` distinct registered brokers, at least one of them live.
- * Returns INVALID_REPLICA_ASSIGNMENT otherwise.
+ * None may be draining. Returns INVALID_REPLICA_ASSIGNMENT otherwise.
  */
 export function assignManually(
   image: Image,
@@ -71,17 +86,33 @@ function checkReplicas(
   replicas: readonly NodeId[],
   replicationFactor: number,
 ): string | null {
-  if (replicas.length === 0) return "has no replicas: specify at least one broker";
-  if (replicas.length !== replicationFactor) {
+  if (replicas.length > 0 && replicas.length !== replicationFactor) {
     const count = counted(replicas.length, "replica");
     return `has ${count}, but the replication factor is ${replicationFactor}`;
   }
-  if (new Set(replicas).size !== replicas.length)
-    return `lists a broker more than once: ${bounded(replicas.join())}`;
-  const unknown = replicas.find((id) => !image.brokers.has(id));
-  if (unknown !== undefined) return `lists broker ${unknown}, which is not registered`;
+  const problem = checkBrokers(image, { replicas, existing: [] });
+  if (problem !== null) return problem;
   if (replicas.some((id) => isLive(image.brokers.get(id)))) return null;
   return `lists only brokers that are fenced or shutting down: ${bounded(replicas.join())}`;
+}
+
+/**
+ * Describes what is wrong with a list of replicas, or returns null. A broker that is draining or no
+ * longer registered may keep an `existing` replica, so that replicas can be moved one at a time.
+ */
+export function checkBrokers(
+  image: Image,
+  { replicas, existing }: Readonly<Record<"replicas" | "existing", readonly NodeId[]>>,
+): string | null {
+  if (replicas.length === 0) return "has no replicas: specify at least one broker";
+  if (new Set(replicas).size !== replicas.length) {
+    return `lists a broker more than once: ${bounded(replicas.join())}`;
+  }
+  const added = replicas.filter((id) => !existing.includes(id));
+  const unknown = added.find((id) => !image.brokers.has(id));
+  if (unknown !== undefined) return `lists broker ${unknown}, which is not registered`;
+  const draining = added.find((id) => brokerModeOf(image, id) === "draining");
+  return draining === undefined ? null : `lists broker ${draining}, which is being drained`;
 }
 
 function invalid(message: string): Failure {
@@ -90,7 +121,7 @@ function invalid(message: string): Failure {
 
 /**
  * Returns the record for a new partition. Its log is empty, so all live replicas are in sync, and
- * the first of them becomes the leader.
+ * one of them becomes the leader.
  */
 export function newPartition(
   image: Image,
@@ -105,7 +136,7 @@ export function newPartition(
     partition: id.partition,
     replicas,
     isr: live.toSorted((a, b) => a - b),
-    leader: live[0] ?? -1,
+    leader: electClean(image, { replicas, isr: live }),
     leaderEpoch: 0,
     partitionEpoch: 0,
   };

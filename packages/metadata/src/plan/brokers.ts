@@ -21,6 +21,7 @@ import type {
 import { type BrokerImage, type Image, isLive, leadershipsOf, replicasOn } from "../image.ts";
 import { registeredBrokersMax } from "../limits.ts";
 import { metadataVersionOf, supportedLevelOf } from "../metadata-version.ts";
+import { originalReplicas } from "../reassignments.ts";
 import type { BrokerChanged, PartitionState } from "../records.ts";
 import { Draft, type Plan, type PlanContext } from "./draft.ts";
 import { electForOfflinePartitions, handOverLeadership, removeFromIsrs } from "./leadership.ts";
@@ -76,6 +77,7 @@ export function* planRegisterBroker(
     fenced: true,
     inControlledShutdown: false,
     supportedLevel,
+    ...(known?.mode === undefined ? {} : { mode: known.mode }),
   });
   return draft.plan({ kind: "registerBroker", brokerEpoch, remaining: 0 });
 }
@@ -179,6 +181,7 @@ function fence(draft: Draft, broker: BrokerImage, context: PlanContext): Steps<n
 export function* planShutDownBroker(
   image: Image,
   command: ShutDownBroker,
+  context: PlanContext,
 ): Steps<Plan<ShutDownBrokerReply> | Failure> {
   const broker = registeredBroker(image, command);
   if (isFailure(broker)) return broker;
@@ -186,10 +189,11 @@ export function* planShutDownBroker(
   const draft = new Draft(image);
   if (!broker.inControlledShutdown)
     draft.add(brokerChanged(broker, { inControlledShutdown: true }));
-  const remaining = yield* handOverLeadership(draft, brokerId);
+  const remaining = yield* handOverLeadership(draft, brokerId, context);
   const isSuccessor = (id: NodeId) => isLive(draft.image.brokers.get(id));
+  // A replica that a move is still copying could take hours, so it is not worth waiting for.
   const waiting = leadershipsOf(draft.image, brokerId).filter((state) =>
-    state.replicas.some(isSuccessor),
+    originalReplicas(state).some(isSuccessor),
   );
   return draft.plan({ kind: "shutDownBroker", remaining, leadershipsLeft: waiting.length });
 }

@@ -1,7 +1,7 @@
 import { type Failure, itemsPerTickMax, type Rng, type Steps } from "@sordini/base";
 import type { Image } from "../image.ts";
 import { changesPerPlanMax, partitionsPerPlanMax } from "../limits.ts";
-import type { MetadataRecord, PartitionChanged, PartitionRecord } from "../records.ts";
+import type { MetadataRecord, PartitionRecord, PartitionUpdate } from "../records.ts";
 import { replay, replayAll } from "../replay.ts";
 
 /** The result of planning. The caller commits `records` as one batch and then sends `reply`. */
@@ -56,11 +56,11 @@ export class Draft {
   add(record: MetadataRecord): void {
     this.#image = replay(this.#image, record);
     this.#records.push(record);
-    if (record.kind === "partition" || record.kind === "partitionChanged") this.#partitions++;
+    if ("partitionEpoch" in record) this.#partitions++;
   }
 
   /** Adds independent partition records in bulk, yielding between steps. */
-  *addPartitions(records: readonly (PartitionRecord | PartitionChanged)[]): Steps<void> {
+  *addPartitions(records: readonly (PartitionRecord | PartitionUpdate)[]): Steps<void> {
     for (let from = 0; from < records.length; from += itemsPerTickMax) {
       if (from > 0) yield;
       const chunk = records.slice(from, from + itemsPerTickMax);

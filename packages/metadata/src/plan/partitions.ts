@@ -10,18 +10,21 @@ import { type Image, isLive, partitionOf } from "../image.ts";
 import { partitionsPerPlanMax } from "../limits.ts";
 import type { PartitionState } from "../records.ts";
 import { registeredProcess } from "./brokers.ts";
-import { Draft, type Plan } from "./draft.ts";
-import { electClean, partitionChanged } from "./leadership.ts";
+import { Draft, type Plan, type PlanContext } from "./draft.ts";
+import { electClean, type Leadership } from "./elections.ts";
+import { updatePartition } from "./partition-updates.ts";
 
 /**
  * Plans the ISR changes that a broker proposes (KIP-497). Each change is a compare-and-set on the
  * partition epoch (I19). A replica joins only under the broker epoch in which the leader saw it
  * catch up (I18). Any replica may remove itself. STALE_BROKER_EPOCH fails the whole request, and
- * all other errors are reported per partition.
+ * all other errors are reported per partition. A change that completes a move may also remove
+ * replicas and replace the leader.
  */
 export function planAlterPartition(
   image: Image,
   command: AlterPartition,
+  context: PlanContext,
 ): Plan<AlterPartitionReply> | Failure {
   const sender = registeredProcess(image, command);
   if (isFailure(sender)) return sender;
@@ -30,14 +33,21 @@ export function planAlterPartition(
     return failure("INVALID_REQUEST", message);
   }
   const draft = new Draft(image);
-  const results = command.changes.map((change) => alterOne(draft, command, change));
+  const { brokerId } = command;
+  const results = command.changes.map((change) => alterOne(draft, { brokerId, change }, context));
   return draft.plan({ kind: "alterPartition", results });
+}
+
+/** A change, and the broker that proposes it. */
+interface Proposal {
+  readonly brokerId: NodeId;
+  readonly change: IsrChange;
 }
 
 function alterOne(
   draft: Draft,
-  { brokerId }: AlterPartition,
-  change: IsrChange,
+  { brokerId, change }: Proposal,
+  context: PlanContext,
 ): PartitionState | IsrChangeFailure {
   const { topicId, partition } = change;
   const current = partitionOf(draft.image, change) ?? null;
@@ -46,7 +56,7 @@ function alterOne(
   }
   const { leaderEpoch } = change;
   if (change.isr.every((member) => member.brokerId !== brokerId)) {
-    return resign(draft, current, { brokerId, change });
+    return resign(draft, { brokerId, change, current }, context);
   }
   const sender = checkSender(current, { brokerId, leaderEpoch });
   if (sender === null && isCommitted(current, change)) return current;
@@ -61,8 +71,17 @@ function alterOne(
   const isr = change.isr.map((member) => member.brokerId);
   // The epoch is incremented even if the ISR is unchanged. The leader sends such a proposal after a
   // lost response, and only a new epoch guarantees that the earlier one can no longer commit (I19).
-  draft.add(partitionChanged(current, { leader: brokerId, isr }));
-  return partitionOf(draft.image, change) ?? current;
+  return addChange(draft, { state: current, leader: brokerId, isr }, context);
+}
+
+/** Adds the record for a new leader and ISR, and returns the resulting state. */
+function addChange(
+  draft: Draft,
+  { state, leader, isr }: { readonly state: PartitionState } & Leadership,
+  context: PlanContext,
+): PartitionState {
+  draft.add(updatePartition(draft.image, { state, next: { ...state, leader, isr } }, context));
+  return partitionOf(draft.image, state) as PartitionState;
 }
 
 /**
@@ -72,18 +91,19 @@ function alterOne(
  *
  * The leader epoch is incremented even if the leader stays the same. Acknowledgements from the
  * corrupt log, or a proposal that includes this replica, may still be in flight, and the new epoch
- * invalidates both (I17, I18). A record increments the epoch only if it changes the leader, so the
- * plan sets the leader to -1 first and then restores it.
+ * invalidates both (I17, I18). An ISR change alone does not increment the epoch, so the plan sets
+ * the leader to -1 first and then restores it.
  */
 function resign(
   draft: Draft,
-  current: PartitionState,
-  { brokerId, change }: { readonly brokerId: NodeId; readonly change: IsrChange },
+  { brokerId, change, current }: Proposal & { readonly current: PartitionState },
+  context: PlanContext,
 ): PartitionState | IsrChangeFailure {
   const remainingIsr = current.isr.filter((member) => member !== brokerId);
-  const mayLead = (id: NodeId) => id !== brokerId && isLive(draft.image.brokers.get(id));
   const isVacant = current.leader === brokerId || current.leader === -1;
-  const leader = isVacant ? electClean(current.replicas, remainingIsr, mayLead) : current.leader;
+  const leader = isVacant
+    ? electClean(draft.image, { ...current, isr: remainingIsr })
+    : current.leader;
   const { leaderEpoch, partitionEpoch, isr } = change;
   const refused =
     checkLeaderEpoch(current, leaderEpoch) ??
@@ -92,10 +112,10 @@ function resign(
     (leader === -1 ? noSuccessor(brokerId) : null);
   const { topicId, partition } = current;
   if (refused !== null) return { ...refused, topicId, partition, current };
-  if (!isVacant) draft.add(partitionChanged(current, { leader: -1, isr: remainingIsr }));
-  const before = partitionOf(draft.image, change) ?? current;
-  draft.add(partitionChanged(before, { leader, isr: remainingIsr }));
-  return partitionOf(draft.image, change) ?? current;
+  const vacant = isVacant
+    ? current
+    : addChange(draft, { state: current, leader: -1, isr: remainingIsr }, context);
+  return addChange(draft, { state: vacant, leader, isr: remainingIsr }, context);
 }
 
 function checkLeaving(

@@ -7,10 +7,9 @@ export default {
   edits: [
     {
       file: "packages/metadata/src/admin/elect-leaders.ts",
-      fragment:
-        "if (isr.includes(preferred) && mayLead(preferred)) return { leader: preferred, isr };",
+      fragment: "if (isr.includes(preferred) && mayLead) return { leader: preferred, isr };",
       replacement:
-        "if (mayLead(preferred)) {\n    " +
+        "if (mayLead) {\n    " +
         "return { leader: preferred, isr: [...new Set([...isr, preferred])] };\n  " +
         "}",
     },

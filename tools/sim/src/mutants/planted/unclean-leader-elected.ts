@@ -6,7 +6,7 @@ export default {
   breaks: ["I16", "B36"],
   edits: [
     {
-      file: "packages/metadata/src/plan/leadership.ts",
+      file: "packages/metadata/src/plan/elections.ts",
       fragment: "return topicConfigValue(",
       replacement: 'return topic !== "" || topicConfigValue(',
     },

@@ -1,0 +1,122 @@
+import { type Failure, failure, itemsPerTickMax, type Steps } from "@sordini/base";
+import { clusterResource, topicResource } from "../authorization.ts";
+import {
+  type Image,
+  partitionsOf,
+  replicaCountOf,
+  topicByName,
+  type TopicImage,
+} from "../image.ts";
+import { reassignmentsMax } from "../limits.ts";
+import { ReplicaResizer } from "../placement.ts";
+import { checkBrokerCount, placementBrokers } from "../plan/assignments.ts";
+import type { Plan, PlanContext } from "../plan/draft.ts";
+import { checkMovesSupported, MoveBatch } from "../plan/move-batch.ts";
+import { minInSyncReplicas, startMove } from "../plan/moves.ts";
+import { targetReplicas } from "../reassignments.ts";
+import { boolean, int32, text } from "../shapes.ts";
+import { unknownTopicName } from "../topic-names.ts";
+import type { ReassignmentResult } from "./alter-reassignments.ts";
+import type { AdminCommandDefinition } from "./definition.ts";
+import { isAtLeastOne } from "./topic-requests.ts";
+
+/** Reassigns every partition of a topic that has another number of replicas. */
+export interface AlterReplicationFactor {
+  readonly kind: "alterReplicationFactor";
+  readonly topic: string;
+  readonly replicationFactor: number;
+  readonly validateOnly: boolean;
+}
+
+/** One result for each partition of the topic, in order. */
+export interface AlterReplicationFactorReply {
+  readonly kind: "alterReplicationFactor";
+  readonly results: readonly ReassignmentResult[];
+}
+
+export const alterReplicationFactor: AdminCommandDefinition<
+  AlterReplicationFactor,
+  AlterReplicationFactorReply
+> = {
+  fields: { topic: text, replicationFactor: int32, validateOnly: boolean },
+  // The reply describes the topic's partitions.
+  authorize: ({ topic }, permissions) =>
+    permissions.check("alter", clusterResource) ??
+    permissions.check("describe", topicResource(topic)),
+  audit: ({ topic, replicationFactor }, reply) => [
+    {
+      resource: `topic:${topic}`,
+      detail: `replication.factor=${replicationFactor}`,
+      result: reply?.results.find((result) => "error" in result),
+    },
+  ],
+  plan: planAlterReplicationFactor,
+  awaitsReplay: false,
+};
+
+function* planAlterReplicationFactor(
+  image: Image,
+  command: AlterReplicationFactor,
+  context: PlanContext,
+): Steps<Plan<AlterReplicationFactorReply> | Failure> {
+  const { replicationFactor } = command;
+  const topic = topicByName(image, command.topic);
+  if (topic === undefined) return unknownTopicName(command.topic);
+  const refused =
+    checkMovesSupported(image) ?? checkFactor(image, { topic, replicationFactor }, context);
+  if (refused !== null) return refused;
+  const resizer = new ReplicaResizer(placementBrokers(image), {
+    replicaCountOf: (brokerId) => replicaCountOf(image, brokerId),
+  });
+  const batch = new MoveBatch(image, context);
+  const results: ReassignmentResult[] = [];
+  for (const state of partitionsOf(topic)) {
+    const target = resizer.resize({ ...state, replicas: targetReplicas(state) }, replicationFactor);
+    const change = batch.add({ state, next: startMove(state, target) });
+    results.push({ topic: topic.name, partition: state.partition, ...change });
+    if (results.length % itemsPerTickMax === 0) yield;
+  }
+  return yield* batch.plan({ kind: "alterReplicationFactor", results }, command);
+}
+
+function checkFactor(
+  image: Image,
+  { topic, replicationFactor }: { readonly topic: TopicImage; readonly replicationFactor: number },
+  context: PlanContext,
+): Failure | null {
+  if (!isAtLeastOne(replicationFactor)) {
+    return invalid(`Invalid replication factor ${replicationFactor}: use 1 or more`);
+  }
+  if (topic.partitions.size > reassignmentsMax) {
+    return failure(
+      "POLICY_VIOLATION",
+      `Topic '${topic.name}' has ${topic.partitions.size} partitions, but at most ` +
+        `${reassignmentsMax} can move at once: use \`sordini partition move\``,
+    );
+  }
+  const factors = partitionsOf(topic).map((state) => targetReplicas(state).length);
+  const minInSync = minInSyncReplicas(image, topic, context);
+  if (replicationFactor < minInSync && factors.some((each) => each > replicationFactor)) {
+    return invalid(
+      `Replication factor ${replicationFactor} is below min.insync.replicas=${minInSync} of ` +
+        `topic '${topic.name}': set its min.insync.replicas to ${replicationFactor} first`,
+    );
+  }
+  if (factors.every((each) => each >= replicationFactor)) return null;
+  return checkBrokerCount(image, replicationFactor) ?? checkRackCount(image, replicationFactor);
+}
+
+/** In a cluster that spans racks, a replica in an occupied rack does not survive more failures. */
+function checkRackCount(image: Image, replicationFactor: number): Failure | null {
+  const racks = new Set(placementBrokers(image).map(({ rack }) => rack));
+  if (racks.has(null) || racks.size === 1 || racks.size >= replicationFactor) return null;
+  return invalid(
+    `Replication factor ${replicationFactor} needs ${replicationFactor} racks, but the cluster ` +
+      `has ${racks.size}. To let replicas share a rack, choose their brokers with ` +
+      "`sordini partition move`",
+  );
+}
+
+function invalid(message: string): Failure {
+  return failure("INVALID_REPLICATION_FACTOR", message);
+}

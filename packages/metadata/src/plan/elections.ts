@@ -1,0 +1,57 @@
+import type { NodeId } from "@sordini/base";
+import { topicConfigValue } from "../effective-configs.ts";
+import { brokerModeOf, type Image, isLive } from "../image.ts";
+import { originalReplicas } from "../reassignments.ts";
+import type { PartitionState } from "../records.ts";
+import type { PlanContext } from "./draft.ts";
+
+// These functions choose a partition's leader. A broker that is in maintenance or draining is
+// chosen only if no other broker can lead, because availability comes first.
+
+export type Leadership = Pick<PartitionState, "leader" | "isr">;
+
+/** Returns the first replica in preference order that is in sync and may lead, or -1. */
+export function electClean(
+  image: Image,
+  { replicas, isr }: Pick<PartitionState, "replicas" | "isr">,
+): NodeId {
+  const inSync = replicas.filter((id) => isr.includes(id));
+  return bestCandidate(image, inSync) ?? -1;
+}
+
+/**
+ * Elects a replica outside the ISR and makes it the only member. Returns null if none may lead. A
+ * replica that a move is adding comes last, because its log may still be empty.
+ */
+export function electUnclean(
+  image: Image,
+  state: Pick<PartitionState, "replicas" | "reassignment">,
+): Leadership | null {
+  const leader =
+    bestCandidate(image, originalReplicas(state)) ?? bestCandidate(image, state.replicas);
+  return leader === undefined ? null : { leader, isr: [leader] };
+}
+
+/** Returns the leader, or its successor if it is in maintenance or draining and has one. */
+export function leaderAfterHandover(
+  image: Image,
+  state: Pick<PartitionState, "replicas" | "isr" | "leader">,
+): NodeId {
+  if (brokerModeOf(image, state.leader) === "active") return state.leader;
+  const successor = electClean(image, state);
+  return successor !== -1 && brokerModeOf(image, successor) === "active" ? successor : state.leader;
+}
+
+export function uncleanAllowed(
+  image: Image,
+  { topicId }: PartitionState,
+  context: PlanContext,
+): boolean {
+  const topic = image.topics.get(topicId)?.name ?? "";
+  return topicConfigValue(image, { topic, key: "unclean.leader.election.enable" }, context);
+}
+
+function bestCandidate(image: Image, candidates: readonly NodeId[]): NodeId | undefined {
+  const live = candidates.filter((id) => isLive(image.brokers.get(id)));
+  return live.find((id) => brokerModeOf(image, id) === "active") ?? live[0];
+}

@@ -1,0 +1,69 @@
+import { type Failure, failure, type NodeId, type Steps } from "@sordini/base";
+import type { Image } from "../image.ts";
+import { reassignmentsMax } from "../limits.ts";
+import { checkRecordLevel } from "../metadata-version.ts";
+import { reassignmentCount, targetReplicas } from "../reassignments.ts";
+import type { PartitionState, PartitionUpdate } from "../records.ts";
+import { Draft, type Plan, type PlanContext } from "./draft.ts";
+import { completeMove } from "./moves.ts";
+import { type PartitionChange, updatePartition } from "./partition-updates.ts";
+
+/** What a command did to the assignment of one partition. */
+export interface AssignmentChange {
+  /** The replicas before the command. If the partition was moving, this is that move's target. */
+  readonly before: readonly NodeId[];
+  /** The replicas that the partition has now, or will have when its move completes. */
+  readonly after: readonly NodeId[];
+  /** False if the partition already has the replicas `after`, so there is nothing to wait for. */
+  readonly isMoving: boolean;
+}
+
+/** Returns UNSUPPORTED_VERSION until every node of the cluster understands reassignments. */
+export function checkMovesSupported(image: Image): Failure | null {
+  const problem = checkRecordLevel("partitionReassigned", image);
+  return problem === null ? null : failure("UNSUPPORTED_VERSION", problem);
+}
+
+/** Collects the reassignments of one command. Each partition may be added only once. */
+export class MoveBatch {
+  readonly #image: Image;
+  readonly #context: PlanContext;
+  readonly #records: PartitionUpdate[] = [];
+  #movingCount: number;
+
+  constructor(image: Image, context: PlanContext) {
+    this.#image = image;
+    this.#context = context;
+    this.#movingCount = reassignmentCount(image);
+  }
+
+  /** Adds a change, or returns POLICY_VIOLATION. A change without an effect writes no record. */
+  add({ state, next: requested }: PartitionChange): AssignmentChange | Failure {
+    const next = completeMove(this.#image, requested, this.#context) ?? requested;
+    const isMoving = next.reassignment !== undefined;
+    const movingCount =
+      this.#movingCount + Number(isMoving) - Number(state.reassignment !== undefined);
+    if (movingCount > reassignmentsMax) {
+      const message = `At most ${reassignmentsMax} partitions can move at once: retry later`;
+      return failure("POLICY_VIOLATION", message);
+    }
+    this.#movingCount = movingCount;
+    if (!haveSameAssignment(state, next)) {
+      this.#records.push(updatePartition(this.#image, { state, next }, this.#context));
+    }
+    return { before: targetReplicas(state), after: targetReplicas(next), isMoving };
+  }
+
+  *plan<R>(reply: R, options: { readonly validateOnly: boolean }): Steps<Plan<R>> {
+    const draft = new Draft(this.#image);
+    yield* draft.addPartitions(this.#records);
+    return draft.plan(reply, options);
+  }
+}
+
+function haveSameAssignment(a: PartitionState, b: PartitionState): boolean {
+  return (
+    a.replicas.join() === b.replicas.join() &&
+    a.reassignment?.removing.length === b.reassignment?.removing.length
+  );
+}

@@ -1,0 +1,104 @@
+import { type Failure, failure, type NodeId } from "@sordini/base";
+import { topicConfigValue } from "../effective-configs.ts";
+import { type Image, isLive } from "../image.ts";
+import { originalReplicas, targetReplicas } from "../reassignments.ts";
+import type { PartitionState } from "../records.ts";
+import type { PlanContext } from "./draft.ts";
+import { electClean, electUnclean, uncleanAllowed } from "./elections.ts";
+
+// These are the transitions of a partition reassignment (KIP-455, docs/adr/0049). Each returns the
+// next state with the old epochs, and `updatePartition` turns that state into a record.
+
+/**
+ * Starts a move to `target`, or redirects the running move. A replica that only an earlier target
+ * wanted is dropped at once if it is out of sync. If it is in sync, it may be what keeps the
+ * partition available, so it stays until the move completes.
+ */
+export function startMove(state: PartitionState, target: readonly NodeId[]): PartitionState {
+  const original = originalReplicas(state);
+  const adding = target.filter((id) => !original.includes(id));
+  const removing = state.replicas
+    .filter((id) => !target.includes(id) && (original.includes(id) || state.isr.includes(id)))
+    .sort((a, b) => a - b);
+  if (adding.length + removing.length === 0) return restrictTo(state, target);
+  const reassignment = { adding, removing, original };
+  return { ...state, replicas: [...target, ...removing], reassignment };
+}
+
+/**
+ * Returns the state after the partition's move, or null if it has none or the move must go on. A
+ * move completes when the partition has a leader and the following replicas are in sync:
+ *
+ * - every replica that the move adds;
+ * - the whole target, if it is smaller than the original assignment (KAFKA-15665). Otherwise, a
+ *   dead replica that stays does not block the move (KAFKA-19975);
+ * - `min.insync.replicas` of the target, or all of it if it has fewer.
+ */
+export function completeMove(
+  image: Image,
+  state: PartitionState,
+  context: PlanContext,
+): PartitionState | null {
+  const { reassignment, isr, leader } = state;
+  if (reassignment === undefined || leader === -1) return null;
+  const target = targetReplicas(state);
+  // Fencing can take several plans, so the ISR may still list a broker that is down.
+  const inSync = target.filter((id) => isr.includes(id) && isLive(image.brokers.get(id)));
+  const required = target.length < reassignment.original.length ? target : reassignment.adding;
+  if (!required.every((id) => inSync.includes(id))) return null;
+  if (inSync.length < Math.min(minInSyncReplicas(image, state, context), target.length)) {
+    return null;
+  }
+  return withLeaderInIsr(image, restrictTo(state, target));
+}
+
+/**
+ * Returns the state with the original replicas, or NO_REASSIGNMENT_IN_PROGRESS. Unless the topic
+ * allows unclean elections, it returns INVALID_REPLICA_ASSIGNMENT if the partition depends on the
+ * added replicas to reach `min.insync.replicas`. It never takes a partition offline (KAFKA-14424).
+ */
+export function cancelMove(
+  image: Image,
+  state: PartitionState,
+  context: PlanContext,
+): PartitionState | Failure {
+  if (state.reassignment === undefined) {
+    return failure("NO_REASSIGNMENT_IN_PROGRESS", "The partition is not being reassigned");
+  }
+  const { original } = state.reassignment;
+  const restored = withLeaderInIsr(image, restrictTo(state, original));
+  if (restored.isr.length === state.isr.length) return restored;
+  const needed = Math.min(minInSyncReplicas(image, state, context), original.length);
+  const hasLeader = restored.leader !== -1;
+  if (hasLeader && restored.isr.length >= needed) return restored;
+  if (uncleanAllowed(image, state, context)) {
+    const elected = hasLeader ? restored : electUnclean(image, restored);
+    if (elected !== null) return { ...restored, ...elected };
+  }
+  const available = restored.isr.filter((id) => isLive(image.brokers.get(id)));
+  return failure(
+    "INVALID_REPLICA_ASSIGNMENT",
+    `Cannot cancel the move: the partition needs ${needed} of its original replicas ` +
+      `${original.join(", ")} in sync, but has ${available.length}. Move it back to those ` +
+      "brokers instead, which waits until they have caught up",
+  );
+}
+
+export function minInSyncReplicas(
+  image: Image,
+  { topicId }: Pick<PartitionState, "topicId">,
+  context: PlanContext,
+): number {
+  const topic = image.topics.get(topicId)?.name ?? "";
+  return topicConfigValue(image, { topic, key: "min.insync.replicas" }, context);
+}
+
+/** Ends the move, and keeps only `replicas`. */
+function restrictTo(state: PartitionState, replicas: readonly NodeId[]): PartitionState {
+  const { reassignment: _, ...rest } = state;
+  return { ...rest, replicas, isr: state.isr.filter((id) => replicas.includes(id)) };
+}
+
+function withLeaderInIsr(image: Image, state: PartitionState): PartitionState {
+  return state.isr.includes(state.leader) ? state : { ...state, leader: electClean(image, state) };
+}
