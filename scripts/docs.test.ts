@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, posix } from "node:path";
+import { eventTypes } from "@sordini/base";
 import { compatibilityPage } from "@sordini/compat/compatibility-page";
 import { readResults } from "@sordini/compat/results";
 import { describe, expect, test, vi } from "vitest";
@@ -93,6 +94,13 @@ test("source files that the contributor documentation mentions exist", () => {
   );
   expect(missing).toEqual([]);
 });
+
+test("docs/operations/events.md lists every type of event with its level", () => {
+  const rows = [...read("docs/operations/events.md").matchAll(/^\| `([a-z.]+)` \| (\w+) \|/gm)];
+  const expected = Object.entries(eventTypes).map(([type, { level }]) => [type, level]);
+  expect(rows.map(([, type, level]) => [type, level])).toEqual(expected);
+});
+
 describe("docs/operations/log-messages.md", () => {
   const sources = serverSources();
 

@@ -16,6 +16,7 @@ export const protoFiles = [
   "sordini/security/v1/acl.proto",
   "sordini/security/v1/quota.proto",
   "sordini/operations/v1/lag.proto",
+  "sordini/operations/v1/event.proto",
   "sordini/peer/v1/peer.proto",
   "sordini/node/v1/node.proto",
   "sordini/security/v1/authentication.proto",

@@ -15,6 +15,8 @@ const outside = /^packages\/(cli|client|testing)\//;
 export const computedMessages: Readonly<Record<string, readonly string[]>> = {
   "persistent-problem-logger.ts: problem.logMessage": [],
   "rate-limited-logger.ts: logMessage": [],
+  // docs/operations/events.md lists the events.
+  "event-log.ts: message": [],
   "log.ts: fields ?? {}": [],
   "log.ts: { lines }": ["Dropped log lines that could not be written"],
   "raft-node.ts: opened.reason": ["The Raft log is corrupt ...", "The Raft log was corrupt ..."],

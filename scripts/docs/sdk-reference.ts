@@ -38,6 +38,7 @@ export function sdkPage(): string {
     "User administration": ["./types/user-admin.ts"],
     "Quota administration": ["./types/quota-admin.ts"],
     Connections: ["./types/connection-admin.ts"],
+    Events: ["./types/event-admin.ts"],
     "Logging and tracing": ["./types/diagnostics.ts"],
     Errors: ["./errors.ts"],
   });

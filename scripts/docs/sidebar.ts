@@ -33,6 +33,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Disk failures": "operations/disk-failures",
     "Replace a controller": "operations/replace-a-controller",
     "Recover a lost quorum": "recover-a-quorum",
+    Events: "operations/events",
     "Log messages": "operations/log-messages",
   },
   Security: {

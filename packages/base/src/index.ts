@@ -5,6 +5,7 @@ export * from "./crc32c.ts";
 export * from "./endpoints.ts";
 export * from "./epoch-history.ts";
 export * from "./errors.ts";
+export * from "./events/index.ts";
 export * from "./fair-scheduler.ts";
 export * from "./fifo.ts";
 export * from "./hex.ts";

@@ -2,6 +2,7 @@ import type {
   Clock,
   ControllerAddress,
   Crc32c,
+  EventLog,
   LogSink,
   Millis,
   NodeId,
@@ -56,6 +57,8 @@ export interface BrokerOptions extends PipelineOptions {
   /** Matches topic names for groups that subscribe by a pattern. */
   readonly matchTopics: MatchTopics;
   readonly log: LogSink;
+  /** The event log of this node, which a controller in the same process shares. */
+  readonly events: EventLog;
   /** Enables ACLs. Without these settings or an `authorizer`, every client may do everything. */
   readonly aclSettings?: AclSettings | undefined;
   /** Called when another process has registered with this broker's id. This one must shut down. */

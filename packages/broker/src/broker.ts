@@ -1,8 +1,9 @@
 import {
   type BrokerEpoch,
   Budget,
-  type Failure,
+  type EventLog,
   failure,
+  type Failure,
   isFailure,
   type Millis,
   type ScramUsers,
@@ -43,7 +44,7 @@ export class Broker {
   #session: ControllerSession | undefined;
 
   constructor(options: BrokerOptions) {
-    const { config, clock, timers, rng, log } = options;
+    const { config, clock, timers, rng, log, events } = options;
     this.#options = options;
     this.#components = createComponents(options, {
       brokerEpoch: () => this.brokerEpoch,
@@ -63,10 +64,11 @@ export class Broker {
       view,
       timers,
       log,
+      events,
       checkMs: config.retentionCheckMs,
       onOffline: (partition) => this.#manager?.onPartitionIdle(partition),
     });
-    this.#cleaner = new LogCleaner({ partitions, view, timers, log, clock, rng });
+    this.#cleaner = new LogCleaner({ partitions, view, timers, log, events, clock, rng });
   }
 
   /** The broker's epoch, or -1 before its first session with a controller. */
@@ -77,6 +79,11 @@ export class Broker {
   /** Whether the active controller keeps this broker from leading. A broker starts fenced. */
   get isFenced(): boolean {
     return this.#session?.fenced ?? true;
+  }
+
+  /** The event log of this node. */
+  get events(): EventLog {
+    return this.#options.events;
   }
 
   /** The users against which the listeners check passwords. */

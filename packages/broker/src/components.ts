@@ -6,6 +6,7 @@ import { ActiveController } from "./controller/active-controller.ts";
 import { ClusterView } from "./controller/cluster-view.ts";
 import { ControllerClient } from "./controller/controller-client.ts";
 import { CredentialStore } from "./controller/credential-store.ts";
+import { EventCollector } from "./controller/event-collector.ts";
 import { MetadataSync } from "./controller/metadata-sync.ts";
 import { BacklogReader } from "./fetch/backlogs.ts";
 import { FetchPath } from "./fetch/fetch.ts";
@@ -75,6 +76,13 @@ function createShared(options: BrokerOptions, { hasSession }: StartedState) {
     wheel,
     client,
     sync,
+    eventCollector: new EventCollector({
+      ...options,
+      nodeId,
+      view,
+      active,
+      listener: config.replicationListener,
+    }),
     credentials: new CredentialStore(view),
     authorizer: options.authorizer ?? createAuthorizer(options, view),
     waits: new LeaderWaits({ partitions, view, timers, wheel, nodeId, sync }),

@@ -43,3 +43,4 @@ export type { ClientCursor } from "./requests/partition-operations.ts";
 export type { ListedReassignment } from "./requests/reassignment-operations.ts";
 export type { AbortRequest } from "./requests/transaction-operations.ts";
 export type { CompletedRequest, PipelineOptions, RequestObserver } from "./requests/pipeline.ts";
+export { eventEntriesPerResponseMax } from "./controller/event-collector.ts";

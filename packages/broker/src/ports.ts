@@ -1,4 +1,13 @@
-import type { ControllerAddress, Endpoint, Millis, Offset } from "@sordini/base";
+import type {
+  ControllerAddress,
+  Endpoint,
+  EventPage,
+  EventQuery,
+  Failure,
+  Millis,
+  NodeId,
+  Offset,
+} from "@sordini/base";
 import type {
   CommandReply,
   CommittedEntry,
@@ -53,6 +62,14 @@ export interface Peers {
     controller: ControllerAddress,
     timeoutMs: Millis,
   ): Promise<QuorumDescription | Redirect>;
+  /** Reads one page of another node's recent events. Never rejects. */
+  readEvents(node: NodeAddress, query: EventQuery, timeoutMs: Millis): Promise<EventPage | Failure>;
+}
+
+/** The listener on which a node serves other nodes in one of its roles. */
+export interface NodeAddress extends Endpoint {
+  readonly nodeId: NodeId;
+  readonly role: "broker" | "controller";
 }
 
 export interface ControllerRequest {

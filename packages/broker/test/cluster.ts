@@ -1,4 +1,12 @@
-import { crc32c, type Failure, isFailure, type NodeId, Prng, randomUuid } from "@sordini/base";
+import {
+  crc32c,
+  EventLog,
+  type Failure,
+  isFailure,
+  type NodeId,
+  Prng,
+  randomUuid,
+} from "@sordini/base";
 import {
   emptyImage,
   partitionOf,
@@ -107,6 +115,7 @@ export class TestCluster {
       matchTopics: (pattern, names) =>
         names.filter((name) => new RegExp(`^(?:${pattern})$`, "u").test(name)),
       rng: this.#rng,
+      events: new EventLog({ ...ports, nodeId: id }),
       ...ports,
     });
     const opening = broker.start();

@@ -97,6 +97,9 @@ export class MemoryNetwork {
         const response = this.#request({ from: node, to: controller.nodeId }, timeoutMs, respond);
         return response as Promise<CommandReply | Redirect>;
       },
+      readEvents: async ({ nodeId }, query) =>
+        this.brokers.get(nodeId)?.events.read(query) ??
+        failure("BROKER_NOT_AVAILABLE", "connection refused"),
       describeQuorum: (controller, timeoutMs) => {
         const highWatermark = () => this.#active().entries.length + 1;
         const quorum = { leaderId: controller, leaderEpoch: 1, voters: [], observers: [] };

@@ -108,6 +108,17 @@ export function startPosition(now: () => number): (text: string) => StartPositio
   };
 }
 
+/** Returns a parser for an age such as `15m`, or a date and time. It returns ms since 1970. */
+export function pastTime(now: () => number): (text: string) => number {
+  return (text) => {
+    if (/^\d+[smhd]$/.test(text)) return timeOf(`-${text}`, now);
+    if (isoTime.test(text) && Date.parse(text) >= 0) return timeOfDate(text);
+    throw new InvalidArgumentError(
+      "Expected an age such as 30s, 15m, 2h or 1d, or a time such as 2026-11-01T08:00Z.",
+    );
+  };
+}
+
 const isoTime = /^\d{4}-\d\d-\d\d(T\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)?)?$/;
 const unitMs = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const;
 

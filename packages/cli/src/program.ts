@@ -8,6 +8,7 @@ import { aclAllow, aclDeny } from "./commands/acl-create.ts";
 import { aclDelete } from "./commands/acl-delete.ts";
 import { aclList } from "./commands/acl-list.ts";
 import { aclSuggest } from "./commands/acl-suggest.ts";
+import { clusterEvents } from "./commands/cluster-events.ts";
 import { clusterInfo } from "./commands/cluster-info.ts";
 import { clusterFinalize } from "./commands/cluster-finalize.ts";
 import { clusterConnections } from "./commands/cluster-connections.ts";
@@ -134,6 +135,7 @@ function administration(context: Context): Command[] {
     ]),
     noun("cluster", "Inspect and manage brokers, leaders and upgrades.", [
       clusterInfo(context),
+      clusterEvents(context),
       clusterLogDirs(context),
       clusterConnections(context),
       clusterElectLeaders(context),

@@ -18,6 +18,7 @@ export type * from "./types/admin.ts";
 export type * from "./types/change-options.ts";
 export type * from "./types/client.ts";
 export type * from "./types/connection-admin.ts";
+export type * from "./types/event-admin.ts";
 export type * from "./types/consumer.ts";
 export type * from "./types/diagnostics.ts";
 export type * from "./types/group.ts";

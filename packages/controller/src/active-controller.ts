@@ -1,5 +1,6 @@
 import {
   type Clock,
+  type EventSink,
   failure,
   isFailure,
   type LogSink,
@@ -10,6 +11,7 @@ import {
 } from "@sordini/base";
 import {
   type Command,
+  type CommandOrigin,
   type CommandReply,
   emptyImage,
   type Image,
@@ -42,6 +44,7 @@ export interface ActiveControllerOptions {
   readonly timers: Timers;
   readonly rng: Rng;
   readonly log: LogSink;
+  readonly events: EventSink;
   readonly config: ControllerConfig;
   readonly planDefaults: Omit<PlanContext, "rng">;
   readonly initialUsers?: readonly InitialCredential[];
@@ -69,6 +72,7 @@ export class ActiveController {
       proposer: node,
       committed: () => metadata.image,
       timers,
+      events: options.events,
     });
     this.initialUsers = new InitialUsers({
       credentials: options.initialUsers ?? [],
@@ -124,13 +128,13 @@ export class ActiveController {
   }
 
   /** Plans and commits a command, as described at `Controller.submit`. */
-  submit(command: Command): Redirect | Promise<CommandReply | Redirect> {
+  submit(command: Command, origin: CommandOrigin): Redirect | Promise<CommandReply | Redirect> {
     const { nodeId, metadata } = this.#options;
     if (this.#planner.isFull) return throttled(nodeId);
     if (command.kind === "updateFeatures") {
       return this.#submitIfSupported(command, command.metadataVersion ?? 0);
     }
-    if (command.kind !== "finalizeMetadataVersion") return this.#submitInParts(command);
+    if (command.kind !== "finalizeMetadataVersion") return this.#submitInParts(command, origin);
     const level = command.level === 0 ? metadata.supportedLevel : command.level;
     return this.#submitIfSupported({ ...command, level }, level);
   }
@@ -154,12 +158,12 @@ export class ActiveController {
     return peerLevels.checkVoters(level, others);
   }
 
-  #submitInParts(command: Command): Promise<CommandReply | Redirect> {
+  #submitInParts(command: Command, origin: CommandOrigin = {}): Promise<CommandReply | Redirect> {
     const { metadata, planDefaults } = this.#options;
     return submitInParts(command, {
       defaultPartitions: serverConfigValue(metadata.image, "num.partitions", planDefaults),
       image: metadata.image,
-      submit: (part) => this.#planner.submit(part),
+      submit: (part) => this.#planner.submit(part, origin),
     });
   }
 }

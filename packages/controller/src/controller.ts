@@ -4,6 +4,7 @@ import {
   type ControllerAddress,
   type DirectoryId,
   type Endpoint,
+  type EventLog,
   failure,
   isSameEndpoint,
   type LogSink,
@@ -14,6 +15,7 @@ import {
 } from "@sordini/base";
 import {
   type Command,
+  type CommandOrigin,
   type CommandReply,
   type Image,
   type InitialCredential,
@@ -35,7 +37,6 @@ import {
   isSame,
   type Peer,
   type RaftOptions,
-  type Term,
 } from "@sordini/raft";
 import type { BrokerProbe } from "./sessions/absent-brokers.ts";
 import type { SessionHandle, SessionSink } from "./sessions/broker-session.ts";
@@ -73,6 +74,8 @@ export interface ControllerOptions {
   readonly timers: Timers;
   readonly rng: Rng;
   readonly log: LogSink;
+  /** The event log of this node, which a broker in the same process shares. */
+  readonly events: EventLog;
   readonly raft: RaftOptions;
   readonly config: ControllerConfig;
   readonly planDefaults: Omit<PlanContext, "rng">;
@@ -160,6 +163,11 @@ export class Controller {
     return this.#node.isCaughtUp;
   }
 
+  /** The event log of this node. */
+  get events(): EventLog {
+    return this.#options.events;
+  }
+
   get isActive(): boolean {
     return this.#active !== null;
   }
@@ -219,15 +227,15 @@ export class Controller {
    * Plans a command and replies once its records are committed. NOT_CONTROLLER means that the
    * command was not accepted, and names the active controller if it is known. REQUEST_TIMED_OUT
    * means that this controller lost leadership in the meantime, so the command may or may not take
-   * effect.
+   * effect. `origin` appears in the events of the change.
    */
-  async submit(command: Command): Promise<CommandReply | Redirect> {
+  async submit(command: Command, origin: CommandOrigin = {}): Promise<CommandReply | Redirect> {
     const { nodeId } = this.#options;
     if (isSessionCommand(command)) {
       const message = `${command.kind} can only be sent through a broker session`;
       return { ...failure("INVALID_REQUEST", message), controllerId: nodeId };
     }
-    return this.#active === null ? this.#notActive() : this.#active.submit(command);
+    return this.#active === null ? this.#notActive() : this.#active.submit(command, origin);
   }
 
   /**
@@ -331,7 +339,7 @@ export class Controller {
       apply: (entries) => this.#apply(entries),
       restore: (payload, { index }) => this.#metadata.restore(payload, index),
       snapshot: () => this.#metadata.snapshot(),
-      onLeading: (term) => this.#lead(term),
+      onLeading: () => this.#lead(),
       onFollowing: (leader) => this.#follow(leader),
     };
   }
@@ -343,8 +351,7 @@ export class Controller {
     this.#recordEndpoints();
   }
 
-  #lead(term: Term): void {
-    const { nodeId, log } = this.#options;
+  #lead(): void {
     const active = new ActiveController({
       ...this.#options,
       node: this.#node,
@@ -352,7 +359,6 @@ export class Controller {
       peerLevels: this.#peerLevels,
     });
     this.#active = active;
-    log.info("Became the active controller", { nodeId, epoch: term });
     active.initializeNewCluster();
     active.initialUsers.start();
     this.#recordEndpoints();
@@ -366,7 +372,6 @@ export class Controller {
     const active = this.#active;
     if (active === null) return;
     this.#active = null;
-    this.#options.log.info("No longer the active controller");
     active.stop(leader?.nodeId ?? null);
   }
 

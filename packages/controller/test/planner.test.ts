@@ -1,4 +1,4 @@
-import { Prng } from "@sordini/base";
+import { type ClusterEvent, Prng } from "@sordini/base";
 import {
   type Command,
   decodeRecords,
@@ -15,6 +15,7 @@ import { Planner } from "../src/plan/planner.ts";
 class Harness {
   readonly ticks: (() => void)[] = [];
   readonly proposed: { readonly names: string[]; readonly done: (r: ProposeResult) => void }[] = [];
+  readonly events: ClusterEvent[] = [];
   readonly planner = new Planner({
     nodeId: 1,
     context: { rng: new Prng(1), staticConfigs: new Map() },
@@ -28,6 +29,7 @@ class Harness {
       readIndex: async () => ({ outcome: "ready" }),
     },
     committed: () => oneBroker,
+    events: { record: (event) => void this.events.push(event) },
     timers: { soon: (callback) => void this.ticks.push(callback) },
   });
 

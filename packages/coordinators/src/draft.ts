@@ -1,9 +1,17 @@
-import { assert, type Failure, type Millis, type Rng, type TransactionRef } from "@sordini/base";
+import {
+  assert,
+  type ClusterEvent,
+  type Failure,
+  type Millis,
+  type Rng,
+  type TransactionRef,
+} from "@sordini/base";
 import type { Image as ClusterImage } from "@sordini/metadata";
 import type { CallId, GroupReply } from "./commands.ts";
 import type { ConsumerGroup } from "./consumer/group.ts";
 import { type ClassicGroup, classicGroupOf, consumerGroupOf, type Image } from "./image.ts";
 import type { CoordinatorRecord } from "./log/records.ts";
+import { type MemberCause, memberEvent } from "./rebalance-events.ts";
 import { replay, replayPending } from "./replay.ts";
 import {
   asClassic,
@@ -27,6 +35,8 @@ export interface Plan {
   readonly reply: GroupReply | null;
   /** The replies to earlier requests that this command completes. */
   readonly deferredReplies: readonly DeferredReply[];
+  /** The reasons for which this command makes the group rebalance. */
+  readonly events: readonly ClusterEvent[];
   /** The state after the command. */
   readonly state: CoordinatorState;
   /** The monotonic time at which to wake the group, or Infinity. It replaces any earlier time. */
@@ -90,6 +100,7 @@ export class Draft {
   readonly #before: CoordinatorState;
   readonly #records: CoordinatorRecord[] = [];
   readonly #deferredReplies: DeferredReply[] = [];
+  readonly #events: ClusterEvent[] = [];
   readonly #initialGeneration: number;
   #image: Image;
   #live: LiveGroup;
@@ -186,6 +197,17 @@ export class Draft {
     if (call !== undefined) this.#deferredReplies.push({ call, reply });
   }
 
+  /** Reports a reason for a rebalance. */
+  report(event: ClusterEvent): void {
+    this.#events.push(event);
+  }
+
+  /** Reports that a member makes the group rebalance. Call it while the member is in the group. */
+  reportMember(memberId: string, cause: MemberCause): void {
+    const member = this.member(memberId) ?? this.consumerGroup?.members.get(memberId);
+    if (member !== undefined) this.report(memberEvent(this.groupId, member, cause));
+  }
+
   /** Returns a live member of a classic group. */
   member(memberId: string): LiveMember | undefined {
     return this.membership.members.get(memberId);
@@ -201,6 +223,7 @@ export class Draft {
       transaction: this.#transaction,
       reply,
       deferredReplies: this.#deferredReplies,
+      events: this.#events,
       state: {
         image: this.#image,
         liveGroups: isIdle

@@ -20,6 +20,7 @@ export { memberBytesOf } from "./member-bytes.ts";
 export * from "./offsets/offsets.ts";
 export { plan, revalidateReply } from "./plan.ts";
 export { checkNames, noSuchGroup, notEmpty } from "./errors.ts";
+export { rebalancedEvent } from "./rebalance-events.ts";
 export * from "./replay.ts";
 export * from "./live-group.ts";
 export * from "./settings.ts";

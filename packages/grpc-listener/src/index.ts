@@ -16,6 +16,7 @@ export { groupHandlers } from "./services/group.ts";
 export { Health } from "./services/health.ts";
 export { lagHandlers } from "./services/lag.ts";
 export { nodeHandlers } from "./services/node.ts";
+export { eventHandlers, eventPeerHandlers } from "./services/events.ts";
 export { quotaHandlers } from "./services/quotas.ts";
 export { raftHandlers } from "./services/raft.ts";
 export { replicationHandlers } from "./services/replication.ts";

@@ -1,12 +1,13 @@
 import { assert, type NodeId } from "@sordini/base";
 import {
   controllerService,
+  eventPeerService,
   type Method,
   nodeService,
   type Origin,
   quorumService,
-  type ReceivedRequestOf,
   raftService,
+  type ReceivedRequestOf,
   replicationService,
   type ServerStream,
   toStatusError,
@@ -49,6 +50,7 @@ const senders = new Map<Method, Sender>([
   row(quorumService.describeQuorum, "broker", namesNoNode),
   row(replicationService.replicate, "broker", ({ hello }) => hello?.followerId),
   row(transactionPeerService.exchange, "broker", ({ hello }) => hello?.brokerId),
+  row(eventPeerService.readEvents, "broker", namesNoNode),
   row(nodeService.identify, null, namesNoNode),
 ]);
 

@@ -25,7 +25,7 @@ test("Kafka clients and the SDK read a compacted topic", async () => {
   let cleanings = 0;
   await using cluster = await startCluster({
     brokers: 1,
-    settings: { "log.cleaner.backoff.ms": "50" },
+    settings: { "log.cleaner.backoff.ms": "50", "sordini.log.level": "debug" },
     onLogLine: (_, line) => void (cleanings += line.includes("Cleaned a log") ? 1 : 0),
   });
   const brokers = cluster.bootstrap.split(",");

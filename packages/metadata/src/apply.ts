@@ -21,6 +21,13 @@ export function applyBatch(
   return { image: after, delta: compare({ before: image, after }, touched) };
 }
 
+/** Returns the delta of a batch that has been replayed, and has led from `before` to `after`. */
+export function deltaOfRecords(images: Images, records: readonly MetadataRecord[]): MetadataDelta {
+  const touched = new Touched();
+  for (const record of records) touched.addRecord(images.before, record);
+  return compare(images, touched);
+}
+
 /**
  * Returns the delta between any two images by comparing them in full. A broker uses this after it
  * has loaded a snapshot.

@@ -114,7 +114,16 @@ export interface FenceBroker {
   readonly kind: "fenceBroker";
   readonly brokerId: NodeId;
   readonly brokerEpoch: BrokerEpoch;
+  /** It appears in the event log, and does not affect the plan. */
+  readonly reason?: FencingReason | undefined;
 }
+
+export type FencingReason =
+  | "silent"
+  | "disconnected"
+  | "refused"
+  | "restarted"
+  | "directoryOffline";
 
 export interface FenceBrokerReply extends Progress {
   readonly kind: "fenceBroker";

@@ -43,3 +43,5 @@ export * from "./session.ts";
 export * from "./snapshot.ts";
 export * from "./topic-configs.ts";
 export * from "./topic-names.ts";
+export type { CommandOrigin } from "./events/committed-change.ts";
+export { describeChange } from "./events/describe-change.ts";

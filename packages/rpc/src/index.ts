@@ -17,6 +17,7 @@ export {
 } from "./failures.ts";
 export { EncodedMessage, encodedField } from "./encoded.ts";
 export { refusalOf } from "./entries.ts";
+export { eventPeerService, eventService } from "./event-service.ts";
 export type * from "./handlers.ts";
 export { lagService } from "./lag-service.ts";
 export * from "./limits.ts";

@@ -1,5 +1,12 @@
 import { resolve } from "node:path";
-import { assert, type Failure, randomUuid, type Rng, type Uuid } from "@sordini/base";
+import {
+  assert,
+  type EventLog,
+  type Failure,
+  randomUuid,
+  type Rng,
+  type Uuid,
+} from "@sordini/base";
 import { Broker, type Endpoint } from "@sordini/broker";
 import { ThreadedInspector } from "@sordini/compression";
 import { rackSelector } from "@sordini/configs";
@@ -9,15 +16,17 @@ import {
   clientHandlers,
   connectionHandlers,
   createGrpcPeers,
+  eventHandlers,
+  eventPeerHandlers,
   groupHandlers,
   type GrpcPeers,
   Health,
-  nodeHandlers,
   lagHandlers,
+  nodeHandlers,
   quotaHandlers,
   replicationHandlers,
-  transactionPeerHandlers,
   transactionHandlers,
+  transactionPeerHandlers,
   userHandlers,
 } from "@sordini/grpc-listener";
 import {
@@ -25,10 +34,12 @@ import {
   adminService,
   clientService,
   connectionService,
+  eventPeerService,
+  eventService,
   groupService,
   healthService,
-  nodeService,
   lagService,
+  nodeService,
   quotaService,
   replicationService,
   transactionPeerService,
@@ -67,6 +78,7 @@ export interface BrokerNodeOptions {
   readonly clusterId: Uuid;
   readonly rng: Rng;
   readonly log: ServerLog;
+  readonly events: EventLog;
   readonly listenerContext: ListenerContext;
   readonly onFailed: (reason: string) => void;
   /** Called when no data is lost but the broker must restart before it can continue. */
@@ -188,6 +200,7 @@ function addServices(
     server.add(clientService, clientHandlers(broker.api, name));
     server.add(groupService, groupHandlers(broker.api, name));
     server.add(transactionService, transactionHandlers(broker.api, name));
+    server.add(eventService, eventHandlers(broker.api, name));
     server.add(userService, userHandlers(broker.api, name));
     server.add(aclService, aclHandlers(broker.api, name));
     server.add(adminService, brokerAdminHandlers(broker.api, name));
@@ -198,6 +211,7 @@ function addServices(
   }
   // Client-only listeners must not expose the services for other brokers.
   if (name === config.replicationListener) {
+    server.addForPeers(eventPeerService, eventPeerHandlers(broker.events));
     server.addForPeers(replicationService, replicationHandlers(broker, systemTimers));
     server.addForPeers(transactionPeerService, transactionPeerHandlers(broker, systemTimers));
   }
@@ -244,6 +258,7 @@ function createBroker(
     inspector,
     matchTopics,
     log,
+    events: options.events,
     audit: listenerContext.audit,
     aclSettings: config.acls,
     onReplaced: onFailed,

@@ -1,4 +1,11 @@
-import { type Failure, isFailure, type LogSink, type Rng, type Uuid } from "@sordini/base";
+import {
+  type EventLog,
+  type Failure,
+  isFailure,
+  type LogSink,
+  type Rng,
+  type Uuid,
+} from "@sordini/base";
 import type { Endpoint } from "@sordini/broker";
 import {
   ContradictionError,
@@ -11,19 +18,21 @@ import {
 } from "@sordini/controller";
 import {
   controllerHandlers,
-  quorumHandlers,
+  eventPeerHandlers,
   GrpcRaftTransport,
   Health,
   nodeHandlers,
+  quorumHandlers,
   raftHandlers,
 } from "@sordini/grpc-listener";
 import { type InitialCredential, NewerRecordError } from "@sordini/metadata";
 import { defaultRaftOptions } from "@sordini/raft";
 import {
   controllerService,
-  quorumService,
+  eventPeerService,
   healthService,
   nodeService,
+  quorumService,
   raftService,
 } from "@sordini/rpc";
 import { adviceFor, FileError, KeyValueStoreError } from "@sordini/storage";
@@ -52,6 +61,7 @@ export interface ControllerNodeOptions {
   readonly directory: string;
   readonly rng: Rng;
   readonly log: LogSink;
+  readonly events: EventLog;
   readonly listenerContext: ListenerContext;
   readonly onFailed: (reason: string) => void;
 }
@@ -125,6 +135,7 @@ export class ControllerNode {
           timers: systemTimers,
         }),
       );
+      server.add(eventPeerService, eventPeerHandlers(options.events));
       server.add(healthService, health.handlers());
       server.add(nodeService, nodeHandlers({ nodeId, clusterId, role: "controller" }));
     }
@@ -224,7 +235,7 @@ interface ControllerParts {
 }
 
 function createController(
-  { config, rng, log, onFailed }: ControllerNodeOptions,
+  { config, rng, log, events, onFailed }: ControllerNodeOptions,
   { opened, transport, initialUsers }: ControllerParts,
 ): Controller {
   const electionMs = config.number("controller.quorum.election.timeout.ms");
@@ -239,6 +250,7 @@ function createController(
     timers: systemTimers,
     rng,
     log,
+    events,
     raft: {
       ...defaultRaftOptions,
       heartbeatMs: config.number("sordini.controller.heartbeat.interval.ms"),

@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { assert, type Uuid } from "@sordini/base";
+import { assert, EventLog, type Uuid } from "@sordini/base";
 import type { Endpoint } from "@sordini/broker";
 import {
   adviceFor,
@@ -25,6 +25,7 @@ import { warnAboutOpenPeers } from "./peers/security-warnings.ts";
 import type { ServerLog } from "./ports/log.ts";
 import { systemRng } from "./ports/random.ts";
 import { spareDescriptors } from "./ports/spare-descriptors.ts";
+import { systemClock, systemTimers } from "./ports/time.ts";
 import { ServerError } from "./server-error.ts";
 
 export interface RunningServer {
@@ -111,7 +112,13 @@ async function startRoles(
   if (config.isBroker) await validateLogDirectory(config, clusterId);
   await listenerContext.sasl.prepareBrokerListeners(clusterId);
   await withFileAdvice(storeRequiredSecurity);
-  const shared = { config, clusterId, rng, log, listenerContext, onFailed };
+  const events = new EventLog({
+    nodeId: config.nodeId,
+    clock: systemClock,
+    timers: systemTimers,
+    log,
+  });
+  const shared = { config, clusterId, rng, log, events, listenerContext, onFailed };
   const controller = config.isController
     ? await ControllerNode.start({ ...shared, directory: directories.metadata })
     : null;
@@ -146,6 +153,7 @@ async function startRoles(
       } finally {
         tls.close();
         await stopAndUnlock(controller, directories);
+        events.flush();
         await audit.close();
       }
     },

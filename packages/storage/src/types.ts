@@ -255,6 +255,8 @@ export interface CleaningReport {
   readonly end: Offset;
   readonly readBytes: number;
   readonly writtenBytes: number;
+  /** By how much the pass has shrunk the log. */
+  readonly removedBytes: number;
   readonly keyCount: number;
   readonly mapBytes: number;
   readonly tombstones: TombstoneSummary;

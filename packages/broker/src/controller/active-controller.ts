@@ -17,6 +17,7 @@ export type ControllerHint = Partial<Pick<Redirect, "controllerId" | "controller
  */
 export class ActiveController {
   readonly #configured: readonly ControllerAddress[];
+  #voters: readonly ControllerAddress[] = [];
   #candidates: readonly ControllerAddress[];
   #known: ControllerAddress | undefined;
   #rotation = 0;
@@ -35,6 +36,11 @@ export class ActiveController {
     return (listed ?? this.#known)?.nodeId ?? -1;
   }
 
+  /** The voters from the Raft log, or the configured ones until those are known. */
+  get voters(): readonly ControllerAddress[] {
+    return this.#voters.length > 0 ? this.#voters : this.#configured;
+  }
+
   /** The controller to contact next. */
   get candidate(): ControllerAddress {
     const next = this.#candidates[this.#rotation % this.#candidates.length];
@@ -46,6 +52,7 @@ export class ActiveController {
    * operator who moves the whole quorum at once can announce that only in the configuration.
    */
   setVoters(voters: readonly ControllerAddress[]): void {
+    this.#voters = voters;
     this.#candidates = distinctEndpoints([...voters, ...this.#configured]);
   }
 

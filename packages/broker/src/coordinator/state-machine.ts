@@ -1,4 +1,4 @@
-import type { Failure, Millis, Offset } from "@sordini/base";
+import type { ClusterEvent, Failure, Millis, Offset } from "@sordini/base";
 import type { BatchToWrite, LogBatch, RecordCodec } from "./batch-codec.ts";
 
 /** The types of one kind of coordinator, bundled so that the runtime needs one type parameter. */
@@ -51,6 +51,8 @@ export interface CoordinatorPlan<T extends CoordinatorTypes> {
   readonly reply: ReplyOf<T> | null;
   /** Replies to waiting requests of the same key, identified by `PendingCall.id`. */
   readonly deferredReplies?: readonly { readonly call: number; readonly reply: ReplyOf<T> }[];
+  /** The events that the handler records after the commit. */
+  readonly events?: readonly ClusterEvent[];
   /** True if the work did not fit in one batch. The command runs again after the commit. */
   readonly isPartial?: boolean;
   /** True if the key's in-memory state stays valid even if the batch fails to commit. */

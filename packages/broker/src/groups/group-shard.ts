@@ -1,7 +1,15 @@
-import { type Clock, type Failure, isFailure, type Rng, type Timers } from "@sordini/base";
+import {
+  type Clock,
+  type EventSink,
+  type Failure,
+  isFailure,
+  type Rng,
+  type Timers,
+} from "@sordini/base";
 import {
   consumerGroupOf,
   type ConsumerHeartbeat,
+  type GroupCommand,
   type GroupSettings,
   groupsSubscribedTo,
   memberBytesOf,
@@ -11,12 +19,13 @@ import {
 import type { Caller } from "../admission/caller.ts";
 import type { SettingsCache } from "../coordinator/settings-cache.ts";
 import type { Shard } from "../coordinator/shard.ts";
-import type { ShardHandler, StateChange } from "../coordinator/state-machine.ts";
+import type { CoordinatorPlan, ShardHandler, StateChange } from "../coordinator/state-machine.ts";
 import type { GroupTypes } from "./group-state-machine.ts";
 import type { MemberMemory } from "./member-memory.ts";
 import { type MayDescribe, MemberPermissions } from "./member-permissions.ts";
 import { MemberSessions } from "./member-sessions.ts";
 import { OffsetTransactions, type OffsetTransactionsOptions } from "./offset-transactions.ts";
+import { RebalanceReporter } from "./rebalance-reporter.ts";
 import { ResolvedPatterns, type ResolvedPatternsOptions } from "./resolved-patterns.ts";
 
 export interface GroupShardOptions
@@ -25,6 +34,7 @@ export interface GroupShardOptions
   readonly clock: Clock;
   readonly timers: Timers;
   readonly rng: Rng;
+  readonly events: EventSink;
   readonly settings: SettingsCache<GroupSettings>;
   readonly memory: MemberMemory;
   /** Undefined if the broker has no authorizer. */
@@ -41,6 +51,7 @@ export class GroupShard implements ShardHandler<GroupTypes> {
   readonly #shard: Shard<GroupTypes>;
   readonly #options: GroupShardOptions;
   readonly #patterns: ResolvedPatterns;
+  readonly #rebalances: RebalanceReporter;
   readonly #permissions: MemberPermissions | undefined;
   /** The bytes that each group has added to the broker's `MemberMemory`. */
   readonly #memberBytes = new Map<string, number>();
@@ -63,6 +74,7 @@ export class GroupShard implements ShardHandler<GroupTypes> {
       ...options,
       onResolved: (groupId) => shard.wake(groupId),
     });
+    this.#rebalances = new RebalanceReporter(options);
     this.#permissions = options.mayDescribe && new MemberPermissions(options.mayDescribe);
   }
 
@@ -103,6 +115,10 @@ export class GroupShard implements ShardHandler<GroupTypes> {
     if (group !== previous) this.sessions.onChanged(groupId);
     this.#setMemberBytes(groupId, memberBytesOf(state, groupId));
     this.#updatePendingBytes();
+  }
+
+  onCommitted(command: GroupCommand, plan: CoordinatorPlan<GroupTypes>): void {
+    this.#rebalances.onCommitted(command, plan);
   }
 
   onStopped(reason: Failure): void {

@@ -72,6 +72,7 @@ function toCoordinatorPlan(planned: Plan): CoordinatorPlan<GroupTypes> {
     batch: records.length === 0 ? null : { kind: "data", records, transaction },
     reply: isStepwise ? done : reply,
     deferredReplies,
+    events: planned.events,
     isPartial: isStepwise && reply.remaining > 0,
     survivesFailedAppend,
   };

@@ -1,6 +1,7 @@
 import {
-  type Failure,
+  type EventSink,
   failure,
+  type Failure,
   FairScheduler,
   isFailure,
   type Millis,
@@ -62,6 +63,7 @@ import { groupSettingsOf } from "./settings.ts";
 export interface GroupsOptions extends CoordinatorPorts {
   readonly view: ClusterView;
   readonly rng: Rng;
+  readonly events: EventSink;
   readonly matchTopics: MatchTopics;
   readonly verifier: TransactionVerifier;
   /** Undefined if the broker has no authorizer. */

@@ -139,6 +139,7 @@ function leaveOf({ groupId, memberId }: MemberName, image: Image): ConsumerHeart
     kind: "consumerHeartbeat",
     groupId,
     memberId,
+    isDisconnected: true,
     memberEpoch: instanceId === null ? -1 : staticLeaveEpoch,
     instanceId,
     rackId: null,

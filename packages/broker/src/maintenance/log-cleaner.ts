@@ -1,5 +1,6 @@
 import {
   type Clock,
+  type EventSink,
   type LogSink,
   type Millis,
   quickRetryMs,
@@ -30,6 +31,7 @@ export interface LogCleanerOptions {
   readonly timers: Timers;
   readonly rng: Rng;
   readonly log: LogSink;
+  readonly events: EventSink;
 }
 
 interface Candidate {
@@ -151,9 +153,19 @@ export class LogCleaner {
     }
   }
 
-  #logReport({ name, log }: Partition, report: CleaningReport, tookMs: Millis): void {
+  #logReport(partition: Partition, report: CleaningReport, tookMs: Millis): void {
+    const { name, log, topicName, ref } = partition;
     const fields = { partition: name, ...report, sizeBytes: log?.sizeBytes, tookMs };
-    this.#options.log.info("Cleaned a log", fields);
+    this.#options.log.debug("Cleaned a log", fields);
+    if (report.removedBytes <= 0) return;
+    this.#options.events.record({
+      type: "log.compacted",
+      topic: topicName,
+      partition: ref.partition,
+      message:
+        `Compaction removed ${report.removedBytes} bytes below offset ${report.end} of ${name} ` +
+        `in ${Math.round(tookMs)} ms`,
+    });
   }
 }
 

@@ -475,7 +475,7 @@ export class PartitionManager {
     partitions.delete(partition.ref);
     const message = `This broker is no longer a replica of ${partition.name}`;
     partition.goOffline(failure("NOT_LEADER_OR_FOLLOWER", message));
-    log.info("Deleting a log", { partition: partition.name });
+    log.debug("Deleting a log", { partition: partition.name });
     const deleted = logs.delete(partition.ref);
     partition.exclusively(() => deleted);
   }

@@ -1,5 +1,10 @@
-import type { LogSink, Millis, Timer, Timers } from "@sordini/base";
-import { LogClosedError, asStorageError, yieldToEventLoop } from "@sordini/storage";
+import type { EventSink, LogSink, Millis, Timer, Timers } from "@sordini/base";
+import {
+  asStorageError,
+  LogClosedError,
+  type PartitionLog,
+  yieldToEventLoop,
+} from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import { entriesPerStepMax, producersExpiredPerTickMax } from "../limits.ts";
 import type { Partition } from "../replicas/partition.ts";
@@ -11,6 +16,7 @@ export interface RetentionManagerOptions {
   readonly checkMs: Millis;
   readonly timers: Timers;
   readonly log: LogSink;
+  readonly events: EventSink;
   /** Called for a log that is offline because it is corrupt or its directory has failed. */
   readonly onOffline: (partition: Partition) => void;
 }
@@ -50,7 +56,7 @@ export class RetentionManager {
       if (!log.online) this.#options.onOffline(partition);
       if (!log.online) continue;
       try {
-        await partition.applyRetention();
+        await this.#applyRetention(partition, log);
         await this.#expireProducers(partition, idleMs);
       } catch (error) {
         if (error instanceof LogClosedError) continue;
@@ -58,6 +64,21 @@ export class RetentionManager {
         this.#options.log.error("Failed to apply retention to a log", fields);
       }
     }
+  }
+
+  async #applyRetention(partition: Partition, log: PartitionLog): Promise<void> {
+    const { logStart: from } = log;
+    await partition.applyRetention();
+    if (log.logStart <= from) return;
+    const { retentionMs, retentionBytes } = log.config;
+    this.#options.events.record({
+      type: "log.trimmed",
+      topic: partition.topicName,
+      partition: partition.ref.partition,
+      message:
+        `Retention deleted offsets ${from} to ${log.logStart - 1} of ${partition.name} ` +
+        `(retention.ms=${retentionMs}, retention.bytes=${retentionBytes})`,
+    });
   }
 
   async #expireProducers({ producers }: Partition, idleMs: Millis): Promise<void> {

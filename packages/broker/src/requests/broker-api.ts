@@ -21,6 +21,7 @@ import { Permissions } from "./authorizer.ts";
 import { describeBacklogs } from "./backlog-operations.ts";
 import { listConnections } from "./connection-operations.ts";
 import type { BrokerCore } from "./core.ts";
+import { listEvents } from "./event-operations.ts";
 import * as groupOperations from "./group-operations.ts";
 import * as metadataOperations from "./metadata-operations.ts";
 import type { Operation, RequestContext } from "./operation.ts";
@@ -46,6 +47,7 @@ export const operations = {
   describeBacklogs,
   listConnections,
   listReassignments,
+  listEvents,
 };
 
 export type OperationName = keyof typeof operations;

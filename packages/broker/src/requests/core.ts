@@ -2,6 +2,7 @@ import type { Budget, Clock, Timers } from "@sordini/base";
 import type { DirectoryDescription } from "../api.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { ControllerClient } from "../controller/controller-client.ts";
+import type { EventCollector } from "../controller/event-collector.ts";
 import type { MetadataSync } from "../controller/metadata-sync.ts";
 import type { BacklogReader } from "../fetch/backlogs.ts";
 import type { FetchPath } from "../fetch/fetch.ts";
@@ -42,6 +43,7 @@ export interface BrokerCore {
   readonly markers: MarkerWriter;
   readonly matchTopics: MatchTopics;
   readonly client: ControllerClient;
+  readonly eventCollector: EventCollector;
   readonly sync: MetadataSync;
   readonly topicCreator: TopicCreator;
   readonly connections: ConnectionTable;

@@ -7,17 +7,11 @@ import {
   type RequestOf,
 } from "@sordini/rpc";
 import type { Brokers, CallOptions } from "../cluster/brokers.ts";
-import { inChunks } from "../cluster/chunks.ts";
 import type { Metadata } from "../cluster/metadata.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { listOffsets, timestampOf } from "../cluster/offsets.ts";
 import { errorOf, SordiniError } from "../errors.ts";
-import {
-  attemptTimeoutMsMax,
-  changesPerRequestMax,
-  namesPerRequestMax,
-  partitionsPerRequestMax,
-} from "../limits.ts";
+import { attemptTimeoutMsMax, changesPerRequestMax, namesPerRequestMax } from "../limits.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { Acl, AclCheck, AclDecision, AclFilter, NewAcl } from "../types/acl-admin.ts";
@@ -44,6 +38,7 @@ import type {
 } from "../types/admin.ts";
 import type { ChangeOptions } from "../types/change-options.ts";
 import type { BrokerConnections, ConnectionFilter } from "../types/connection-admin.ts";
+import type { EventFilter, EventListing } from "../types/event-admin.ts";
 import type {
   GroupDescription,
   GroupFilter,
@@ -67,11 +62,13 @@ import type { AdminCalls } from "./calls.ts";
 import { deleteRecords } from "./delete-records.ts";
 import { describeConfigs } from "./describe-configs.ts";
 import { describeLogDirs } from "./describe-log-dirs.ts";
+import { type ElectionOptions, electLeaders } from "./elect-leaders.ts";
+import { listEvents } from "./events.ts";
 import { listConnections } from "./list-connections.ts";
 import { deleteGroupOffsets, describeLag, isCommitted, storedOffsets } from "./group-offsets.ts";
 import { deleteGroup, describeGroup, eachGroup, listGroups } from "./groups.ts";
 import { sendInChunks, type Outcome, throwIfFailed, valuesOf } from "./items.ts";
-import { expandPartitions, toTopicPartition } from "../cluster/topic-partitions.ts";
+import { expandPartitions } from "../cluster/topic-partitions.ts";
 import { alterQuotas, describeQuotas } from "./quotas.ts";
 import { resetOffsets } from "./reset-offsets.ts";
 import { abortTransaction, describeTransaction, listTransactions } from "./transactions.ts";
@@ -216,28 +213,8 @@ export class ClusterAdmin implements Admin {
     return describeConfigs(describer, resources);
   }
 
-  async electLeaders(
-    options: NonNullable<Parameters<Admin["electLeaders"]>[0]> = {},
-  ): Promise<ElectionResult[]> {
-    checkOptionNames(options, { subject: "electLeaders", known: ["partitions", "unclean"] });
-    checkTypes(options, { unclean: "boolean" });
-    const { partitions, unclean = false } = options;
-    if (partitions !== undefined) checkArray(partitions, "partitions");
-    const results = await inChunks(partitions ?? [], partitionsPerRequestMax, async (chunk) => {
-      const request = {
-        partitions: chunk.map(toTopicPartition),
-        allPartitions: partitions === undefined,
-        unclean,
-        timeoutMs: this.#timeoutMs,
-      };
-      return (await this.#call(adminService.electLeaders, request)).results;
-    });
-    return results.map(({ topic, partition, errorCode, errorMessage, leaderId }) => ({
-      topic,
-      partition,
-      leader: errorCode === 0 ? leaderId : null,
-      error: errorCode === 0 ? null : errorOf(errorCode, errorMessage, { topic, partition }),
-    }));
+  electLeaders(options: ElectionOptions = {}): Promise<ElectionResult[]> {
+    return electLeaders(this.#calls, options);
   }
 
   async unregisterBroker(nodeId: number): Promise<void> {
@@ -413,6 +390,10 @@ export class ClusterAdmin implements Admin {
 
   async deleteGroups(groups: readonly string[]): Promise<void> {
     await this.#withRequestContext((context) => eachGroup(context, groups, deleteGroup));
+  }
+
+  listEvents(filter: EventFilter = {}): Promise<EventListing> {
+    return listEvents(this.#calls, filter);
   }
 
   describeUsers(names?: readonly string[]): Promise<UserDescription[]> {

@@ -1,6 +1,7 @@
 import type { SordiniError } from "../errors.ts";
 import type { AclAdmin } from "./acl-admin.ts";
 import type { ChangeOptions } from "./change-options.ts";
+import type { EventAdmin } from "./event-admin.ts";
 import type { QuotaAdmin } from "./quota-admin.ts";
 import type { BrokerConnections, ConnectionFilter } from "./connection-admin.ts";
 import type { TopicDefinition, TopicPartition } from "./topic.ts";
@@ -255,7 +256,7 @@ export interface LogDirDescription {
  * first error, whose `items` lists every result. The exceptions are calls whose results have their
  * own `error` field: those resolve.
  */
-export interface Admin extends AclAdmin, UserAdmin, QuotaAdmin, AsyncDisposable {
+export interface Admin extends AclAdmin, EventAdmin, UserAdmin, QuotaAdmin, AsyncDisposable {
   /**
    * Creates topics, and waits up to 5 s for their partitions to have leaders. Rejects with
    * `TOPIC_ALREADY_EXISTS` if a name is taken.

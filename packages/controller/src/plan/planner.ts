@@ -1,7 +1,9 @@
-import { isFailure, type NodeId, type Timers, unreachable } from "@sordini/base";
+import { type EventSink, isFailure, type NodeId, type Timers, unreachable } from "@sordini/base";
 import {
   type Command,
+  type CommandOrigin,
   type CommandReply,
+  describeChange,
   encodeRecords,
   type Image,
   type MetadataRecord,
@@ -35,14 +37,28 @@ export interface PlannerOptions {
   /** The image after the last committed batch. */
   readonly committed: () => Image;
   readonly timers: Pick<Timers, "soon">;
+  readonly events: EventSink;
+}
+
+/** A command on its way through the pipeline. */
+interface Submission {
+  readonly command: Command;
+  /** What the command changes, once it has been planned. */
+  change?: {
+    readonly before: Image;
+    readonly after: Image;
+    readonly records: readonly MetadataRecord[];
+  };
 }
 
 /** Plans the commands of one term, each on top of the previous ones, and commits them via Raft. */
 export class Planner {
   readonly #nodeId: NodeId;
-  readonly #pipeline: CommandPipeline<Image, Command, MetadataRecord, CommandReply>;
+  readonly #events: EventSink;
+  readonly #pipeline: CommandPipeline<Image, Submission, MetadataRecord, CommandReply>;
 
-  constructor({ nodeId, context, proposer, committed, timers }: PlannerOptions) {
+  constructor({ nodeId, context, proposer, committed, timers, events }: PlannerOptions) {
+    this.#events = events;
     this.#nodeId = nodeId;
     this.#pipeline = new CommandPipeline({
       core: metadataCore(context),
@@ -66,16 +82,24 @@ export class Planner {
     this.#pipeline.stop();
   }
 
-  async submit(command: Command): Promise<CommandReply | Redirect> {
-    return toReply(await this.#pipeline.submit(command), this.#nodeId);
+  /** Plans and commits a command, and then records its events. */
+  async submit(command: Command, origin: CommandOrigin = {}): Promise<CommandReply | Redirect> {
+    const submission: Submission = { command };
+    const result = await this.#pipeline.submit(submission);
+    if (result.outcome === "done" && submission.change !== undefined) {
+      const events = describeChange({ ...submission.change, command, origin });
+      for (const event of events) this.#events.record(event);
+    }
+    return toReply(result, this.#nodeId);
   }
 }
 
-function metadataCore(context: PlanContext): Core<Image, Command, MetadataRecord, CommandReply> {
+function metadataCore(context: PlanContext): Core<Image, Submission, MetadataRecord, CommandReply> {
   return {
-    *plan(image, command) {
-      const planned = yield* planInSteps(image, command, context);
+    *plan(image, submission) {
+      const planned = yield* planInSteps(image, submission.command, context);
       if (isFailure(planned)) return planned;
+      submission.change = { before: image, after: planned.image, records: planned.records };
       return { changes: planned.records, reply: planned.reply, state: planned.image };
     },
     replay,

@@ -1,4 +1,11 @@
-import { type Clock, type LogSink, rejectionLogIntervalMs, unreachable } from "@sordini/base";
+import {
+  type Clock,
+  type EventSink,
+  type LogSink,
+  type NodeId,
+  rejectionLogIntervalMs,
+  unreachable,
+} from "@sordini/base";
 import type { RaftEvent, RoleName } from "@sordini/raft";
 
 const roleMessages: Readonly<Record<RoleName, string>> = {
@@ -8,30 +15,43 @@ const roleMessages: Readonly<Record<RoleName, string>> = {
   leader: "Won the Raft election",
 };
 
-/** Logs the events of the Raft core. Refusals are deduplicated and rate-limited. */
-export class RaftEventLog {
-  readonly #log: LogSink;
-  readonly #clock: Clock;
-  #lastRefusal = { text: "", at: Number.NEGATIVE_INFINITY };
+type EventOf<Kind> = Extract<RaftEvent, { kind: Kind }>;
 
-  constructor({ log, clock }: { readonly log: LogSink; readonly clock: Clock }) {
-    this.#log = log;
-    this.#clock = clock;
+export interface RaftEventLogOptions {
+  readonly log: LogSink;
+  readonly events: EventSink;
+  readonly clock: Clock;
+}
+
+/**
+ * Logs the events of the Raft core. The steps of an election are logged at debug level, and its
+ * result is a cluster event. Refusals are deduplicated and rate-limited.
+ */
+export class RaftEventLog {
+  readonly #options: RaftEventLogOptions;
+  #lastRefusal = { text: "", at: Number.NEGATIVE_INFINITY };
+  /** The last leader that this node knew of, which may be the node itself. */
+  #lastLeader: NodeId | "self" | null = null;
+  /** Whether the previous leader asked this node to start its latest election. */
+  #wasHandedOver = false;
+  #isActive = false;
+  #voterIds = "";
+
+  constructor(options: RaftEventLogOptions) {
+    this.#options = options;
   }
 
   write(event: RaftEvent): void {
-    const log = this.#log;
+    const { log } = this.#options;
     if (event.kind === "refused" && !this.#isNew(event)) return;
-    const { kind: _, ...details } = event;
-    const fields =
-      "leader" in details ? { ...details, leader: details.leader?.nodeId ?? null } : details;
+    const { kind: _, ...fields } = event;
     switch (event.kind) {
       case "role":
-        return log.info(roleMessages[event.role], fields);
+        return this.#onRole(event);
       case "leaderReady":
-        return log.info("Committed the first entry of this term as the Raft leader", fields);
+        return this.#onElected(event);
       case "voters":
-        return log.info("The Raft voter set has changed", fields);
+        return this.#onVoters(event);
       case "truncated":
         return log.info("Truncated the Raft log to match the leader", fields);
       case "transferFailed":
@@ -45,8 +65,45 @@ export class RaftEventLog {
     }
   }
 
-  #isNew({ from, reason }: Extract<RaftEvent, { kind: "refused" }>): boolean {
-    const now = this.#clock.monotonicMs();
+  #onRole({ role, term, leader: peer, reason }: EventOf<"role">): void {
+    const { log, events } = this.#options;
+    const leader = peer?.nodeId ?? null;
+    if (this.#isActive) {
+      this.#isActive = false;
+      const message = `No longer the active controller (${reason})`;
+      events.record({ type: "controller.resigned", message });
+    }
+    if (role === "candidate") this.#wasHandedOver = reason.startsWith("leadership transfer");
+    if (role === "follower" && leader !== null && leader !== this.#lastLeader) {
+      this.#lastLeader = leader;
+      log.info(roleMessages[role], { term, leader });
+    } else log.debug(roleMessages[role], { term, leader, reason });
+  }
+
+  #onElected({ term }: EventOf<"leaderReady">): void {
+    const message = `Became the active controller in epoch ${term} because ${this.#electionCause}`;
+    this.#options.events.record({ type: "controller.elected", message });
+    this.#lastLeader = "self";
+    this.#isActive = true;
+  }
+
+  get #electionCause(): string {
+    const previous = this.#lastLeader;
+    if (previous === null || previous === "self") return "the quorum had no leader";
+    return `controller ${previous} ${this.#wasHandedOver ? "handed over" : "stopped responding"}`;
+  }
+
+  /** The voter set also changes when it records an endpoint or a directory id, which is routine. */
+  #onVoters({ index, voters }: EventOf<"voters">): void {
+    const { log } = this.#options;
+    const voterIds = voters.map(({ nodeId }) => nodeId).join();
+    if (voterIds === this.#voterIds) log.debug("The Raft voter set has changed", { index, voters });
+    else log.info("The Raft voter set has changed", { index, voters });
+    this.#voterIds = voterIds;
+  }
+
+  #isNew({ from, reason }: EventOf<"refused">): boolean {
+    const now = this.#options.clock.monotonicMs();
     const text = `${from.nodeId} ${from.directoryId} ${reason}`;
     const isRepeated = text === this.#lastRefusal.text;
     if (isRepeated || now - this.#lastRefusal.at < rejectionLogIntervalMs) return false;

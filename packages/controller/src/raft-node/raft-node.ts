@@ -2,6 +2,7 @@ import {
   assert,
   type Clock,
   type DirectoryId,
+  type EventSink,
   type LogSink,
   MalformedError,
   type Millis,
@@ -81,6 +82,7 @@ export interface RaftNodeOptions {
   /** For election jitter. */
   readonly rng: Rng;
   readonly log: LogSink;
+  readonly events: EventSink;
   readonly raft: RaftOptions;
   readonly snapshotInterval: { readonly entries: number; readonly bytes: number };
   /**

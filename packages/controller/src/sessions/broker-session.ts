@@ -182,7 +182,9 @@ export class BrokerSession implements SessionHandle {
     }
     const kind = this.#fencingChange(broker, heartbeat);
     if (kind !== null) {
-      const reply = await this.#host.submit({ kind, brokerId, brokerEpoch });
+      const change =
+        kind === "fenceBroker" ? ({ kind, reason: "directoryOffline" } as const) : { kind };
+      const reply = await this.#host.submit({ ...change, brokerId, brokerEpoch });
       if (isFailure(reply)) {
         this.#host.log.warn("Failed to change a broker's state", {
           brokerId,

@@ -12,6 +12,7 @@ import {
   brokersOf,
   type Command,
   type CommandReply,
+  type FencingReason,
   type Redirect,
   registeredBrokersMax,
   type Registration,
@@ -148,7 +149,8 @@ export class BrokerSessions implements SessionHost {
     const known = this.committed().image.brokers.get(brokerId);
     if (known === undefined || known.fenced || known.incarnationId === incarnationId) return;
     this.#leases.drop(brokerId);
-    await this.submit({ kind: "fenceBroker", brokerId, brokerEpoch: known.brokerEpoch });
+    const { brokerEpoch } = known;
+    await this.submit({ kind: "fenceBroker", brokerId, brokerEpoch, reason: "restarted" });
   }
 
   onContact({ registration }: BrokerSession, brokerEpoch: BrokerEpoch): void {
@@ -226,18 +228,18 @@ export class BrokerSessions implements SessionHost {
     const message = `No heartbeat from broker ${brokerId} for ${this.sessionTimeoutMs} ms`;
     const session = this.#sessions.get(brokerId);
     session?.end({ ...failure("REQUEST_TIMED_OUT", message), controllerId: this.#options.nodeId });
-    this.#fence(brokerId, brokerEpoch);
+    this.#fence(brokerId, brokerEpoch, reason);
   }
 
-  #fence(brokerId: NodeId, brokerEpoch: BrokerEpoch): void {
+  #fence(brokerId: NodeId, brokerEpoch: BrokerEpoch, reason?: FencingReason): void {
     if (this.#stopped) return;
-    void this.submit({ kind: "fenceBroker", brokerId, brokerEpoch }).then((reply) => {
+    void this.submit({ kind: "fenceBroker", brokerId, brokerEpoch, reason }).then((reply) => {
       if (!isFailure(reply) || this.#stopped) return;
       // If the broker has registered again or was unregistered, there is nothing left to fence.
       const { error, message } = reply;
       if (error === "STALE_BROKER_EPOCH" || error === "BROKER_ID_NOT_REGISTERED") return;
       this.log.warn("Failed to fence a broker; retrying", { brokerId, reason: message });
-      this.#options.timers.after(retryBackoffMs, () => this.#fence(brokerId, brokerEpoch));
+      this.#options.timers.after(retryBackoffMs, () => this.#fence(brokerId, brokerEpoch, reason));
     });
   }
 

@@ -16,7 +16,7 @@ export function expireClassicDeadlines(draft: Draft): void {
 function expireSessions(draft: Draft): void {
   const { members, pendingIds } = draft.membership;
   const expired = members.values().filter(({ deadline }) => deadline <= draft.now);
-  for (const { memberId } of expired) removeMember(draft, memberId);
+  for (const { memberId } of expired) removeMember(draft, memberId, "sessionExpired");
   const unused = [...pendingIds].filter(([, until]) => until <= draft.now);
   const left = unused.reduce((ids, [memberId]) => ids.delete(memberId), pendingIds);
   draft.setLive({ ...draft.membership, pendingIds: left });
@@ -29,7 +29,7 @@ function endRound(draft: Draft): void {
     endJoinRound(draft, round);
     return;
   }
-  for (const memberId of round.missing.keys()) removeMember(draft, memberId);
+  for (const memberId of round.missing.keys()) removeMember(draft, memberId, "missedSync");
   // If there is no assignment yet, the leader was among the missing members.
   if (draft.group?.settledAt === -1) beginRebalance(draft);
   else draft.setLive(withRound(draft.membership, null));

@@ -1,5 +1,6 @@
 import { type Failure, failure, quoted, randomUuid } from "@sordini/base";
 import type { JoinGroup, JoinGroupReply, MemberIdRequired, Protocol } from "../commands.ts";
+import { subscribedTopics } from "../consumer-protocol.ts";
 import type { Draft } from "../draft.ts";
 import {
   memberIdPrefixLengthMax,
@@ -123,6 +124,7 @@ function addMember(draft: Draft, command: JoinGroup, memberId: string): null {
     membership.members.size === 0 ? command.protocolType : membership.protocolType;
   const member = memberFrom(command, memberId, draft.now + newMemberWaitMsMax);
   draft.setLive(withMember({ ...membership, protocolType }, member));
+  draft.reportMember(memberId, "joined");
   beginRebalance(draft);
   return awaitGeneration(draft, memberId, command.call);
 }
@@ -155,8 +157,17 @@ function rejoin(draft: Draft, command: JoinGroup): JoinResult {
     return generationFor(group, memberId);
   }
   draft.setLive(withMember(membership, member));
+  // During the join phase every member rejoins, which is an effect of the rebalance.
+  if (membership.round?.kind !== "join") {
+    const hasSameTopics = topicsOf(known) === topicsOf(member);
+    draft.reportMember(memberId, hasSameTopics ? "rejoined" : "resubscribed");
+  }
   beginRebalance(draft);
   return awaitGeneration(draft, memberId, call);
+}
+
+function topicsOf({ protocols: [preferred] }: LiveMember): string | undefined {
+  return preferred && subscribedTopics(preferred.metadata)?.join();
 }
 
 /** Returns whether the request repeats every known protocol, as a retry does. */

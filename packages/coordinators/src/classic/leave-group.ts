@@ -25,6 +25,6 @@ function leave(draft: Draft, { memberId, instanceId }: Identity): Failure | null
     memberId === "" && instanceId !== null ? membership.instances.get(instanceId) : memberId;
   if (named === undefined) return unknownMember(draft.groupId, instanceId ?? "");
   const refused = checkMember(draft, { memberId: named, instanceId });
-  if (refused === null) removeMember(draft, named);
+  if (refused === null) removeMember(draft, named, "left");
   return refused;
 }

@@ -2,6 +2,7 @@ import { assert } from "@sordini/base";
 import { PersistentMap } from "@sordini/metadata";
 import type { CallId } from "../commands.ts";
 import type { Draft } from "../draft.ts";
+import type { MemberCause } from "../rebalance-events.ts";
 import { deleteConsumerGroup } from "../tombstones.ts";
 import { scheduleExpiryCheck } from "../expiry-check.ts";
 import { rebalancing, unknownMember } from "../errors.ts";
@@ -88,6 +89,7 @@ export function endJoinRound(draft: Draft, round: JoinRound): void {
 function completeJoin(draft: Draft, { waiting: joined }: JoinRound): void {
   for (const { memberId, instanceId } of draft.membership.members.values()) {
     if (instanceId === null && !joined.has(memberId)) {
+      draft.reportMember(memberId, "missedJoin");
       draft.setLive(withoutMember(draft.membership, memberId));
     }
   }
@@ -159,7 +161,8 @@ export function syncRound(
 }
 
 /** Removes the member, and fails its waiting request with UNKNOWN_MEMBER_ID. */
-export function removeMember(draft: Draft, memberId: string): void {
+export function removeMember(draft: Draft, memberId: string, cause: MemberCause): void {
+  draft.reportMember(memberId, cause);
   const { membership } = draft;
   draft.respond(membership.round?.waiting.get(memberId), unknownMember(draft.groupId, memberId));
   draft.setLive(withoutMember(membership, memberId));

@@ -33,6 +33,7 @@ export function replaceStaticMember(
     return replaceWithoutRebalance(draft, { command, replacedId, member });
   }
   draft.setLive(withMember(draft.membership, { ...member, deadline: Number.POSITIVE_INFINITY }));
+  draft.reportMember(memberId, "restarted");
   beginRebalance(draft);
   return awaitGeneration(draft, memberId, command.call);
 }

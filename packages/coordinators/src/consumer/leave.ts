@@ -4,6 +4,7 @@ import type { ConsumerHeartbeat, ConsumerHeartbeatReply } from "../commands.ts";
 import type { Draft } from "../draft.ts";
 import { scheduleExpiryCheck } from "../expiry-check.ts";
 import { fencedInstance, unknownMember } from "../errors.ts";
+import type { MemberCause } from "../rebalance-events.ts";
 import { beginEpoch } from "./epoch.ts";
 import { staticLeaveEpoch, initialAssignment } from "./group.ts";
 import { endSession } from "./sessions.ts";
@@ -16,7 +17,7 @@ import { heartbeatIntervalMsOf } from "./timeouts.ts";
  */
 export function leaveConsumerGroup(
   draft: Draft,
-  { memberId, memberEpoch, instanceId }: ConsumerHeartbeat,
+  { memberId, memberEpoch, instanceId, isDisconnected = false }: ConsumerHeartbeat,
 ): ConsumerHeartbeatReply | Failure {
   const { groupId, consumerGroup: group } = draft;
   const holder = instanceId === null ? memberId : group?.instances.get(instanceId);
@@ -31,7 +32,7 @@ export function leaveConsumerGroup(
       epoch: staticLeaveEpoch,
       revoking: noPartitions,
     });
-  } else removeMembers(draft, [memberId]);
+  } else removeMembers(draft, [memberId], () => (isDisconnected ? "disconnected" : "left"));
   const heartbeatIntervalMs = heartbeatIntervalMsOf(draft);
   return {
     kind: "consumerHeartbeat",
@@ -43,9 +44,14 @@ export function leaveConsumerGroup(
 }
 
 /** Removes the members and reassigns their partitions. */
-export function removeMembers(draft: Draft, memberIds: readonly string[]): void {
+export function removeMembers(
+  draft: Draft,
+  memberIds: readonly string[],
+  causeOf: (memberId: string) => MemberCause,
+): void {
   if (memberIds.length === 0) return;
   for (const memberId of memberIds) {
+    draft.reportMember(memberId, causeOf(memberId));
     deleteMember(draft, memberId);
     endSession(draft, memberId);
   }

@@ -137,7 +137,10 @@ export function subscribe(
   };
   const changed = fieldsOf(member).filter((field) => member[field] !== before[field]);
   if (changed.length > 0) writeMember(draft, memberId, member);
-  return changed.some((field) => !informationalFields.has(field));
+  const needsAssignment = changed.some((field) => !informationalFields.has(field));
+  if (needsAssignment)
+    draft.reportMember(memberId, before === blankMember ? "joined" : "resubscribed");
+  return needsAssignment;
 }
 
 const blankMember: ConsumerMember = {

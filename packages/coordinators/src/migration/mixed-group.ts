@@ -160,7 +160,7 @@ export function planLeaveMixedGroup(draft: Draft, { members }: LeaveGroup): Leav
     if (refused === null) removed.add(memberId);
     return { ...identity, failure: refused };
   });
-  removeMembers(draft, [...removed]);
+  removeMembers(draft, [...removed], () => "left");
   return { kind: "leaveGroup", members: left };
 }
 

@@ -1,11 +1,19 @@
 import type { Client } from "@grpc/grpc-js";
-import { type ErrorName, errorName, failure, type Millis, type Uuid } from "@sordini/base";
+import {
+  type ErrorName,
+  errorName,
+  failure,
+  type Failure,
+  type Millis,
+  type Uuid,
+} from "@sordini/base";
 import type { ControllerRequest, Peers } from "@sordini/broker";
 import type { Redirect } from "@sordini/metadata";
 import {
   type CallErrorKind,
   callUnary,
   controllerService,
+  eventPeerService,
   isStatusError,
   type Method,
   quorumService,
@@ -13,6 +21,7 @@ import {
   toCallError,
 } from "@sordini/rpc";
 import { InputGuard, silentLog } from "../input-guard.ts";
+import { toEventPage } from "../translate/events.ts";
 import { decodeReply, encodeCommand, type ForwardedReply } from "../translate/forwarding.ts";
 import { toAlterPartitionReply } from "../translate/leader-commands.ts";
 import { toQuorumDescription } from "../translate/quorum.ts";
@@ -44,6 +53,13 @@ export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}):
         toQuorumDescription,
         toRedirect,
       ),
+    readEvents: (node, query, timeoutMs) => {
+      const client = (node.role === "controller" ? control : transactions).to(node);
+      return call({ client, timeoutMs }, eventPeerService.readEvents, query).then(
+        toEventPage,
+        toEventsFailure,
+      );
+    },
     close: () => {
       bulk.close();
       transactions.close();
@@ -105,6 +121,12 @@ function toRedirect(error: unknown): Redirect {
     message: kind === "unknownMethod" ? olderController : message,
     controllerId: -1,
   };
+}
+
+function toEventsFailure(cause: unknown): Failure {
+  const { error, message } = toRedirect(cause);
+  const isOlder = error === "UNSUPPORTED_VERSION";
+  return failure(error, isOlder ? "The node runs an older version, which has no events" : message);
 }
 
 const olderController =

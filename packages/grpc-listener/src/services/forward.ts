@@ -41,7 +41,8 @@ export function forwardHandler(
       return { reply: encodeReply(toAbbreviatedVoters(voters)) };
     }
     const pending = { command, caller: origin.getPeer(), timeoutMs };
-    const reply = await admitCommand(limits, pending, () => controller.submit(command));
+    const submit = () => controller.submit(command, { principal: principal || undefined });
+    const reply = await admitCommand(limits, pending, submit);
     return { reply: encodeReply(orThrow(reply)) };
   };
 }

@@ -12850,6 +12850,777 @@ export namespace sordini {
                 /** Shape of a GroupProgress. */
                 type $Shape = sordini.operations.v1.GroupProgress.$Properties;
             }
+
+            /**
+             * Properties of a ListEventsRequest.
+             * @deprecated Use sordini.operations.v1.ListEventsRequest.$Properties instead.
+             */
+            interface IListEventsRequest extends sordini.operations.v1.ListEventsRequest.$Properties {
+            }
+
+            /** Represents a ListEventsRequest. */
+            class ListEventsRequest {
+
+                /**
+                 * Constructs a new ListEventsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.ListEventsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ListEventsRequest nodeIds. */
+                nodeIds: number[];
+
+                /** ListEventsRequest after. */
+                after: sordini.operations.v1.NodeEventCursor.$Properties[];
+
+                /** ListEventsRequest sinceMs. */
+                sinceMs: number;
+
+                /** ListEventsRequest topic. */
+                topic: string;
+
+                /** ListEventsRequest group. */
+                group: string;
+
+                /** ListEventsRequest types. */
+                types: string[];
+
+                /**
+                 * Creates a new ListEventsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ListEventsRequest instance
+                 */
+                static create(properties: sordini.operations.v1.ListEventsRequest.$Shape): sordini.operations.v1.ListEventsRequest & sordini.operations.v1.ListEventsRequest.$Shape;
+                static create(properties?: sordini.operations.v1.ListEventsRequest.$Properties): sordini.operations.v1.ListEventsRequest;
+
+                /**
+                 * Encodes the specified ListEventsRequest message. Does not implicitly {@link sordini.operations.v1.ListEventsRequest.verify|verify} messages.
+                 * @param message ListEventsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.ListEventsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ListEventsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.ListEventsRequest & sordini.operations.v1.ListEventsRequest.$Shape} ListEventsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.ListEventsRequest & sordini.operations.v1.ListEventsRequest.$Shape;
+            }
+
+            namespace ListEventsRequest {
+
+                /** Properties of a ListEventsRequest. */
+                interface $Properties {
+
+                    /** ListEventsRequest nodeIds */
+                    nodeIds?: (number[]|null);
+
+                    /** ListEventsRequest after */
+                    after?: (sordini.operations.v1.NodeEventCursor.$Properties[]|null);
+
+                    /** ListEventsRequest sinceMs */
+                    sinceMs?: (number|null);
+
+                    /** ListEventsRequest topic */
+                    topic?: (string|null);
+
+                    /** ListEventsRequest group */
+                    group?: (string|null);
+
+                    /** ListEventsRequest types */
+                    types?: (string[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ListEventsRequest. */
+                type $Shape = sordini.operations.v1.ListEventsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a ListEventsResponse.
+             * @deprecated Use sordini.operations.v1.ListEventsResponse.$Properties instead.
+             */
+            interface IListEventsResponse extends sordini.operations.v1.ListEventsResponse.$Properties {
+            }
+
+            /** Represents a ListEventsResponse. */
+            class ListEventsResponse {
+
+                /**
+                 * Constructs a new ListEventsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.ListEventsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ListEventsResponse events. */
+                events: sordini.operations.v1.RecordedEvent.$Properties[];
+
+                /** ListEventsResponse nodes. */
+                nodes: sordini.operations.v1.NodeEventProgress.$Properties[];
+
+                /**
+                 * Creates a new ListEventsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ListEventsResponse instance
+                 */
+                static create(properties: sordini.operations.v1.ListEventsResponse.$Shape): sordini.operations.v1.ListEventsResponse & sordini.operations.v1.ListEventsResponse.$Shape;
+                static create(properties?: sordini.operations.v1.ListEventsResponse.$Properties): sordini.operations.v1.ListEventsResponse;
+
+                /**
+                 * Encodes the specified ListEventsResponse message. Does not implicitly {@link sordini.operations.v1.ListEventsResponse.verify|verify} messages.
+                 * @param message ListEventsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.ListEventsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ListEventsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.ListEventsResponse & sordini.operations.v1.ListEventsResponse.$Shape} ListEventsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.ListEventsResponse & sordini.operations.v1.ListEventsResponse.$Shape;
+            }
+
+            namespace ListEventsResponse {
+
+                /** Properties of a ListEventsResponse. */
+                interface $Properties {
+
+                    /** ListEventsResponse events */
+                    events?: (sordini.operations.v1.RecordedEvent.$Properties[]|null);
+
+                    /** ListEventsResponse nodes */
+                    nodes?: (sordini.operations.v1.NodeEventProgress.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ListEventsResponse. */
+                type $Shape = sordini.operations.v1.ListEventsResponse.$Properties;
+            }
+
+            /**
+             * Properties of a NodeEventCursor.
+             * @deprecated Use sordini.operations.v1.NodeEventCursor.$Properties instead.
+             */
+            interface INodeEventCursor extends sordini.operations.v1.NodeEventCursor.$Properties {
+            }
+
+            /** Represents a NodeEventCursor. */
+            class NodeEventCursor {
+
+                /**
+                 * Constructs a new NodeEventCursor.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.NodeEventCursor.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** NodeEventCursor nodeId. */
+                nodeId: number;
+
+                /** NodeEventCursor cursor. */
+                cursor?: (sordini.operations.v1.EventCursor.$Properties|null);
+
+                /**
+                 * Creates a new NodeEventCursor instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns NodeEventCursor instance
+                 */
+                static create(properties: sordini.operations.v1.NodeEventCursor.$Shape): sordini.operations.v1.NodeEventCursor & sordini.operations.v1.NodeEventCursor.$Shape;
+                static create(properties?: sordini.operations.v1.NodeEventCursor.$Properties): sordini.operations.v1.NodeEventCursor;
+
+                /**
+                 * Encodes the specified NodeEventCursor message. Does not implicitly {@link sordini.operations.v1.NodeEventCursor.verify|verify} messages.
+                 * @param message NodeEventCursor message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.NodeEventCursor.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a NodeEventCursor message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.NodeEventCursor & sordini.operations.v1.NodeEventCursor.$Shape} NodeEventCursor
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.NodeEventCursor & sordini.operations.v1.NodeEventCursor.$Shape;
+            }
+
+            namespace NodeEventCursor {
+
+                /** Properties of a NodeEventCursor. */
+                interface $Properties {
+
+                    /** NodeEventCursor nodeId */
+                    nodeId?: (number|null);
+
+                    /** NodeEventCursor cursor */
+                    cursor?: (sordini.operations.v1.EventCursor.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a NodeEventCursor. */
+                type $Shape = sordini.operations.v1.NodeEventCursor.$Properties;
+            }
+
+            /**
+             * Properties of an EventCursor.
+             * @deprecated Use sordini.operations.v1.EventCursor.$Properties instead.
+             */
+            interface IEventCursor extends sordini.operations.v1.EventCursor.$Properties {
+            }
+
+            /** Represents an EventCursor. */
+            class EventCursor {
+
+                /**
+                 * Constructs a new EventCursor.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.EventCursor.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** EventCursor startedAtMs. */
+                startedAtMs: number;
+
+                /** EventCursor sequence. */
+                sequence: number;
+
+                /**
+                 * Creates a new EventCursor instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns EventCursor instance
+                 */
+                static create(properties: sordini.operations.v1.EventCursor.$Shape): sordini.operations.v1.EventCursor & sordini.operations.v1.EventCursor.$Shape;
+                static create(properties?: sordini.operations.v1.EventCursor.$Properties): sordini.operations.v1.EventCursor;
+
+                /**
+                 * Encodes the specified EventCursor message. Does not implicitly {@link sordini.operations.v1.EventCursor.verify|verify} messages.
+                 * @param message EventCursor message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.EventCursor.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an EventCursor message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.EventCursor & sordini.operations.v1.EventCursor.$Shape} EventCursor
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.EventCursor & sordini.operations.v1.EventCursor.$Shape;
+            }
+
+            namespace EventCursor {
+
+                /** Properties of an EventCursor. */
+                interface $Properties {
+
+                    /** EventCursor startedAtMs */
+                    startedAtMs?: (number|null);
+
+                    /** EventCursor sequence */
+                    sequence?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an EventCursor. */
+                type $Shape = sordini.operations.v1.EventCursor.$Properties;
+            }
+
+            /**
+             * Properties of a NodeEventProgress.
+             * @deprecated Use sordini.operations.v1.NodeEventProgress.$Properties instead.
+             */
+            interface INodeEventProgress extends sordini.operations.v1.NodeEventProgress.$Properties {
+            }
+
+            /** Represents a NodeEventProgress. */
+            class NodeEventProgress {
+
+                /**
+                 * Constructs a new NodeEventProgress.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.NodeEventProgress.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** NodeEventProgress nodeId. */
+                nodeId: number;
+
+                /** NodeEventProgress errorCode. */
+                errorCode: number;
+
+                /** NodeEventProgress errorMessage. */
+                errorMessage: string;
+
+                /** NodeEventProgress cursor. */
+                cursor?: (sordini.operations.v1.EventCursor.$Properties|null);
+
+                /** NodeEventProgress hasMore. */
+                hasMore: boolean;
+
+                /** NodeEventProgress hasGap. */
+                hasGap: boolean;
+
+                /**
+                 * Creates a new NodeEventProgress instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns NodeEventProgress instance
+                 */
+                static create(properties: sordini.operations.v1.NodeEventProgress.$Shape): sordini.operations.v1.NodeEventProgress & sordini.operations.v1.NodeEventProgress.$Shape;
+                static create(properties?: sordini.operations.v1.NodeEventProgress.$Properties): sordini.operations.v1.NodeEventProgress;
+
+                /**
+                 * Encodes the specified NodeEventProgress message. Does not implicitly {@link sordini.operations.v1.NodeEventProgress.verify|verify} messages.
+                 * @param message NodeEventProgress message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.NodeEventProgress.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a NodeEventProgress message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.NodeEventProgress & sordini.operations.v1.NodeEventProgress.$Shape} NodeEventProgress
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.NodeEventProgress & sordini.operations.v1.NodeEventProgress.$Shape;
+            }
+
+            namespace NodeEventProgress {
+
+                /** Properties of a NodeEventProgress. */
+                interface $Properties {
+
+                    /** NodeEventProgress nodeId */
+                    nodeId?: (number|null);
+
+                    /** NodeEventProgress errorCode */
+                    errorCode?: (number|null);
+
+                    /** NodeEventProgress errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** NodeEventProgress cursor */
+                    cursor?: (sordini.operations.v1.EventCursor.$Properties|null);
+
+                    /** NodeEventProgress hasMore */
+                    hasMore?: (boolean|null);
+
+                    /** NodeEventProgress hasGap */
+                    hasGap?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a NodeEventProgress. */
+                type $Shape = sordini.operations.v1.NodeEventProgress.$Properties;
+            }
+
+            /**
+             * Properties of a RecordedEvent.
+             * @deprecated Use sordini.operations.v1.RecordedEvent.$Properties instead.
+             */
+            interface IRecordedEvent extends sordini.operations.v1.RecordedEvent.$Properties {
+            }
+
+            /** Represents a RecordedEvent. */
+            class RecordedEvent {
+
+                /**
+                 * Constructs a new RecordedEvent.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.RecordedEvent.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** RecordedEvent nodeId. */
+                nodeId: number;
+
+                /** RecordedEvent timeMs. */
+                timeMs: number;
+
+                /** RecordedEvent type. */
+                type: string;
+
+                /** RecordedEvent level. */
+                level: string;
+
+                /** RecordedEvent message. */
+                message: string;
+
+                /** RecordedEvent cause. */
+                cause: string;
+
+                /** RecordedEvent topic. */
+                topic: string;
+
+                /** RecordedEvent partition. */
+                partition: number;
+
+                /** RecordedEvent group. */
+                group: string;
+
+                /** RecordedEvent broker. */
+                broker: number;
+
+                /** RecordedEvent count. */
+                count: number;
+
+                /** RecordedEvent subjects. */
+                subjects: sordini.operations.v1.EventSubjectCount.$Properties[];
+
+                /**
+                 * Creates a new RecordedEvent instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns RecordedEvent instance
+                 */
+                static create(properties: sordini.operations.v1.RecordedEvent.$Shape): sordini.operations.v1.RecordedEvent & sordini.operations.v1.RecordedEvent.$Shape;
+                static create(properties?: sordini.operations.v1.RecordedEvent.$Properties): sordini.operations.v1.RecordedEvent;
+
+                /**
+                 * Encodes the specified RecordedEvent message. Does not implicitly {@link sordini.operations.v1.RecordedEvent.verify|verify} messages.
+                 * @param message RecordedEvent message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.RecordedEvent.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a RecordedEvent message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.RecordedEvent & sordini.operations.v1.RecordedEvent.$Shape} RecordedEvent
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.RecordedEvent & sordini.operations.v1.RecordedEvent.$Shape;
+            }
+
+            namespace RecordedEvent {
+
+                /** Properties of a RecordedEvent. */
+                interface $Properties {
+
+                    /** RecordedEvent nodeId */
+                    nodeId?: (number|null);
+
+                    /** RecordedEvent timeMs */
+                    timeMs?: (number|null);
+
+                    /** RecordedEvent type */
+                    type?: (string|null);
+
+                    /** RecordedEvent level */
+                    level?: (string|null);
+
+                    /** RecordedEvent message */
+                    message?: (string|null);
+
+                    /** RecordedEvent cause */
+                    cause?: (string|null);
+
+                    /** RecordedEvent topic */
+                    topic?: (string|null);
+
+                    /** RecordedEvent partition */
+                    partition?: (number|null);
+
+                    /** RecordedEvent group */
+                    group?: (string|null);
+
+                    /** RecordedEvent broker */
+                    broker?: (number|null);
+
+                    /** RecordedEvent count */
+                    count?: (number|null);
+
+                    /** RecordedEvent subjects */
+                    subjects?: (sordini.operations.v1.EventSubjectCount.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a RecordedEvent. */
+                type $Shape = sordini.operations.v1.RecordedEvent.$Properties;
+            }
+
+            /**
+             * Properties of an EventSubjectCount.
+             * @deprecated Use sordini.operations.v1.EventSubjectCount.$Properties instead.
+             */
+            interface IEventSubjectCount extends sordini.operations.v1.EventSubjectCount.$Properties {
+            }
+
+            /** Represents an EventSubjectCount. */
+            class EventSubjectCount {
+
+                /**
+                 * Constructs a new EventSubjectCount.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.EventSubjectCount.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** EventSubjectCount topic. */
+                topic: string;
+
+                /** EventSubjectCount group. */
+                group: string;
+
+                /** EventSubjectCount count. */
+                count: number;
+
+                /**
+                 * Creates a new EventSubjectCount instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns EventSubjectCount instance
+                 */
+                static create(properties: sordini.operations.v1.EventSubjectCount.$Shape): sordini.operations.v1.EventSubjectCount & sordini.operations.v1.EventSubjectCount.$Shape;
+                static create(properties?: sordini.operations.v1.EventSubjectCount.$Properties): sordini.operations.v1.EventSubjectCount;
+
+                /**
+                 * Encodes the specified EventSubjectCount message. Does not implicitly {@link sordini.operations.v1.EventSubjectCount.verify|verify} messages.
+                 * @param message EventSubjectCount message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.EventSubjectCount.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an EventSubjectCount message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.EventSubjectCount & sordini.operations.v1.EventSubjectCount.$Shape} EventSubjectCount
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.EventSubjectCount & sordini.operations.v1.EventSubjectCount.$Shape;
+            }
+
+            namespace EventSubjectCount {
+
+                /** Properties of an EventSubjectCount. */
+                interface $Properties {
+
+                    /** EventSubjectCount topic */
+                    topic?: (string|null);
+
+                    /** EventSubjectCount group */
+                    group?: (string|null);
+
+                    /** EventSubjectCount count */
+                    count?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an EventSubjectCount. */
+                type $Shape = sordini.operations.v1.EventSubjectCount.$Properties;
+            }
+
+            /**
+             * Properties of a ReadEventsRequest.
+             * @deprecated Use sordini.operations.v1.ReadEventsRequest.$Properties instead.
+             */
+            interface IReadEventsRequest extends sordini.operations.v1.ReadEventsRequest.$Properties {
+            }
+
+            /** Represents a ReadEventsRequest. */
+            class ReadEventsRequest {
+
+                /**
+                 * Constructs a new ReadEventsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.ReadEventsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReadEventsRequest after. */
+                after?: (sordini.operations.v1.EventCursor.$Properties|null);
+
+                /** ReadEventsRequest sinceMs. */
+                sinceMs: number;
+
+                /** ReadEventsRequest entriesMax. */
+                entriesMax: number;
+
+                /**
+                 * Creates a new ReadEventsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReadEventsRequest instance
+                 */
+                static create(properties: sordini.operations.v1.ReadEventsRequest.$Shape): sordini.operations.v1.ReadEventsRequest & sordini.operations.v1.ReadEventsRequest.$Shape;
+                static create(properties?: sordini.operations.v1.ReadEventsRequest.$Properties): sordini.operations.v1.ReadEventsRequest;
+
+                /**
+                 * Encodes the specified ReadEventsRequest message. Does not implicitly {@link sordini.operations.v1.ReadEventsRequest.verify|verify} messages.
+                 * @param message ReadEventsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.ReadEventsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReadEventsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.ReadEventsRequest & sordini.operations.v1.ReadEventsRequest.$Shape} ReadEventsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.ReadEventsRequest & sordini.operations.v1.ReadEventsRequest.$Shape;
+            }
+
+            namespace ReadEventsRequest {
+
+                /** Properties of a ReadEventsRequest. */
+                interface $Properties {
+
+                    /** ReadEventsRequest after */
+                    after?: (sordini.operations.v1.EventCursor.$Properties|null);
+
+                    /** ReadEventsRequest sinceMs */
+                    sinceMs?: (number|null);
+
+                    /** ReadEventsRequest entriesMax */
+                    entriesMax?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReadEventsRequest. */
+                type $Shape = sordini.operations.v1.ReadEventsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a ReadEventsResponse.
+             * @deprecated Use sordini.operations.v1.ReadEventsResponse.$Properties instead.
+             */
+            interface IReadEventsResponse extends sordini.operations.v1.ReadEventsResponse.$Properties {
+            }
+
+            /** Represents a ReadEventsResponse. */
+            class ReadEventsResponse {
+
+                /**
+                 * Constructs a new ReadEventsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.ReadEventsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReadEventsResponse events. */
+                events: sordini.operations.v1.RecordedEvent.$Properties[];
+
+                /** ReadEventsResponse cursor. */
+                cursor?: (sordini.operations.v1.EventCursor.$Properties|null);
+
+                /** ReadEventsResponse hasMore. */
+                hasMore: boolean;
+
+                /** ReadEventsResponse hasGap. */
+                hasGap: boolean;
+
+                /**
+                 * Creates a new ReadEventsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReadEventsResponse instance
+                 */
+                static create(properties: sordini.operations.v1.ReadEventsResponse.$Shape): sordini.operations.v1.ReadEventsResponse & sordini.operations.v1.ReadEventsResponse.$Shape;
+                static create(properties?: sordini.operations.v1.ReadEventsResponse.$Properties): sordini.operations.v1.ReadEventsResponse;
+
+                /**
+                 * Encodes the specified ReadEventsResponse message. Does not implicitly {@link sordini.operations.v1.ReadEventsResponse.verify|verify} messages.
+                 * @param message ReadEventsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.ReadEventsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReadEventsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.ReadEventsResponse & sordini.operations.v1.ReadEventsResponse.$Shape} ReadEventsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.ReadEventsResponse & sordini.operations.v1.ReadEventsResponse.$Shape;
+            }
+
+            namespace ReadEventsResponse {
+
+                /** Properties of a ReadEventsResponse. */
+                interface $Properties {
+
+                    /** ReadEventsResponse events */
+                    events?: (sordini.operations.v1.RecordedEvent.$Properties[]|null);
+
+                    /** ReadEventsResponse cursor */
+                    cursor?: (sordini.operations.v1.EventCursor.$Properties|null);
+
+                    /** ReadEventsResponse hasMore */
+                    hasMore?: (boolean|null);
+
+                    /** ReadEventsResponse hasGap */
+                    hasGap?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReadEventsResponse. */
+                type $Shape = sordini.operations.v1.ReadEventsResponse.$Properties;
+            }
         }
     }
 

@@ -87,6 +87,7 @@ export class CleaningPass<Segment extends PassSegment> {
   #interrupt: (() => void) | undefined;
   #readBytes = 0;
   #writtenBytes = 0;
+  #removedBytes = 0;
   #tombstones = noTombstones;
 
   constructor(ports: StoragePorts, log: CleanedLog<Segment>, options: CleaningOptions) {
@@ -125,6 +126,7 @@ export class CleaningPass<Segment extends PassSegment> {
       end,
       readBytes,
       writtenBytes,
+      removedBytes: this.#removedBytes,
       keyCount: latest.size,
       mapBytes: latest.sizeBytes,
       tombstones: this.#tombstones,
@@ -166,6 +168,7 @@ export class CleaningPass<Segment extends PassSegment> {
       // may then be the only copy of its records (simulator seed 1353). If the journal does not
       // refer to it, recovery removes it.
       mayBeInJournal = true;
+      this.#removedBytes += sizeOf(group) - writer.state.sizeBytes;
       if (await this.#log.replace(group, writer.state)) return;
       mayBeInJournal = false;
       this.#isStopped = true;
@@ -176,7 +179,7 @@ export class CleaningPass<Segment extends PassSegment> {
 
   /** Throws ENOSPC unless the disk can hold the cleaned segment in addition to its sources. */
   async #checkFreeSpace(group: readonly Segment[]): Promise<void> {
-    const wanted = group.reduce((sum, { sizeBytes }) => sum + sizeBytes, cleaningFreeBytesMin);
+    const wanted = sizeOf(group) + cleaningFreeBytesMin;
     const free = await this.#ports.files.freeBytes(this.#log.path);
     if (free >= wanted) return;
     throw new FileError("ENOSPC", `Cleaning ${this.#log.path} requires ${wanted} free bytes`);
@@ -337,4 +340,8 @@ function bytesOf({ bytes, batch: { position, header } }: FoundBatch): Uint8Array
 /** Returns a batch that only preserves the offsets and the leader epoch of a dropped one. */
 function placeholderFor({ bytes, batch }: FoundBatch, crc32c: Crc32c): Uint8Array {
   return withoutProducer(withoutRecords(bytes, batch, crc32c), crc32c);
+}
+
+function sizeOf(segments: readonly PassSegment[]): number {
+  return segments.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
 }

@@ -72,7 +72,8 @@ function measure(scale: number): Promise<Metrics> {
       ],
     };
   };
-  return withCluster(run, { brokers: 1, onLogLine, settings: { "log.cleaner.backoff.ms": "100" } });
+  const settings = { "log.cleaner.backoff.ms": "100", "sordini.log.level": "debug" };
+  return withCluster(run, { brokers: 1, onLogLine, settings });
 }
 
 async function fill(client: Client, bytes: number): Promise<void> {

@@ -150,7 +150,8 @@ function measureSize(scale: number): Promise<Metrics> {
       ],
     };
   };
-  return withCluster(run, { onLogLine, settings: { "log.cleaner.backoff.ms": "1000" } });
+  const settings = { "log.cleaner.backoff.ms": "1000", "sordini.log.level": "debug" };
+  return withCluster(run, { onLogLine, settings });
 }
 
 async function offsetsTopicMb({ client, cluster }: BenchCluster): Promise<number> {

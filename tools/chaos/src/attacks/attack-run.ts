@@ -197,7 +197,7 @@ function logged(cluster: Cluster, attacked: NodeProcess) {
       '"Lost the session with the active controller"',
       "Fencing a broker whose session has ended",
     ),
-    elections: count('"Became the active controller"'),
+    elections: count("Became the active controller"),
     lines: countLines(attacked.logFile, [""]),
   };
 }

@@ -361,7 +361,8 @@ export class SimCluster implements ClusterView, Listeners {
 
   #log(node: SimNode): LogSink {
     const log = (fact: string, fields?: Readonly<Record<string, unknown>>): void => {
-      this.counts.add(fact);
+      // The sentence of a cluster event varies, so it is counted by its type.
+      this.counts.add(typeof fields?.event === "string" ? fields.event : fact);
       if (fact === "A log directory is offline") node.isOffline = true;
       const detail = this.#options.trace ? JSON.stringify(fields ?? {}) : "";
       this.world.note(`n${node.nodeId}   ${fact}`, detail);

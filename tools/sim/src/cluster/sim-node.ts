@@ -1,8 +1,9 @@
 import {
   type ControllerAddress,
   crc32c,
-  type Failure,
+  EventLog,
   failure,
+  type Failure,
   isFailure,
   type LogSink,
   type NodeId,
@@ -208,6 +209,9 @@ export class SimNode implements NodeView {
   }
 
   async #open(process: SimProcess): Promise<void> {
+    const { nodeId } = this;
+    const log = this.#host.log(this);
+    const events = new EventLog({ nodeId, clock: process, timers: process, log });
     if (this.roles.controller) {
       const opened = await openRaftStore({
         location: this.disk.store,
@@ -217,12 +221,12 @@ export class SimNode implements NodeView {
         clusterId: this.#host.clusterId,
       });
       if (isFailure<OpenedRaftStore>(opened)) throw new Error(opened.message);
-      this.controller = this.#createController(process, opened);
+      this.controller = this.#createController(process, opened, events);
       this.controller.start();
     }
     if (this.roles.broker) {
       const { security } = this.#host;
-      const options = this.#brokerOptions(process);
+      const options = this.#brokerOptions(process, events);
       const broker = security ? await security.createBroker(process, options) : new Broker(options);
       const failed = await broker.start();
       if (failed !== null) throw new Error(failed.message);
@@ -230,7 +234,7 @@ export class SimNode implements NodeView {
     }
   }
 
-  #createController(process: SimProcess, opened: OpenedRaftStore): Controller {
+  #createController(process: SimProcess, opened: OpenedRaftStore, events: EventLog): Controller {
     const { network, listeners, shape, log, onRaftSend } = this.#host;
     const { host, port } = this.controllerAddress;
     const endpoint = { host, port };
@@ -255,6 +259,7 @@ export class SimNode implements NodeView {
       timers: process,
       rng: this.#rng("controller"),
       log: log(this),
+      events,
       raft: shape.raft,
       config: shape.controller,
       planDefaults: { staticConfigs: staticConfigsOf(shape) },
@@ -264,7 +269,7 @@ export class SimNode implements NodeView {
     return controller;
   }
 
-  #brokerOptions(process: SimProcess): BrokerOptions {
+  #brokerOptions(process: SimProcess, eventLog: EventLog): BrokerOptions {
     const { shape, clusterId, network, listeners, log, onMetadata } = this.#host;
     const inspector = new SimInspector(process, new Chance(this.#rng("inspector")));
     const ports = { clock: process, timers: process, crc32c, log: log(this), inspector };
@@ -304,6 +309,7 @@ export class SimNode implements NodeView {
         onDelayed: () => this.#host.counts.add("markers and verifications delayed"),
       }),
       rng: this.#rng("broker"),
+      events: eventLog,
       ...this.#host.pipeline,
       matchTopics,
       onSpaceFreed: (reason) => this.#died(process, new DiskSpaceFreedError(reason)),

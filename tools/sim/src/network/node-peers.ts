@@ -1,8 +1,10 @@
 import {
   assert,
   type ControllerAddress,
-  type Failure,
+  type EventPage,
+  type EventQuery,
   failure,
+  type Failure,
   isFailure,
   type Millis,
   type NodeId,
@@ -12,13 +14,14 @@ import type {
   CallerStream,
   ControllerRequest,
   ControllerSessionStream,
-  SenderEvents,
-  SenderStream,
+  NodeAddress,
   Peers,
-  ReplicaPush,
-  ReplicationHello,
   ReceiverEvents,
   ReceiverStream,
+  ReplicaPush,
+  ReplicationHello,
+  SenderEvents,
+  SenderStream,
   SessionEvents,
   TransactionHello,
 } from "@sordini/broker";
@@ -154,11 +157,13 @@ export class NodePeers implements Peers {
 
   forward(
     controller: ControllerAddress,
-    { command }: ControllerRequest,
+    { command, caller }: ControllerRequest,
     timeoutMs: Millis,
   ): Promise<CommandReply | QuorumVoters | Redirect> {
     const handle = (target: Controller): Promise<CommandReply | QuorumVoters | Redirect> =>
-      "peer" in command ? target.changeVoters(command, timeoutMs) : target.submit(command);
+      "peer" in command
+        ? target.changeVoters(command, timeoutMs)
+        : target.submit(command, { principal: caller?.principal });
     return this.#call(controller, { what: command.kind, timeoutMs, handle });
   }
 
@@ -169,6 +174,27 @@ export class NodePeers implements Peers {
     const handle = (target: Controller) => target.describeQuorum();
     const call = { what: "describeQuorum", timeoutMs, handle };
     return this.#call(controller, call);
+  }
+
+  async readEvents(
+    { nodeId, host, role }: NodeAddress,
+    query: EventQuery,
+    timeoutMs: Millis,
+  ): Promise<EventPage | Failure> {
+    const { network, process: from, listeners } = this.#options;
+    const result = await call({
+      what: "readEvents",
+      timeoutMs,
+      network,
+      from,
+      to: nodeId,
+      ...(role === "controller" ? { host } : {}),
+      listenerRole: role,
+      server: () =>
+        role === "controller" ? listeners.controllerAt(nodeId) : listeners.brokerAt(nodeId),
+      handle: async ({ events }) => events.read(query),
+    });
+    return result.outcome === "responded" ? result.reply : failureOf(result);
   }
 
   async #call<T>(

@@ -5,6 +5,7 @@ import { ClusterClient as Sdk, type Transport } from "@sordini/client/internal";
 import {
   brokerAdminHandlers,
   clientHandlers,
+  eventHandlers,
   groupHandlers,
   lagHandlers,
   quotaHandlers,
@@ -13,6 +14,7 @@ import {
 import {
   adminService,
   clientService,
+  eventService,
   groupService,
   lagService,
   quotaService,
@@ -74,6 +76,7 @@ function serverOf(cluster: SimCluster, nodeId: NodeId): InMemoryServer | undefin
   server.add(groupService, groupHandlers(broker.api, listenerName));
   server.add(transactionService, transactionHandlers(broker.api, listenerName));
   server.add(lagService, lagHandlers(broker.api, listenerName));
+  server.add(eventService, eventHandlers(broker.api, listenerName));
   server.add(quotaService, quotaHandlers(broker.api, listenerName));
   server.add(adminService, brokerAdminHandlers(broker.api, listenerName));
   servers.set(broker, server);

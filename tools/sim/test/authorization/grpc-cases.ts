@@ -3,6 +3,7 @@ import {
   adminService,
   clientService,
   connectionService,
+  eventService,
   groupService,
   lagService,
   type Method,
@@ -234,6 +235,10 @@ const userCases = casesOf(userService, {
   deleteUser: reads([onCluster("alter")], ({ unusedName }) => ({ name: unusedName })),
 });
 
+const eventCases = casesOf(eventService, {
+  listEvents: reads([onCluster("describe")], () => ({})),
+});
+
 const connectionCases = casesOf(connectionService, {
   listConnections: reads([onCluster("describe")], () => ({})),
 });
@@ -244,6 +249,7 @@ export const grpcCases: readonly GrpcCase[] = [
   ...groupCases,
   ...transactionCases,
   ...adminCases,
+  ...eventCases,
   ...aclCases,
   ...lagCases,
   ...quotaCases,

@@ -12,7 +12,7 @@ const clean: SeedResult = {
   counts: {
     "fault: kill": 3,
     "records acknowledged": 40,
-    "Committed the first entry of this term as the Raft leader": 2,
+    "controller.elected": 2,
     "Started a Raft pre-vote": 9,
     "The Raft log is corrupt (entry 7 of 9: it is missing): no vote from here until then": 1,
   },

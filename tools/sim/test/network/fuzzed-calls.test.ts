@@ -3,15 +3,17 @@ import { anonymousPrincipal } from "@sordini/base";
 import {
   aclHandlers,
   brokerAdminHandlers,
-  lagHandlers,
-  quotaHandlers,
   clientHandlers,
   connectionHandlers,
   controllerHandlers,
-  InputGuard,
-  quorumHandlers,
+  eventHandlers,
+  eventPeerHandlers,
   Health,
+  InputGuard,
+  lagHandlers,
   nodeHandlers,
+  quorumHandlers,
+  quotaHandlers,
   transactionHandlers,
   userHandlers,
 } from "@sordini/grpc-listener";
@@ -20,21 +22,23 @@ import { type LocatedBatch, readBatchHeader } from "@sordini/records";
 import {
   aclService,
   adminService,
-  lagService,
-  quotaService,
   bytesOf,
   clientService,
   connectionService,
   controllerService,
-  quorumService,
+  eventPeerService,
+  eventService,
   type Handlers,
   healthService,
+  lagService,
   type Method,
   nodeService,
+  quorumService,
+  quotaService,
   sendable,
   transactionService,
-  userService,
   type UnaryHandler,
+  userService,
 } from "@sordini/rpc";
 import { plaintextIdentity } from "@sordini/security";
 import * as fc from "fast-check";
@@ -420,6 +424,34 @@ describe("a node responds to any request", () => {
       describeBacklogs: fc.record({ positions, timeoutMs }),
       describeGroupProgress: fc.record({ groupIds: few(text) }),
     });
+  });
+
+  test("for its events", async () => {
+    const broker = () => small.cluster.brokerAt(1) as Broker;
+    const number = fc.oneof(fc.integer({ min: -1, max: 4 }), fc.integer());
+    const cursor = fc.option(fc.record({ startedAtMs: number, sequence: number }));
+    const names = fc.oneof(fc.constantFrom("", "isr", "topic.created"), fc.string());
+    await fuzz(
+      () => ({
+        node: 1,
+        service: eventService,
+        handlers: eventHandlers(broker().api, listenerName),
+      }),
+      {
+        listEvents: fc.record({
+          nodeIds: fc.array(number, { maxLength: 2 }),
+          after: fc.array(fc.record({ nodeId: number, cursor })),
+          sinceMs: number,
+          topic: names,
+          group: names,
+          types: fc.array(names, { maxLength: 2 }),
+        }),
+      },
+    );
+    await fuzz(
+      () => ({ node: 1, service: eventPeerService, handlers: eventPeerHandlers(broker().events) }),
+      { readEvents: fc.record({ after: cursor, sinceMs: number, entriesMax: fc.nat() }) },
+    );
   });
 
   test("for its connections", async () => {

@@ -5,6 +5,7 @@ import {
   brokerAdminHandlers,
   clientHandlers,
   connectionHandlers,
+  eventHandlers,
   groupHandlers,
   lagHandlers,
   quotaHandlers,
@@ -19,9 +20,10 @@ import {
   bytesOf,
   clientService,
   connectionService,
+  eventService,
   groupService,
-  type Method,
   lagService,
+  type Method,
   quotaService,
   transactionService,
   userService,
@@ -43,6 +45,7 @@ export const grpcMethods = {
   ...aclService,
   ...adminService,
   ...userService,
+  ...eventService,
   ...lagService,
   ...quotaService,
   ...connectionService,
@@ -186,6 +189,7 @@ export class GuardedCluster {
     server.add(clientService, clientHandlers(broker.api, listenerName, process));
     server.add(groupService, groupHandlers(broker.api, listenerName));
     server.add(transactionService, transactionHandlers(broker.api, listenerName));
+    server.add(eventService, eventHandlers(broker.api, listenerName));
     server.add(userService, userHandlers(broker.api, listenerName));
     server.add(aclService, aclHandlers(broker.api, listenerName));
     server.add(lagService, lagHandlers(broker.api, listenerName));

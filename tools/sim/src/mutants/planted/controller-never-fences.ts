@@ -7,10 +7,8 @@ export default {
   edits: [
     {
       file: "packages/controller/src/sessions/broker-sessions.ts",
-      fragment: "#fence(brokerId: NodeId, brokerEpoch: BrokerEpoch): void {",
-      replacement:
-        "#fence(brokerId: NodeId, brokerEpoch: BrokerEpoch): void {\n    " +
-        "if (brokerId >= 0) return;",
+      fragment: "reason?: FencingReason): void {",
+      replacement: "reason?: FencingReason): void {\n    if (brokerId >= 0) return;",
     },
   ],
 } satisfies Mutant;

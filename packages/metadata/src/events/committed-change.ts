@@ -1,0 +1,33 @@
+import { quoted } from "@sordini/base";
+import type { Command } from "../commands.ts";
+import type { Image } from "../image.ts";
+import type { MetadataRecord, PartitionState } from "../records.ts";
+
+/** Who submitted a command, and why. It is empty for the controller's routine work. */
+export interface CommandOrigin {
+  /** The principal of the client whose request a broker has forwarded. */
+  readonly principal?: string | undefined;
+  /** Returns the balancer's reason for moving a partition. */
+  readonly reasonForMove?: (topic: string, partition: number) => string | undefined;
+}
+
+/** A command whose records have committed, with the images before and after them. */
+export interface CommittedChange {
+  readonly command: Command;
+  readonly origin: CommandOrigin;
+  readonly records: readonly MetadataRecord[];
+  readonly before: Image;
+  readonly after: Image;
+}
+
+/** A change to a partition that existed before. */
+export interface PartitionChange {
+  readonly topic: string;
+  readonly before: PartitionState;
+  readonly after: PartitionState;
+}
+
+/** Returns the words that end a sentence about a client's request, or "" if there was no client. */
+export function byWhom({ origin: { principal } }: CommittedChange): string {
+  return principal === undefined ? "" : ` by ${quoted(principal)}`;
+}

@@ -1,0 +1,100 @@
+import type { ClusterEvent, EventType, NodeId } from "@sordini/base";
+import type { CommittedChange, PartitionChange } from "./committed-change.ts";
+import { describeMove, listOf } from "./moves.ts";
+
+interface Effect {
+  readonly type: EventType;
+  readonly predicate: string;
+  readonly broker: NodeId | undefined;
+}
+
+/** Returns the events for a change to a partition. A new leader's event also gives the new ISR. */
+export function describePartition(delta: PartitionChange, change: CommittedChange): ClusterEvent[] {
+  const { topic, after } = delta;
+  const { partition } = after;
+  const move = describeMove(delta, change);
+  const moves = move === null ? [] : [move];
+  // The end of a move implies the ISR change that comes with it.
+  const effect = leaderEffectOf(delta, change) ?? (move === null ? isrEffectOf(delta) : null);
+  if (effect === null) return moves;
+  const { type, predicate, broker } = effect;
+  const cause = move === null ? causeOf(delta, change) : "its replicas were reassigned";
+  const isr = `the ISR is ${listOf(after.isr)}`;
+  const message = `Partition ${topic}-${partition} ${predicate} because ${cause}; ${isr}`;
+  return [...moves, { type, topic, partition, broker, cause, message }];
+}
+
+function leaderEffectOf(
+  { before, after }: PartitionChange,
+  { command }: CommittedChange,
+): Effect | null {
+  const { leader: broker } = after;
+  if (broker === before.leader) return null;
+  if (broker === -1) {
+    return { type: "partition.offline", predicate: "went offline", broker: before.leader };
+  }
+  // A leader's proposal can add a replica to the ISR and elect it at once, which ends a move.
+  if (!before.isr.includes(broker) && command.kind !== "alterPartition") {
+    const predicate = `may have lost records in the unclean election of broker ${broker}`;
+    return { type: "leader.unclean", predicate, broker };
+  }
+  if (before.leader === -1) {
+    return { type: "partition.online", predicate: `is online with leader ${broker}`, broker };
+  }
+  const predicate = `changed its leader from broker ${before.leader} to ${broker}`;
+  return { type: "leader.changed", predicate, broker };
+}
+
+function isrEffectOf({ before, after }: PartitionChange): Effect | null {
+  const [removed] = without(before.isr, after.isr);
+  if (removed !== undefined) {
+    return { type: "isr.shrunk", predicate: "lost an in-sync replica", broker: removed };
+  }
+  const [added] = without(after.isr, before.isr);
+  if (added === undefined) return null;
+  return { type: "isr.expanded", predicate: "gained an in-sync replica", broker: added };
+}
+
+function causeOf(delta: PartitionChange, { command, origin }: CommittedChange): string {
+  switch (command.kind) {
+    case "registerBroker":
+    case "fenceBroker":
+    case "unregisterBroker":
+      return `broker ${command.brokerId} was fenced`;
+    case "unfenceBroker": {
+      // This command first completes a fencing that was interrupted.
+      const isElection = delta.before.leader === -1 && delta.after.leader !== -1;
+      return `broker ${command.brokerId} was ${isElection ? "unfenced" : "fenced"}`;
+    }
+    case "shutDownBroker":
+      return `broker ${command.brokerId} is shutting down`;
+    case "setBrokerMode":
+      return `broker ${command.brokerId} changed to mode ${command.mode}`;
+    case "electLeaders":
+      if (command.election === "unclean") return "an administrator requested the election";
+      if (origin.principal === undefined) return "the preferred leader is available";
+      return "an administrator requested a preferred leader election";
+    case "alterPartition":
+      return causeOfProposal(delta, command.brokerId);
+    default:
+      return "an administrator changed the cluster";
+  }
+}
+
+/** A replica proposes its own removal only if its log is corrupt. A leader proposes the rest. */
+function causeOfProposal({ before, after }: PartitionChange, sender: NodeId): string {
+  const removed = without(before.isr, after.isr);
+  if (removed.includes(sender)) return `the log on broker ${sender} is corrupt`;
+  if (removed.length > 0) return `${nameBrokers(removed)} fell behind the leader`;
+  const added = without(after.isr, before.isr);
+  if (added.length === 0) return `broker ${sender} is in maintenance or draining`;
+  return `${nameBrokers(added)} caught up with the leader`;
+}
+
+function without(brokers: readonly NodeId[], others: readonly NodeId[]): NodeId[] {
+  return brokers.filter((broker) => !others.includes(broker));
+}
+
+function nameBrokers(brokers: readonly NodeId[]): string {
+  return `${brokers.length === 1 ? "broker" : "brokers"} ${brokers.join(" and ")}`;
+}
