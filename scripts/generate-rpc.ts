@@ -18,6 +18,7 @@ export const protoFiles = [
   "sordini/operations/v1/lag.proto",
   "sordini/operations/v1/event.proto",
   "sordini/peer/v1/peer.proto",
+  "sordini/peer/v1/metrics.proto",
   "sordini/node/v1/node.proto",
   "sordini/security/v1/authentication.proto",
   "sordini/security/v1/connection.proto",

@@ -110,7 +110,7 @@ export const directoryCyclesAllowed: readonly string[] = ["chaos"];
 export const directoryLayers: Readonly<Record<string, readonly (readonly string[])[]>> = {
   storage: [["directory"], ["recovery", "repair"], ["log"], ["cleaning"], ["journal"], ["ports"]],
   broker: [
-    ["requests", "maintenance"],
+    ["requests", "maintenance", "statistics"],
     ["produce", "fetch", "replicate", "groups", "transactions"],
     ["coordinator"],
     ["replicas"],

@@ -302,6 +302,8 @@ export interface FetchRound
   readonly includesEmpty?: boolean;
   /** Called when the ACLs change during the round. If it returns true, the round stops waiting. */
   readonly recheckPermissions?: (() => boolean) | undefined;
+  /** Called whenever the round stops waiting and has work to do. */
+  readonly onWake?: (() => void) | undefined;
 }
 
 export interface CursorResult<P extends FetchPartition> {

@@ -14,6 +14,7 @@ import type { BrokerEndpoint } from "@sordini/metadata";
 import type { RecordInspector } from "@sordini/storage";
 import type { MatchTopics } from "./groups/resolved-patterns.ts";
 import type { MetadataView } from "./api.ts";
+import type { BrokerMeter } from "./meter.ts";
 import type { ConnectionTable, Peers } from "./ports.ts";
 import type { OpenLogDirectory } from "./maintenance/replica-logs.ts";
 import type { AclSettings } from "./requests/acl-authorizer.ts";
@@ -59,6 +60,8 @@ export interface BrokerOptions extends PipelineOptions {
   readonly log: LogSink;
   /** The event log of this node, which a controller in the same process shares. */
   readonly events: EventLog;
+  /** Omit it, and the `observer`, if nothing reads the broker's metrics. */
+  readonly meter?: BrokerMeter | undefined;
   /** Enables ACLs. Without these settings or an `authorizer`, every client may do everything. */
   readonly aclSettings?: AclSettings | undefined;
   /** Called when another process has registered with this broker's id. This one must shut down. */

@@ -27,6 +27,7 @@ import type { ReplicaHosts } from "./replicas/change-role.ts";
 import type { Partition, ReplicaView } from "./replicas/partition.ts";
 import type { ReplicationHello, SenderEvents, SenderStream } from "./replication-stream.ts";
 import { type BrokerApi, createBrokerApi } from "./requests/broker-api.ts";
+import { BrokerStatistics } from "./statistics/broker-statistics.ts";
 import type { CalleeEvents, CalleeStream, TransactionHello } from "./transaction-stream.ts";
 import type { TransactionsApi } from "./transactions/api.ts";
 
@@ -34,6 +35,7 @@ import type { TransactionsApi } from "./transactions/api.ts";
 export class Broker {
   /** The operations that the listeners call. */
   readonly api: BrokerApi;
+  readonly statistics: BrokerStatistics;
   readonly #options: BrokerOptions;
   readonly #components: Components;
   readonly #retention: RetentionManager;
@@ -46,13 +48,15 @@ export class Broker {
   constructor(options: BrokerOptions) {
     const { config, clock, timers, rng, log, events } = options;
     this.#options = options;
+    const hasSession = () => this.#session?.isEstablished === true;
     this.#components = createComponents(options, {
       brokerEpoch: () => this.brokerEpoch,
-      hasSession: () => this.#session?.isEstablished === true,
+      hasSession,
       logs: () => this.#logs,
     });
     const { partitions, view, authorizer } = this.#components;
     this.api = createBrokerApi(this.#components, { ...options, authorizer });
+    this.statistics = new BrokerStatistics({ ...this.#components, hasSession });
     this.#freeSpace = new FreeSpaceMonitor({
       exhausted: () => this.#logs?.exhausted ?? [],
       timers,
@@ -141,6 +145,7 @@ export class Broker {
           groups.onMetadata(change);
           exchange.onMetadata();
           this.#components.quotas.onMetadata();
+          this.#options.meter?.onMetadata(change.delta, { isReplay: !view.isCaughtUp });
           const { configs } = change.delta;
           if (configs.every(({ resource }) => resource.type === "topic")) return;
           this.#cleaner.onSettings();

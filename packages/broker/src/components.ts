@@ -87,7 +87,7 @@ function createShared(options: BrokerOptions, { hasSession }: StartedState) {
     authorizer: options.authorizer ?? createAuthorizer(options, view),
     waits: new LeaderWaits({ partitions, view, timers, wheel, nodeId, sync }),
     timeLookups: new TimeLookupQueue({ clock, timers }),
-    quotas: new ClientQuotas({ view, clock, timers }),
+    quotas: new ClientQuotas({ view, clock, timers, meter: options.meter }),
     produceBudget: new Budget({
       total: produceInFlightBytesMax,
       perClient: produceInFlightBytesMax * produceCallerShare,

@@ -5,6 +5,7 @@ export * from "./admission/caller.ts";
 export { admitCommand, controllerCommandLimits } from "./admission/admin-commands.ts";
 export type { Pause } from "./admission/large-requests.ts";
 export type { Backlog, ConsumerPosition } from "./fetch/backlogs.ts";
+export type * from "./meter.ts";
 export type * from "./ports.ts";
 export { Throttle } from "./quotas/throttle.ts";
 export * from "./limits.ts";
@@ -38,9 +39,12 @@ export type {
   MissingTopic,
   TopicSelector,
 } from "./requests/metadata-operations.ts";
-export { chunksOf, mapInSlices, type RequestContext } from "./requests/operation.ts";
+export { chunksOf, mapInSlices, type PartitionOutcome, type RequestContext } from "./requests/operation.ts";
 export type { ClientCursor } from "./requests/partition-operations.ts";
 export type { ListedReassignment } from "./requests/reassignment-operations.ts";
 export type { AbortRequest } from "./requests/transaction-operations.ts";
 export type { CompletedRequest, PipelineOptions, RequestObserver } from "./requests/pipeline.ts";
 export { eventEntriesPerResponseMax } from "./controller/event-collector.ts";
+export * from "./statistics/broker-statistics.ts";
+export type * from "./statistics/group-progress.ts";
+export { runInSlices } from "./statistics/run-in-slices.ts";

@@ -172,6 +172,11 @@ export class Controller {
     return this.#active !== null;
   }
 
+  /** How often this process has elected a partition leader from outside the ISR. */
+  get uncleanElectionCount(): number {
+    return this.#metadata.uncleanElectionCount;
+  }
+
   /** This node's id and directory id. */
   get self(): Peer {
     return this.#node.self;
@@ -345,7 +350,7 @@ export class Controller {
   }
 
   #apply(entries: readonly Entry[]): void {
-    this.#metadata.apply(entries);
+    this.#metadata.apply(entries, { isActive: this.isActive });
     this.#active?.sessions.pump();
     this.#active?.initialUsers.onCommitted();
     this.#recordEndpoints();

@@ -3,6 +3,7 @@ import {
   controllerService,
   eventPeerService,
   type Method,
+  metricsPeerService,
   nodeService,
   type Origin,
   quorumService,
@@ -51,6 +52,8 @@ const senders = new Map<Method, Sender>([
   row(replicationService.replicate, "broker", ({ hello }) => hello?.followerId),
   row(transactionPeerService.exchange, "broker", ({ hello }) => hello?.brokerId),
   row(eventPeerService.readEvents, "broker", namesNoNode),
+  row(metricsPeerService.reportGroups, "broker", ({ brokerId }) => brokerId),
+  row(metricsPeerService.reportBacklogs, "broker", ({ brokerId }) => brokerId),
   row(nodeService.identify, null, namesNoNode),
 ]);
 

@@ -21,6 +21,7 @@ export { eventPeerService, eventService } from "./event-service.ts";
 export type * from "./handlers.ts";
 export { lagService } from "./lag-service.ts";
 export * from "./limits.ts";
+export { metricsPeerService } from "./metrics-peer-service.ts";
 export type { SecurityProblem } from "./security-problem.ts";
 export { quotaService } from "./quota-service.ts";
 export { bytesOf } from "./serialized.ts";

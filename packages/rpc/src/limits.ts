@@ -9,6 +9,9 @@ export const describedConfigsPerRequestMax = 2_000;
 /** The groups in one DescribeGroupProgress request. Each may have thousands of offsets. */
 export const groupsPerRequestMax = 32;
 
+/** The queries in one ReportBacklogs request, which a broker handles in one event-loop tick. */
+export const backlogQueriesMax = 256;
+
 /**
  * The largest message that carries records: the largest batch that a topic may accept, plus the
  * other fields. It is the same in both directions, so a leader can replicate whatever it accepts.

@@ -171,6 +171,7 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
       isolation,
       includesEmpty,
       recheckPermissions: request.recheckPermissions,
+      onWake: request.onWake,
       done,
       pass: null,
       needsPass: false,
@@ -256,8 +257,10 @@ export class Cursor<P extends FetchPartition> implements FetchCursor<P> {
   }
 
   #requestPass(): void {
-    if (this.#round === null) return;
-    this.#round.needsPass = true;
+    const round = this.#round;
+    if (round === null) return;
+    if (round.pass === null && !round.needsPass) round.onWake?.();
+    round.needsPass = true;
     this.#schedulePass();
   }
 

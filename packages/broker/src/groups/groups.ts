@@ -118,6 +118,13 @@ export class Groups implements GroupsApi, MarkerWriter {
     }
   }
 
+  /** Yields the committed state of each loaded shard, without confirming its leadership. */
+  *committedStates(): Generator<CoordinatorState> {
+    for (const shard of this.#runtime.shards.values()) {
+      if (shard.checkActive() === null) yield { ...shard.state, image: shard.committedImage };
+    }
+  }
+
   coordinatorOf(groupId: string, { timeoutMs }: Call): Promise<NodeId | Failure> {
     return this.#runtime.coordinatorOf(groupId, timeoutMs);
   }

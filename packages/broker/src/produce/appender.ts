@@ -15,6 +15,7 @@ import {
 } from "@sordini/records";
 import type { RecordInspector } from "@sordini/storage";
 import { entryOverheadBytes, produceBatchCountMax, produceRecordsMax } from "../limits.ts";
+import type { BrokerMeter } from "../meter.ts";
 import { findLeaderReplica, type ReplicaLookup } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { PendingAppend } from "../replicas/produce-waiters.ts";
@@ -43,6 +44,7 @@ export interface AppenderOptions extends ReplicaLookup {
   readonly crc32c: Crc32c;
   readonly inspector: RecordInspector;
   readonly clock: Clock;
+  readonly meter?: BrokerMeter | undefined;
 }
 
 /**
@@ -80,7 +82,10 @@ export class Appender {
       const message = `Too many records for ${leader.name}: ${count}, but the limit is ${countMax}`;
       return failure("INVALID_RECORD", message);
     }
-    respondAfterAcks(entry, this.#appendToLog(validated, leader), leader);
+    const location = this.#appendToLog(validated, leader);
+    const { sizeBytes } = location;
+    this.#options.meter?.onAppended(leader.ref.topicId, { sizeBytes, recordCount: count });
+    respondAfterAcks(entry, location, leader);
     return null;
   }
 

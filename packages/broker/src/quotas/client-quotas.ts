@@ -8,6 +8,7 @@ import {
 } from "@sordini/metadata";
 import type { Caller } from "../admission/caller.ts";
 import type { MetadataView } from "../api.ts";
+import type { BrokerMeter } from "../meter.ts";
 import { BucketTable, type Limit, limitOf } from "./bucket-table.ts";
 import { bucketsMax, quotaPolicies, throttleMsMax } from "./policies.ts";
 import type { Delay, Throttle } from "./throttle.ts";
@@ -17,6 +18,7 @@ export interface ClientQuotasOptions {
   readonly view: Pick<MetadataView, "setting"> & { readonly image: Pick<Image, "quotas"> };
   readonly clock: Clock;
   readonly timers: Timers;
+  readonly meter?: BrokerMeter | undefined;
 }
 
 /** The client whose quotas are charged, and the throttle of its connection if it can be paused. */
@@ -83,6 +85,7 @@ export class ClientQuotas {
     const delayMs = () => Math.min(bucket()?.debtMs(this.#nowMs) ?? 0, delayMsMax);
     const pause = (): boolean => {
       if (delayMs() === 0) return false;
+      this.#options.meter?.onThrottled(key, delayMs());
       throttle?.pause(key, (onOver) => this.#startDelay(delayMs, onOver));
       return true;
     };

@@ -1,4 +1,4 @@
-import type { Failure } from "@sordini/base";
+import type { ErrorName, Failure, TopicId } from "@sordini/base";
 import type { AuditedChange, ClientQuotaKey, Decision } from "@sordini/metadata";
 import type { Call } from "../admission/caller.ts";
 import type { Pause } from "../admission/large-requests.ts";
@@ -40,6 +40,8 @@ export interface Operation<Request, Response> {
   readonly cost?: ((request: Request, core: BrokerCore) => number) | "command";
   /** The entries for the audit log, if an administrator can change something with the request. */
   readonly audit?: AuditDescription<Request, Response> | undefined;
+  /** Needed only if the partitions of a request are counted, or if it waits on purpose. */
+  readonly measure?: MeasureRule<Request, Response> | undefined;
   readonly handle: (
     request: Request,
     scope: HandlerScope,
@@ -66,6 +68,26 @@ export type AuditDescription<Request, Response> = (
   response: Response | null,
   core: BrokerCore,
 ) => readonly AuditedChange[];
+
+/** Connects a request to its measurement. It is called only if the broker has an observer. */
+export type MeasureRule<Request, Response> = (
+  request: Request,
+  measurement: Measurement,
+) => Decision<Request, Response>;
+
+export interface Measurement {
+  /** Restarts the request's clock, because the time so far was a wait that the client chose. */
+  readonly restart: () => void;
+  readonly onPartition: (outcome: PartitionOutcome) => void;
+}
+
+/** The result of one partition of a produce request or of a fetch response. */
+export interface PartitionOutcome {
+  /** The id that the client sent. The topic may not exist. */
+  readonly topicId: TopicId;
+  readonly error: ErrorName | null;
+  readonly fetchedBytes: number;
+}
 
 /** The arguments that a handler receives in addition to its request. */
 export interface HandlerScope {

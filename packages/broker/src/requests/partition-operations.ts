@@ -20,6 +20,7 @@ import { entriesPerStepMax } from "../limits.ts";
 import { scheduleProduce } from "../produce/produce-slices.ts";
 import { findLeaderReplica } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
+import { fetchedPartitions, producedPartitions } from "./measure-rules.ts";
 import { chunksOf, mapInSlices, operation } from "./operation.ts";
 import { fetchedBytes, producedBytes } from "./quota-rules.ts";
 import { eachItem, onTopicOf, onTransactionalId } from "./rules.ts";
@@ -50,6 +51,7 @@ export const produce = operation<AppendRequest, object>({
     return { request: { ...request, partitions: allowed, onResult: onAllowed } };
   },
   quota: producedBytes(),
+  measure: producedPartitions(),
   handle({ acks, partitions, transaction, onResult }, { core, context: { caller, timeoutMs } }) {
     let remaining = partitions.length;
     if (remaining === 0) return completed;
@@ -110,6 +112,7 @@ export const fetch = operation<
     };
   },
   quota: fetchedBytes(),
+  measure: fetchedPartitions(),
   handle({ cursor, round }) {
     const { promise, resolve } = Promise.withResolvers<readonly CursorResult<FetchPartition>[]>();
     (cursor as FetchCursor<FetchPartition>).next(round, resolve);

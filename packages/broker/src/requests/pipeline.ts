@@ -23,18 +23,20 @@ import { RequestTimer } from "../quotas/request-timer.ts";
 import { aclsNotLoaded, type Authorizer, Permissions } from "./authorizer.ts";
 import { recordChanges, reportingCancellation } from "./audit.ts";
 import type { BrokerCore } from "./core.ts";
-import type { HandlerScope, Operation, RequestContext } from "./operation.ts";
+import type { HandlerScope, Measurement, Operation, PartitionOutcome, RequestContext } from "./operation.ts";
 
 /** Observes every request that has completed, for example to record metrics. */
 export interface RequestObserver {
   onCompleted(request: CompletedRequest): void;
+  /** Called for each partition of a produce or fetch request, before the request completes. */
+  onPartition?(operation: string, outcome: PartitionOutcome): void;
 }
 
 export interface CompletedRequest {
   /** The name of the row in the operation table. */
   readonly operation: string;
   readonly caller: Caller;
-  /** Includes the wait for admission. */
+  /** Includes the wait for admission, but not the time that a fetch waits for new records. */
   readonly durationMs: Millis;
   /** The error of the request as a whole. It is null if only individual items failed. */
   readonly error: ErrorName | null;
@@ -104,7 +106,7 @@ export class RequestPipeline {
     const row = operation as unknown as Row;
     // The outermost step comes first.
     const steps = [
-      (next: Invoke) => this.#measure(name, next),
+      (next: Invoke) => this.#measure(name, row, next),
       (next: Invoke) => this.#audit(name, row, next),
       (next: Invoke) => this.#authorize(row, next),
       (next: Invoke) => this.#applyQuotas(row, next),
@@ -117,13 +119,19 @@ export class RequestPipeline {
     return method as Method<Request, Response>;
   }
 
-  #measure(operation: string, next: Invoke): Invoke {
+  #measure(operation: string, { measure }: Row, next: Invoke): Invoke {
     const { observer } = this.#options;
     if (observer === undefined) return next;
     const { clock } = this.#core;
+    const onPartition: Measurement["onPartition"] = (outcome) =>
+      observer.onPartition?.(operation, outcome);
     return async (invocation) => {
-      const startMs = clock.monotonicMs();
-      const response = await next(invocation);
+      let startMs = clock.monotonicMs();
+      const restart = (): void => {
+        startMs = clock.monotonicMs();
+      };
+      const decision = measure?.(invocation.request, { restart, onPartition }) ?? null;
+      const response = await applyDecision(decision, invocation, next);
       observer.onCompleted({
         operation,
         caller: invocation.context.caller,

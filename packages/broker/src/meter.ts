@@ -1,0 +1,15 @@
+import type { Millis, TopicId } from "@sordini/base";
+import type { ClientQuotaKey, MetadataDelta } from "@sordini/metadata";
+
+/**
+ * Receives the events that metrics count and that the request pipeline cannot see (docs/adr/0054).
+ * Its methods are called on the data path, so they should only add to counters.
+ */
+export interface BrokerMeter {
+  /** Called when a producer's batches have been appended. A retry is not appended again. */
+  onAppended(topicId: TopicId, appended: { sizeBytes: number; recordCount: number }): void;
+  /** Called each time that a quota makes a client wait. */
+  onThrottled(quota: ClientQuotaKey, delayMs: Millis): void;
+  /** `isReplay` is true for changes that happened before this broker started. */
+  onMetadata(delta: MetadataDelta, options: { isReplay: boolean }): void;
+}

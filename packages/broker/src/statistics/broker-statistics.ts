@@ -1,0 +1,129 @@
+import { type Clock, isFailure, type Millis, type Offset, type Timers } from "@sordini/base";
+import { type Image, partitionOf, type PartitionRef, type PartitionState } from "@sordini/metadata";
+import { effectiveMinIsr, type Replica } from "@sordini/replication";
+import type { Call } from "../admission/caller.ts";
+import type { ClusterView } from "../controller/cluster-view.ts";
+import type { Backlog, BacklogReader } from "../fetch/backlogs.ts";
+import type { Groups } from "../groups/groups.ts";
+import { leaderReplicaOf } from "../replicas/leader-replica.ts";
+import type { PartitionTable } from "../replicas/partition-table.ts";
+import { type GroupReport, reportGroups } from "./group-progress.ts";
+import { runInSlices } from "./run-in-slices.ts";
+
+export interface BrokerStatisticsOptions {
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly view: ClusterView;
+  readonly partitions: PartitionTable;
+  readonly groups: Groups;
+  readonly backlogs: BacklogReader;
+  readonly hasSession: () => boolean;
+}
+
+export interface ReplicaStatistics {
+  readonly topicName: string;
+  readonly state: PartitionState;
+  /** Null while the log is not open. */
+  readonly sizeBytes: number | null;
+  /** The effective `min.insync.replicas` if this replica is the leader, and otherwise null. */
+  readonly leaderMinIsr: number | null;
+  /** True if a lost connection between in-sync replicas keeps the high watermark from advancing. */
+  readonly isStalled: boolean;
+}
+
+export interface PartitionOffsets {
+  readonly logStart: Offset;
+  readonly highWatermark: Offset;
+}
+
+/** A position in a partition. With `endOfLog`, only the partition's offsets are wanted. */
+export interface BacklogQuery extends PartitionRef {
+  readonly offset: Offset;
+}
+
+export const endOfLog: Offset = Number.MAX_SAFE_INTEGER;
+
+/**
+ * The state of a broker as metrics read it (docs/adr/0054). Nothing here checks ACLs, so only this
+ * node and other brokers may call it.
+ */
+export class BrokerStatistics {
+  readonly #options: BrokerStatisticsOptions;
+
+  constructor(options: BrokerStatisticsOptions) {
+    this.#options = options;
+  }
+
+  /** The metadata, or null while the broker is still replaying older versions of it. */
+  get image(): Image | null {
+    const { view } = this.#options;
+    return view.isCaughtUp ? view.image : null;
+  }
+
+  get hasControllerSession(): boolean {
+    return this.#options.hasSession();
+  }
+
+  /** Describes the replicas one by one. The caller may pause between two of them. */
+  *replicas(): Generator<ReplicaStatistics> {
+    const { partitions, view } = this.#options;
+    for (const { ref, topicName, log, replica } of partitions) {
+      const state = partitionOf(view.image, ref);
+      if (state === undefined) continue;
+      yield {
+        topicName,
+        state,
+        sizeBytes: log?.sizeBytes ?? null,
+        leaderMinIsr: replica.role === "leader" ? effectiveMinIsr(replica) : null,
+        isStalled: isStalled(replica, state),
+      };
+    }
+  }
+
+  /** Returns null unless this broker leads the partition and knows its high watermark. */
+  offsetsOf(ref: PartitionRef): PartitionOffsets | null {
+    const leader = leaderReplicaOf(this.#options.partitions.get(ref));
+    const highWatermark = leader?.visibleHighWatermark;
+    if (leader === null || highWatermark === undefined) return null;
+    return { logStart: leader.logStart, highWatermark };
+  }
+
+  /** Reports the groups that this broker coordinates, except those that it is still loading. */
+  reportGroups(): Promise<GroupReport> {
+    const { groups, view, clock, timers } = this.#options;
+    const context = { cluster: view.image, wallMs: clock.wallMs() };
+    return runInSlices(reportGroups(groups.committedStates(), context), timers);
+  }
+
+  /**
+   * Resolves to one result for each of at most `entriesPerStepMax` queries. It is null if this
+   * broker cannot serve the partition. Ages that are not found within `searchMs` are null.
+   */
+  async describeBacklogs(
+    queries: readonly BacklogQuery[],
+    searchMs: Millis,
+  ): Promise<readonly (Backlog | null)[]> {
+    const positions = queries.map(({ topicId, partition, offset }) => {
+      return { topicId, partition, offset, leaderEpoch: -1 };
+    });
+    const call = { caller: metricsCaller, timeoutMs: searchMs };
+    const results = await this.#options.backlogs.describe(positions, call);
+    return results.map((result) => (isFailure<Backlog>(result) ? null : result));
+  }
+}
+
+/** All brokers share one caller, so together they get no more disk reads than one client. */
+const metricsCaller: Call["caller"] = {
+  address: "metrics",
+  listener: "",
+  clientId: "",
+  principal: "",
+};
+
+function isStalled(replica: Replica, { isr }: PartitionState): boolean {
+  if (replica.role === "offline") return false;
+  if (replica.role === "follower") {
+    return replica.phase !== "replicating" && isr.includes(replica.nodeId);
+  }
+  return replica.followers.some(({ inIsr, attached }) => inIsr && !attached);
+}

@@ -1,0 +1,168 @@
+import type { Clock, Millis, NodeId, Offset, Steps, Timers, TopicId } from "@sordini/base";
+import {
+  type Backlog,
+  type BacklogQuery,
+  chunksOf,
+  endOfLog,
+  type GroupReport,
+  offsetsTopic,
+  type PartitionOffsets,
+  runInSlices,
+} from "@sordini/broker";
+import { type Image, partitionOf, type PartitionRef, topicByName } from "@sordini/metadata";
+import { backlogQueriesMax } from "@sordini/rpc";
+import { yieldToEventLoop } from "@sordini/storage";
+import { ageSearchMsMax } from "./limits.ts";
+
+/** "node" needs the lag of this broker's groups. "cluster" needs all groups and all offsets. */
+export type Scope = "node" | "cluster";
+
+/** Calls any broker, including this one. A call that fails resolves to null. */
+export interface Brokers {
+  reportGroups(brokerId: NodeId): Promise<GroupReport | null>;
+  describeBacklogs(
+    brokerId: NodeId,
+    queries: readonly BacklogQuery[],
+    searchMs: Millis,
+  ): Promise<readonly (Backlog | null)[] | null>;
+}
+
+export interface Lag {
+  readonly records: number;
+  /** Null if the leader could not determine it. */
+  readonly ageMs: Millis | null;
+}
+
+/** What one round has learned. Whatever a broker did not report is absent. */
+export interface Collected {
+  /** The report of each coordinator. */
+  readonly reports: ReadonlyMap<NodeId, GroupReport>;
+  /** The lag of each group, by group id. */
+  readonly lags: ReadonlyMap<string, ByPartition<Lag>>;
+  /** It is filled only for the scope "cluster". */
+  readonly offsets: ByPartition<PartitionOffsets>;
+}
+
+export interface RoundOptions {
+  readonly nodeId: NodeId;
+  readonly brokers: Brokers;
+  readonly clock: Pick<Clock, "monotonicMs">;
+  readonly timers: Pick<Timers, "soon">;
+}
+
+/** A map with partitions as its keys. */
+export class ByPartition<T> {
+  readonly #topics = new Map<TopicId, Map<number, T>>();
+
+  get({ topicId, partition }: PartitionRef): T | undefined {
+    return this.#topics.get(topicId)?.get(partition);
+  }
+
+  set({ topicId, partition }: PartitionRef, value: T): void {
+    const partitions = this.#topics.get(topicId) ?? new Map<number, T>();
+    this.#topics.set(topicId, partitions.set(partition, value));
+  }
+}
+
+/** Returns the brokers that lead a partition of `__consumer_offsets`. */
+export function coordinatorsOf(image: Image): ReadonlySet<NodeId> {
+  const partitions = topicByName(image, offsetsTopic)?.partitions.values() ?? [];
+  return new Set(partitions.map(({ leader }) => leader).filter((leader) => leader !== -1));
+}
+
+/** A consumer can commit any offset, even one beyond the end, but its lag is never negative. */
+export function lagBehind({ highWatermark }: PartitionOffsets, committed: Offset): number {
+  return Math.max(0, highWatermark - committed);
+}
+
+/**
+ * Collects the committed offsets from the coordinators, and then the end offsets from the leaders.
+ * In this order, the lag can be too high by what was consumed in between, but is never too low.
+ */
+export async function collect(image: Image, scope: Scope, options: RoundOptions): Promise<Collected> {
+  const { nodeId, brokers, timers } = options;
+  const reports = new Map<NodeId, GroupReport>();
+  const coordinators = scope === "cluster" ? [...coordinatorsOf(image)] : [nodeId];
+  await Promise.all(
+    coordinators.map(async (coordinator) => {
+      const report = await brokers.reportGroups(coordinator);
+      if (report !== null) reports.set(coordinator, report);
+    }),
+  );
+  const plan = new QueryPlan(image);
+  if (scope === "cluster") await runInSlices(plan.addPartitions(), timers);
+  for (const report of reports.values()) await runInSlices(plan.addGroups(report), timers);
+  await Promise.all([...plan.byLeader].map(([leader, queries]) => send(leader, queries, options)));
+  return { reports, lags: plan.lags, offsets: plan.offsets };
+}
+
+interface Query extends BacklogQuery {
+  readonly onBacklog: (backlog: Backlog) => void;
+}
+
+/** The queries of one round, and the maps into which their results go. */
+class QueryPlan {
+  readonly byLeader = new Map<NodeId, Query[]>();
+  readonly lags = new Map<string, ByPartition<Lag>>();
+  readonly offsets = new ByPartition<PartitionOffsets>();
+  readonly #image: Image;
+
+  constructor(image: Image) {
+    this.#image = image;
+  }
+
+  *addPartitions(): Steps<void> {
+    for (const { topicId, partitions } of this.#image.topics.values()) {
+      for (let partition = 0; partition < partitions.size; partition++) {
+        const onBacklog = (backlog: Backlog) => this.offsets.set({ topicId, partition }, backlog);
+        this.#add({ topicId, partition, offset: endOfLog, onBacklog });
+        yield;
+      }
+    }
+  }
+
+  *addGroups({ groups }: GroupReport): Steps<void> {
+    for (const { groupId, topics } of groups) {
+      const lags = new ByPartition<Lag>();
+      this.lags.set(groupId, lags);
+      for (const { topicId, offsets } of topics) {
+        for (const [partition, offset] of offsets.entries()) {
+          const onBacklog = (backlog: Backlog): void => {
+            const lag = { records: lagBehind(backlog, offset), ageMs: backlog.ageMs };
+            lags.set({ topicId, partition }, lag);
+          };
+          if (offset >= 0) this.#add({ topicId, partition, offset, onBacklog });
+          yield;
+        }
+      }
+      yield;
+    }
+  }
+
+  #add(query: Query): void {
+    const leader = partitionOf(this.#image, query)?.leader ?? -1;
+    if (leader === -1) return;
+    const queries = this.byLeader.get(leader) ?? [];
+    this.byLeader.set(leader, queries);
+    queries.push(query);
+  }
+}
+
+/** Sends one call at a time, and gives up on a leader after its first failure. */
+async function send(
+  leader: NodeId,
+  queries: readonly Query[],
+  { brokers, clock, timers }: RoundOptions,
+): Promise<void> {
+  const searchEndMs = clock.monotonicMs() + ageSearchMsMax;
+  for (const chunk of chunksOf(queries, backlogQueriesMax)) {
+    const searchMs = Math.max(0, Math.round(searchEndMs - clock.monotonicMs()));
+    const backlogs = await brokers.describeBacklogs(leader, chunk, searchMs);
+    if (backlogs === null) return;
+    for (const [index, backlog] of backlogs.entries()) {
+      if (backlog !== null) chunk[index]?.onBacklog(backlog);
+    }
+    // A call to this broker itself may complete without leaving the event-loop tick.
+    await yieldToEventLoop(timers);
+  }
+}

@@ -1,0 +1,109 @@
+// The server imports this module only if it has an HTTP listener (docs/adr/0054).
+
+import type { Uuid } from "@sordini/base";
+import type { GroupReport } from "@sordini/broker";
+import type { Controller } from "@sordini/controller";
+import { MetricsPeers } from "@sordini/grpc-listener";
+import type { ServerConfig } from "../config/server-config.ts";
+import type { ListenerContext } from "../connections/listener-context.ts";
+import { NodeFiles } from "../files-node.ts";
+import type { NodeDirectories } from "../node-directories.ts";
+import { systemClock, systemTimers } from "../ports/time.ts";
+import { BrokerMetrics, type MeasuredBroker } from "./broker-metrics.ts";
+import { controllerLines } from "./controller-lines.ts";
+import { DiskSpaceReader } from "./disk-space.ts";
+import { peerTimeoutMs } from "./limits.ts";
+import { nodeLines, type NodeState } from "./node-lines.ts";
+import { partitionLines } from "./partition-lines.ts";
+import { processMetricsText } from "./process-metrics.ts";
+import { Recorder } from "./recorder.ts";
+import { inSlices, type Lines } from "./text.ts";
+
+/** Prometheus text in slices. Neither method waits for another node. */
+export interface MetricsSource {
+  /** This node's own series, for `/metrics`. */
+  node(): AsyncIterable<string>;
+  /** kafka_exporter's series for the whole cluster, for `/metrics/cluster`. */
+  cluster(): AsyncIterable<string>;
+}
+
+export interface NodeMetricsOptions {
+  readonly config: ServerConfig;
+  readonly clusterId: Uuid;
+  readonly directories: Pick<NodeDirectories, "first" | "metadata">;
+  readonly listenerContext: ListenerContext;
+}
+
+/** The metrics of one node. It is created before the node's roles, because they report to it. */
+export class NodeMetrics implements MetricsSource {
+  readonly recorder: Recorder;
+  readonly #options: NodeMetricsOptions;
+  readonly #disks: readonly DiskSpaceReader[];
+  #controller: Controller | null = null;
+  #broker: BrokerMetrics | null = null;
+
+  constructor(options: NodeMetricsOptions) {
+    const { config, directories } = options;
+    const { first, metadata } = directories;
+    const hasOwnDirectory = config.isController && config.metadataDirectory !== null;
+    const ports = { files: new NodeFiles(), timers: systemTimers };
+    const paths = new Set(hasOwnDirectory ? [first, metadata] : [first]);
+    this.recorder = new Recorder(config.nodeId);
+    this.#options = options;
+    this.#disks = Array.from(paths, (directory) => new DiskSpaceReader(directory, ports));
+  }
+
+  /** Adds the metrics of the roles, once they have started. */
+  watch({ controller, broker }: { controller: Controller | null; broker: MeasuredBroker | null }) {
+    const { config, clusterId, listenerContext } = this.#options;
+    const { nodeId, replicationListener: listener } = config;
+    this.#controller = controller;
+    if (broker === null || listener === null) return;
+    const peers = new MetricsPeers({
+      sender: { clusterId, brokerId: nodeId },
+      channelTo: listenerContext.nodes.channelTo,
+      log: listenerContext.log,
+      timeoutMs: peerTimeoutMs,
+    });
+    const ports = { peers, clock: systemClock, timers: systemTimers };
+    this.#broker = new BrokerMetrics({ nodeId, broker, listener, recorder: this.recorder, ...ports });
+  }
+
+  async *node(): AsyncGenerator<string> {
+    yield await processMetricsText();
+    yield* inSlices(nodeLines(await this.#nodeState()), systemTimers);
+    const groups = await this.#broker?.reportGroups();
+    yield* inSlices(this.#roleLines(groups), systemTimers);
+    if (this.#broker !== null) yield await this.recorder.histograms();
+  }
+
+  async *cluster(): AsyncGenerator<string> {
+    const broker = this.#broker;
+    if (broker === null) {
+      yield "# Only brokers report the whole cluster, and this node is only a controller.\n";
+      return;
+    }
+    yield* inSlices(broker.clusterLines(await broker.reportGroups()), systemTimers);
+  }
+
+  /** Stops the calls to other brokers. */
+  close(): void {
+    this.#broker?.close();
+  }
+
+  *#roleLines(groups: GroupReport | undefined): Lines {
+    const leaderless = this.#controller === null ? [] : yield* controllerLines(this.#controller);
+    if (this.#broker === null || groups === undefined) yield* partitionLines(leaderless);
+    else yield* this.#broker.nodeLines(groups, leaderless);
+  }
+
+  async #nodeState(): Promise<NodeState> {
+    const { config, clusterId, listenerContext } = this.#options;
+    const { tls, connections, logins } = listenerContext;
+    const disks = await Promise.all(
+      this.#disks.map(async (disk) => ({ directory: disk.directory, space: await disk.read() })),
+    );
+    const certificates = tls.certificateExpiries();
+    return { config, clusterId, disks, certificates, connections, failedLogins: logins.failures };
+  }
+}

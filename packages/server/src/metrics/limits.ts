@@ -1,0 +1,19 @@
+// The exchange of offsets between brokers
+
+/** A scrape starts a round, unless the previous one ended less than this long ago. */
+export const roundPauseMsMin = 1_000;
+/** Without a scrape, the next round starts after this pause. */
+export const roundPauseMsMax = 10_000;
+/** The rounds continue for this long after a scrape. Prometheus forgets a series after as long. */
+export const scrapeIntervalMsMax = 5 * 60_000;
+/** The values of a round are not reported once it started longer ago than this. */
+export const collectedAgeMsMax = 30_000;
+/** How long a leader may read its logs in one round, to find the ages of records. */
+export const ageSearchMsMax = 3_000;
+/** How long a broker waits for another's response, in addition to that search. */
+export const peerTimeoutMs = 3_000;
+
+// Scrapes
+
+/** A scrape leaves out the disk space if a file system takes longer than this to report it. */
+export const diskSpaceWaitMsMax = 500;

@@ -1,0 +1,152 @@
+import { Histogram, Registry } from "@prometheus-io/client";
+import type { ErrorName, Millis, NodeId, TopicId } from "@sordini/base";
+import type {
+  BrokerMeter,
+  CompletedRequest,
+  PartitionOutcome,
+  RequestObserver,
+} from "@sordini/broker";
+import type { ClientQuotaKey, Image, MetadataDelta, PartitionDelta } from "@sordini/metadata";
+import { type MetricName, metrics } from "./definitions.ts";
+import { family, type Labels, labelsOf, type Lines, single } from "./text.ts";
+
+/** The upper bounds of the buckets of both histograms, in seconds. */
+const buckets = [
+  0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30,
+];
+
+interface TopicTraffic {
+  readonly labels: Labels<"topic">;
+  bytesIn: number;
+  bytesOut: number;
+  recordsIn: number;
+  readonly produce: { total: number; failed: number };
+  readonly fetch: { total: number; failed: number };
+}
+
+/**
+ * Counts what happens in a broker. No label comes from a client: operations, errors and quotas have
+ * fixed names, and a topic has counters only while the metadata contains it.
+ */
+export class Recorder implements RequestObserver, BrokerMeter {
+  readonly #nodeId: NodeId;
+  readonly #registry = new Registry();
+  readonly #requestSeconds = this.#histogram("sordini_request_duration_seconds");
+  readonly #fsyncSeconds = this.#histogram("sordini_fsync_duration_seconds");
+  readonly #topics = new Map<TopicId, TopicTraffic>();
+  readonly #errors = new Map<string, { labels: Labels<"api" | "error">; count: number }>();
+  readonly #throttles = new Map<
+    ClientQuotaKey,
+    { labels: Labels<"quota">; count: number; totalMs: Millis }
+  >();
+  #isrShrinks = 0;
+  #isrExpansions = 0;
+
+  constructor(nodeId: NodeId) {
+    this.#nodeId = nodeId;
+  }
+
+  onCompleted({ operation, durationMs, error }: CompletedRequest): void {
+    this.#requestSeconds.observe({ api: operation }, durationMs / 1000);
+    if (error !== null) this.#countError(operation, error);
+  }
+
+  onPartition(operation: string, { topicId, error, fetchedBytes }: PartitionOutcome): void {
+    if (error !== null) this.#countError(operation, error);
+    const topic = this.#topics.get(topicId);
+    if (topic === undefined) return;
+    const requests = operation === "produce" ? topic.produce : topic.fetch;
+    requests.total += 1;
+    if (error !== null) requests.failed += 1;
+    topic.bytesOut += fetchedBytes;
+  }
+
+  onAppended(topicId: TopicId, appended: { sizeBytes: number; recordCount: number }): void {
+    const topic = this.#topics.get(topicId);
+    if (topic === undefined) return;
+    topic.bytesIn += appended.sizeBytes;
+    topic.recordsIn += appended.recordCount;
+  }
+
+  onThrottled(quota: ClientQuotaKey, delayMs: Millis): void {
+    const row = this.#throttles.get(quota) ?? { labels: labelsOf({ quota }), count: 0, totalMs: 0 };
+    this.#throttles.set(quota, row);
+    row.count += 1;
+    row.totalMs += delayMs;
+  }
+
+  onMetadata({ topics }: MetadataDelta, { isReplay }: { isReplay: boolean }): void {
+    for (const { change, topicId, name, partitions } of topics) {
+      if (change === "created") this.#topics.set(topicId, noTraffic(name));
+      else if (change === "deleted") this.#topics.delete(topicId);
+      else if (!isReplay) for (const partition of partitions) this.#countIsrChanges(partition);
+    }
+  }
+
+  onFsync(durationMs: Millis): void {
+    this.#fsyncSeconds.observe(durationMs / 1000);
+  }
+
+  /** Returns the text of the histograms. Its size depends only on the operations that were used. */
+  histograms(): Promise<string> {
+    return this.#registry.metrics();
+  }
+
+  /** Writes the counters. A topic with a replica here appears even before it has any traffic. */
+  *counters(image: Image): Lines {
+    const hosted = image.replicasByBroker.get(this.#nodeId);
+    const topics: TopicTraffic[] = [];
+    for (const [topicId, topic] of this.#topics) {
+      if (hosted?.has(topicId) || topic.produce.total + topic.fetch.total > 0) topics.push(topic);
+      yield;
+    }
+    yield* trafficLines(topics);
+    yield* single("kafka_server_replicamanager_isrshrinks_total", this.#isrShrinks);
+    yield* single("kafka_server_replicamanager_isrexpands_total", this.#isrExpansions);
+    yield* family("sordini_request_errors_total", this.#errors.values(), ({ count }) => count);
+    const throttles = [...this.#throttles.values()];
+    yield* family("sordini_throttled_requests_total", throttles, ({ count }) => count);
+    yield* family("sordini_throttle_seconds_total", throttles, ({ totalMs }) => totalMs / 1000);
+  }
+
+  #countError(api: string, error: ErrorName): void {
+    const key = `${api} ${error}`;
+    const row = this.#errors.get(key) ?? { labels: labelsOf({ api, error }), count: 0 };
+    this.#errors.set(key, row);
+    row.count += 1;
+  }
+
+  /** The broker that leads after a change counts it, so the cluster counts each change once. */
+  #countIsrChanges({ before, after }: PartitionDelta): void {
+    if (before === null || after?.leader !== this.#nodeId) return;
+    this.#isrShrinks += before.isr.filter((member) => !after.isr.includes(member)).length;
+    this.#isrExpansions += after.isr.filter((member) => !before.isr.includes(member)).length;
+  }
+
+  #histogram(name: MetricName): Histogram {
+    const { help, labels: labelNames } = metrics[name];
+    return new Histogram<string>({ name, help, labelNames, buckets, registers: [this.#registry] });
+  }
+}
+
+function noTraffic(topic: string): TopicTraffic {
+  return {
+    labels: labelsOf({ topic }),
+    bytesIn: 0,
+    bytesOut: 0,
+    recordsIn: 0,
+    produce: { total: 0, failed: 0 },
+    fetch: { total: 0, failed: 0 },
+  };
+}
+
+function* trafficLines(topics: readonly TopicTraffic[]): Lines {
+  const prefix = "kafka_server_brokertopicmetrics";
+  yield* family(`${prefix}_bytesin_total`, topics, ({ bytesIn }) => bytesIn);
+  yield* family(`${prefix}_bytesout_total`, topics, ({ bytesOut }) => bytesOut);
+  yield* family(`${prefix}_messagesin_total`, topics, ({ recordsIn }) => recordsIn);
+  yield* family(`${prefix}_totalproducerequests_total`, topics, ({ produce }) => produce.total);
+  yield* family(`${prefix}_failedproducerequests_total`, topics, ({ produce }) => produce.failed);
+  yield* family(`${prefix}_totalfetchrequests_total`, topics, ({ fetch }) => fetch.total);
+  yield* family(`${prefix}_failedfetchrequests_total`, topics, ({ fetch }) => fetch.failed);
+}
