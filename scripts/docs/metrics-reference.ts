@@ -16,8 +16,17 @@ A node with an HTTP listener serves metrics in Prometheus's text format. Names t
 
 A scrape never waits for another node. Consumer lag and \`/metrics/cluster\` need the offsets of
 other brokers, which a broker requests in the background for as long as it is being scraped. These
-values are a few seconds old. A series whose value is unknown or out of date is left out, so the
-first scrape after a start or a long pause lacks them.
+values are usually less than 10 seconds old, and never more than 30. A series whose value is unknown
+is left out, so the first scrape after a start or after five minutes without one may lack some.
+\`sordini_metrics_missing_brokers\` shows when that is the case.
+
+Without an active controller, the metadata cannot change: no partition is reported as offline or
+under-replicated, and dead brokers still count in \`kafka_brokers\`. Alert on
+\`kafka_controller_kafkacontroller_activecontrollercount\`, \`sordini_broker_controller_connected\`
+and \`sordini_broker_stalled_partitions\`, which each node determines by itself.
+
+A coordinator reports up to 100,000 partitions of groups, where each group counts as ten more.
+\`sordini_metrics_omitted_groups\` counts the groups beyond that.
 `;
 
 export function metricsPage(): string {

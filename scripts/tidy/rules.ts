@@ -158,6 +158,11 @@ export const confinements: readonly Confinement[] = [
     reason: "only the composition root picks the key-value store; take the KeyValueStore port",
   },
   {
+    module: /^@prometheus-io\//,
+    only: ["server"],
+    reason: "only the composition root keeps metrics; call a BrokerMeter or a RequestObserver",
+  },
+  {
     module: /^pino$/,
     only: ["server"],
     reason: "only the composition root formats logs; take a LogSink",

@@ -39,7 +39,12 @@ export type {
   MissingTopic,
   TopicSelector,
 } from "./requests/metadata-operations.ts";
-export { chunksOf, mapInSlices, type PartitionOutcome, type RequestContext } from "./requests/operation.ts";
+export {
+  chunksOf,
+  mapInSlices,
+  type PartitionOutcome,
+  type RequestContext,
+} from "./requests/operation.ts";
 export type { ClientCursor } from "./requests/partition-operations.ts";
 export type { ListedReassignment } from "./requests/reassignment-operations.ts";
 export type { AbortRequest } from "./requests/transaction-operations.ts";

@@ -22,6 +22,7 @@ import {
   type GrpcPeers,
   Health,
   lagHandlers,
+  metricsPeerHandlers,
   nodeHandlers,
   quotaHandlers,
   replicationHandlers,
@@ -39,6 +40,7 @@ import {
   groupService,
   healthService,
   lagService,
+  metricsPeerService,
   nodeService,
   quotaService,
   replicationService,
@@ -66,6 +68,7 @@ import {
   warnAboutExposedListeners,
 } from "./listen.ts";
 import { memoryLimitBytes } from "./memory-limit.ts";
+import type { NodeMetrics } from "./metrics/index.ts";
 import { systemCrc32c } from "./ports/crc.ts";
 import { descriptorShares } from "./ports/descriptors.ts";
 import type { ServerLog } from "./ports/log.ts";
@@ -85,6 +88,8 @@ export interface BrokerNodeOptions {
   readonly onWantsRestart: (reason: string) => void;
   /** The lock on the log directory. */
   readonly lock: FileLock;
+  /** Null if the node has no HTTP listener. */
+  readonly metrics: Pick<NodeMetrics, "recorder"> | null;
 }
 
 /** The process shares one inspector, which bounds the total cost of validating batches. */
@@ -214,6 +219,7 @@ function addServices(
     server.addForPeers(eventPeerService, eventPeerHandlers(broker.events));
     server.addForPeers(replicationService, replicationHandlers(broker, systemTimers));
     server.addForPeers(transactionPeerService, transactionPeerHandlers(broker, systemTimers));
+    server.addForPeers(metricsPeerService, metricsPeerHandlers(broker.statistics, clusterId));
   }
 }
 
@@ -260,6 +266,8 @@ function createBroker(
     log,
     events: options.events,
     audit: listenerContext.audit,
+    observer: options.metrics?.recorder,
+    meter: options.metrics?.recorder,
     aclSettings: config.acls,
     onReplaced: onFailed,
     onSpaceFreed: onWantsRestart,
@@ -283,18 +291,12 @@ function controllersOf({ voters, ownController }: ServerConfig): ServerConfig["v
 }
 
 function openDirectory(
-  {
-    config,
-    clusterId,
-    rng,
-    log,
-    lock,
-  }: Pick<BrokerNodeOptions, "config" | "clusterId" | "rng" | "log" | "lock">,
+  { config, clusterId, rng, log, lock, metrics }: BrokerNodeOptions,
   events: LogDirectoryEvents,
 ): Promise<LogDirectory | Failure> {
   return openLogDirectory({
     ports: {
-      files: new NodeFiles(),
+      files: new NodeFiles(metrics?.recorder),
       clock: systemClock,
       timers: systemTimers,
       crc32c: systemCrc32c,

@@ -35,10 +35,22 @@ const openFlags = {
   replace: O_RDWR | O_CREAT | O_TRUNC,
 } as const;
 
+export interface FsyncObserver {
+  /** The duration includes the wait for a thread of Node's pool. */
+  onFsync(durationMs: number): void;
+}
+
 /** Implements the `Files` port with the operating system's file system. */
 export class NodeFiles implements Files {
+  readonly #observer: FsyncObserver | undefined;
+
+  constructor(observer?: FsyncObserver) {
+    this.#observer = observer;
+  }
+
   async open(path: string, mode: OpenMode): Promise<File> {
-    return new NodeFile(path, await withFileErrors(path, () => openFile(path, openFlags[mode])));
+    const descriptor = await withFileErrors(path, () => openFile(path, openFlags[mode]));
+    return new NodeFile(path, descriptor, this.#observer);
   }
 
   // Directory entries are usually cached, so synchronous calls are cheaper than the thread pool.
@@ -110,8 +122,10 @@ export class NodeFiles implements Files {
 class NodeFile implements File {
   readonly #path: string;
   readonly #descriptor: number;
+  readonly #observer: FsyncObserver | undefined;
 
-  constructor(path: string, descriptor: number) {
+  constructor(path: string, descriptor: number, observer: FsyncObserver | undefined) {
+    this.#observer = observer;
     this.#path = path;
     this.#descriptor = descriptor;
   }
@@ -147,7 +161,9 @@ class NodeFile implements File {
   }
 
   async sync(): Promise<void> {
+    const startMs = performance.now();
     await withFileErrors(this.#path, () => fdatasync(this.#descriptor));
+    this.#observer?.onFsync(performance.now() - startMs);
   }
 
   async truncate(sizeBytes: number): Promise<void> {

@@ -106,7 +106,7 @@ function poolsOf(
 
 /** After its admission, a connection passes the TLS handshake and then gets its SASL session. */
 function withSecurity(serveProtocols: Serve, listener: string, context: ListenerContext): Serve {
-  const { tls, sasl, log, audit } = context;
+  const { tls, sasl, log, logins: audit } = context;
   const serve = sasl.withSessions(listener, serveProtocols);
   const server = tls.serverOf(listener);
   if (server === null) return serve;

@@ -109,7 +109,7 @@ export type ServerEnd =
 /** Starts a server, waits until it must stop, and shuts it down. Throws ServerError. */
 async function runOnce({ config, log, stop, output, http }: ServerRun): Promise<ServerEnd> {
   http?.onStarting();
-  const server = await startServer(config, { log, stop });
+  const server = await startServer(config, { log, stop, httpsTls: http?.tls ?? null });
   if (server === null) return { kind: "stopped" };
   http?.onStarted(server.served);
   const ended: Promise<ServerEnd> = Promise.race([

@@ -18,6 +18,7 @@ import { ControllerNode } from "./controller-node.ts";
 import { discoverControllers } from "./discover-controllers.ts";
 import { NodeFiles } from "./files-node.ts";
 import type { ServedNode } from "./http/served-node.ts";
+import type { NodeMetrics, NodeMetricsOptions } from "./metrics/index.ts";
 import { lockNodeDirectories, type NodeDirectories } from "./node-directories.ts";
 import { openNodeSecurity } from "./peers/node-security.ts";
 import { checkRequiredSecurity, requiredSecurityOf } from "./peers/required-security.ts";
@@ -45,6 +46,13 @@ export interface RunningServer {
   stop(): Promise<void>;
 }
 
+export interface StartOptions {
+  readonly log: ServerLog;
+  readonly stop: AbortSignal;
+  /** The key store of the https listeners, whose expiry the node's metrics include. */
+  readonly httpsTls?: ListenerTls | null;
+}
+
 /**
  * Starts the configured roles in this process. Resolves to null if `stop` aborts while the node
  * waits for the controllers. Throws ServerError if a port is in use, or if a directory is locked,
@@ -52,7 +60,7 @@ export interface RunningServer {
  */
 export async function startServer(
   config: ServerConfig,
-  { log, stop }: { readonly log: ServerLog; readonly stop: AbortSignal },
+  { log, stop, httpsTls = null }: StartOptions,
 ): Promise<RunningServer | null> {
   const directories = await withFileAdvice(() => acquireDirectories(config));
   let tls: ListenerTls | null = null;
@@ -73,7 +81,7 @@ export async function startServer(
             discoverControllers(config, { log, stop, channelTo: nodes.channelTo }),
           );
     if (voters === null) return null;
-    const options = { log, stop, audit, tls, nodes, storeRequiredSecurity };
+    const options = { log, stop, audit, tls, httpsTls, nodes, storeRequiredSecurity };
     server = await startRoles(directories, { ...config, voters }, options);
     return server;
   } finally {
@@ -85,9 +93,7 @@ export async function startServer(
   }
 }
 
-interface RoleOptions {
-  readonly log: ServerLog;
-  readonly stop: AbortSignal;
+interface RoleOptions extends Required<StartOptions> {
   readonly audit: OpenAuditLog;
   readonly tls: ListenerTls;
   readonly nodes: NodeSecurity;
@@ -97,7 +103,7 @@ interface RoleOptions {
 async function startRoles(
   directories: NodeDirectories,
   config: ServerConfig,
-  { log, stop, audit, tls, nodes, storeRequiredSecurity }: RoleOptions,
+  { log, stop, audit, tls, httpsTls, nodes, storeRequiredSecurity }: RoleOptions,
 ): Promise<RunningServer | null> {
   const { promise: failed, resolve: onFailed } = Promise.withResolvers<string>();
   const { promise: wantsRestart, resolve: onWantsRestart } = Promise.withResolvers<string>();
@@ -118,7 +124,8 @@ async function startRoles(
     timers: systemTimers,
     log,
   });
-  const shared = { config, clusterId, rng, log, events, listenerContext, onFailed };
+  const metrics = await loadMetrics({ config, clusterId, directories, listenerContext, httpsTls });
+  const shared = { config, clusterId, rng, log, events, listenerContext, onFailed, metrics };
   const controller = config.isController
     ? await ControllerNode.start({ ...shared, directory: directories.metadata })
     : null;
@@ -131,6 +138,7 @@ async function startRoles(
     await controller?.stop();
     throw error;
   }
+  metrics?.watch({ controller: controller?.controller ?? null, broker: broker?.broker ?? null });
   const metadata = broker?.broker.metadata ?? controller?.controller;
   assert(metadata !== undefined, "a node must have a role");
   return {
@@ -144,10 +152,11 @@ async function startRoles(
       nodeId: config.nodeId,
       metadata,
       broker: broker?.broker ?? null,
-      metrics: null,
-      audit: audit.sink,
+      metrics,
+      audit: listenerContext.logins,
     },
     stop: async () => {
+      metrics?.close();
       try {
         await broker?.stop({ controlled: config.boolean("controlled.shutdown.enable") });
       } finally {
@@ -158,6 +167,13 @@ async function startRoles(
       }
     },
   };
+}
+
+/** A node without an HTTP listener loads no code for metrics, and measures nothing. */
+async function loadMetrics(options: NodeMetricsOptions): Promise<NodeMetrics | null> {
+  if (options.config.http === null) return null;
+  const { NodeMetrics } = await import("./metrics/index.ts");
+  return new NodeMetrics(options);
 }
 
 /** Stops the controller before it releases the locks, so that no write happens without them. */

@@ -23,7 +23,13 @@ import { RequestTimer } from "../quotas/request-timer.ts";
 import { aclsNotLoaded, type Authorizer, Permissions } from "./authorizer.ts";
 import { recordChanges, reportingCancellation } from "./audit.ts";
 import type { BrokerCore } from "./core.ts";
-import type { HandlerScope, Measurement, Operation, PartitionOutcome, RequestContext } from "./operation.ts";
+import type {
+  HandlerScope,
+  Measurement,
+  Operation,
+  PartitionOutcome,
+  RequestContext,
+} from "./operation.ts";
 
 /** Observes every request that has completed, for example to record metrics. */
 export interface RequestObserver {

@@ -17018,6 +17018,610 @@ export namespace sordini {
                 /** Shape of a TransactionCallResult. */
                 type $Shape = sordini.peer.v1.TransactionCallResult.$Properties;
             }
+
+            /**
+             * Properties of a ReportGroupsRequest.
+             * @deprecated Use sordini.peer.v1.ReportGroupsRequest.$Properties instead.
+             */
+            interface IReportGroupsRequest extends sordini.peer.v1.ReportGroupsRequest.$Properties {
+            }
+
+            /** Represents a ReportGroupsRequest. */
+            class ReportGroupsRequest {
+
+                /**
+                 * Constructs a new ReportGroupsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReportGroupsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReportGroupsRequest clusterId. */
+                clusterId: string;
+
+                /** ReportGroupsRequest brokerId. */
+                brokerId: number;
+
+                /**
+                 * Creates a new ReportGroupsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReportGroupsRequest instance
+                 */
+                static create(properties: sordini.peer.v1.ReportGroupsRequest.$Shape): sordini.peer.v1.ReportGroupsRequest & sordini.peer.v1.ReportGroupsRequest.$Shape;
+                static create(properties?: sordini.peer.v1.ReportGroupsRequest.$Properties): sordini.peer.v1.ReportGroupsRequest;
+
+                /**
+                 * Encodes the specified ReportGroupsRequest message. Does not implicitly {@link sordini.peer.v1.ReportGroupsRequest.verify|verify} messages.
+                 * @param message ReportGroupsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReportGroupsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReportGroupsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReportGroupsRequest & sordini.peer.v1.ReportGroupsRequest.$Shape} ReportGroupsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportGroupsRequest & sordini.peer.v1.ReportGroupsRequest.$Shape;
+            }
+
+            namespace ReportGroupsRequest {
+
+                /** Properties of a ReportGroupsRequest. */
+                interface $Properties {
+
+                    /** ReportGroupsRequest clusterId */
+                    clusterId?: (string|null);
+
+                    /** ReportGroupsRequest brokerId */
+                    brokerId?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReportGroupsRequest. */
+                type $Shape = sordini.peer.v1.ReportGroupsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a ReportGroupsResponse.
+             * @deprecated Use sordini.peer.v1.ReportGroupsResponse.$Properties instead.
+             */
+            interface IReportGroupsResponse extends sordini.peer.v1.ReportGroupsResponse.$Properties {
+            }
+
+            /** Represents a ReportGroupsResponse. */
+            class ReportGroupsResponse {
+
+                /**
+                 * Constructs a new ReportGroupsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReportGroupsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReportGroupsResponse groups. */
+                groups: sordini.peer.v1.ReportedGroup.$Properties[];
+
+                /** ReportGroupsResponse omittedCount. */
+                omittedCount: number;
+
+                /**
+                 * Creates a new ReportGroupsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReportGroupsResponse instance
+                 */
+                static create(properties: sordini.peer.v1.ReportGroupsResponse.$Shape): sordini.peer.v1.ReportGroupsResponse & sordini.peer.v1.ReportGroupsResponse.$Shape;
+                static create(properties?: sordini.peer.v1.ReportGroupsResponse.$Properties): sordini.peer.v1.ReportGroupsResponse;
+
+                /**
+                 * Encodes the specified ReportGroupsResponse message. Does not implicitly {@link sordini.peer.v1.ReportGroupsResponse.verify|verify} messages.
+                 * @param message ReportGroupsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReportGroupsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReportGroupsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReportGroupsResponse & sordini.peer.v1.ReportGroupsResponse.$Shape} ReportGroupsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportGroupsResponse & sordini.peer.v1.ReportGroupsResponse.$Shape;
+            }
+
+            namespace ReportGroupsResponse {
+
+                /** Properties of a ReportGroupsResponse. */
+                interface $Properties {
+
+                    /** ReportGroupsResponse groups */
+                    groups?: (sordini.peer.v1.ReportedGroup.$Properties[]|null);
+
+                    /** ReportGroupsResponse omittedCount */
+                    omittedCount?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReportGroupsResponse. */
+                type $Shape = sordini.peer.v1.ReportGroupsResponse.$Properties;
+            }
+
+            /**
+             * Properties of a ReportedGroup.
+             * @deprecated Use sordini.peer.v1.ReportedGroup.$Properties instead.
+             */
+            interface IReportedGroup extends sordini.peer.v1.ReportedGroup.$Properties {
+            }
+
+            /** Represents a ReportedGroup. */
+            class ReportedGroup {
+
+                /**
+                 * Constructs a new ReportedGroup.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReportedGroup.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReportedGroup groupId. */
+                groupId: string;
+
+                /** ReportedGroup memberCount. */
+                memberCount: number;
+
+                /** ReportedGroup lastCommitAgeMs. */
+                lastCommitAgeMs: number;
+
+                /** ReportedGroup topics. */
+                topics: sordini.peer.v1.ReportedOffsets.$Properties[];
+
+                /**
+                 * Creates a new ReportedGroup instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReportedGroup instance
+                 */
+                static create(properties: sordini.peer.v1.ReportedGroup.$Shape): sordini.peer.v1.ReportedGroup & sordini.peer.v1.ReportedGroup.$Shape;
+                static create(properties?: sordini.peer.v1.ReportedGroup.$Properties): sordini.peer.v1.ReportedGroup;
+
+                /**
+                 * Encodes the specified ReportedGroup message. Does not implicitly {@link sordini.peer.v1.ReportedGroup.verify|verify} messages.
+                 * @param message ReportedGroup message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReportedGroup.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReportedGroup message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReportedGroup & sordini.peer.v1.ReportedGroup.$Shape} ReportedGroup
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportedGroup & sordini.peer.v1.ReportedGroup.$Shape;
+            }
+
+            namespace ReportedGroup {
+
+                /** Properties of a ReportedGroup. */
+                interface $Properties {
+
+                    /** ReportedGroup groupId */
+                    groupId?: (string|null);
+
+                    /** ReportedGroup memberCount */
+                    memberCount?: (number|null);
+
+                    /** ReportedGroup lastCommitAgeMs */
+                    lastCommitAgeMs?: (number|null);
+
+                    /** ReportedGroup topics */
+                    topics?: (sordini.peer.v1.ReportedOffsets.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReportedGroup. */
+                type $Shape = sordini.peer.v1.ReportedGroup.$Properties;
+            }
+
+            /**
+             * Properties of a ReportedOffsets.
+             * @deprecated Use sordini.peer.v1.ReportedOffsets.$Properties instead.
+             */
+            interface IReportedOffsets extends sordini.peer.v1.ReportedOffsets.$Properties {
+            }
+
+            /** Represents a ReportedOffsets. */
+            class ReportedOffsets {
+
+                /**
+                 * Constructs a new ReportedOffsets.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReportedOffsets.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReportedOffsets topicId. */
+                topicId: string;
+
+                /** ReportedOffsets offsets. */
+                offsets: number[];
+
+                /**
+                 * Creates a new ReportedOffsets instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReportedOffsets instance
+                 */
+                static create(properties: sordini.peer.v1.ReportedOffsets.$Shape): sordini.peer.v1.ReportedOffsets & sordini.peer.v1.ReportedOffsets.$Shape;
+                static create(properties?: sordini.peer.v1.ReportedOffsets.$Properties): sordini.peer.v1.ReportedOffsets;
+
+                /**
+                 * Encodes the specified ReportedOffsets message. Does not implicitly {@link sordini.peer.v1.ReportedOffsets.verify|verify} messages.
+                 * @param message ReportedOffsets message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReportedOffsets.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReportedOffsets message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReportedOffsets & sordini.peer.v1.ReportedOffsets.$Shape} ReportedOffsets
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportedOffsets & sordini.peer.v1.ReportedOffsets.$Shape;
+            }
+
+            namespace ReportedOffsets {
+
+                /** Properties of a ReportedOffsets. */
+                interface $Properties {
+
+                    /** ReportedOffsets topicId */
+                    topicId?: (string|null);
+
+                    /** ReportedOffsets offsets */
+                    offsets?: (number[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReportedOffsets. */
+                type $Shape = sordini.peer.v1.ReportedOffsets.$Properties;
+            }
+
+            /**
+             * Properties of a ReportBacklogsRequest.
+             * @deprecated Use sordini.peer.v1.ReportBacklogsRequest.$Properties instead.
+             */
+            interface IReportBacklogsRequest extends sordini.peer.v1.ReportBacklogsRequest.$Properties {
+            }
+
+            /** Represents a ReportBacklogsRequest. */
+            class ReportBacklogsRequest {
+
+                /**
+                 * Constructs a new ReportBacklogsRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReportBacklogsRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReportBacklogsRequest clusterId. */
+                clusterId: string;
+
+                /** ReportBacklogsRequest brokerId. */
+                brokerId: number;
+
+                /** ReportBacklogsRequest queries. */
+                queries: sordini.peer.v1.BacklogQuery.$Properties[];
+
+                /** ReportBacklogsRequest searchMs. */
+                searchMs: number;
+
+                /**
+                 * Creates a new ReportBacklogsRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReportBacklogsRequest instance
+                 */
+                static create(properties: sordini.peer.v1.ReportBacklogsRequest.$Shape): sordini.peer.v1.ReportBacklogsRequest & sordini.peer.v1.ReportBacklogsRequest.$Shape;
+                static create(properties?: sordini.peer.v1.ReportBacklogsRequest.$Properties): sordini.peer.v1.ReportBacklogsRequest;
+
+                /**
+                 * Encodes the specified ReportBacklogsRequest message. Does not implicitly {@link sordini.peer.v1.ReportBacklogsRequest.verify|verify} messages.
+                 * @param message ReportBacklogsRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReportBacklogsRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReportBacklogsRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReportBacklogsRequest & sordini.peer.v1.ReportBacklogsRequest.$Shape} ReportBacklogsRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportBacklogsRequest & sordini.peer.v1.ReportBacklogsRequest.$Shape;
+            }
+
+            namespace ReportBacklogsRequest {
+
+                /** Properties of a ReportBacklogsRequest. */
+                interface $Properties {
+
+                    /** ReportBacklogsRequest clusterId */
+                    clusterId?: (string|null);
+
+                    /** ReportBacklogsRequest brokerId */
+                    brokerId?: (number|null);
+
+                    /** ReportBacklogsRequest queries */
+                    queries?: (sordini.peer.v1.BacklogQuery.$Properties[]|null);
+
+                    /** ReportBacklogsRequest searchMs */
+                    searchMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReportBacklogsRequest. */
+                type $Shape = sordini.peer.v1.ReportBacklogsRequest.$Properties;
+            }
+
+            /**
+             * Properties of a BacklogQuery.
+             * @deprecated Use sordini.peer.v1.BacklogQuery.$Properties instead.
+             */
+            interface IBacklogQuery extends sordini.peer.v1.BacklogQuery.$Properties {
+            }
+
+            /** Represents a BacklogQuery. */
+            class BacklogQuery {
+
+                /**
+                 * Constructs a new BacklogQuery.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.BacklogQuery.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** BacklogQuery topicId. */
+                topicId: string;
+
+                /** BacklogQuery partition. */
+                partition: number;
+
+                /** BacklogQuery offset. */
+                offset: number;
+
+                /**
+                 * Creates a new BacklogQuery instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns BacklogQuery instance
+                 */
+                static create(properties: sordini.peer.v1.BacklogQuery.$Shape): sordini.peer.v1.BacklogQuery & sordini.peer.v1.BacklogQuery.$Shape;
+                static create(properties?: sordini.peer.v1.BacklogQuery.$Properties): sordini.peer.v1.BacklogQuery;
+
+                /**
+                 * Encodes the specified BacklogQuery message. Does not implicitly {@link sordini.peer.v1.BacklogQuery.verify|verify} messages.
+                 * @param message BacklogQuery message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.BacklogQuery.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a BacklogQuery message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.BacklogQuery & sordini.peer.v1.BacklogQuery.$Shape} BacklogQuery
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.BacklogQuery & sordini.peer.v1.BacklogQuery.$Shape;
+            }
+
+            namespace BacklogQuery {
+
+                /** Properties of a BacklogQuery. */
+                interface $Properties {
+
+                    /** BacklogQuery topicId */
+                    topicId?: (string|null);
+
+                    /** BacklogQuery partition */
+                    partition?: (number|null);
+
+                    /** BacklogQuery offset */
+                    offset?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a BacklogQuery. */
+                type $Shape = sordini.peer.v1.BacklogQuery.$Properties;
+            }
+
+            /**
+             * Properties of a ReportBacklogsResponse.
+             * @deprecated Use sordini.peer.v1.ReportBacklogsResponse.$Properties instead.
+             */
+            interface IReportBacklogsResponse extends sordini.peer.v1.ReportBacklogsResponse.$Properties {
+            }
+
+            /** Represents a ReportBacklogsResponse. */
+            class ReportBacklogsResponse {
+
+                /**
+                 * Constructs a new ReportBacklogsResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReportBacklogsResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReportBacklogsResponse backlogs. */
+                backlogs: sordini.peer.v1.ReportedBacklog.$Properties[];
+
+                /**
+                 * Creates a new ReportBacklogsResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReportBacklogsResponse instance
+                 */
+                static create(properties: sordini.peer.v1.ReportBacklogsResponse.$Shape): sordini.peer.v1.ReportBacklogsResponse & sordini.peer.v1.ReportBacklogsResponse.$Shape;
+                static create(properties?: sordini.peer.v1.ReportBacklogsResponse.$Properties): sordini.peer.v1.ReportBacklogsResponse;
+
+                /**
+                 * Encodes the specified ReportBacklogsResponse message. Does not implicitly {@link sordini.peer.v1.ReportBacklogsResponse.verify|verify} messages.
+                 * @param message ReportBacklogsResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReportBacklogsResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReportBacklogsResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReportBacklogsResponse & sordini.peer.v1.ReportBacklogsResponse.$Shape} ReportBacklogsResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportBacklogsResponse & sordini.peer.v1.ReportBacklogsResponse.$Shape;
+            }
+
+            namespace ReportBacklogsResponse {
+
+                /** Properties of a ReportBacklogsResponse. */
+                interface $Properties {
+
+                    /** ReportBacklogsResponse backlogs */
+                    backlogs?: (sordini.peer.v1.ReportedBacklog.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReportBacklogsResponse. */
+                type $Shape = sordini.peer.v1.ReportBacklogsResponse.$Properties;
+            }
+
+            /**
+             * Properties of a ReportedBacklog.
+             * @deprecated Use sordini.peer.v1.ReportedBacklog.$Properties instead.
+             */
+            interface IReportedBacklog extends sordini.peer.v1.ReportedBacklog.$Properties {
+            }
+
+            /** Represents a ReportedBacklog. */
+            class ReportedBacklog {
+
+                /**
+                 * Constructs a new ReportedBacklog.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReportedBacklog.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReportedBacklog isKnown. */
+                isKnown: boolean;
+
+                /** ReportedBacklog logStart. */
+                logStart: number;
+
+                /** ReportedBacklog highWatermark. */
+                highWatermark: number;
+
+                /** ReportedBacklog ageMs. */
+                ageMs: number;
+
+                /**
+                 * Creates a new ReportedBacklog instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReportedBacklog instance
+                 */
+                static create(properties: sordini.peer.v1.ReportedBacklog.$Shape): sordini.peer.v1.ReportedBacklog & sordini.peer.v1.ReportedBacklog.$Shape;
+                static create(properties?: sordini.peer.v1.ReportedBacklog.$Properties): sordini.peer.v1.ReportedBacklog;
+
+                /**
+                 * Encodes the specified ReportedBacklog message. Does not implicitly {@link sordini.peer.v1.ReportedBacklog.verify|verify} messages.
+                 * @param message ReportedBacklog message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReportedBacklog.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReportedBacklog message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReportedBacklog & sordini.peer.v1.ReportedBacklog.$Shape} ReportedBacklog
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportedBacklog & sordini.peer.v1.ReportedBacklog.$Shape;
+            }
+
+            namespace ReportedBacklog {
+
+                /** Properties of a ReportedBacklog. */
+                interface $Properties {
+
+                    /** ReportedBacklog isKnown */
+                    isKnown?: (boolean|null);
+
+                    /** ReportedBacklog logStart */
+                    logStart?: (number|null);
+
+                    /** ReportedBacklog highWatermark */
+                    highWatermark?: (number|null);
+
+                    /** ReportedBacklog ageMs */
+                    ageMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReportedBacklog. */
+                type $Shape = sordini.peer.v1.ReportedBacklog.$Properties;
+            }
         }
     }
 

@@ -57,6 +57,11 @@ export class ConnectionRegistry implements ConnectionTable {
     };
   }
 
+  /** The caller may pause between two connections. */
+  openConnections(): Iterable<RegisteredConnection> {
+    return this.#open;
+  }
+
   describe(): readonly ConnectionDescription[] {
     const open = [...this.#open].map((connection) => this.#describeOpen(connection));
     const connected = new Set(open.filter(({ isEncrypted }) => !isEncrypted).map(clientKeyOf));

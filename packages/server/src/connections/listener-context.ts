@@ -8,6 +8,7 @@ import { type ConnectionLimits, ConnectionQuota } from "./connection-quota.ts";
 import { ListenerSasl } from "./listener-sasl.ts";
 import { ConnectionRegistry } from "./connection-registry.ts";
 import type { ListenerTls } from "./listener-tls.ts";
+import { LoginAudit } from "./login-audit.ts";
 import { peerConnectionsMax, reservedConnectionShare } from "./limits.ts";
 
 /** The quotas, budgets and settings that all listeners of a process share. */
@@ -18,6 +19,8 @@ export interface ListenerContext {
   readonly budgets: Budgets;
   readonly log: LogSink;
   readonly audit: AuditSink;
+  /** Code that checks credentials records its events here, and they reach `audit` too. */
+  readonly logins: LoginAudit;
   readonly tls: ListenerTls;
   readonly sasl: ListenerSasl;
   readonly nodes: NodeSecurity;
@@ -65,14 +68,20 @@ export function createListenerContext(
       connectionsPerAddressMax: "connections from other nodes at one address",
     },
   };
+  const listeners = [...config.brokerListeners, ...config.controllerListeners];
+  const logins = new LoginAudit(
+    audit,
+    listeners.map(({ name }) => name),
+  );
   return {
     clients: new ConnectionQuota(clientLimits, log),
     peers: new ConnectionQuota(peerLimits, log),
     budgets: (budgets ??= createBudgets()),
     log,
     audit,
+    logins,
     tls,
-    sasl: new ListenerSasl(config, log, audit),
+    sasl: new ListenerSasl(config, log, logins),
     nodes,
     connections: new ConnectionRegistry(systemClock),
     requestBytesMax: config.number("socket.request.max.bytes"),

@@ -1,4 +1,4 @@
-import { type LogSink, usesTls } from "@sordini/base";
+import { type LogSink, type Millis, usesTls } from "@sordini/base";
 import type { ScopedSettings } from "@sordini/configs";
 import type * as Tls from "@sordini/security/tls";
 import { httpListenerName } from "../config/http.ts";
@@ -20,6 +20,8 @@ export class ListenerTls {
   readonly #keyStores = new Map<string, Tls.KeyStore>();
   /** Listeners with the same settings share a store, so that it is parsed and logged only once. */
   readonly #keyStoresBySettings = new Map<string, Tls.KeyStore>();
+  /** Every use of a store, including that for connecting to a listener of other nodes. */
+  readonly #uses: { readonly listener: string; readonly keyStore: Tls.KeyStore }[] = [];
   readonly #servers = new Map<string, Tls.TlsServer>();
 
   constructor(config: ServerConfig, log: LogSink) {
@@ -63,7 +65,7 @@ export class ListenerTls {
   }
 
   /** Returns the stores with these settings, which reload until `close`. Throws TlsConfigError. */
-  async openKeyStore(settings: ScopedSettings): Promise<Tls.KeyStore> {
+  async openKeyStore(listener: string, settings: ScopedSettings): Promise<Tls.KeyStore> {
     const tls = await import("@sordini/security/tls");
     const keys = [...tls.storeSettingKeys, ...tls.protocolSettingKeys];
     const values = JSON.stringify(keys.map((key) => settings.optional(key)));
@@ -77,7 +79,19 @@ export class ListenerTls {
         log: this.#log,
       }));
     this.#keyStoresBySettings.set(values, keyStore);
+    this.#uses.push({ listener, keyStore });
     return keyStore;
+  }
+
+  /** Returns when the first of this node's certificates expires, for each listener that has one. */
+  certificateExpiries(): ReadonlyMap<string, Millis> {
+    const expiries = new Map<string, Millis>();
+    for (const { listener, keyStore } of this.#uses) {
+      const { expiresAtMs } = keyStore;
+      if (expiresAtMs === null) continue;
+      expiries.set(listener, Math.min(expiresAtMs, expiries.get(listener) ?? expiresAtMs));
+    }
+    return expiries;
   }
 
   /** Creates the TLS server of the https listeners. Throws ServerError. */
@@ -86,7 +100,7 @@ export class ListenerTls {
     const settings = this.#config.security.forListener(httpListenerName);
     try {
       return await tls.TlsServer.create({
-        keyStore: await this.openKeyStore(settings),
+        keyStore: await this.openKeyStore(httpListenerName, settings),
         settings,
         clientAuth,
         servesPeers: false,
@@ -109,7 +123,7 @@ export class ListenerTls {
   async #add(name: string, tls: typeof Tls): Promise<void> {
     const { security } = this.#config;
     const settings = security.forListener(name);
-    const keyStore = await this.openKeyStore(settings);
+    const keyStore = await this.openKeyStore(name, settings);
     this.#keyStores.set(name, keyStore);
     const host = advertisedHostsOf(this.#config).get(name);
     if (host === undefined) return; // This node only connects to the listener.

@@ -63,6 +63,11 @@ export class HttpListener {
     }
   }
 
+  /** The key store of the https listeners, or null if there are none. */
+  get tls(): ListenerTls | null {
+    return this.#tls;
+  }
+
   /** Reports that the node is starting, which it may do again after it has stopped. */
   onStarting(): void {
     this.#phase = { kind: "starting" };

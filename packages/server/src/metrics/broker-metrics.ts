@@ -72,7 +72,9 @@ export class BrokerMetrics {
     yield* replicaLines(replicas);
     // The controller learns before the broker that a partition has lost its leader.
     const offline = new Set(leaderless.map(({ labels }) => labels));
-    const leaders = replicas.leaders.filter(({ labels }) => offline.size === 0 || !offline.has(labels));
+    const leaders = replicas.leaders.filter(
+      ({ labels }) => offline.size === 0 || !offline.has(labels),
+    );
     yield* partitionLines([...leaders, ...leaderless]);
     yield* groupLines([groups], { image, known });
     yield* single("sordini_metrics_missing_brokers", known.missingBrokerCount);

@@ -82,6 +82,9 @@ const freshness = {
     "The number of brokers whose offsets this response needs but lacks, because they have not " +
       "responded recently. The series that depend on them are left out.",
   ),
+  sordini_metrics_omitted_groups: gauge(
+    "The number of groups that are left out because their coordinator has too many series.",
+  ),
 };
 
 const replication = {
@@ -169,8 +172,8 @@ const requests = {
       "partition that has failed.",
     ["api", "error"],
   ),
-  sordini_throttled_requests_total: counter("How often a quota has paused a client.", ["quota"]),
-  sordini_throttle_seconds_total: counter("The total length of those pauses.", ["quota"]),
+  sordini_throttled_requests_total: counter("How often a quota has made a client wait.", ["quota"]),
+  sordini_throttle_seconds_total: counter("The sum of those waits.", ["quota"]),
 };
 
 const logs = {
@@ -211,7 +214,7 @@ const node = {
   sordini_disk_free_bytes: gauge("The free space of the directory's file system.", ["directory"]),
   sordini_disk_size_bytes: gauge("The size of the directory's file system.", ["directory"]),
   sordini_certificate_expiry_timestamp_seconds: gauge(
-    "When the listener's TLS certificate expires, in seconds since the epoch.",
+    "When this node's TLS certificate for the listener, or its CA, expires (in Unix time).",
     ["listener"],
   ),
   sordini_connections: gauge("The number of open connections, including those of other nodes.", [
@@ -219,7 +222,7 @@ const node = {
     "protocol",
   ]),
   sordini_authentication_failures_total: counter(
-    "The number of failed logins and TLS handshakes.",
+    "The number of failed logins, including client certificates that were rejected.",
     ["listener"],
   ),
 };
@@ -236,6 +239,7 @@ const runtime = {
   nodejs_heap_size_total_bytes: gauge("The size of the JavaScript heap."),
   nodejs_external_memory_bytes: gauge("The memory of buffers outside the JavaScript heap."),
   nodejs_gc_duration_seconds: histogram("The duration of each garbage collection.", ["kind"]),
+  nodejs_eventloop_lag_seconds: gauge("The length of one event-loop tick at the previous scrape."),
   nodejs_eventloop_lag_p50_seconds: eventLoopDelay("median"),
   nodejs_eventloop_lag_p99_seconds: eventLoopDelay("99th percentile of the"),
   nodejs_eventloop_lag_max_seconds: eventLoopDelay("longest"),
@@ -260,7 +264,7 @@ export const metricSections: readonly MetricSection[] = [
     title: "Consumer groups",
     reportedBy:
       "The coordinator of each group reports these, for every partition of the topics in which " +
-      "the group has committed an offset or has an assignment.",
+      "the group has committed an offset.",
     isClusterWide: true,
     metrics: groups,
   },

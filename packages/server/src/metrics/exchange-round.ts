@@ -79,7 +79,11 @@ export function lagBehind({ highWatermark }: PartitionOffsets, committed: Offset
  * Collects the committed offsets from the coordinators, and then the end offsets from the leaders.
  * In this order, the lag can be too high by what was consumed in between, but is never too low.
  */
-export async function collect(image: Image, scope: Scope, options: RoundOptions): Promise<Collected> {
+export async function collect(
+  image: Image,
+  scope: Scope,
+  options: RoundOptions,
+): Promise<Collected> {
   const { nodeId, brokers, timers } = options;
   const reports = new Map<NodeId, GroupReport>();
   const coordinators = scope === "cluster" ? [...coordinatorsOf(image)] : [nodeId];

@@ -41,7 +41,7 @@ export class OffsetExchange {
     this.#options = options;
   }
 
-  /** Returns the latest values unless they have expired, and has them refreshed for later scrapes. */
+  /** Returns the latest values unless they have expired, and schedules the next round. */
   onScrape(scope: Scope): Collected {
     const nowMs = this.#nowMs;
     const { collected, startedMs, endedMs } = this.#latest;

@@ -6,6 +6,7 @@ import type { Controller } from "@sordini/controller";
 import { MetricsPeers } from "@sordini/grpc-listener";
 import type { ServerConfig } from "../config/server-config.ts";
 import type { ListenerContext } from "../connections/listener-context.ts";
+import type { ListenerTls } from "../connections/listener-tls.ts";
 import { NodeFiles } from "../files-node.ts";
 import type { NodeDirectories } from "../node-directories.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";
@@ -32,6 +33,7 @@ export interface NodeMetricsOptions {
   readonly clusterId: Uuid;
   readonly directories: Pick<NodeDirectories, "first" | "metadata">;
   readonly listenerContext: ListenerContext;
+  readonly httpsTls: ListenerTls | null;
 }
 
 /** The metrics of one node. It is created before the node's roles, because they report to it. */
@@ -66,7 +68,13 @@ export class NodeMetrics implements MetricsSource {
       timeoutMs: peerTimeoutMs,
     });
     const ports = { peers, clock: systemClock, timers: systemTimers };
-    this.#broker = new BrokerMetrics({ nodeId, broker, listener, recorder: this.recorder, ...ports });
+    this.#broker = new BrokerMetrics({
+      nodeId,
+      broker,
+      listener,
+      recorder: this.recorder,
+      ...ports,
+    });
   }
 
   async *node(): AsyncGenerator<string> {
@@ -98,12 +106,15 @@ export class NodeMetrics implements MetricsSource {
   }
 
   async #nodeState(): Promise<NodeState> {
-    const { config, clusterId, listenerContext } = this.#options;
+    const { config, clusterId, listenerContext, httpsTls } = this.#options;
     const { tls, connections, logins } = listenerContext;
     const disks = await Promise.all(
       this.#disks.map(async (disk) => ({ directory: disk.directory, space: await disk.read() })),
     );
-    const certificates = tls.certificateExpiries();
+    const certificates = new Map([
+      ...tls.certificateExpiries(),
+      ...(httpsTls?.certificateExpiries() ?? []),
+    ]);
     return { config, clusterId, disks, certificates, connections, failedLogins: logins.failures };
   }
 }

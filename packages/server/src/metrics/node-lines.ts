@@ -22,12 +22,19 @@ export function* nodeLines(node: NodeState): Lines {
   const info = labelsOf({ node_id: nodeId, cluster_id: node.clusterId, roles });
   yield* family("sordini_node_info", [{ labels: info }], () => 1);
 
-  const disks = node.disks.map(({ directory, space }) => ({ labels: labelsOf({ directory }), space }));
+  const disks = node.disks.map(({ directory, space }) => ({
+    labels: labelsOf({ directory }),
+    space,
+  }));
   yield* family("sordini_disk_free_bytes", disks, ({ space }) => space?.usableBytes ?? null);
   yield* family("sordini_disk_size_bytes", disks, ({ space }) => space?.totalBytes ?? null);
 
   const expiries = byListener(node.certificates);
-  yield* family("sordini_certificate_expiry_timestamp_seconds", expiries, (row) => row.value / 1000);
+  yield* family(
+    "sordini_certificate_expiry_timestamp_seconds",
+    expiries,
+    (row) => row.value / 1000,
+  );
   const failures = byListener(node.failedLogins);
   yield* family("sordini_authentication_failures_total", failures, ({ value }) => value);
   yield* connectionLines(node);

@@ -42,7 +42,9 @@ export function* partitionLines(rows: readonly PartitionRow[]): Lines {
   yield* family(`${prefix}_replicas`, rows, ({ state }) => state.replicas.length);
   yield* family(`${prefix}_in_sync_replica`, rows, ({ state }) => state.isr.length);
   yield* family(`${prefix}_leader_is_preferred`, rows, ({ state }) => isPreferredLeader(state));
-  yield* family(`${prefix}_under_replicated_partition`, rows, (row) => isUnderReplicated(row.state));
+  yield* family(`${prefix}_under_replicated_partition`, rows, (row) =>
+    isUnderReplicated(row.state),
+  );
 }
 
 /** Writes the brokers and the topics of the cluster. */

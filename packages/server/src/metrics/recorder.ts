@@ -123,7 +123,7 @@ export class Recorder implements RequestObserver, BrokerMeter {
     this.#isrExpansions += after.isr.filter((member) => !before.isr.includes(member)).length;
   }
 
-  #histogram(name: MetricName): Histogram {
+  #histogram(name: MetricName): Histogram<string> {
     const { help, labels: labelNames } = metrics[name];
     return new Histogram<string>({ name, help, labelNames, buckets, registers: [this.#registry] });
   }

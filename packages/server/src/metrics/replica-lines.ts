@@ -13,14 +13,13 @@ export interface ReplicaRows {
     underReplicated: number;
     underMinIsr: number;
     moving: number;
-    bytesToMove: number;
   };
 }
 
 export function* replicaRowsOf(
   statistics: Pick<BrokerStatistics, "replicas" | "offsetsOf">,
 ): Steps<ReplicaRows> {
-  const totals = { stalled: 0, underReplicated: 0, underMinIsr: 0, moving: 0, bytesToMove: 0 };
+  const totals = { stalled: 0, underReplicated: 0, underMinIsr: 0, moving: 0 };
   const rows: ReplicaRows = { logs: [], leaders: [], totals };
   for (const replica of statistics.replicas()) {
     const { topicName: topic, state, sizeBytes, leaderMinIsr: minIsr } = replica;
@@ -45,7 +44,6 @@ export function* replicaLines({ logs, leaders, totals }: ReplicaRows): Lines {
   yield* single(`${manager}_underreplicatedpartitions`, totals.underReplicated);
   yield* single(`${manager}_underminisrpartitioncount`, totals.underMinIsr);
   yield* single(`${manager}_reassigningpartitions`, totals.moving);
-  yield* single("sordini_reassignment_remaining_bytes", totals.bytesToMove);
   yield* single("sordini_broker_stalled_partitions", totals.stalled);
   const partition = "kafka_cluster_partition";
   yield* family(`${partition}_underminisr`, leaders, (row) => row.state.isr.length < row.minIsr);

@@ -53,7 +53,10 @@ export function single(name: UnlabeledName, value: Value): Lines {
 }
 
 /** Joins the lines into slices, and computes each slice in an event-loop tick of its own. */
-export async function* inSlices(lines: Lines, timers: Pick<Timers, "soon">): AsyncGenerator<string> {
+export async function* inSlices(
+  lines: Lines,
+  timers: Pick<Timers, "soon">,
+): AsyncGenerator<string> {
   let slice = "";
   let count = 0;
   for (const line of lines) {

@@ -96,7 +96,7 @@ async function loadCertificates(
       acceptingRole: tls.serverOf(listener) === null ? null : role,
       settings,
       accepting,
-      dialing: await tls.openKeyStore(dialingSettingsOf(settings)),
+      dialing: await tls.openKeyStore(listener, dialingSettingsOf(settings)),
       usesSasl: config.security.protocolOf(listener) === "SASL_SSL",
     });
   } catch (error) {

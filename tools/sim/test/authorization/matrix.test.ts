@@ -289,7 +289,11 @@ test("the matrix has every API that the Kafka listener announces", async () => {
 test("the matrix has every gRPC method that calls the broker for a client", () => {
   const { authenticationService, healthService, nodeService } = rpc;
   const { controllerService, quorumService, raftService } = rpc;
-  const betweenBrokers = [rpc.replicationService, rpc.transactionPeerService, rpc.metricsPeerService];
+  const betweenBrokers = [
+    rpc.replicationService,
+    rpc.transactionPeerService,
+    rpc.metricsPeerService,
+  ];
   const withoutAcls = [authenticationService, healthService, nodeService];
   const onControllers = [controllerService, quorumService, raftService];
   const excluded = [...withoutAcls, ...onControllers, ...betweenBrokers];
