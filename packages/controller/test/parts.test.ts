@@ -158,3 +158,31 @@ describe("elections", () => {
     expect(await elect([])).toEqual({ sizes: [0], results: 0 });
   });
 });
+
+test("reassignments are split into several entries with one reply", async () => {
+  const partitions = Array.from({ length: 2_001 }, (_, partition) => ({
+    topic: "t",
+    partition,
+    replicas: [2],
+  }));
+  const flags = { allowReplicationFactorChange: true, validateOnly: false };
+  const sizes: number[] = [];
+  const reply = await submitInParts(
+    { kind: "alterReassignments", partitions, ...flags },
+    {
+      defaultPartitions: 1,
+      image: emptyImage,
+      submit: async (part) => {
+        if (part.kind !== "alterReassignments") throw new Error(part.kind);
+        sizes.push(part.partitions.length);
+        const change = { before: [1], after: [2], isMoving: true };
+        return {
+          kind: part.kind,
+          results: part.partitions.map((each) => ({ ...each, ...change })),
+        };
+      },
+    },
+  );
+  expect(sizes).toEqual([1_000, 1_000, 1]);
+  expect(reply).toMatchObject({ results: partitions });
+});

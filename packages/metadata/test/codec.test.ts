@@ -19,6 +19,7 @@ const oneOfEachKind: readonly MetadataRecord[] = [
     inControlledShutdown: false,
   },
   { kind: "brokerChanged", v: 1, brokerId: 1, brokerEpoch: 1, fenced: false },
+  { kind: "brokerModeSet", v: 1, brokerId: 1, mode: "draining" },
   { kind: "brokerUnregistered", v: 1, brokerId: 1, brokerEpoch: 1 },
   { kind: "brokerEpochGiven", v: 1, lastBrokerEpoch: 4 },
   { kind: "topic", v: 1, topicId, name: "flights", internal: false },
@@ -42,6 +43,18 @@ const oneOfEachKind: readonly MetadataRecord[] = [
     leader: -1,
     leaderEpoch: 1,
     partitionEpoch: 1,
+  },
+  {
+    kind: "partitionReassigned",
+    v: 1,
+    topicId,
+    partition: 0,
+    replicas: [3, 1, 2],
+    reassignment: { adding: [3], removing: [2], original: [2, 1] },
+    isr: [1],
+    leader: -1,
+    leaderEpoch: 1,
+    partitionEpoch: 2,
   },
   { kind: "topicRemoved", v: 1, topicId },
   {
@@ -118,6 +131,7 @@ describe("codec", () => {
     for (const record of oneOfEachKind) {
       for (const field of Object.keys(record)) {
         if (record.kind === "brokerChanged" && field === "fenced") continue;
+        if (field === "reassignment") continue;
         const { [field]: _, ...incomplete } = record as unknown as Record<string, unknown>;
         const bytes = utf8Encode(JSON.stringify([incomplete]));
         expect(() => decodeRecords(bytes), `${record.kind}.${field}`).toThrow(MalformedError);

@@ -1,14 +1,21 @@
 import { assert, isFailure, Prng, randomBelow } from "@sordini/base";
 import * as fc from "fast-check";
 import {
+  type BrokerMode,
+  brokerModes,
   type Command,
   emptyImage,
   type Image,
   type MetadataRecord,
+  metadataVersionRecord,
+  newestMetadataVersion,
   type PlanContext,
   plan,
+  reassignmentsOf,
   replay,
+  type RequestedReassignment,
   topicByName,
+  topicsOf,
 } from "../src/index.ts";
 import { uuidOf } from "./world.ts";
 
@@ -39,20 +46,26 @@ const moves: readonly [number, fc.Arbitrary<Move>][] = [
   [1, fc.tuple(name, brokerId).map(resign)],
   [1, fc.constantFrom("preferred" as const, "unclean" as const).map(elect)],
   [1, fc.tuple(name, fc.constantFrom("1", "2", null)).map(configure)],
+  [4, fc.tuple(fc.nat(1), fc.shuffledSubarray([1, 2, 3, 4], { minLength: 2 })).map(reassign)],
+  [2, fc.constant(cancel)],
+  [6, brokerId.map(catchUp)],
+  [1, fc.tuple(name, fc.integer({ min: 1, max: 4 })).map(resize)],
+  [2, fc.tuple(brokerId, fc.constantFrom(...brokerModes)).map(setMode)],
 ];
 
 const move = fc.oneof(...moves.map(([weight, arbitrary]) => ({ weight, arbitrary })));
 
 /** Generates random histories of one cluster, in which each plan commits immediately. */
 export const history: fc.Arbitrary<readonly Step[]> = fc
-  .tuple(fc.array(move, { minLength: 20, maxLength: 80, size: "max" }), fc.nat())
+  .tuple(fc.array(move, { minLength: 30, maxLength: 110, size: "max" }), fc.nat())
   .map(([moves, seed]) => runHistory(moves, new Prng(seed)));
 
 function runHistory(moves: readonly Move[], rng: Prng): readonly Step[] {
   const context = contextWith(rng);
   const steps: Step[] = [];
   // Start with three live brokers, because most commands would fail in an empty cluster.
-  let image = [1, 2, 3].reduce(joinCluster, emptyImage);
+  const upgraded = replay(emptyImage, metadataVersionRecord(newestMetadataVersion));
+  let image = [1, 2, 3].reduce(joinCluster, upgraded);
   for (const next of moves) {
     const before = image;
     const command = next(image, rng);
@@ -90,6 +103,7 @@ function register([brokerId, process, clean]: [number, number, boolean]): Move {
     endpoints: [],
     rack: process === 0 ? null : `rack-${brokerId % 2}`,
     wasCleanShutdown: clean,
+    supportedLevel: newestMetadataVersion,
   });
 }
 
@@ -175,4 +189,51 @@ function configure([name, value]: [string, string | null]): Move {
   const resource = { type: "topic", name } as const;
   const changes = [{ resource, key: "min.insync.replicas", value }];
   return () => ({ kind: "alterConfigs", changes, validateOnly: false });
+}
+
+/** Moves the first partition of an existing topic to those of the brokers that are registered. */
+function reassign([choice, brokerIds]: [number, readonly number[]]): Move {
+  return (image) => {
+    const topics = topicsOf(image);
+    const topic = topics[choice % topics.length]?.name ?? "";
+    const replicas = brokerIds.filter((id) => image.brokers.has(id));
+    return alterReassignment({ topic, partition: 0, replicas });
+  };
+}
+
+/** Cancels the first running move. */
+function cancel(image: Image): Command {
+  const { topicId = "", partition = 0 } = reassignmentsOf(image)[0] ?? {};
+  const topic = image.topics.get(topicId)?.name ?? "";
+  return alterReassignment({ topic, partition, replicas: null });
+}
+
+function alterReassignment(request: RequestedReassignment): Command {
+  return {
+    kind: "alterReassignments",
+    partitions: [request],
+    allowReplicationFactorChange: true,
+    validateOnly: false,
+  };
+}
+
+/** The leader of the first moving partition proposes to add one replica to the ISR. */
+function catchUp(choice: number): Move {
+  return (image) => {
+    const [state] = reassignmentsOf(image);
+    if (state === undefined) return { kind: "alterPartition", ...processOf(image, 1), changes: [] };
+    const behind = state.replicas.filter((id) => !state.isr.includes(id));
+    const joining = behind.slice(choice % behind.length).slice(0, 1);
+    const isr = [...state.isr, ...joining].map((id) => processOf(image, id));
+    const changes = [{ ...state, isr }];
+    return { kind: "alterPartition", ...processOf(image, state.leader), changes };
+  };
+}
+
+function resize([topic, replicationFactor]: [string, number]): Move {
+  return () => ({ kind: "alterReplicationFactor", topic, replicationFactor, validateOnly: false });
+}
+
+function setMode([brokerId, mode]: [number, BrokerMode]): Move {
+  return () => ({ kind: "setBrokerMode", brokerId, mode, validateOnly: false });
 }

@@ -1,14 +1,22 @@
 import { assert } from "@sordini/base";
-import { type Image, isLive, type PartitionState } from "../src/index.ts";
+import {
+  brokerModeOf,
+  type Image,
+  isLive,
+  type PartitionState,
+  reassignmentsOf,
+} from "../src/index.ts";
 
 /** Checks the invariants of a single image. */
 export function checkImage(image: Image): void {
   let replicas = 0;
+  const moving = new Set(reassignmentsOf(image));
   for (const topic of image.topics.values()) {
     assert(image.topicIds.get(topic.name) === topic.topicId, "topic names and ids agree");
     for (const state of topic.partitions.values()) {
       replicas += state.replicas.length;
       checkPartition(image, state);
+      assert(moving.delete(state) === "reassignment" in state, "the index holds exactly the moves");
     }
   }
   assert(image.topicIds.size === image.topics.size, "no name without a topic");
@@ -48,6 +56,9 @@ function checkPartition(image: Image, state: PartitionState): void {
   }
   const hasLiveMember = isr.some((id) => isLive(image.brokers.get(id)));
   assert(leader !== -1 || !hasLiveMember, "a live in-sync replica is elected");
+  const isActive = (id: number) => brokerModeOf(image, id) === "active";
+  const hasSuccessor = isr.some((id) => isActive(id) && isLive(image.brokers.get(id)));
+  assert(isActive(leader) || !hasSuccessor, "only an active broker leads, if one can");
 }
 
 /** Checks the invariants between two consecutive images. */
@@ -68,6 +79,12 @@ export function checkStep(before: Image, after: Image): void {
       );
       const sameLeader = state.leader === was.leader;
       assert(sameLeader || state.leaderEpoch > was.leaderEpoch, "a new leader has a new epoch");
+      const hasRemoved = was.replicas.some((id) => !state.replicas.includes(id));
+      assert(!hasRemoved || state.leaderEpoch > was.leaderEpoch, "a removal starts a new epoch");
+      assert(
+        state.isr.every((id) => was.replicas.includes(id)),
+        "a new replica starts out of sync",
+      );
     }
   }
 }

@@ -79,6 +79,26 @@ const arbitraryCommand = fc.oneof(
     election: fc.oneof(fc.constantFrom("preferred", "unclean"), text),
     partitions: fc.oneof(few(fc.record({ topic: text, partition: number })), fc.constant(null)),
   }),
+  fc.record({
+    kind: fc.constant("alterReassignments"),
+    partitions: few(
+      fc.record({ topic: text, partition: number, replicas: fc.option(few(number)) }),
+    ),
+    allowReplicationFactorChange: fc.boolean(),
+    validateOnly: fc.boolean(),
+  }),
+  fc.record({
+    kind: fc.constant("alterReplicationFactor"),
+    topic: text,
+    replicationFactor: number,
+    validateOnly: fc.boolean(),
+  }),
+  fc.record({
+    kind: fc.constant("setBrokerMode"),
+    brokerId: number,
+    mode: fc.oneof(fc.constantFrom("maintenance", "draining"), text),
+    validateOnly: fc.boolean(),
+  }),
   fc.record({ kind: fc.constant("unregisterBroker"), brokerId: number }),
   fc.record({ kind: fc.constant("finalizeMetadataVersion"), level: number }),
   fc.record({

@@ -78,8 +78,11 @@ function renderResult(result: object): string {
   return `${error}: ${renderFields(rest)}: ${message}`;
 }
 
+/** A reply is followed by the partition table, so it omits the assignment. */
+const hiddenFields = new Set(["topicId", "replicas", "reassignment", "removals"]);
+
 function renderFields(fields: object): string {
-  const shown = Object.entries(fields).filter(([key]) => key !== "topicId" && key !== "replicas");
+  const shown = Object.entries(fields).filter(([key]) => !hiddenFields.has(key));
   return shown
     .map(([key, value]) => {
       if (typeof value !== "object" || value === null) return `${key}=${String(value)}`;

@@ -1,6 +1,6 @@
 import { AssertionError } from "@sordini/base";
 import { describe, expect, test } from "vitest";
-import { emptyImage, type MetadataRecord, replay } from "../src/index.ts";
+import { emptyImage, type MetadataRecord, type Reassignment, replay } from "../src/index.ts";
 import { uuidOf } from "./world.ts";
 
 const topicId = uuidOf("flights");
@@ -26,12 +26,26 @@ const changed = {
   leaderEpoch: 1,
   partitionEpoch: 1,
 } as const;
+const moved = {
+  ...partition,
+  kind: "partitionReassigned",
+  replicas: [1, 3, 2],
+  reassignment: { adding: [3], removing: [2], original: [1, 2] },
+  partitionEpoch: 1,
+} as const;
+const movedWith = (change: Partial<Reassignment>): readonly MetadataRecord[] => [
+  topic,
+  partition,
+  { ...moved, reassignment: { ...moved.reassignment, ...change } },
+];
+const shrunk = { ...partition, kind: moved.kind, replicas: [1], isr: [1], partitionEpoch: 1 };
 const ids: MetadataRecord = { kind: "producerIdsGiven", v: 1, nextProducerId: 1000 };
 
 describe("replay", () => {
   test("accepts the valid records on which the cases below are based", () => {
     const image = [topic, partition, changed, ids].reduce(replay, emptyImage);
     expect(image.topics.get(topicId)?.partitions.get(0)?.leader).toBe(2);
+    expect(movedWith({}).reduce(replay, emptyImage).reassignments.get(topicId)).toEqual([0]);
   });
 
   test.each<[string, readonly MetadataRecord[]]>([
@@ -46,6 +60,11 @@ describe("replay", () => {
     ["leader 1 is not in sync", [topic, { ...partition, isr: [2] }]],
     ["partition epoch 2 after 0 (I19)", [topic, partition, { ...changed, partitionEpoch: 2 }]],
     ["leader epoch 0 after 0", [topic, partition, { ...changed, leaderEpoch: 0 }]],
+    ["leader epoch 0 after 0", [topic, partition, shrunk]],
+    ["has only just been added (I16)", [topic, partition, { ...moved, isr: [1, 2, 3] }]],
+    ["are not a target followed by 3", movedWith({ removing: [3] })],
+    ["the original replicas 1,4 are not among", movedWith({ original: [1, 4] })],
+    ["the adding replicas 1 are not", movedWith({ adding: [1] })],
     ["partition 7 of flights is unknown", [topic, { ...changed, partition: 7 }]],
     [
       "broker 1 is not registered",

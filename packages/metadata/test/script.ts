@@ -24,7 +24,7 @@ export function renderScript(script: string, run: (command: ScriptCommand) => st
   return `${lines.join("\n")}\n`;
 }
 
-function parseCommand(line: string): ScriptCommand {
+export function parseCommand(line: string): ScriptCommand {
   const [verb = "", ...rest] = line.split(/ +/);
   const options = rest.filter((word) => word.includes("="));
   return {

@@ -1,6 +1,7 @@
 import { assert, isFailure, type NodeId, Prng } from "@sordini/base";
 import {
   applyBatch,
+  type BrokerMode,
   type Command,
   type ConfigResource,
   decodeRecords,
@@ -87,7 +88,7 @@ const verbs: Readonly<Record<string, Verb>> = {
   brokers(world, { words, options }) {
     const racks = options.get("racks")?.split(",");
     for (const [i, word] of words.entries()) {
-      world.submit(registration(Number(word), new Map([["rack", racks?.[i] ?? ""]])));
+      world.submit(registration(Number(word), new Map([...options, ["rack", racks?.[i] ?? ""]])));
       const brokerEpoch = world.image.lastBrokerEpoch;
       world.submit({ kind: "unfenceBroker", brokerId: Number(word), brokerEpoch });
     }
@@ -196,6 +197,33 @@ const verbs: Readonly<Record<string, Verb>> = {
       partitions: partitions.length > 0 ? partitions : null,
     });
   },
+  // Without "to", the command cancels the moves.
+  move(world, { words, options }) {
+    const replicas = options.get("to")?.split(",").filter(Boolean).map(Number) ?? null;
+    const epoch = options.get("partitionEpoch");
+    const expected = epoch === undefined ? {} : { expectedPartitionEpoch: Number(epoch) };
+    const partitions = words.filter((word) => word.includes("-")).map(parsePartition);
+    return world.submit({
+      kind: "alterReassignments",
+      partitions: partitions.map((each) => ({ ...each, replicas, ...expected })),
+      allowReplicationFactorChange: !words.includes("fixed"),
+      validateOnly: words.includes("validate"),
+    });
+  },
+  factor: (world, { words, options }) =>
+    world.submit({
+      kind: "alterReplicationFactor",
+      topic: words[0] ?? "",
+      replicationFactor: Number(options.get("to")),
+      validateOnly: words.includes("validate"),
+    }),
+  mode: (world, { words }) =>
+    world.submit({
+      kind: "setBrokerMode",
+      brokerId: Number(words[0]),
+      mode: words[1] as BrokerMode,
+      validateOnly: words.includes("validate"),
+    }),
   "producer-ids"(world, command) {
     const process = world.process(Number(command.words[0]), command);
     return world.submit({ kind: "allocateProducerIds", ...process });

@@ -2,9 +2,11 @@ import { kafkaVersion } from "./clients/java.ts";
 import type { Result } from "./checks/run-checks.ts";
 import type { Clusters } from "./clusters.ts";
 import { runFrameworks } from "./frameworks.ts";
+import { runReassignmentTool } from "./reassignment-tool.ts";
 import { runSecurityTools } from "./security/tools.ts";
 import { runTools } from "./tools.ts";
 import { runTutorials } from "./tutorials.ts";
+import { runVersionGuess } from "./version-guess.ts";
 
 /** A suite of complete programs with its own checks. `--client` also selects a suite by name. */
 export interface ProgramSuite {
@@ -20,6 +22,8 @@ type OnResult = (result: Result) => void;
 export const programs: readonly ProgramSuite[] = [
   { name: "tutorials", version: "", run: inPlaintext(runTutorials) },
   { name: "kafka-tools", version: kafkaVersion, run: inPlaintext(runTools) },
+  { name: "reassignment-tool", version: kafkaVersion, run: inPlaintext(runReassignmentTool) },
+  { name: "version-guess", version: "", run: inPlaintext(runVersionGuess) },
   {
     name: "security-tools",
     version: kafkaVersion,

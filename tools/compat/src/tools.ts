@@ -38,6 +38,7 @@ const classes: Readonly<Record<string, string>> = {
   "kafka-get-offsets.sh": "org.apache.kafka.tools.GetOffsetShell",
   "kafka-delete-records.sh": "org.apache.kafka.tools.DeleteRecordsCommand",
   "kafka-leader-election.sh": "org.apache.kafka.tools.LeaderElectionCommand",
+  "kafka-reassign-partitions.sh": "org.apache.kafka.tools.reassign.ReassignPartitionsCommand",
   "kafka-metadata-quorum.sh": "org.apache.kafka.tools.MetadataQuorumCommand",
   "kafka-features.sh": "org.apache.kafka.tools.FeatureCommand",
   "kafka-transactions.sh": "org.apache.kafka.tools.TransactionsCommand",

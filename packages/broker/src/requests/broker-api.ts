@@ -29,7 +29,7 @@ import type { ClientCursor, CursorRequest } from "./partition-operations.ts";
 import * as partitionOperations from "./partition-operations.ts";
 import { type Method, type PipelineOptions, RequestPipeline } from "./pipeline.ts";
 import * as quotaOperations from "./quota-operations.ts";
-import { listReassignments } from "./reassignment-operations.ts";
+import { alterReplicaLogDirs, listReassignments } from "./reassignment-operations.ts";
 import * as transactionOperations from "./transaction-operations.ts";
 import * as userOperations from "./user-operations.ts";
 
@@ -47,6 +47,7 @@ export const operations = {
   describeBacklogs,
   listConnections,
   listReassignments,
+  alterReplicaLogDirs,
   listEvents,
 };
 

@@ -1,4 +1,4 @@
-import type { NodeId } from "@sordini/base";
+import { type Failure, failure, isFailure, type NodeId, quoted } from "@sordini/base";
 import {
   compareText,
   type PartitionState,
@@ -6,9 +6,12 @@ import {
   reassignmentCount,
   reassignmentsOf,
   targetReplicas,
+  type TopicPartition,
   topicResource,
 } from "@sordini/metadata";
-import { operation } from "./operation.ts";
+import type { DirectoryDescription, TopicState } from "../api.ts";
+import type { BrokerCore } from "./core.ts";
+import { mapInSlices, operation } from "./operation.ts";
 import { onCluster } from "./rules.ts";
 
 /** A partition that is moving. */
@@ -43,3 +46,44 @@ export const listReassignments = operation<null, readonly ListedReassignment[]>(
       .sort((a, b) => compareText(a.topic, b.topic));
   },
 });
+
+/** A replica on this broker, and the log directory in which the caller wants it. */
+export interface ReplicaLocation extends TopicPartition {
+  readonly path: string;
+}
+
+/**
+ * Returns null for each replica that is in the requested log directory (KIP-113). A broker has one
+ * directory, so there is never anything to move.
+ */
+export const alterReplicaLogDirs = operation<
+  readonly ReplicaLocation[],
+  readonly (Failure | null)[]
+>({
+  authorize: onCluster("alter"),
+  cost: (replicas) => replicas.length,
+  async handle(replicas, { core, pause, releaseSlot }) {
+    // A disk that hangs must not block the large requests of other clients.
+    releaseSlot();
+    const directories = await core.describeDirectories();
+    return mapInSlices(replicas, pause, (replica) => checkLocation(core, replica, directories));
+  },
+});
+
+function checkLocation(
+  { view, partitions }: BrokerCore,
+  { topic, partition, path }: ReplicaLocation,
+  directories: readonly DirectoryDescription[],
+): Failure | null {
+  const directory = directories.find((each) => each.path === path);
+  if (directory === undefined) {
+    return failure("LOG_DIR_NOT_FOUND", `${quoted(path)} is not a log directory of this broker`);
+  }
+  if (!directory.isOnline) return failure("KAFKA_STORAGE_ERROR", `${quoted(path)} is offline`);
+  const state = view.topicState(topic);
+  if (isFailure<TopicState>(state)) return state;
+  const ref = { topicId: state.topicId, partition };
+  if (partition < 0 || partition >= state.partitions.size) return view.notLeaderError(ref);
+  if (partitions.get(ref) !== undefined) return null;
+  return failure("REPLICA_NOT_AVAILABLE", `This broker has no replica of ${topic}-${partition}`);
+}

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { errorCode } from "@sordini/base";
+import { newestMetadataVersion } from "@sordini/metadata";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { type Api, apis, zeroUuid } from "@sordini/wire";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
@@ -191,6 +192,7 @@ const requests: Requests = {
     includeDocumentation: true,
   }),
   33: () => ({ resources: [{ ...settings, configs: [] }], validateOnly: true }),
+  34: () => ({ dirs: [{ path: "/elsewhere", topics: [{ ...inTopic, partitions: [0] }] }] }),
   35: () => ({ topics: null }),
   36: () => ({ authBytes: new Uint8Array(0) }),
   37: () => ({
@@ -199,6 +201,8 @@ const requests: Requests = {
     validateOnly: true,
   }),
   43: () => ({ topicPartitions: [{ ...inTopic, partitions: [0] }] }),
+  45: () => ({ topics: [{ ...inTopic, partitions: [{ ...offset, replicas: [1] }] }] }),
+  46: () => ({ topics: null }),
   44: () => ({
     resources: [
       {
@@ -209,7 +213,11 @@ const requests: Requests = {
     validateOnly: true,
   }),
   55: () => ({ topics: [{ topicName: "__cluster_metadata", partitions: [offset] }] }),
-  57: () => ({ featureUpdates: [{ feature: "sordini.metadata.version", maxVersionLevel: 4 }] }),
+  57: () => ({
+    featureUpdates: [
+      { feature: "sordini.metadata.version", maxVersionLevel: newestMetadataVersion },
+    ],
+  }),
   60: () => ({ includeClusterAuthorizedOperations: true }),
   61: () => ({ topics: [{ ...inTopic, partitionIndexes: [0] }] }),
   64: () => ({ brokerId: 7 }),
@@ -235,6 +243,7 @@ const expected: Readonly<Record<number, number>> = {
   29: errorCode("SECURITY_DISABLED"),
   30: errorCode("SECURITY_DISABLED"),
   31: errorCode("SECURITY_DISABLED"),
+  34: errorCode("LOG_DIR_NOT_FOUND"),
   36: errorCode("ILLEGAL_SASL_STATE"),
   42: errorCode("GROUP_ID_NOT_FOUND"),
   43: errorCode("ELECTION_NOT_NEEDED"),

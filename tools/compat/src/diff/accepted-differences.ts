@@ -13,12 +13,11 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
     request: "ApiVersions",
     kafka: "Lists all of Kafka's APIs and features",
     sordini:
-      "Omits reassignment, share and streams groups, " +
+      "Omits share and streams groups, " +
       "eligible leader replicas, Fetch v18, and AddPartitionsToTxn v4 and v5",
     reason: "These features are missing. Only Kafka's brokers send the omitted versions.",
     patterns: [
       "ApiVersions v* | valid | apiKeys.24.maxVersion: 5 -> 3",
-      "ApiVersions v* | valid | apiKeys.{34,45,46}: * -> absent",
       "ApiVersions v* | valid | apiKeys.{76,77,78,79,83,84,85,86,87,88,89,90,91,92}: * -> absent",
       "ApiVersions v* | valid | apiKeys.1.maxVersion: 18 -> 17",
       "ApiVersions v* | valid | *Features.{share,streams}.version: * -> absent",
@@ -329,6 +328,13 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
       'CreateTopics v4 | policy "compact," | *.errorCode: INVALID_CONFIG -> NONE',
       "UpdateFeatures v* | *.maxVersionLevel = 0 | errorCode: INVALID_UPDATE_VERSION -> NONE",
     ],
+  },
+  {
+    request: "AlterPartitionReassignments that names a partition twice",
+    kafka: "Accepts both entries",
+    sordini: "Accepts the first, and returns `INVALID_REQUEST` for the second",
+    reason: "The entries could contradict each other.",
+    patterns: ["AlterPartitionReassignments v* | * twice | *.errorCode: NONE -> INVALID_REQUEST"],
   },
   {
     request: "A topic that is named twice, or without partitions",

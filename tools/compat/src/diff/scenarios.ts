@@ -23,6 +23,7 @@ import {
   staticMembers,
 } from "./scenarios/groups.ts";
 import { mixedGroups, staticConsumers } from "./scenarios/group-protocols.ts";
+import { reassignmentScenarios } from "./scenarios/reassignments.ts";
 import { acksZero, batches, idempotence } from "./scenarios/produce.ts";
 import { pipelining, topicIds, topicLifecycle, topicNames } from "./scenarios/topics.ts";
 import { delayedEndTxn } from "./scenarios/delayed-end-txn.ts";
@@ -71,6 +72,7 @@ export const scenarios: readonly Scenario[] = [
   ...groupVariations,
   ...transactionVariations,
   ...clusterVariations,
+  ...reassignmentScenarios,
   securityDisabled,
   sasl,
   withoutAcls,

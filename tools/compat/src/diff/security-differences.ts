@@ -26,6 +26,8 @@ export const securityDifferences: readonly AcceptedDifference[] = [
       "{Produce,DeleteRecords,WriteTxnMarkers,ElectLeaders} v* | noacls*, * twice | " +
         "* #2: absent -> *_AUTHORIZATION_FAILED*",
       "ElectLeaders v2 | noacls, topicPartitions twice | * #2: *_AUTHORIZATION_FAILED* -> absent",
+      "AlterReplicaLogDirs v2 | noacls, * twice | * #2: *_AUTHORIZATION_FAILED* -> absent",
+      'AlterReplicaLogDirs v2 | noacls, * = [] | results: {"*":{}} -> absent',
       '{Produce,DeleteRecords,WriteTxnMarkers} v* | noacls*, * = [] | *: absent -> {"*":{}}',
       '{OffsetCommit,TxnOffsetCommit,ElectLeaders} v* | noacls, * = [] | *: {"*":{}} -> absent',
     ],

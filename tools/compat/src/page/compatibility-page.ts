@@ -91,17 +91,21 @@ including the errors that are expected for a group with active members.
 
 ${programTable("Command", tools.results.map(asCode))}
 
+${reassignmentSection(reportOf("reassignment-tool"))}
+
 ${securityToolSection(reportOf("security-tools"))}
 
-## API keys and versions
-
-The table lists every API that Kafka's clients and admin tools use. It omits the APIs that only
-brokers and controllers call, because Sordini's nodes use gRPC among themselves. The Kafka column
-shows the versions that Kafka advertises. Both brokers advertise Produce from version 0, for the
-sake of older librdkafka releases, but accept it only from version 3.
-
-${apiTable()}
+${apiSection(reportOf("version-guess"))}
 `;
+}
+
+function reassignmentSection({ results }: ClientReport): string {
+  return `### Reassignment
+
+These commands run in this order. The first move is throttled and then cancelled. The second one
+completes, and raises the replication factor.
+
+${programTable("Command", results.map(asCode))}`;
 }
 
 function securityToolSection({ results }: ClientReport): string {
@@ -113,6 +117,22 @@ while that user lacks an ACL or a credential, and for delegation tokens. It also
 quota throttles the producer.
 
 ${programTable("Command", results.map(asCode))}`;
+}
+
+function apiSection({ results }: ClientReport): string {
+  return `## API keys and versions
+
+The table lists every API that Kafka's clients and admin tools use. It omits the APIs that only
+brokers and controllers call, because Sordini's nodes use gRPC among themselves. The Kafka column
+shows the versions that Kafka advertises. Both brokers advertise Produce from version 0, for the
+sake of older librdkafka releases, but accept it only from version 3.
+
+${apiTable()}
+
+Some tools display a Kafka version that they derive from this table. They cannot recognize a later
+release than 3.5, because Sordini omits AddPartitionsToTxn v4, which only Kafka's brokers send.
+
+${programTable("Check", results)}`;
 }
 
 function clientSection(title: string, reports: readonly ClientReport[]): string {

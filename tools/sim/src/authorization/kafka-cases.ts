@@ -266,6 +266,9 @@ const casesByApi: Record<keyof typeof apis, Variant | readonly Variant[]> = {
   alterConfigs: writes([onTopic("alterConfigs")], ({ topic }) =>
     configsOf(topicResource, topic, "retention.ms"),
   ),
+  alterReplicaLogDirs: reads([onCluster("alter")], ({ topic }) => ({
+    dirs: [{ path: "/no/such/directory", topics: [{ name: topic, partitions: [0] }] }],
+  })),
   // Older versions have no error code.
   describeLogDirs: {
     since: 3,
@@ -284,6 +287,14 @@ const casesByApi: Record<keyof typeof apis, Variant | readonly Variant[]> = {
   electLeaders: reads([onCluster("alter")], ({ topic }) => ({
     electionType: 0,
     topicPartitions: [{ topic, partitions: [0] }],
+  })),
+  alterPartitionReassignments: reads([onCluster("alter")], ({ topic }) => ({
+    timeoutMs,
+    topics: [{ name: topic, partitions: [{ partitionIndex: 0, replicas: [1] }] }],
+  })),
+  listPartitionReassignments: reads([onCluster("describe")], ({ topic }) => ({
+    timeoutMs,
+    topics: [{ name: topic, partitionIndexes: [0] }],
   })),
   incrementalAlterConfigs: [
     writes([onTopic("alterConfigs")], ({ topic }) =>

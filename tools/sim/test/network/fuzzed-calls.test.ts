@@ -264,6 +264,11 @@ const forwardedCommand = fc.oneof(
     validateOnly: fc.boolean(),
   }),
   commandOf("unregisterBroker", { brokerId: int64 }),
+  commandOf("alterReassignments", {
+    partitions: few(fc.record({ topic: name, partition: count, replicas: fc.option(few(count)) })),
+    allowReplicationFactorChange: fc.boolean(),
+    validateOnly: fc.constant(true),
+  }),
   commandOf("fenceBroker", { brokerId: int32, brokerEpoch: int64 }),
   commandOf("addVoter", { peer: voter }),
 );

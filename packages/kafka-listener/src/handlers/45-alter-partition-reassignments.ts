@@ -1,0 +1,34 @@
+import { isFailure } from "@sordini/base";
+import { apis } from "@sordini/wire";
+import { outcomeOf } from "../translate/outcome.ts";
+import { withTimeout } from "../translate/timeouts.ts";
+import { handler } from "./handler.ts";
+
+/**
+ * AlterPartitionReassignments v0-1 starts or redirects the moves of partitions, and cancels those
+ * with null replicas (KIP-455). Since v1 it can forbid changing the replication factor (KIP-860).
+ */
+export const alterPartitionReassignments = handler({
+  api: apis.alterPartitionReassignments,
+  versions: [0, 1],
+  operations: ["alterReassignments"],
+  async handle({ topics, allowReplicationFactorChange, timeoutMs }, context) {
+    const partitions = topics.flatMap(({ name: topic, partitions }) =>
+      partitions.map(({ partitionIndex: partition, replicas }) => ({ topic, partition, replicas })),
+    );
+    const reply = await context.broker.alterReassignments(
+      { kind: "alterReassignments", partitions, allowReplicationFactorChange, validateOnly: false },
+      withTimeout(context, timeoutMs),
+    );
+    let next = 0;
+    const responses = topics.map(({ name, partitions }) => ({
+      name,
+      partitions: partitions.map(({ partitionIndex }) => ({
+        partitionIndex,
+        ...outcomeOf(isFailure(reply) ? reply : (reply.results[next++] as object)),
+      })),
+    }));
+    if (isFailure(reply)) return { ...outcomeOf(reply), responses };
+    return { errorCode: 0, allowReplicationFactorChange, responses };
+  },
+});
