@@ -33,7 +33,9 @@ import { LeaderWaits } from "./replicas/leader-waits.ts";
 import { PartitionTable } from "./replicas/partition-table.ts";
 import { ProducerBudget } from "./replicas/producer-budget.ts";
 import { IsrManager } from "./replicate/isr-manager.ts";
+import { MoveReporter } from "./replicate/move-progress.ts";
 import { ReplicationReceivers } from "./replicate/receivers.ts";
+import { ReplicationThrottle } from "./replicate/replication-throttle.ts";
 import { ReplicationSenders } from "./replicate/senders.ts";
 import { TopicCreator } from "./requests/topic-creator.ts";
 import { TransactionExchange } from "./transactions/exchange.ts";
@@ -162,14 +164,17 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
 }
 
 function createReplication(options: BrokerOptions, shared: Shared, state: StartedState) {
-  const { config, peers, clock, timers, rng, log } = options;
+  const { config, peers, timers, rng, log } = options;
   const { clusterId, nodeId, incarnationId, replicationListener, selectsByRack } = config;
   const { partitions, view, client } = shared;
   const { brokerEpoch } = state;
   const offsetsDelayMs = selectsByRack ? offsetsDelayForReadersMsMax : offsetsDelayMsMax;
+  const throttle = new ReplicationThrottle(shared);
+  const senders = new ReplicationSenders({ ...shared, nodeId, throttle, offsetsDelayMs });
   return {
     isr: new IsrManager({ nodeId, incarnationId, brokerEpoch, client, timers }),
-    senders: new ReplicationSenders({ nodeId, view, partitions, clock, timers, offsetsDelayMs }),
+    senders,
+    moves: new MoveReporter({ view, partitions, senders }),
     receivers: new ReplicationReceivers({
       clusterId,
       nodeId,
@@ -177,6 +182,7 @@ function createReplication(options: BrokerOptions, shared: Shared, state: Starte
       directoryIds: () => state.logs()?.directoryIds ?? [],
       endpointOf: (leader) => view.endpointOf(leader, replicationListener),
       partitions,
+      throttle,
       peers,
       timers,
       rng,

@@ -19,6 +19,7 @@ export { excludeInternalTopics } from "./groups/internal-topic-patterns.ts";
 export { offsetsTopic } from "./groups/offsets-topic.ts";
 export { coordinatorPartitionOf } from "./coordinator/internal-topic.ts";
 export type { ReplicaView } from "./replicas/partition.ts";
+export type { MoveProgress, MoveWait, ReplicaProgress } from "./replicate/move-progress.ts";
 export * from "./replication-stream.ts";
 export { logConfigOf } from "./maintenance/replica-logs.ts";
 export { CredentialStore } from "./controller/credential-store.ts";

@@ -9,7 +9,7 @@ import type {
 } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import type { CleaningProgress, TombstoneBounds } from "@sordini/replication";
-import type { LogSnapshot } from "@sordini/storage";
+import type { LogSnapshot, Outage } from "@sordini/storage";
 import { pushOverheadBytes } from "./limits.ts";
 
 // One replication stream connects a leader broker to a follower broker and carries all partitions
@@ -35,6 +35,8 @@ export interface ReplicationUpdate {
   readonly positions: readonly ReplicaPosition[];
   readonly detach: readonly PartitionRef[];
   readonly creditBytes: number;
+  /** Set while a log directory of the follower is offline, to explain why a move to it waits. */
+  readonly outage?: Outage | undefined;
 }
 
 /** The follower's progress in one partition. */

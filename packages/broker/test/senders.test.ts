@@ -16,6 +16,7 @@ import { type BrokerImage, type Image, replay } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import { ActiveController } from "../src/controller/active-controller.ts";
 import type { LeaderReplica } from "../src/replicas/leader-replica.ts";
+import { ReplicationThrottle } from "../src/replicate/replication-throttle.ts";
 import { ReplicationSenders } from "../src/replicate/senders.ts";
 import { partitionsPerReaderMax, pendingFollowersMax, pendingUpdatesMax } from "../src/limits.ts";
 import { ClusterView } from "../src/controller/cluster-view.ts";
@@ -67,6 +68,7 @@ class World {
     nodeId: 1,
     view: this.view,
     partitions: new PartitionTable(),
+    throttle: new ReplicationThrottle({ view: this.view, clock: this.time, timers: this.time }),
     clock: this.time,
     timers: this.time,
     offsetsDelayMs: 20,

@@ -81,6 +81,28 @@ export const dynamicSettings = {
     type: double({ min: 1 }),
     doc: "The maximum number of bytes per second that the log cleaner reads and writes.",
   }),
+  "sordini.reassignment.throttled.rate": define("per-broker", {
+    defaultValue: "33554432",
+    type: integer("long", { min: 1 }),
+    doc:
+      "The bytes per second that a broker sends to the replicas that reassignments add, and " +
+      "separately the bytes per second that it receives for them. It must exceed the rate at " +
+      "which producers write to a moving partition. In-sync replicas are never throttled.",
+  }),
+  "leader.replication.throttled.rate": define("per-broker", {
+    defaultValue: "9223372036854775807",
+    type: integer("long", { min: 0 }),
+    doc:
+      "If set, it replaces sordini.reassignment.throttled.rate for sending, and also limits the " +
+      "partitions in leader.replication.throttled.replicas.",
+  }),
+  "follower.replication.throttled.rate": define("per-broker", {
+    defaultValue: "9223372036854775807",
+    type: integer("long", { min: 0 }),
+    doc:
+      "If set, it replaces sordini.reassignment.throttled.rate for receiving, and also limits " +
+      "the replicas in follower.replication.throttled.replicas.",
+  }),
   "max.connection.creation.rate": define("per-broker", {
     defaultValue: "2147483647",
     type: integer("int", { min: 1 }),

@@ -15,12 +15,10 @@ const forever = "9223372036854775807";
 export const ignoredDynamicSettings: IgnoredSettings = {
   "background.threads": [integer("int", { min: 1 }), "10"],
   "follower.fetch.last.tiered.offset.enable": [boolean(), "false"],
-  "follower.replication.throttled.rate": [integer("long", { min: 0 }), forever],
   "group.consumer.assignment.interval.ms": [integer("int", { min: 0 }), "1000"],
   "group.coordinator.cached.buffer.max.bytes": [integer("int", { min: 524288 }), "1048588"],
   "group.share.assignment.interval.ms": [integer("int", { min: 0 }), "1000"],
   "group.streams.assignment.interval.ms": [integer("int", { min: 0 }), "1000"],
-  "leader.replication.throttled.rate": [integer("long", { min: 0 }), forever],
   "log.cleaner.io.buffer.load.factor": [double({ min: 0 }), "0.9"],
   "log.cleaner.io.buffer.size": [integer("int", { min: 0 }), "524288"],
   "log.cleaner.threads": [integer("int", { min: 0 }), "1"],

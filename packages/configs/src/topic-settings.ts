@@ -141,6 +141,18 @@ export const effectiveConfigs = {
     type: integer("long", { min: 0 }),
     doc: "If set, every batch is synced before it is acknowledged, whatever sordini.durability is.",
   }),
+  "leader.replication.throttled.replicas": define("leader.replication.throttled.replicas", "", {
+    type: throttledReplicas(),
+    doc:
+      "The replicas that, as leaders, send to followers outside the ISR no faster than " +
+      "leader.replication.throttled.rate. A reassignment is throttled without this setting.",
+  }),
+  "follower.replication.throttled.replicas": define("follower.replication.throttled.replicas", "", {
+    type: throttledReplicas(),
+    doc:
+      "The replicas that, while outside the ISR, receive no faster than " +
+      "follower.replication.throttled.rate. A reassignment is throttled without this setting.",
+  }),
   "sordini.durability": define("sordini.log.durability", "fsync", {
     type: oneOf<"fsync" | "page-cache">(["fsync", "page-cache"]),
     doc:
@@ -170,16 +182,6 @@ export const acceptedConfigs: Readonly<Record<string, TopicConfigDefinition>> = 
   "remote.log.delete.on.disable": accept("remote.log.delete.on.disable", "false", boolean()),
   "local.retention.ms": accept("log.local.retention.ms", "-2", integer("long", { min: -2 })),
   "local.retention.bytes": accept("log.local.retention.bytes", "-2", integer("long", { min: -2 })),
-  "leader.replication.throttled.replicas": accept(
-    "leader.replication.throttled.replicas",
-    "",
-    throttledReplicas(),
-  ),
-  "follower.replication.throttled.replicas": accept(
-    "follower.replication.throttled.replicas",
-    "",
-    throttledReplicas(),
-  ),
 };
 
 /** All topic settings by key, sorted by name. */

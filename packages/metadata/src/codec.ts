@@ -180,6 +180,10 @@ const reassignment: Check = {
   expected: "a reassignment with the adding, removing and original replicas",
   holds: (v) => isObject(v) && [v.adding, v.removing, v.original].every(list(count).holds),
 };
+const removal: Check = {
+  expected: "a broker id with a leader epoch",
+  holds: (v) => isObject(v) && count.holds(v.brokerId) && count.holds(v.leaderEpoch),
+};
 
 const brokerFields = { brokerId: count, brokerEpoch: count };
 const partitionFields = { topicId: uuid, partition: count };
@@ -218,7 +222,12 @@ const layouts: {
   brokerUnregistered: brokerFields,
   brokerEpochGiven: { lastBrokerEpoch: count },
   topic: { topicId: uuid, name: text, internal: flag },
-  partition: { ...partitionFields, ...replicaFields, ...leaderFields },
+  partition: {
+    ...partitionFields,
+    ...replicaFields,
+    ...leaderFields,
+    removals: optional(list(removal)),
+  },
   partitionChanged: { ...partitionFields, ...leaderFields },
   partitionReassigned: { ...partitionFields, ...replicaFields, ...leaderFields },
   topicRemoved: { topicId: uuid },

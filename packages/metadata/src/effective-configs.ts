@@ -56,7 +56,7 @@ interface ConfigLayer extends ConfigSynonym {
 }
 
 export type TopicConfigKey = keyof typeof effectiveConfigs;
-type TopicValue<K extends TopicConfigKey> =
+export type TopicValue<K extends TopicConfigKey> =
   (typeof effectiveConfigs)[K] extends TopicConfigDefinition<infer T> ? T : never;
 
 /** Returns the effective value of one topic setting. An unknown topic gets the defaults. */

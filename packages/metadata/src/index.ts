@@ -16,6 +16,9 @@ export {
   type DynamicValue,
   groupConfigValue,
   serverConfigValue,
+  type TopicConfigKey,
+  topicConfigValue,
+  type TopicValue,
 } from "./effective-configs.ts";
 export * from "./delta.ts";
 export * from "./forwarded-commands.ts";
@@ -38,6 +41,7 @@ export * from "./quotas/index.ts";
 export * from "./reassignments.ts";
 export * from "./records.ts";
 export * from "./replay.ts";
+export { removalEpochOf } from "./replica-removals.ts";
 export * from "./scram.ts";
 export * from "./session.ts";
 export * from "./snapshot.ts";

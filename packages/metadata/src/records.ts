@@ -120,6 +120,8 @@ export interface PartitionState {
   readonly replicas: readonly NodeId[];
   /** It is present only while the partition moves. */
   readonly reassignment?: Reassignment;
+  /** The latest removal of each broker that a move has taken a replica from. Replay derives it. */
+  readonly removals?: readonly ReplicaRemoval[] | undefined;
   /** The in-sync replicas, sorted. They are always a non-empty subset of `replicas`. */
   readonly isr: readonly NodeId[];
   /** A member of `isr`, or -1 if the partition has no leader. */
@@ -140,19 +142,27 @@ export interface Reassignment {
   readonly original: readonly NodeId[];
 }
 
+/** The proof that a broker may delete its log. It remains if the broker is added again. */
+export interface ReplicaRemoval {
+  readonly brokerId: NodeId;
+  /** The first leader epoch without the replica. */
+  readonly leaderEpoch: Epoch;
+}
+
 export interface PartitionRecord extends PartitionState {
   readonly kind: "partition";
   readonly v: 1;
 }
 
 /** Changes the leader or the ISR. The replicas and a running reassignment stay as they are. */
-export interface PartitionChanged extends Omit<PartitionState, "replicas" | "reassignment"> {
+export interface PartitionChanged
+  extends Omit<PartitionState, "replicas" | "reassignment" | "removals"> {
   readonly kind: "partitionChanged";
   readonly v: 1;
 }
 
 /** Replaces the whole state, to start, redirect, complete or cancel a reassignment. */
-export interface PartitionReassigned extends PartitionState {
+export interface PartitionReassigned extends Omit<PartitionState, "removals"> {
   readonly kind: "partitionReassigned";
   readonly v: 1;
 }

@@ -3,6 +3,7 @@ import type { Image, ReplicaIndex, TopicImage } from "./image.ts";
 import { PersistentMap } from "./persistent-map.ts";
 import { targetReplicas } from "./reassignments.ts";
 import type { PartitionRecord, PartitionState, PartitionUpdate } from "./records.ts";
+import { removalsAfter } from "./replica-removals.ts";
 
 // This file replays the records of partitions, and keeps the image's partition indexes up to date.
 
@@ -67,7 +68,8 @@ export function topicWithId(image: Image, topicId: TopicId): TopicImage {
 
 function stateAfter(before: PartitionState, record: PartitionUpdate): PartitionState {
   const isReassigned = record.kind === "partitionReassigned";
-  const state = stateOf(before.topicId, record, isReassigned ? record : before);
+  const assignment = isReassigned ? { ...record, removals: removalsAfter(before, record) } : before;
+  const state = stateOf(before.topicId, record, assignment);
   const { isr, leaderEpoch, partitionEpoch } = state;
   if (partitionEpoch !== before.partitionEpoch + 1) {
     assert(false, `partition epoch ${partitionEpoch} after ${before.partitionEpoch} (I19)`);
@@ -88,10 +90,16 @@ function stateAfter(before: PartitionState, record: PartitionUpdate): PartitionS
 function stateOf(
   topicId: TopicId,
   { partition, isr, leader, leaderEpoch, partitionEpoch }: PartitionRecord | PartitionUpdate,
-  { replicas, reassignment }: Pick<PartitionState, "replicas" | "reassignment">,
+  {
+    replicas,
+    reassignment,
+    removals,
+  }: Pick<PartitionState, "replicas" | "reassignment" | "removals">,
 ): PartitionState {
   const fields = { topicId, partition, replicas, isr, leader, leaderEpoch, partitionEpoch };
-  const state = reassignment === undefined ? fields : { ...fields, reassignment };
+  let state: PartitionState = fields;
+  if (reassignment !== undefined) state = { ...state, reassignment };
+  if (removals !== undefined) state = { ...state, removals };
   const problem = findInconsistency(state) ?? findInconsistentReassignment(state);
   assert(problem === null, problem ?? "");
   return state;

@@ -44,9 +44,14 @@ export function checkIsr(leader: Leader, now: Millis): LeaderOutput {
   return leaderOutput(advanceHighWatermark(leader), proposeIsr(leader, now));
 }
 
-/** Decides whether the high watermark waits for a follower that is outside the ISR. */
+/**
+ * Decides whether the high watermark waits for a follower that is outside the ISR. A replica that
+ * is being added is throttled, so commits wait for it only once its whole backlog has been sent.
+ */
 export function updateIsAwaited(leader: Leader, follower: FollowerProgress, now: Millis): void {
-  const isClose = now - follower.caughtUpAtMs <= awaitedLagMsMax;
+  const hasBacklog =
+    follower.cursor < leader.highWatermark && leader.adding.includes(follower.nodeId);
+  const isClose = !hasBacklog && now - follower.caughtUpAtMs <= awaitedLagMsMax;
   follower.isAwaited = isClose && !follower.inMaximalIsr && isEligible(leader, follower);
 }
 
@@ -157,6 +162,7 @@ export function assignmentCommitted(
   leader.partitionEpoch = assignment.partitionEpoch;
   leader.isr = sorted(assignment.isr);
   leader.replicas = assignment.replicas;
+  leader.adding = assignment.adding ?? [];
   leader.followers = assignment.replicas
     .filter((nodeId) => nodeId !== leader.nodeId)
     .map(

@@ -32,6 +32,7 @@ export function newLeader(
     config: context.config,
     partitionEpoch: assignment.partitionEpoch,
     replicas: assignment.replicas,
+    adding: assignment.adding ?? [],
     isr: sorted(assignment.isr),
     proposal: null,
     uncertainMembers: [],

@@ -200,6 +200,15 @@ export function needsPush(leader: Leader, follower: FollowerProgress): boolean {
 }
 
 /**
+ * Returns true if committed records have yet to be pushed to the follower, and no commit waits for
+ * it. Only such a follower may be throttled.
+ */
+export function isCatchingUp(leader: Leader, follower: FollowerProgress): boolean {
+  const { attached, inMaximalIsr, isAwaited, cursor } = follower;
+  return attached && !inMaximalIsr && !isAwaited && cursor < leader.highWatermark;
+}
+
+/**
  * If the records that the follower needs next have been deleted, detaches it and returns the
  * "restart" response to send instead of a push. Otherwise returns null.
  */

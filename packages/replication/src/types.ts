@@ -36,6 +36,8 @@ export interface PartitionAssignment {
   readonly partitionEpoch: number;
   readonly replicas: readonly NodeId[];
   readonly isr: readonly NodeId[];
+  /** The members of `replicas` that a running reassignment adds. Absent if there is none. */
+  readonly adding?: readonly NodeId[];
 }
 
 /** A broker's registration, which decides whether it may join an ISR (I18; KIP-841, KIP-903). */
@@ -78,6 +80,8 @@ export interface Leader {
   config: ReplicationConfig;
   partitionEpoch: number;
   replicas: readonly NodeId[];
+  /** The members of `replicas` that a running reassignment adds. */
+  adding: readonly NodeId[];
   /** The committed ISR from the metadata log, sorted. It always contains this node. */
   isr: readonly NodeId[];
   /** The ISR proposal in flight. There is at most one. */

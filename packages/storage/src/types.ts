@@ -63,6 +63,11 @@ export interface RecordSet {
   readonly baseOffset: Offset;
   /** The offset after the last record. */
   readonly nextOffset: Offset;
+  /**
+   * True for old batches that a follower copies to catch up. Nothing will read them soon, so they
+   * leave memory once they are written and do not evict other logs' batches from the tail cache.
+   */
+  readonly isCold?: boolean;
 }
 
 export interface ReadRequest {
@@ -113,6 +118,11 @@ export interface PartitionLog {
   /** False once the log is corrupt or closing, or its directory is offline (I26). */
   readonly online: boolean;
 
+  /**
+   * Estimates the size of the batches from `offset` to the log end, without any I/O. It assumes
+   * that the records within the segment that holds `offset` have equal sizes.
+   */
+  sizeBytesFrom(offset: Offset): number;
   /**
    * Queues batches for writing, and makes them readable immediately. The log must be online, and
    * the record set must start at the log end.

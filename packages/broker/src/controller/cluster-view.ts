@@ -29,7 +29,10 @@ import {
   type PartitionState,
   serverConfigValue,
   topicByName,
+  type TopicConfigKey,
+  topicConfigValue,
   type TopicImage,
+  type TopicValue,
   topicsOf,
   transactionVersionOf,
 } from "@sordini/metadata";
@@ -180,6 +183,10 @@ export class ClusterView implements MetadataView {
 
   setting<K extends DynamicKey>(key: K): DynamicValue<K> {
     return serverConfigValue(this.image, key, this.#configs);
+  }
+
+  topicSetting<K extends TopicConfigKey>(topic: string, key: K): TopicValue<K> {
+    return topicConfigValue(this.image, { topic, key }, this.#configs);
   }
 
   /** Whether the metadata names this broker as the partition's leader. */

@@ -18,6 +18,7 @@ import {
   partitionOf,
   type PartitionRef,
   type PartitionState,
+  removalEpochOf,
   replicasOn,
   type TopicDelta,
 } from "@sordini/metadata";
@@ -25,12 +26,11 @@ import {
   applyAssignment,
   type BrokerStatus,
   type IsrProposal,
-  type PartitionAssignment,
   type ProposalOutcome,
   type ReplicationConfig,
   type RoleChange,
 } from "@sordini/replication";
-import { type LogId, type PartitionLog, asStorageError } from "@sordini/storage";
+import type { PartitionLog } from "@sordini/storage";
 import type { IsrManager } from "../replicate/isr-manager.ts";
 import type { ReplicationReceivers } from "../replicate/receivers.ts";
 import type { ReplicationSenders } from "../replicate/senders.ts";
@@ -43,8 +43,9 @@ import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
+import { LogRemover } from "./log-remover.ts";
 import { logConfigOf, type ReplicaLogs } from "./replica-logs.ts";
-import { type ReplicaHosts, switchRole } from "../replicas/change-role.ts";
+import { assignmentOf, type ReplicaHosts, switchRole } from "../replicas/change-role.ts";
 import { TopicConfigCache } from "./topic-config-cache.ts";
 import { PartitionSet } from "./partition-set.ts";
 
@@ -79,6 +80,7 @@ export class PartitionManager {
   readonly #options: PartitionManagerOptions;
   readonly #brokers = new Map<NodeId, BrokerStatus>();
   readonly #configs: TopicConfigCache;
+  readonly #remover: LogRemover;
   readonly #scheduler: FairScheduler<Update>;
   readonly #queued = {
     role: new PartitionSet(),
@@ -93,6 +95,7 @@ export class PartitionManager {
     this.#options = options;
     const { nodeId: brokerId, staticConfigs, timers } = options;
     this.#configs = new TopicConfigCache({ brokerId, staticConfigs });
+    this.#remover = new LogRemover(options);
     this.#scheduler = new FairScheduler({ timers, costPerTick: partitionUpdatesPerTickMax });
   }
 
@@ -110,7 +113,7 @@ export class PartitionManager {
     this.#options.receivers.onBrokers(delta.brokers);
     this.#options.senders.onBrokers(delta.brokers);
     this.#options.waits.onMetadata();
-    this.#quarantineStrays();
+    this.#removeStrays();
   }
 
   /** Abandons queued work and retries, because the log directories are about to be closed. */
@@ -121,47 +124,25 @@ export class PartitionManager {
   /** Called when the image includes everything that was committed at the start of the session. */
   caughtUp(): void {
     if (this.#strays === "unknown") this.#strays = "due";
-    this.#quarantineStrays();
+    this.#removeStrays();
   }
 
   /**
-   * Quarantines the logs that are not assigned to this broker. It runs once after startup, when the
+   * Disposes of the logs that are not assigned to this broker. It runs once after startup, when the
    * broker has caught up with the metadata (B25) and has searched for the log of every assigned
    * replica. At that point a directory that had lost its list of logs has a complete one again.
-   *
-   * Controllers that have lost their metadata cannot trigger this, because they reject this
-   * broker's directories (docs/adr/0015). They would, however, accept a directory from another
-   * cluster with the same cluster id, so stray logs are never deleted.
    */
-  #quarantineStrays(): void {
-    const { logs, partitions, log } = this.#options;
+  #removeStrays(): void {
     if (this.#stopped || this.#strays !== "due" || !this.#isRegistered) return;
     if (this.#scheduler.hasQueued("role")) return;
     this.#strays = "done";
-    void logs.clearInventoryLoss();
-    const isStray = ({ id }: { readonly id: LogId }) => partitions.get(id) === undefined;
-    const healthy = [...logs.all()].filter(isStray);
-    const corrupt = [...logs.corruptLogs()].map((each) => each.log).filter(isStray);
-    const strays = [
-      ...healthy.map(({ id, logEnd }) => ({ id, endOffset: logEnd })),
-      ...corrupt.map(({ id }) => ({ id, endOffset: -1 })),
-    ];
-    for (const { id, endOffset } of strays) {
-      logs.quarantine(id, "stray").then(
-        (path) => log.warn("Quarantined a stray log", { ...id, endOffset, path }),
-        (error: unknown) => {
-          const { message } = asStorageError(error);
-          log.error("Failed to quarantine a stray log", { ...id, error: message });
-        },
-      );
-    }
+    void this.#options.logs.clearInventoryLoss();
+    this.#remover.removeStrays();
   }
 
   /** Applies the latest metadata after exclusive work on the partition's log has finished. */
   onPartitionIdle(partition: Partition): void {
-    const { partitions, view } = this.#options;
-    if (this.#stopped || partitions.get(partition.ref) !== partition) return;
-    this.#assign(partition, view.image);
+    if (this.#options.partitions.get(partition.ref) === partition) this.#reconcile(partition.ref);
   }
 
   /** The failed directories, whose replicas the controller must treat as offline. */
@@ -173,6 +154,7 @@ export class PartitionManager {
   directoryOffline(): void {
     for (const partition of this.#options.partitions) {
       if (partition.log !== null && !partition.log.online) this.#takeOffline(partition);
+      this.#reportOutage(partition);
     }
   }
 
@@ -194,7 +176,7 @@ export class PartitionManager {
     this.#scheduler.enqueue(update, () => {
       this.#queued[update].delete(ref);
       this.#update(update, ref);
-      this.#quarantineStrays();
+      this.#removeStrays();
     });
   }
 
@@ -234,12 +216,23 @@ export class PartitionManager {
     if (this.#stopped) return;
     const { partitions, nodeId, view } = this.#options;
     const state = partitionOf(view.image, ref);
-    if (state?.replicas.includes(nodeId) === true) {
-      this.#ensure(state, view.image);
-      return;
-    }
+    const isAssigned = state?.replicas.includes(nodeId) === true;
     const partition = partitions.get(ref);
-    if (partition !== undefined) this.#remove(partition);
+    if (partition !== undefined && (!isAssigned || this.#missedRemoval(partition, state))) {
+      this.#remove(partition, state);
+    }
+    if (isAssigned) this.#ensure(state, view.image);
+  }
+
+  /**
+   * One image can hold both the removal of a replica and its return. The replica then starts again
+   * with an empty log, unless an unclean election has put it into the ISR.
+   */
+  #missedRemoval(partition: Partition, state: PartitionState): boolean {
+    const { nodeId } = this.#options;
+    const knownEpoch = partition.removalEpoch;
+    partition.removalEpoch = removalEpochOf(state, nodeId);
+    return partition.removalEpoch > knownEpoch && !state.isr.includes(nodeId);
   }
 
   #applyConfigs(deltas: readonly ConfigDelta[]): void {
@@ -269,7 +262,7 @@ export class PartitionManager {
   }
 
   #ensure(state: PartitionState, image: Image): void {
-    const { partitions, hosts } = this.#options;
+    const { partitions, hosts, nodeId } = this.#options;
     let partition = partitions.get(state);
     if (partition === undefined) {
       const { topicId } = state;
@@ -277,7 +270,9 @@ export class PartitionManager {
       const topicName = image.topics.get(topicId)?.name ?? topicId;
       const config = this.#configs.of(image, topicName);
       partition = new Partition({ ref, topicName }, config, hosts.partition);
+      partition.removalEpoch = removalEpochOf(state, nodeId);
       partitions.add(partition);
+      if (this.#remover.isLeftOver(state)) this.#removeLog(partition);
     }
     this.#assign(partition, image);
   }
@@ -285,6 +280,7 @@ export class PartitionManager {
   /** Gives the replica its log and role. If it is busy, `onPartitionIdle` calls this again. */
   #assign(partition: Partition, image: Image): void {
     this.#options.waits.onReplicaChanged(partition.ref);
+    this.#reportOutage(partition);
     if (partition.isBusy) return;
     const state = partitionOf(image, partition.ref);
     if (state === undefined) return;
@@ -315,6 +311,15 @@ export class PartitionManager {
     });
     this.#changeRole(partition, log, change);
     partition.loadProducersAsFollower();
+  }
+
+  /** Tells the leader why a replica that is being added to this broker cannot catch up. */
+  #reportOutage({ ref }: Partition): void {
+    const { view, nodeId, logs, receivers } = this.#options;
+    const state = partitionOf(view.image, ref);
+    if (state?.reassignment?.adding.includes(nodeId) !== true) return;
+    const hasOtherLeader = state.leader >= 0 && state.leader !== nodeId;
+    if (hasOtherLeader && logs.outage !== null) receivers.reportOutage(state.leader, logs.outage);
   }
 
   #changeRole(partition: Partition, log: PartitionLog, change: RoleChange): void {
@@ -470,18 +475,20 @@ export class PartitionManager {
     );
   }
 
-  #remove(partition: Partition): void {
-    const { partitions, logs, log } = this.#options;
+  /** Ends a replica. `state` is undefined if its topic has been deleted. */
+  #remove(partition: Partition, state: PartitionState | undefined): void {
+    const { partitions, logs, log, view } = this.#options;
     partitions.delete(partition.ref);
     const message = `This broker is no longer a replica of ${partition.name}`;
-    partition.goOffline(failure("NOT_LEADER_OR_FOLLOWER", message));
+    partition.goOffline(view.withLeader(failure("NOT_LEADER_OR_FOLLOWER", message), partition.ref));
+    if (state !== undefined) return this.#removeLog(partition);
     log.debug("Deleting a log", { partition: partition.name });
     const deleted = logs.delete(partition.ref);
     partition.exclusively(() => deleted);
   }
-}
 
-function assignmentOf(state: PartitionState): PartitionAssignment {
-  const { leader, leaderEpoch, partitionEpoch, replicas, isr } = state;
-  return { leader: leader < 0 ? null : leader, leaderEpoch, partitionEpoch, replicas, isr };
+  #removeLog(partition: Partition): void {
+    const removed = this.#remover.remove(partition.ref);
+    partition.exclusively(() => removed);
+  }
 }

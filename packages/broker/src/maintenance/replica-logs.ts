@@ -15,6 +15,7 @@ import {
   type LogDirectoryEvents,
   type LogId,
   LogOperations,
+  type Outage,
   type PartitionLog,
   runWithin,
 } from "@sordini/storage";
@@ -88,6 +89,12 @@ export class ReplicaLogs {
   /** The directories that ran out of space or file descriptors. Their logs are still readable. */
   get exhausted(): readonly LogDirectory[] {
     return this.#directories.filter(({ outage }) => outage === "exhausted");
+  }
+
+  /** The worst outage of any directory. Either kind keeps this broker from joining an ISR. */
+  get outage(): Outage | null {
+    if (this.failedDirectoryIds.length > 0) return "failed";
+    return this.exhausted.length > 0 ? "exhausted" : null;
   }
 
   /** The highest broker epoch that any directory has recorded, or 0. */

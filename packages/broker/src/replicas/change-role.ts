@@ -1,5 +1,6 @@
 import { unreachable } from "@sordini/base";
-import type { RoleChange } from "@sordini/replication";
+import type { PartitionState } from "@sordini/metadata";
+import type { PartitionAssignment, RoleChange } from "@sordini/replication";
 import type { PartitionFailure } from "../api.ts";
 import { FollowerReplica, type FollowerHost, followerReplicaOf } from "./follower-replica.ts";
 import { LeaderReplica, type LeaderHost, leaderReplicaOf } from "./leader-replica.ts";
@@ -44,4 +45,11 @@ export function switchRole(
     default:
       unreachable(state);
   }
+}
+
+/** Translates a partition's metadata for `@sordini/replication`. */
+export function assignmentOf(state: PartitionState): PartitionAssignment {
+  const { leader, leaderEpoch, partitionEpoch, replicas, isr } = state;
+  const adding = state.reassignment?.adding ?? [];
+  return { leader: leader < 0 ? null : leader, leaderEpoch, partitionEpoch, replicas, isr, adding };
 }

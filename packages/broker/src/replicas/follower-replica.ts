@@ -282,7 +282,7 @@ export class FollowerReplica implements Role, ReadableReplica {
     const action = pushArrived(this.#state, header);
     if (action === "reattach") return "reattach";
     if (action === "ignore") return "done";
-    if (action === "append") this.#append(recordSets, baseOffset, ends);
+    if (action === "append") this.#append(push, baseOffset, ends);
     if (this.highWatermark > highWatermarkBefore) this.#notifyObservers();
     this.#followLogStart(logStart);
     if (action === "offsetsOnly") return "done";
@@ -303,10 +303,12 @@ export class FollowerReplica implements Role, ReadableReplica {
     return error;
   }
 
-  #append(recordSets: readonly Uint8Array[], baseOffset: Offset, ends: readonly Offset[]): void {
+  #append(push: ReplicaPush, baseOffset: Offset, ends: readonly Offset[]): void {
+    const { recordSets, highWatermark } = push;
+    const isCold = (ends.at(-1) ?? baseOffset) < highWatermark;
     for (const [i, bytes] of recordSets.entries()) {
       const base = ends[i - 1] ?? baseOffset;
-      this.#log.append({ bytes, baseOffset: base, nextOffset: ends[i] as Offset });
+      this.#log.append({ bytes, baseOffset: base, nextOffset: ends[i] as Offset, isCold });
       for (const batch of iterateBatches(bytes)) {
         this.#producers.appended(bytes, batch, batch.header.baseOffset);
       }
@@ -314,15 +316,12 @@ export class FollowerReplica implements Role, ReadableReplica {
   }
 
   /** Moves the start of an empty log back to the first pushed batch, then appends the batches. */
-  #restartWith(
-    { recordSets, leaderEpoch, attachId }: ReplicaPush,
-    at: Offset,
-    ends: Offset[],
-  ): void {
+  #restartWith(push: ReplicaPush, at: Offset, ends: Offset[]): void {
+    const { leaderEpoch, attachId } = push;
     const response = { leaderEpoch, attachId, result: { kind: "restart", at } } as const;
     const action = attachResponseArrived(this.#state, { response, log: this.#log });
     assert(action.kind === "restart", "a replicating follower must be able to restart");
-    this.#truncate(action, { fill: () => this.#append(recordSets, at, ends) });
+    this.#truncate(action, { fill: () => this.#append(push, at, ends) });
   }
 
   #logTruncation(action: Truncation): void {

@@ -17,6 +17,7 @@ import {
   type FollowerPosition,
   followerPosition,
   type FollowerProgress,
+  isCatchingUp,
   type Leader,
   type LeaderOutput,
   makePush,
@@ -28,6 +29,7 @@ import type { LogSnapshot, PartitionLog, ReadResult } from "@sordini/storage";
 import type { ReplicaPush } from "../replication-stream.ts";
 import { attachPush } from "./attach-responses.ts";
 import { LeadershipProbes } from "./leadership-probes.ts";
+import { MoveRates } from "./move-rates.ts";
 
 /** The leader's end of the replication stream to one follower broker. */
 export interface PushSender {
@@ -65,6 +67,7 @@ export interface Leadership {
 /** Connects a leader replica to the senders of its attached followers. */
 export class Followers {
   readonly probes = new LeadershipProbes();
+  readonly moveRates: MoveRates;
   readonly #leader: Leadership;
   readonly #log: PartitionLog;
   readonly #clock: Clock;
@@ -78,6 +81,7 @@ export class Followers {
     this.#leader = leader;
     this.#log = log;
     this.#clock = clock;
+    this.moveRates = new MoveRates(clock);
   }
 
   get ref(): PartitionRef {
@@ -90,6 +94,17 @@ export class Followers {
 
   get logEnd(): Offset {
     return this.#log.logEnd;
+  }
+
+  get sizeBytes(): number {
+    return this.#log.sizeBytesFrom(this.#log.logStart);
+  }
+
+  /** Estimates the bytes that a replica has yet to store before it is in sync. */
+  missingBytesOf(nodeId: NodeId): number {
+    const follower = progressOf(this.#leader.state, nodeId);
+    if (follower === undefined || follower.inIsr) return 0;
+    return this.#log.sizeBytesFrom(Math.max(follower.durableEnd, this.#log.logStart));
   }
 
   // Called by senders.
@@ -136,6 +151,23 @@ export class Followers {
     return follower !== undefined && follower.cursor < state.logEnd;
   }
 
+  /** Returns true if the follower may be throttled, because no commit depends on it. */
+  isCatchingUp(followerId: NodeId): boolean {
+    const { state } = this.#leader;
+    const follower = progressOf(state, followerId);
+    return follower !== undefined && isCatchingUp(state, follower);
+  }
+
+  /** Returns the offset of the next record to push to the follower. */
+  cursorOf(followerId: NodeId): Offset {
+    return progressOf(this.#leader.state, followerId)?.cursor ?? 0;
+  }
+
+  /** Estimates the bytes that have not been pushed to the follower. */
+  unsentBytesFor(followerId: NodeId): number {
+    return this.#log.sizeBytesFrom(this.cursorOf(followerId));
+  }
+
   /**
    * Returns the next push for a follower, with about `bytesMax` of batches, or a disk read to wait
    * for, or null if the follower is up to date. A push with an error ends the attach: the records
@@ -176,11 +208,14 @@ export class Followers {
   #push(
     follower: FollowerProgress,
     attachId: number,
-    { recordSets, nextOffset }: ReadResult,
+    { recordSets, sizeBytes, nextOffset }: ReadResult,
   ): ReplicaPush | null {
     const baseOffset = follower.cursor;
     const push = makePush(this.#leader.state, follower, { attachId, baseOffset, nextOffset });
     if (push === null) return null;
+    if (this.#leader.state.adding.includes(follower.nodeId)) {
+      this.moveRates.onSent(follower.nodeId, sizeBytes);
+    }
     const { topicId, partition } = this.ref;
     const { leaderEpoch, highWatermark, logStart, tombstoneBounds } = push;
     return {
@@ -225,6 +260,7 @@ export class Followers {
   drop(error: Failure): void {
     for (const sender of this.#senders) sender.drop(this, error);
     this.#senders.clear();
+    this.moveRates.reset();
   }
 }
 

@@ -30,6 +30,7 @@ import {
   type ProposalOutcome,
   reconfigureLeader,
   type ReplicationConfig,
+  replicationFactorOf,
   waitTimedOut,
 } from "@sordini/replication";
 import {
@@ -269,6 +270,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     this.#log.append({ bytes, baseOffset, nextOffset: end });
     appended(this.#state, { logEnd: end, now: this.#host.clock.monotonicMs() });
     if (followers.length > 0) this.#host.watchIsr(this);
+    if (this.#state.adding.length > 0) this.followers.moveRates.onAppended(bytes.length);
     this.followers.onLeaderChanged();
     return end;
   }
@@ -281,7 +283,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     // In Kafka, an acks=1 record of a partition with one replica is readable once it is
     // acknowledged, and clients rely on that. In Sordini it becomes readable when it is durable, so
     // the response waits until then.
-    const waitsForCommit = pending.acks === 1 && this.#state.replicas.length === 1;
+    const waitsForCommit = pending.acks === 1 && replicationFactorOf(this.#state) === 1;
     this.#waiters.add(waitsForCommit ? { ...pending, acks: -1 } : pending, timeoutMs);
     this.#waiters.onWritten(this.#log.writtenEnd, this.logStart);
     this.#waiters.onCommitted(this.highWatermark, this.logStart);

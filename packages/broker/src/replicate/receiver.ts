@@ -10,6 +10,7 @@ import {
   type Timers,
   type Uuid,
 } from "@sordini/base";
+import type { Outage } from "@sordini/storage";
 import { Backoff } from "../controller/backoff.ts";
 import {
   entriesPerStepMax,
@@ -26,6 +27,8 @@ import {
   type ReplicaPosition,
   type ReplicaPush,
 } from "../replication-stream.ts";
+import type { ReplicationThrottle } from "./replication-throttle.ts";
+import { WithheldPositions } from "./withheld-positions.ts";
 
 export interface ReplicationReceiverOptions {
   readonly clusterId: Uuid;
@@ -34,6 +37,7 @@ export interface ReplicationReceiverOptions {
   readonly directoryIds: () => readonly DirectoryId[];
   readonly endpointOf: (leader: NodeId) => Endpoint | undefined;
   readonly partitions: PartitionTable;
+  readonly throttle: ReplicationThrottle;
   readonly peers: Peers;
   readonly timers: Timers;
   readonly rng: Rng;
@@ -54,6 +58,10 @@ export class ReplicationReceiver {
   readonly #toReport = new Set<FollowerReplica>();
   readonly #toDetach = new Set<FollowerReplica>();
   readonly #toRetry = new Set<FollowerReplica>();
+  readonly #withheld: WithheldPositions;
+  /** An outage lasts until the broker restarts, and keeps the stream open even without replicas. */
+  #outage: Outage | undefined;
+  #isOutageSent = false;
   #stream: ReceiverStream | null = null;
   #endpoint: Endpoint | undefined;
   #creditToGrant = 0;
@@ -67,6 +75,7 @@ export class ReplicationReceiver {
     this.#options = options;
     const { rng } = options;
     this.#backoff = new Backoff({ minMs: reconnectDelayMsMin, maxMs: reconnectDelayMsMax, rng });
+    this.#withheld = new WithheldPositions({ ...options, release: (each) => this.report(each) });
   }
 
   /** Schedules an attach of the replica, even if it is already attached. */
@@ -74,6 +83,18 @@ export class ReplicationReceiver {
     this.#replicas.add(replica);
     this.#toDetach.delete(replica);
     this.#toAttach.add(replica);
+    this.#sendSoon();
+  }
+
+  /** Tells the leader that this broker cannot store a new replica. */
+  reportOutage(outage: Outage): void {
+    if (outage === this.#outage) return;
+    this.#outage = outage;
+    this.#isOutageSent = false;
+    this.#sendSoon();
+  }
+
+  #sendSoon(): void {
     if (this.#stream !== null) this.#flushSoon();
     else if (this.#reconnect === null) this.#connectAfter(0);
   }
@@ -85,18 +106,20 @@ export class ReplicationReceiver {
     this.#toAttach.delete(replica);
     this.#toReport.delete(replica);
     this.#toRetry.delete(replica);
+    this.#withheld.delete(replica);
     this.#toDetach.add(replica);
     this.#flushSoon();
   }
 
+  /** True if the stream is no longer needed. */
   get isEmpty(): boolean {
-    return this.#replicas.size === 0;
+    return this.#replicas.size === 0 && this.#outage === undefined;
   }
 
   /** Schedules a position report for the replica, and collects its freed credit. */
   report(replica: FollowerReplica): void {
     if (!this.#replicas.has(replica)) return;
-    this.#toReport.add(replica);
+    if (!this.#withheld.has(replica)) this.#toReport.add(replica);
     this.#creditToGrant += replica.takeCredit();
     this.#flushSoon();
   }
@@ -120,13 +143,13 @@ export class ReplicationReceiver {
   #connectAfter(delayMs: number): void {
     this.#reconnect?.cancel();
     this.#reconnect = null;
-    if (this.#stopped || this.#replicas.size === 0) return;
+    if (this.#stopped || this.isEmpty) return;
     this.#reconnect = this.#options.timers.after(delayMs, () => this.#connect());
   }
 
   #connect(): void {
     this.#reconnect = null;
-    if (this.#replicas.size === 0) return;
+    if (this.isEmpty) return;
     const { clusterId, nodeId, brokerEpoch, directoryIds, endpointOf, peers } = this.#options;
     this.#endpoint = endpointOf(this.leaderId);
     if (this.#endpoint === undefined || brokerEpoch() < 0) {
@@ -145,6 +168,7 @@ export class ReplicationReceiver {
       },
     });
     this.#stream = stream;
+    this.#isOutageSent = false;
     this.#creditToGrant = replicationWindowBytesMax;
     for (const replica of this.#replicas) this.#toAttach.add(replica);
     this.#flushSoon();
@@ -167,6 +191,7 @@ export class ReplicationReceiver {
     this.#reconnect?.cancel();
     this.#reconnect = null;
     this.#toReport.clear();
+    this.#withheld.clear();
     this.#toDetach.clear();
     for (const replica of this.#replicas) replica.streamLost();
   }
@@ -190,10 +215,13 @@ export class ReplicationReceiver {
     this.#toDetach.clear();
     const hasEnoughCredit = this.#creditToGrant >= replicationWindowBytesMax / 8;
     if (this.#stream === null) return;
-    if (positions.length === 0 && detach.length === 0 && !hasEnoughCredit) return;
+    const outage = this.#outage;
+    const hasNewOutage = outage !== undefined && !this.#isOutageSent;
+    if (positions.length === 0 && detach.length === 0 && !hasEnoughCredit && !hasNewOutage) return;
+    this.#isOutageSent = true;
     const creditBytes = this.#creditToGrant;
     this.#creditToGrant = 0;
-    this.#stream.send({ positions, detach, creditBytes });
+    this.#stream.send({ positions, detach, creditBytes, outage });
   }
 
   /**
@@ -239,6 +267,7 @@ export class ReplicationReceiver {
     this.#creditToGrant += replica.takeCredit();
     if (typeof outcome !== "string") this.#retryLater(replica, outcome);
     if (outcome === "reattach") this.#toAttach.add(replica);
+    if (outcome === "appended") this.#withheld.onAppended(replica, push);
     return outcome === "appended";
   }
 

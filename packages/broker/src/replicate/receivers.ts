@@ -1,5 +1,6 @@
 import type { NodeId } from "@sordini/base";
 import type { BrokerDelta } from "@sordini/metadata";
+import type { Outage } from "@sordini/storage";
 import type { FollowerReplica } from "../replicas/follower-replica.ts";
 import { ReplicationReceiver, type ReplicationReceiverOptions } from "./receiver.ts";
 
@@ -18,12 +19,21 @@ export class ReplicationReceivers {
     const { leader } = replica;
     if (this.#leaders.get(replica) !== leader) this.unfollow(replica);
     this.#leaders.set(replica, leader);
+    this.#receiverOf(leader).add(replica);
+  }
+
+  /** Tells a leader that this broker cannot store the replica that a reassignment adds to it. */
+  reportOutage(leader: NodeId, outage: Outage): void {
+    this.#receiverOf(leader).reportOutage(outage);
+  }
+
+  #receiverOf(leader: NodeId): ReplicationReceiver {
     let receiver = this.#receivers.get(leader);
     if (receiver === undefined) {
       receiver = new ReplicationReceiver(leader, this.#options);
       this.#receivers.set(leader, receiver);
     }
-    receiver.add(replica);
+    return receiver;
   }
 
   unfollow(replica: FollowerReplica): void {

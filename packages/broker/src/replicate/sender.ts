@@ -11,8 +11,9 @@ import {
 import { failure, Fifo, type PartitionKey, partitionKey } from "@sordini/base";
 import type { PartitionRef } from "@sordini/metadata";
 import type { FollowerPosition } from "@sordini/replication";
-import { asStorageError } from "@sordini/storage";
+import { asStorageError, type Outage } from "@sordini/storage";
 import {
+  catchUpChunkBytes,
   clientShare,
   diskReadsMax,
   entriesPerStepMax,
@@ -32,12 +33,15 @@ import {
 } from "../replication-stream.ts";
 import { type AttachKey, attachPush, snapshotTooLarge } from "../replicas/attach-responses.ts";
 import type { DiskRead, AttachState, Followers, PushSender } from "../replicas/followers.ts";
+import { CatchUpQueue } from "./catch-up-queue.ts";
+import type { ReplicationThrottle } from "./replication-throttle.ts";
 
 export interface ReplicationSenderOptions {
   readonly followerId: NodeId;
   readonly brokerEpoch: BrokerEpoch;
   readonly stream: SenderStream;
   readonly partitions: PartitionTable;
+  readonly throttle: ReplicationThrottle;
   readonly clock: Clock;
   readonly timers: Timers;
   /** How long a push without records may wait to be combined with other pushes. */
@@ -65,10 +69,16 @@ interface AttachedPartition extends AttachState {
  * builds messages from the queue, with a size limit per partition. Busy partitions therefore share
  * the stream fairly, and idle ones cost nothing. When credit or transport buffer runs out, the
  * sender simply stops reading from the logs, so nothing accumulates in memory.
+ *
+ * A throttled partition moves from that queue to `catchUps`, which is served only when no other
+ * partition has anything to push.
  */
 export class ReplicationSender implements SenderEvents, PushSender {
   readonly followerId: NodeId;
   readonly brokerEpoch: BrokerEpoch;
+  readonly catchUps: CatchUpQueue;
+  /** The state of the follower's log directories, as it last reported it. */
+  followerOutage: Outage | undefined;
   readonly #options: ReplicationSenderOptions;
   readonly #attached = new Map<Followers, AttachedPartition>();
   /**
@@ -91,12 +101,14 @@ export class ReplicationSender implements SenderEvents, PushSender {
     this.followerId = options.followerId;
     this.brokerEpoch = options.brokerEpoch;
     this.#options = options;
+    this.catchUps = new CatchUpQueue({ ...options, wake: () => this.#flushSoon() });
   }
 
   // Events from the transport.
 
-  onUpdate({ positions, detach, creditBytes }: ReplicationUpdate): void {
+  onUpdate({ positions, detach, creditBytes, outage }: ReplicationUpdate): void {
     if (this.#isClosed) return;
+    this.followerOutage = outage;
     this.#creditBytes += creditBytes;
     for (const ref of detach) {
       this.#earlyAttaches.delete(partitionKey(ref));
@@ -165,7 +177,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
   drop(followers: Followers, error: Failure): void {
     const attached = this.#attached.get(followers);
     if (attached === undefined) return;
-    this.#attached.delete(followers);
+    this.#forget(followers);
     this.#refuse(attached, error);
   }
 
@@ -220,6 +232,9 @@ export class ReplicationSender implements SenderEvents, PushSender {
     const refusal = followers.acknowledge(this, this.#positionOf(reported, attached.attachId));
     if (refusal !== null) this.drop(followers, refusal);
     else followers.probes.receive(this.followerId, reported.probeId ?? 0);
+    this.catchUps.onAcknowledged(followers, reported.durableEnd);
+    // Commits may now be waiting for the follower, in which case it is no longer throttled.
+    if (this.catchUps.has(followers)) this.#enqueue(attached);
   }
 
   #positionOf(reported: ReplicaPosition, attachId: number): FollowerPosition {
@@ -237,8 +252,13 @@ export class ReplicationSender implements SenderEvents, PushSender {
   #detach(followers: Followers | null): void {
     const attached = followers === null ? undefined : this.#attached.get(followers);
     if (attached === undefined) return;
-    this.#attached.delete(attached.followers);
+    this.#forget(attached.followers);
     attached.followers.detach(this, { brokerEpoch: this.brokerEpoch, attachId: attached.attachId });
+  }
+
+  #forget(followers: Followers): void {
+    this.#attached.delete(followers);
+    this.catchUps.remove(followers);
   }
 
   // Building messages.
@@ -257,7 +277,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
 
   #flushSoon(): void {
     if (this.#isFlushing || this.#isClosed || this.#isBlocked) return;
-    if (this.#responses.length === 0 && this.#queue.length === 0) return;
+    if (this.#responses.length === 0 && this.#queue.length === 0 && this.catchUps.isEmpty) return;
     this.#isFlushing = true;
     this.#options.timers.soon(() => this.#flush());
   }
@@ -291,12 +311,26 @@ export class ReplicationSender implements SenderEvents, PushSender {
       attached.isQueued = false;
       // The partition may have been detached or attached again while it was queued.
       if (this.#attached.get(attached.followers) !== attached) continue;
+      if (this.catchUps.update(attached.followers)) continue;
       const push = this.#next(attached, Math.min(remainingBytes, chunkBytesMax * clientShare));
       if (push === null) continue;
       message.push(push);
       remainingBytes -= this.#charge(push);
     }
-    return message;
+    return message.length > 0 ? message : this.#buildCatchUpMessage();
+  }
+
+  /** A throttled push is a message of its own, so that no live push waits for it to arrive. */
+  #buildCatchUpMessage(): readonly ReplicaPush[] {
+    const followers = this.#creditBytes > 0 ? this.catchUps.next() : null;
+    const attached = followers === null ? undefined : this.#attached.get(followers);
+    if (attached === undefined || attached.isReading) return [];
+    const push = this.#next(attached, catchUpChunkBytes);
+    if (push === null) return [];
+    const end = attached.followers.cursorOf(this.followerId);
+    this.catchUps.onSent(attached.followers, { end, bytes: this.#charge(push) });
+    this.catchUps.update(attached.followers);
+    return [push];
   }
 
   #charge(push: ReplicaPush): number {
@@ -318,7 +352,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
       return null;
     }
     if (next.error !== "NONE") {
-      this.#attached.delete(followers);
+      this.#forget(followers);
       this.#restart(followers, next);
       return null;
     }

@@ -16,11 +16,13 @@ import type { ClusterView } from "../controller/cluster-view.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
 import { unknownRegistration, PendingFollower } from "./pending-follower.ts";
+import type { ReplicationThrottle } from "./replication-throttle.ts";
 
 export interface ReplicationSendersOptions {
   readonly nodeId: NodeId;
   readonly view: ClusterView;
   readonly partitions: PartitionTable;
+  readonly throttle: ReplicationThrottle;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly offsetsDelayMs: Millis;
@@ -63,15 +65,21 @@ export class ReplicationSenders {
     return pending;
   }
 
+  /** Returns the sender to a follower broker, or undefined if that broker has no stream. */
+  get(followerId: NodeId): ReplicationSender | undefined {
+    return this.#senders.get(followerId);
+  }
+
   #admit({ followerId, brokerEpoch }: ReplicationHello, stream: SenderStream): ReplicationSender {
     const before = this.#senders.get(followerId);
     before?.close(failure("NETWORK_EXCEPTION", "The follower has opened another stream"));
-    const { partitions, clock, timers, offsetsDelayMs } = this.#options;
+    const { partitions, throttle, clock, timers, offsetsDelayMs } = this.#options;
     const sender = new ReplicationSender({
       followerId,
       brokerEpoch,
       stream,
       partitions,
+      throttle,
       clock,
       timers,
       offsetsDelayMs,

@@ -24,6 +24,7 @@ import type { BrokerCore } from "./core.ts";
 import { listEvents } from "./event-operations.ts";
 import * as groupOperations from "./group-operations.ts";
 import * as metadataOperations from "./metadata-operations.ts";
+import { describeMoves } from "./move-operations.ts";
 import type { Operation, RequestContext } from "./operation.ts";
 import type { ClientCursor, CursorRequest } from "./partition-operations.ts";
 import * as partitionOperations from "./partition-operations.ts";
@@ -44,6 +45,7 @@ export const operations = {
   ...adminOperations,
   ...aclOperations,
   changeQuorum,
+  describeMoves,
   describeBacklogs,
   listConnections,
   listReassignments,

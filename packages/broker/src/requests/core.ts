@@ -16,6 +16,7 @@ import type { ClientQuotas } from "../quotas/client-quotas.ts";
 import type { RecordDeleter } from "../replicas/delete-records.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
+import type { MoveReporter } from "../replicate/move-progress.ts";
 import type { MarkerWriter } from "../transaction-ports.ts";
 import type { TransactionsApi } from "../transactions/api.ts";
 import type { AclSettings } from "./acl-authorizer.ts";
@@ -38,6 +39,7 @@ export interface BrokerCore {
   readonly offsets: OffsetLister;
   readonly backlogs: BacklogReader;
   readonly deleter: RecordDeleter;
+  readonly moves: MoveReporter;
   readonly groups: GroupsApi;
   readonly transactions: TransactionsApi;
   readonly markers: MarkerWriter;

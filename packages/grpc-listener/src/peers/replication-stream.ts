@@ -29,7 +29,7 @@ export function openReplication(
   });
   stream.write({ hello: { ...hello, directoryIds: [...hello.directoryIds] } });
   return {
-    send: ({ positions, detach, creditBytes }) => {
+    send: ({ positions, detach, creditBytes, outage }) => {
       const request: ReplicateRequest = {
         positions: positions.map(({ logStart, logEnd, durableEnd, cleaning, ...rest }) => ({
           ...rest,
@@ -42,6 +42,8 @@ export function openReplication(
         })),
         detach: [...detach],
         creditBytes,
+        hasFailedDirectory: outage === "failed",
+        hasFullDirectory: outage === "exhausted",
       };
       stream.write(request);
     },

@@ -5,6 +5,7 @@ import type {
   ReplicaPosition,
   ReplicaPush,
   ReplicationHello,
+  ReplicationUpdate,
 } from "@sordini/broker";
 import {
   type ReceivedRequestOf,
@@ -48,6 +49,7 @@ function serveReplicate(
       positions: request.positions.map(toPosition),
       detach: request.detach,
       creditBytes: quantity(request.creditBytes, "credit_bytes"),
+      outage: outageOf(request),
     });
   });
   stream.on("drain", () => sender?.onDrain());
@@ -95,6 +97,11 @@ function serveReplicate(
     sender?.onClosed();
     sender = null;
   }
+}
+
+function outageOf(request: ReplicateRequest): ReplicationUpdate["outage"] {
+  if (request.hasFailedDirectory) return "failed";
+  return request.hasFullDirectory ? "exhausted" : undefined;
 }
 
 function toPosition(position: ReplicateRequest["positions"][number]): ReplicaPosition {

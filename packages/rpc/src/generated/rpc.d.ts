@@ -13661,6 +13661,12 @@ export namespace sordini {
                 /** ReplicateRequest creditBytes. */
                 creditBytes: number;
 
+                /** ReplicateRequest hasFailedDirectory. */
+                hasFailedDirectory: boolean;
+
+                /** ReplicateRequest hasFullDirectory. */
+                hasFullDirectory: boolean;
+
                 /**
                  * Creates a new ReplicateRequest instance using the specified properties.
                  * @param [properties] Properties to set
@@ -13704,6 +13710,12 @@ export namespace sordini {
 
                     /** ReplicateRequest creditBytes */
                     creditBytes?: (number|null);
+
+                    /** ReplicateRequest hasFailedDirectory */
+                    hasFailedDirectory?: (boolean|null);
+
+                    /** ReplicateRequest hasFullDirectory */
+                    hasFullDirectory?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -19663,6 +19663,8 @@ export const sordini = $root.sordini = (() => {
                 ReplicateRequest.prototype.positions = $util.emptyArray;
                 ReplicateRequest.prototype.detach = $util.emptyArray;
                 ReplicateRequest.prototype.creditBytes = $util.Long ? $util.Long.fromBits(0,0,true) : 0;
+                ReplicateRequest.prototype.hasFailedDirectory = false;
+                ReplicateRequest.prototype.hasFullDirectory = false;
 
                 ReplicateRequest.create = function(properties) {
                     return new ReplicateRequest(properties);
@@ -19685,6 +19687,10 @@ export const sordini = $root.sordini = (() => {
                             $root.sordini.peer.v1.ReplicaDetach.encode(message.detach[i], writer.uint32(26).fork(), _depth + 1).ldelim();
                     if (message.creditBytes != null && $Object.hasOwnProperty.call(message, "creditBytes") && (typeof message.creditBytes === "object" ? message.creditBytes.low || message.creditBytes.high : message.creditBytes !== 0))
                         writer.uint32(32).uint64(message.creditBytes);
+                    if (message.hasFailedDirectory != null && $Object.hasOwnProperty.call(message, "hasFailedDirectory") && message.hasFailedDirectory !== false)
+                        writer.uint32(40).bool(message.hasFailedDirectory);
+                    if (message.hasFullDirectory != null && $Object.hasOwnProperty.call(message, "hasFullDirectory") && message.hasFullDirectory !== false)
+                        writer.uint32(48).bool(message.hasFullDirectory);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -19747,6 +19753,24 @@ export const sordini = $root.sordini = (() => {
                                     message.creditBytes = value;
                                 else
                                     delete message.creditBytes;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.hasFailedDirectory = value;
+                                else
+                                    delete message.hasFailedDirectory;
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.hasFullDirectory = value;
+                                else
+                                    delete message.hasFullDirectory;
                                 continue;
                             }
                         }

@@ -52,6 +52,8 @@ export class QueuedAppend<Log extends CommittedLog = CommittedLog> implements Ap
    * mode, because no CRC covers epochs and base offsets, so recovery would not trust the segment.
    */
   requiresSync = false;
+  /** See `RecordSet.isCold`. */
+  isCold = false;
   /** True once the append has been written to its segment file. */
   isWritten = false;
   /** True once the append has been removed from its log's tail. */

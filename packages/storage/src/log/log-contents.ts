@@ -93,6 +93,7 @@ export class LogContents implements TailedLog {
       prefixCrc,
     });
     queued.requiresSync = requiresSync;
+    queued.isCold = recordSet.isCold === true;
     segment.reserve({ bytes, baseOffset });
     this.logEnd = nextOffset;
     this.#shared.tail.add(queued);
@@ -125,6 +126,7 @@ export class LogContents implements TailedLog {
     append.segment.noteWritten(append.position + append.bytes.length);
     if (append.position === 0) this.segments.noteFileCreated();
     this.writtenEnd = append.nextOffset;
+    if (append.isCold) this.#shared.tail.drop(this.tail, append.nextOffset);
     this.#shared.noteDirty(this);
     if (!isCached) return;
     this.isJournaled = false;

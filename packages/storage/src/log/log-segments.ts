@@ -67,6 +67,17 @@ export class LogSegments {
     return this.#all.reduce((sum, segment) => sum + segment.sizeBytes, 0);
   }
 
+  /** See `PartitionLog.sizeBytesFrom`. */
+  sizeBytesFrom(offset: Offset): number {
+    let total = 0;
+    for (const [index, { baseOffset, sizeBytes }] of this.#all.entries()) {
+      const end = this.#all[index + 1]?.baseOffset ?? this.#owner.logEnd;
+      if (offset <= baseOffset) total += sizeBytes;
+      else if (offset < end) total += Math.ceil((sizeBytes * (end - offset)) / (end - baseOffset));
+    }
+    return total;
+  }
+
   /** Returns the segment for the next append, and rolls first if the active one is full or old. */
   segmentFor(recordSet: RecordSet): Segment {
     const { active } = this;

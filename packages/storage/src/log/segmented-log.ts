@@ -118,6 +118,10 @@ export class SegmentedLog implements PartitionLog {
     return this.contents.segments.sizeBytes;
   }
 
+  sizeBytesFrom(offset: Offset): number {
+    return this.contents.segments.sizeBytesFrom(offset);
+  }
+
   get activeSegmentBase(): Offset {
     return this.contents.segments.active.baseOffset;
   }

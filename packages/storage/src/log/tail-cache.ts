@@ -43,13 +43,15 @@ export class TailCache {
     return copy;
   }
 
+  /** A cold append is not charged, because its log drops it as soon as it has been written. */
   add(append: QueuedAppend<TailedLog>): void {
+    append.log.tail.push(append);
+    if (append.isCold) return;
     // Appends that share a buffer are consecutive, so the first is charged for the whole buffer.
     const isSameBuffer = this.#appends.last?.bytes.buffer === append.bytes.buffer;
     append.tailCharge = isSameBuffer ? 0 : append.bytes.buffer.byteLength;
     this.#usedBytes += append.tailCharge;
     this.#appends.push(append);
-    append.log.tail.push(append);
     this.evict();
   }
 

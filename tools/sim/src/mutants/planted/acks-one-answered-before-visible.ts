@@ -7,7 +7,7 @@ export default {
   edits: [
     {
       file: "packages/broker/src/replicas/leader-replica.ts",
-      fragment: "this.#state.replicas.length === 1;",
+      fragment: "replicationFactorOf(this.#state) === 1;",
       replacement: "false;",
     },
   ],

@@ -1,0 +1,22 @@
+import { clusterResource, reassignmentsOf, topicResource } from "@sordini/metadata";
+import type { MoveProgress } from "../replicate/move-progress.ts";
+import { operation } from "./operation.ts";
+
+export interface MoveListing {
+  readonly moves: readonly MoveProgress[];
+}
+
+/**
+ * Describes the progress of the moving partitions that this broker leads (docs/adr/0050). Topics
+ * that the caller may not describe are omitted.
+ */
+export const describeMoves = operation<Record<string, never>, MoveListing>({
+  authorize(request, permissions) {
+    const isVisible = ({ topic }: MoveProgress) =>
+      permissions.allows("describe", topicResource(topic));
+    const amend = ({ moves }: MoveListing) => ({ moves: moves.filter(isVisible) });
+    return permissions.check("describe", clusterResource) ?? { request, amend };
+  },
+  cost: (_, { view }) => reassignmentsOf(view.image).length,
+  handle: (_, { core }) => ({ moves: core.moves.describe() }),
+});

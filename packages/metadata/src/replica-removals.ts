@@ -1,0 +1,25 @@
+import type { Epoch, NodeId } from "@sordini/base";
+import type { PartitionState, ReplicaRemoval } from "./records.ts";
+
+// A partition remembers which brokers it has left. This is the proof that a broker needs in order
+// to delete a log, even if it was down at the time and now starts from a snapshot (docs/adr/0050).
+
+/** A broker whose removal has been forgotten quarantines its log instead of deleting it. */
+const removalsKeptMax = 16;
+
+/** Returns the leader epoch that began with the broker's latest removal, or -1 if there is none. */
+export function removalEpochOf({ removals }: PartitionState, brokerId: NodeId): Epoch {
+  return removals?.find((removal) => removal.brokerId === brokerId)?.leaderEpoch ?? -1;
+}
+
+/** Returns the removals of a partition after a change of its replicas, oldest first. */
+export function removalsAfter(
+  before: PartitionState,
+  { replicas, leaderEpoch }: Pick<PartitionState, "replicas" | "leaderEpoch">,
+): readonly ReplicaRemoval[] | undefined {
+  const removed = before.replicas.filter((brokerId) => !replicas.includes(brokerId));
+  if (removed.length === 0) return before.removals;
+  const earlier = (before.removals ?? []).filter(({ brokerId }) => !removed.includes(brokerId));
+  const latest = removed.map((brokerId) => ({ brokerId, leaderEpoch }));
+  return [...earlier, ...latest].slice(-Math.max(removalsKeptMax, latest.length));
+}
