@@ -17,6 +17,7 @@ export const protoFiles = [
   "sordini/security/v1/quota.proto",
   "sordini/operations/v1/lag.proto",
   "sordini/operations/v1/event.proto",
+  "sordini/operations/v1/inspection.proto",
   "sordini/peer/v1/peer.proto",
   "sordini/peer/v1/metrics.proto",
   "sordini/node/v1/node.proto",

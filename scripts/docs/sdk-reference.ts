@@ -32,6 +32,7 @@ export function sdkPage(): string {
     "Topics and serdes": ["./types/topic.ts", "./serializers.ts"],
     Transactions: ["./types/transaction.ts"],
     Administration: ["./types/admin.ts", "./types/change-options.ts"],
+    "Health and lag": ["./types/health-admin.ts"],
     ACLs: ["./types/acl-admin.ts"],
     "Group administration": ["./types/group-admin.ts"],
     "Transaction administration": ["./types/transaction-admin.ts"],

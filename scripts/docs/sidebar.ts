@@ -28,6 +28,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Sizing and disks": "operations/sizing",
     "Consumer groups": "operations/groups",
     Quotas: "operations/quotas",
+    "Health and lag": "operations/health",
     "Restart and upgrade": "operations/restart",
     "Back up and restore": "operations/backup",
     "Disk failures": "operations/disk-failures",

@@ -69,7 +69,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   testing: { purity: "edge", imports: ["server", "client", "security"] },
   cli: {
     purity: "edge",
-    imports: ["client", "server", "testing", "records", "storage", "security"],
+    imports: ["base", "client", "server", "testing", "records", "storage", "security"],
   },
   sim: {
     purity: "edge",

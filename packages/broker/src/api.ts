@@ -21,7 +21,7 @@ import type {
   PartitionRef,
   PartitionState,
 } from "@sordini/metadata";
-import type { DiskSpace } from "@sordini/storage";
+import type { DiskSpace, Outage } from "@sordini/storage";
 import type { RecordError } from "@sordini/records";
 
 // The values that the listeners and the broker core exchange. None of them depends on gRPC, on
@@ -175,6 +175,8 @@ export interface DirectoryDescription {
   readonly path: string;
   /** False if its disk has failed or is full. */
   readonly isOnline: boolean;
+  /** Which of the two it is, or null. */
+  readonly outage: Outage | null;
   /** The size of its file system; null if the disk has failed or does not respond. */
   readonly space: DiskSpace | null;
   readonly logs: readonly (PartitionRef & { readonly sizeBytes: number })[];

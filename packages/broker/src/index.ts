@@ -34,6 +34,7 @@ export {
   operations,
 } from "./requests/broker-api.ts";
 export { fetchOnce } from "./requests/fetch-once.ts";
+export type { ClusterInspection } from "./requests/health-operations.ts";
 export type {
   ClusterDescription,
   ConfigReader,

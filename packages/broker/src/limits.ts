@@ -193,6 +193,8 @@ export const peerCallsPerMessageMax = 128;
 export const producerGraceMs = 500;
 /** The same grace period after a failover, when the producer must first find its coordinator. */
 export const producerTakeOverGraceMs = 3_000;
+/** A transaction is hanging once it has been idle this much longer than the largest timeout. */
+export const transactionOverdueMs = 60_000;
 
 /** The most connections that one response lists. Encoding them takes a few milliseconds. */
 export const connectionsListedMax = 5_000;

@@ -5,7 +5,8 @@ import { withCliAdvice } from "./security-advice.ts";
 // A user's mistake is reported as one line that says how to fix it. Stack traces are only useful
 // for bugs, so they require --debug.
 
-export const exitCodes = { ok: 0, error: 1, usage: 2 } as const;
+/** `checkFailed` means that a check was made, and that the answer is no. */
+export const exitCodes = { ok: 0, error: 1, usage: 2, checkFailed: 3 } as const;
 
 /** An error that the user can fix. The message says what is wrong and what to do. */
 export class UserError extends Error {

@@ -9,6 +9,8 @@ import { aclDelete } from "./commands/acl-delete.ts";
 import { aclList } from "./commands/acl-list.ts";
 import { aclSuggest } from "./commands/acl-suggest.ts";
 import { clusterEvents } from "./commands/cluster-events.ts";
+import { brokerCanStop } from "./commands/broker-can-stop.ts";
+import { clusterHealth } from "./commands/cluster-health.ts";
 import { clusterInfo } from "./commands/cluster-info.ts";
 import { clusterFinalize } from "./commands/cluster-finalize.ts";
 import { clusterConnections } from "./commands/cluster-connections.ts";
@@ -134,6 +136,7 @@ function administration(context: Context): Command[] {
       quotaDelete(context),
     ]),
     noun("cluster", "Inspect and manage brokers, leaders and upgrades.", [
+      clusterHealth(context),
       clusterInfo(context),
       clusterEvents(context),
       clusterLogDirs(context),
@@ -142,6 +145,9 @@ function administration(context: Context): Command[] {
       clusterWait(context),
       clusterUnregister(context),
       clusterFinalize(context),
+    ]),
+    noun("broker", "Take brokers out of service, for a while or for good.", [
+      brokerCanStop(context),
     ]),
     noun("quorum", "Inspect and manage the controller quorum.", [
       quorumStatus(context),

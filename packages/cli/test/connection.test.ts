@@ -31,7 +31,9 @@ async function sordini(line: string, environment: Record<string, string> = {}, t
     stdin: Object.assign(new PassThrough().end(typed), { isTTY: typed !== undefined }),
     connect: async (bootstrap, { tls, sasl }) => {
       connection = { bootstrap, tls, sasl };
-      return new FakeClient({ admin: { listTopics: async () => [] } });
+      return new FakeClient({
+        admin: { summarizeTopics: async () => ({ topics: [], warnings: [] }) },
+      });
     },
   });
   return { exitCode, connection, stdout: context.stdout.text, stderr: context.stderr.text };

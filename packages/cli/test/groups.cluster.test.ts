@@ -47,12 +47,13 @@ afterAll(async () => {
 
 const run = (line: string, fixture?: Fixture) => runAt(cluster.bootstrap, line, fixture);
 
-/** Runs a command that must succeed. Returns its lines with spaces and random ids normalized. */
+/** Runs a command that must succeed. Returns its lines with spaces, times and ids normalized. */
 async function outputOf(line: string, fixture?: Fixture): Promise<string[]> {
   const { stdout, stderr, exitCode } = await run(line, fixture);
   expect([stderr, exitCode]).toEqual(["", 0]);
   const lines = stdout
     .replaceAll(/kafkajs-\S+/g, "ID")
+    .replaceAll(/\b\d+s\b/g, "Ns")
     .trimEnd()
     .split("\n");
   return lines.map((each) => each.trim().replaceAll(/ +/g, " "));
@@ -83,7 +84,9 @@ async function member(groupId: string) {
 }
 
 test("a new cluster has no groups", async () => {
-  expect(await outputOf("group list")).toEqual(["GROUP STATE TYPE PROTOCOL"]);
+  expect(await outputOf("group list")).toEqual([
+    "GROUP STATE TYPE PROTOCOL MEMBERS LAG TIME-LAG COMMIT-AGE",
+  ]);
   expect(await outputOf("group lag -o json")).toEqual(["[]"]);
   await refused("group describe nosuch", 'Group "nosuch" not found (see `sordini group list`');
 });
@@ -97,16 +100,19 @@ test("classic members start at the reset offsets, and their lag is shown", async
     first.consumer.commitOffsets([{ topic: "orders", partition: 0, offset: "0" }]);
   await vi.waitFor(commit, longTimeout);
   expect(await outputOf("group describe billing")).toEqual([
-    "group billing: Stable, type classic, assignor RoundRobinAssigner, 1 member, lag 9",
+    "group billing: Stable, type classic, assignor RoundRobinAssigner, 1 member, lag 9, " +
+      "Ns behind, last commit Ns ago",
     "",
     "MEMBER INSTANCE CLIENT HOST LAG ASSIGNMENT",
     "ID - kafkajs 127.0.0.1 9 orders:0,1",
     "",
-    "TOPIC PARTITION COMMITTED END LAG MEMBER",
-    "orders 0 0 10 8 ID", // two are deleted
-    "orders 1 9 10 1 ID",
+    "TOPIC PARTITION COMMITTED END LAG TIME-LAG COMMIT-AGE MEMBER",
+    "orders 0 0 10 8 Ns Ns ID", // two are deleted
+    "orders 1 9 10 1 Ns Ns ID",
   ]);
-  expect(await outputOf("group list --state stable")).toContain("billing Stable classic consumer");
+  expect(await outputOf("group list --state stable")).toContain(
+    "billing Stable classic consumer 1 9 Ns Ns",
+  );
   expect(await admin.listGroups({ states: ["Empty"] })).toEqual([]);
   await using _second = await member("billing");
   const [group] = await admin.describeGroups(["billing"]);
@@ -144,7 +150,7 @@ test("a group of the consumer protocol is outputOf the same way", async ({ onTes
   await expect.poll(described, longTimeout).toMatch(/ next +127.0.0.1 +0\+ +orders:0,1\n/);
   expect(await described()).toContain("Stable, type consumer, assignor uniform, 1 member, lag 0+");
   expect((await outputOf("group list --type consumer")).slice(1)).toEqual([
-    "modern Stable consumer consumer",
+    "modern Stable consumer consumer 1 - - -",
   ]);
   await refused("group reset modern --topic orders --to latest", "has active members");
 });
@@ -202,9 +208,9 @@ describe("a reset from the offsets 5 and 7", () => {
     await prepare();
     const [stdout, signals] = [new Recorder(), new EventEmitter()];
     const watching = run("group describe g --watch --interval 20ms", { stdout, signals });
-    await expect.poll(() => stdout.text, longTimeout).toContain("lag 8\n");
+    await expect.poll(() => stdout.text, longTimeout).toContain("lag 8, ");
     await admin.resetGroupOffsets("g", { to: "latest" });
-    await expect.poll(() => stdout.text, longTimeout).toContain("lag 0\n");
+    await expect.poll(() => stdout.text, longTimeout).toContain("lag 0, last commit");
     signals.emit("SIGINT", "SIGINT");
     expect(await watching).toMatchObject({ exitCode: 130, stderr: "" });
   });

@@ -44,6 +44,14 @@ export const partitionsPerRequestMax = 5_000;
 export const changesPerRequestMax = 500;
 /** The number of groups that one admin call processes concurrently. */
 export const concurrentGroupsMax = 16;
+/** How long a health check or a summary waits for one broker, which may be frozen. */
+export const surveyCallMs = 2_000;
+/** How long a summary retries a leader or coordinator. This is enough for a failover. */
+export const surveyRetryMs = 1_500;
+/** The timeout of InspectCluster, in which the broker waits up to 2 s for a controller. */
+export const inspectionCallMs = 5_000;
+/** How long a leader may read its logs to find the ages of one request's backlogs. */
+export const backlogLookupMs = 2_000;
 /** Offsets per commit request, which is 300 kB with the longest topic names. */
 export const groupOffsetsPerRequestMax = 1_000;
 /** Items that an admin error's message lists. `error.items` has all of them. */

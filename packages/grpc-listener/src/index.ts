@@ -15,6 +15,7 @@ export { connectionHandlers } from "./services/connections.ts";
 export { controllerHandlers, quorumHandlers } from "./services/controller.ts";
 export { groupHandlers } from "./services/group.ts";
 export { Health } from "./services/health.ts";
+export { inspectionHandlers } from "./services/inspection.ts";
 export { lagHandlers } from "./services/lag.ts";
 export { metricsPeerHandlers } from "./services/metrics-peer.ts";
 export { nodeHandlers } from "./services/node.ts";

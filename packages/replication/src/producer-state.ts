@@ -142,6 +142,14 @@ export class ProducerTable {
     return { epoch: entry.epoch, coordinatorEpoch: entry.coordinatorEpoch, transactionStart };
   }
 
+  /** Returns the first offset of the oldest open transaction, and when its producer last wrote. */
+  oldestTransaction(): { readonly firstOffset: Offset; readonly lastAppendMs: Millis } | undefined {
+    const producerId = this.transactions.oldestProducerId;
+    if (producerId === undefined) return undefined;
+    const firstOffset = this.transactions.firstOffsetOf(producerId) as Offset;
+    return { firstOffset, lastAppendMs: this.get(producerId)?.lastAppendMs ?? -Infinity };
+  }
+
   /** Adds an entry of a snapshot. Call it in the snapshot's order, before the first `replay`. */
   restore(entry: ProducerEntry): void {
     this.#entries.set(entry.producerId, packEntry(entry));

@@ -38,6 +38,11 @@ export class TransactionIndex {
     return this.#open.size === 0 && this.aborted.size === 0;
   }
 
+  /** The producer of the oldest open transaction, or undefined if none is open. */
+  get oldestProducerId(): number | undefined {
+    return this.#open.keys().next().value;
+  }
+
   /** Returns the first offset of the producer's open transaction, or undefined if it has none. */
   firstOffsetOf(producerId: number): Offset | undefined {
     return this.#open.get(producerId);

@@ -19,6 +19,7 @@ export { EncodedMessage, encodedField } from "./encoded.ts";
 export { refusalOf } from "./entries.ts";
 export { eventPeerService, eventService } from "./event-service.ts";
 export type * from "./handlers.ts";
+export { inspectionService } from "./inspection-service.ts";
 export { lagService } from "./lag-service.ts";
 export * from "./limits.ts";
 export { metricsPeerService } from "./metrics-peer-service.ts";

@@ -6,7 +6,7 @@ import { codec, encodableCodec, path, request, response, unary } from "./method-
 const operations = sordini.operations.v1;
 const service = "sordini.operations.v1.LagService";
 
-/** Measures the lag of many groups and partitions at once. */
+/** Measures the lag of many groups and partitions at once (docs/adr/0053). */
 export const lagService = {
   describeBacklogs: {
     ...unary,

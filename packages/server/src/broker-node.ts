@@ -21,6 +21,7 @@ import {
   groupHandlers,
   type GrpcPeers,
   Health,
+  inspectionHandlers,
   lagHandlers,
   metricsPeerHandlers,
   nodeHandlers,
@@ -39,6 +40,7 @@ import {
   eventService,
   groupService,
   healthService,
+  inspectionService,
   lagService,
   metricsPeerService,
   nodeService,
@@ -209,6 +211,7 @@ function addServices(
     server.add(userService, userHandlers(broker.api, name));
     server.add(aclService, aclHandlers(broker.api, name));
     server.add(adminService, brokerAdminHandlers(broker.api, name));
+    server.add(inspectionService, inspectionHandlers(broker.api, name));
     server.add(lagService, lagHandlers(broker.api, name));
     server.add(quotaService, quotaHandlers(broker.api, name));
     server.add(connectionService, connectionHandlers(broker.api, name));

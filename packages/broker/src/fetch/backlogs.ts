@@ -37,7 +37,7 @@ export interface BacklogReaderOptions extends ReplicaLookup {
 }
 
 /**
- * Measures consumer lag in time, for the partitions that this broker leads. It
+ * Measures consumer lag in time, for the partitions that this broker leads (docs/adr/0053). It
  * looks only at batch headers, so it never decompresses anything, and a consumer that has caught up
  * costs no read at all.
  */

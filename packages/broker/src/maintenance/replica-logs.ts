@@ -67,7 +67,8 @@ export class ReplicaLogs {
     const described = this.#directories.map(async (directory) => {
       const space = await directory.space();
       const logs = Array.from(directory.logs(), ({ id, sizeBytes }) => ({ ...id, sizeBytes }));
-      return { path: directory.path, isOnline: directory.online, space, logs };
+      const { path, online, outage } = directory;
+      return { path, isOnline: online, outage, space, logs };
     });
     return Promise.all(described);
   }

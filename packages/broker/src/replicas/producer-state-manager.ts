@@ -51,7 +51,13 @@ export interface ProducerStateOwner {
 /** The read-only part of a `ProducerTable`. */
 export type ProducerView = Pick<
   ProducerTable,
-  "check" | "has" | "hasOpenTransaction" | "size" | "snapshot" | "transactionStateOf"
+  | "check"
+  | "has"
+  | "hasOpenTransaction"
+  | "size"
+  | "snapshot"
+  | "transactionStateOf"
+  | "oldestTransaction"
 >;
 
 /**

@@ -23,6 +23,7 @@ import { listConnections } from "./connection-operations.ts";
 import type { BrokerCore } from "./core.ts";
 import { listEvents } from "./event-operations.ts";
 import * as groupOperations from "./group-operations.ts";
+import * as healthOperations from "./health-operations.ts";
 import * as metadataOperations from "./metadata-operations.ts";
 import { describeMoves } from "./move-operations.ts";
 import type { Operation, RequestContext } from "./operation.ts";
@@ -41,6 +42,7 @@ export const operations = {
   ...transactionOperations,
   ...quotaOperations,
   ...userOperations,
+  ...healthOperations,
   ...metadataOperations,
   ...adminOperations,
   ...aclOperations,

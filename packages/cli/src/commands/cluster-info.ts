@@ -1,7 +1,8 @@
 import type { Command } from "commander";
-import type { BrokerDescription } from "@sordini/client";
+import type { BrokerDescription, ClusterDescription } from "@sordini/client";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
+import { counted } from "../output/amounts.ts";
 import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
 import { type Column, formatTable } from "../output/table.ts";
 import { warnWithoutController } from "../quorum-state.ts";
@@ -14,6 +15,11 @@ const columns: readonly Column<BrokerDescription>[] = [
   { title: "REPLICAS", value: ({ partitions }) => partitions, align: "right" },
   { title: "LEADERS", value: ({ leaders }) => leaders, align: "right" },
 ];
+
+function offlineNote({ offlinePartitions: count }: ClusterDescription): string {
+  if (count === null || count === 0) return "";
+  return `\n${counted(count, "partition")} offline; see \`sordini cluster health\``;
+}
 
 /** `sordini cluster info` */
 export function clusterInfo(context: Context): Command {
@@ -29,7 +35,7 @@ export function clusterInfo(context: Context): Command {
         const controller = cluster.controllerId ?? "none";
         const heading =
           `cluster ${cluster.clusterId}, active controller ${controller}, ` +
-          `metadata.version ${cluster.metadataVersion}`;
+          `metadata.version ${cluster.metadataVersion}${offlineNote(cluster)}`;
         await printObject(context, output, {
           object: cluster,
           text: () => `${heading}\n\n${formatTable(columns, cluster.brokers, context.stdout)}`,

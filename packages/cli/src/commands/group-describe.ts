@@ -10,6 +10,7 @@ import type { Context, Terminal } from "../context.ts";
 import { oneLine } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
 import { throwFailed } from "../output/items.ts";
+import { inWholeSeconds } from "../output/lag.ts";
 import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
 import { lagColumns } from "../output/partition-columns.ts";
 import { type Column, formatTable } from "../output/table.ts";
@@ -41,6 +42,7 @@ function describe(described: GroupLag, stdout: Terminal): string {
     ...(assignor === null ? [] : [`assignor ${assignor}`]),
     counted(members.length, "member"),
     `lag ${totalLag(partitions)}`,
+    ...timesOf(partitions),
   ];
   return [
     `${oneLine(`group ${group}: ${summary.join(", ")}`)}\n`,
@@ -71,6 +73,19 @@ function totalLag(partitions: readonly GroupPartitionLag[]): string {
   const total = partitions.reduce((sum, { lag }) => sum + (lag ?? 0), 0);
   const isPartial = partitions.some(({ lag, endOffset }) => lag === null && endOffset !== 0);
   return isPartial ? `${total}+` : `${total}`;
+}
+
+/** Describes the oldest unread record and the latest commit, as far as they are known. */
+function timesOf(partitions: readonly GroupPartitionLag[]): string[] {
+  const oldestMs = partitions.reduce((oldest, { lagMs }) => Math.max(oldest, lagMs ?? 0), 0);
+  const commitAgeMs = partitions.reduce(
+    (latest, each) => Math.min(latest, each.commitAgeMs ?? Infinity),
+    Infinity,
+  );
+  return [
+    ...(oldestMs === 0 ? [] : [`${inWholeSeconds(oldestMs)} behind`]),
+    ...(commitAgeMs === Infinity ? [] : [`last commit ${inWholeSeconds(commitAgeMs)} ago`]),
+  ];
 }
 
 /** Formats an assignment as `orders:0,2;refunds:1`. */

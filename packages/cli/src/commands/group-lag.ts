@@ -15,7 +15,7 @@ const columns: readonly Column<GroupPartitionLag & { readonly group: string }>[]
 /** `sordini group lag [GROUP...]` */
 export function groupLag(context: Context): Command {
   return watchableCommand("lag", {
-    summary: "Show the committed offset, end offset and lag of each partition of a group.",
+    summary: "Show the offsets of each partition of a group, and its lag in records and seconds.",
     examples: [
       "sordini group lag --watch",
       "sordini group lag billing -o json | jq 'map(.lag) | add'",

@@ -1,12 +1,23 @@
 import type { Command } from "commander";
-import type { GroupListing, GroupState, GroupType } from "@sordini/client";
+import type { GroupState, GroupSummary, GroupType } from "@sordini/client";
 import { collected, oneOf } from "../arguments.ts";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
-import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
+import { Exit, exitCodes } from "../errors.ts";
+import { commitAgeColumn, lagSummaryColumns } from "../output/lag.ts";
+import {
+  namesOption,
+  type OutputFormat,
+  outputOption,
+  printListing,
+  printNames,
+  printWarnings,
+} from "../output/listing.ts";
 import type { Column } from "../output/table.ts";
+import type { WatchOptions } from "../watch.ts";
 
-interface Options {
+interface Options extends WatchOptions {
+  readonly names?: boolean;
   readonly state?: readonly GroupState[];
   readonly type?: readonly GroupType[];
   readonly output: OutputFormat;
@@ -15,17 +26,20 @@ interface Options {
 const states = ["Empty", "Stable", "PreparingRebalance", "CompletingRebalance", "Reconciling"];
 const types = ["classic", "consumer"];
 
-const columns: readonly Column<GroupListing>[] = [
+const columns: readonly Column<GroupSummary>[] = [
   { title: "GROUP", value: ({ group }) => group },
   { title: "STATE", value: ({ state }) => state },
   { title: "TYPE", value: ({ type }) => type },
   { title: "PROTOCOL", value: ({ protocolType }) => protocolType },
+  { title: "MEMBERS", value: ({ members }) => members, align: "right" },
+  ...lagSummaryColumns,
+  commitAgeColumn,
 ];
 
 /** `sordini group list` */
 export function groupList(context: Context): Command {
   return watchableCommand("list", {
-    summary: "List the consumer groups.",
+    summary: "List the consumer groups with their members, their lag and their last commit.",
     examples: ["sordini group list", "sordini group list --state empty -o json | jq -r .[].group"],
   })
     .option(
@@ -34,11 +48,23 @@ export function groupList(context: Context): Command {
       collected(oneOf(states)),
     )
     .option("--type <type>", "Filter by protocol: classic or consumer", collected(oneOf(types)))
+    .addOption(namesOption())
     .addOption(outputOption())
-    .action(async ({ state, type, output }: Options, command: Command) => {
+    .action(async ({ state, type, names, output, watch }: Options, command: Command) => {
       await withAdmin(context, command, async (admin) => {
-        const items = await admin.listGroups({ states: state, types: type });
-        await printListing(context, output, { items, columns });
+        const filter = { states: state, types: type };
+        if (names === true) {
+          const listed = await admin.listGroups(filter);
+          return printNames(
+            context,
+            listed.map(({ group }) => group),
+          );
+        }
+        const { groups, complete, warnings } = await admin.summarizeGroups(filter);
+        await printListing(context, output, { items: groups, columns });
+        printWarnings(context, warnings);
+        // A script must not take a partial list for the whole one.
+        if (!complete && watch !== true) throw new Exit(exitCodes.error);
       });
     });
 }

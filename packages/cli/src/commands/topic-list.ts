@@ -1,32 +1,59 @@
 import type { Command } from "commander";
-import type { TopicListing } from "@sordini/client";
-import { adminCommand, withAdmin } from "../command.ts";
+import type { TopicSummary } from "@sordini/client";
+import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
-import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
+import { inBytes } from "../output/amounts.ts";
+import { lagSummaryColumns } from "../output/lag.ts";
+import {
+  namesOption,
+  type OutputFormat,
+  outputOption,
+  printListing,
+  printNames,
+  printWarnings,
+} from "../output/listing.ts";
 import type { Column } from "../output/table.ts";
 
-const columns: readonly Column<TopicListing>[] = [
-  { title: "TOPIC", value: (topic) => topic.name },
-  { title: "PARTITIONS", value: (topic) => topic.partitions, align: "right" },
-  { title: "REPLICATION", value: (topic) => topic.replicationFactor, align: "right" },
-  { title: "ID", value: (topic) => topic.topicId },
+interface Options {
+  readonly names?: boolean;
+  readonly output: OutputFormat;
+}
+
+const columns: readonly Column<TopicSummary>[] = [
+  { title: "TOPIC", value: ({ name }) => name },
+  { title: "PARTITIONS", value: ({ partitions }) => partitions, align: "right" },
+  { title: "REPLICATION", value: ({ replicationFactor }) => replicationFactor, align: "right" },
+  { title: "STATE", value: ({ state }) => state },
+  { title: "SIZE", value: sizeText, align: "right" },
+  ...lagSummaryColumns,
 ];
 
 /** `sordini topic list` */
 export function topicList(context: Context): Command {
-  return adminCommand("list", {
-    summary: "List topics by name.",
+  return watchableCommand("list", {
+    summary: "List the topics with their state, their size and the lag of their slowest group.",
     examples: [
       "sordini topic list",
-      "sordini topic list -o json | jq -r '.[] | select(.partitions > 10) | .name'",
+      "sordini topic list -o json | jq -r '.[] | select(.state != \"online\") | .name'",
     ],
   })
+    .addOption(namesOption())
     .addOption(outputOption())
-    .action(async ({ output }: { readonly output: OutputFormat }, command: Command) => {
+    .action(async ({ names, output }: Options, command: Command) => {
       await withAdmin(context, command, async (admin) => {
-        const topics = await admin.listTopics();
-        const items = topics.toSorted((a, b) => (a.name < b.name ? -1 : 1));
-        await printListing(context, output, { items, columns });
+        if (names === true) {
+          const listed = await admin.listTopics();
+          return printNames(context, listed.map(({ name }) => name).sort());
+        }
+        const { topics, warnings } = await admin.summarizeTopics();
+        await printListing(context, output, { items: topics, columns });
+        printWarnings(context, warnings);
       });
     });
+}
+
+/** Formats the size without a space, so that every row has the same number of fields. */
+function sizeText({ sizeBytes }: TopicSummary): string | null {
+  if (sizeBytes === null) return null;
+  return sizeBytes < 1000 ? `${sizeBytes}B` : inBytes(sizeBytes).replace(" ", "");
 }

@@ -1,5 +1,6 @@
 import { Option } from "commander";
 import type { Context } from "../context.ts";
+import { oneLine } from "../errors.ts";
 import { write } from "./byte-sink.ts";
 import { type Column, formatTable } from "./table.ts";
 
@@ -10,6 +11,27 @@ export function outputOption(): Option {
   return new Option("-o, --output <format>", "The output format; jsonl prints one object per line")
     .choices(["table", "json", "jsonl"])
     .default("table");
+}
+
+/** Creates the `--names` option of a listing whose other columns need further requests. */
+export function namesOption(): Option {
+  return new Option("--names", "Print only the names, one per line").conflicts("output");
+}
+
+/** Prints one name per line. Control characters are replaced, as in a table. */
+export function printNames(
+  { stdout }: Pick<Context, "stdout">,
+  names: readonly string[],
+): Promise<void> {
+  return write(stdout, names.map((name) => `${name.replaceAll(/\p{Cc}/gu, "?")}\n`).join(""));
+}
+
+/** Explains the gaps in a listing on stderr, where it does not disturb scripts. */
+export function printWarnings(
+  { stderr }: Pick<Context, "stderr">,
+  warnings: readonly string[],
+): void {
+  for (const warning of warnings) stderr.write(`sordini: ${oneLine(warning)}\n`);
 }
 
 /** A command's result. JSON formats print the items, and the table format uses the columns. */

@@ -1,4 +1,5 @@
 import type { GroupPartitionLag, TopicPartition } from "@sordini/client";
+import { commitAgeColumn, lagSummaryColumns } from "./lag.ts";
 import type { Column } from "./table.ts";
 
 export const partitionColumns: readonly Column<TopicPartition>[] = [
@@ -10,6 +11,7 @@ export const lagColumns: readonly Column<GroupPartitionLag>[] = [
   ...partitionColumns,
   { title: "COMMITTED", value: ({ offset }) => offset, align: "right" },
   { title: "END", value: ({ endOffset }) => endOffset, align: "right" },
-  { title: "LAG", value: ({ lag }) => lag, align: "right" },
+  ...lagSummaryColumns,
+  commitAgeColumn,
   { title: "MEMBER", value: ({ memberId }) => memberId },
 ];

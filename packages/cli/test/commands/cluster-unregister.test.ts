@@ -28,6 +28,7 @@ async function unregister(others: readonly number[]) {
       clusterId: "id",
       controllerId: 1,
       metadataVersion: 1,
+      offlinePartitions: 0,
       brokers: [broker(1, false), broker(2, true), broker(3, true)],
     }),
     electLeaders: async ({ partitions: requested = [], unclean } = {}) => {

@@ -42,7 +42,13 @@ function wait(states: State[], timeout: string, ...more: string[]) {
         leaders: 0,
         fenced: state.fenced.includes(nodeId),
       }));
-      return { clusterId: "id", controllerId: state.controllerId, metadataVersion: 1, brokers };
+      return {
+        clusterId: "id",
+        controllerId: state.controllerId,
+        metadataVersion: 1,
+        offlinePartitions: 0,
+        brokers,
+      };
     },
     describeQuorum: async () => {
       const up = {

@@ -1,15 +1,32 @@
-import { type Admin, ConnectionError, SordiniError, type TopicListing } from "@sordini/client";
+import { type Admin, ConnectionError, SordiniError, type TopicSummary } from "@sordini/client";
 import { describe, expect, test } from "vitest";
 import { type RunResult, runIn } from "../support/console.ts";
 import { FakeClient } from "../support/fake-client.ts";
 
-const flights: TopicListing = {
+const flights: TopicSummary = {
   name: "flights",
   topicId: "id-1",
   partitions: 3,
   replicationFactor: 2,
+  state: "online",
+  offlinePartitions: 0,
+  underReplicatedPartitions: 0,
+  movingPartitions: 0,
+  sizeBytes: 2_345_678,
+  lag: 40,
+  lagMs: 75_900,
 };
-const airports: TopicListing = { ...flights, name: "airports", topicId: "id-2", partitions: 12 };
+const airports: TopicSummary = {
+  ...flights,
+  name: "airports",
+  partitions: 12,
+  state: "offline",
+  sizeBytes: null,
+  lag: null,
+  lagMs: null,
+};
+
+const withoutTopics = { summarizeTopics: async () => ({ topics: [], warnings: [] }) };
 
 /** Runs a command against an admin client that implements only these methods. */
 function runWith(admin: Partial<Admin>, ...commandLine: string[]): Promise<RunResult> {
@@ -17,26 +34,37 @@ function runWith(admin: Partial<Admin>, ...commandLine: string[]): Promise<RunRe
 }
 
 describe("sordini topic list", () => {
-  const listTopics = async () => [flights, airports];
+  const summarizeTopics = async () => ({ topics: [airports, flights], warnings: [] });
 
-  test("prints a table sorted by name", async () => {
-    const { stdout, stderr, exitCode } = await runWith({ listTopics }, "topic", "list");
+  test("prints a table with one word in each cell, and its warnings to stderr", async () => {
+    const warned = async () => ({ topics: [airports, flights], warnings: ["No size"] });
+    const { stdout, stderr, exitCode } = await runWith(
+      { summarizeTopics: warned },
+      "topic",
+      "list",
+    );
     expect(stdout.split("\n")).toEqual([
-      "TOPIC     PARTITIONS  REPLICATION  ID",
-      "airports          12            2  id-2",
-      "flights            3            2  id-1",
+      "TOPIC     PARTITIONS  REPLICATION  STATE      SIZE  LAG  TIME-LAG",
+      "airports          12            2  offline       -    -         -",
+      "flights            3            2  online   2.35MB   40       75s",
       "",
     ]);
-    expect([stderr, exitCode]).toEqual(["", 0]);
+    expect([stderr, exitCode]).toEqual(["sordini: No size\n", 0]);
+  });
+
+  test("prints only the sorted names with --names", async () => {
+    const listTopics = async () => [flights, airports];
+    const { stdout } = await runWith({ listTopics }, "topic", "list", "--names");
+    expect(stdout).toBe("airports\nflights\n");
   });
 
   test("prints JSON or JSON Lines", async () => {
-    const json = await runWith({ listTopics }, "topic", "list", "-o", "json");
+    const json = await runWith({ summarizeTopics }, "topic", "list", "-o", "json");
     expect(JSON.parse(json.stdout)).toEqual([airports, flights]);
-    const { stdout } = await runWith({ listTopics }, "topic", "list", "--output=jsonl");
+    const { stdout } = await runWith({ summarizeTopics }, "topic", "list", "--output=jsonl");
     const lines = stdout.trimEnd().split("\n");
     expect(lines.map((line) => JSON.parse(line) as unknown)).toEqual([airports, flights]);
-    const none = await runWith({ listTopics: async () => [] }, "topic", "list", "-o", "json");
+    const none = await runWith(withoutTopics, "topic", "list", "-o", "json");
     expect(JSON.parse(none.stdout)).toEqual([]);
   });
 
@@ -93,6 +121,7 @@ test("sordini cluster info shows the brokers and the active controller", async (
     clusterId: "c-1",
     controllerId: 2,
     metadataVersion: 1,
+    offlinePartitions: 0,
     brokers: [
       { ...broker, partitions: 3, leaders: 1 },
       { ...broker, nodeId: 2, port: 9093, rack: "b", fenced: true, partitions: 0, leaders: 0 },
@@ -135,7 +164,13 @@ test("sordini quorum status shows how far each voter is behind", async () => {
     observers: [],
     configuredVoterCount: 3,
   });
-  const cluster = { clusterId: "c", controllerId: null, metadataVersion: 1, brokers: [] };
+  const cluster = {
+    clusterId: "c",
+    controllerId: null,
+    metadataVersion: 1,
+    offlinePartitions: 0,
+    brokers: [],
+  };
   const admin = { describeQuorum, describeCluster: async () => cluster };
   const { stdout, stderr } = await runWith(admin, "quorum", "status");
   expect(stderr).toContain("there is no active controller");
@@ -243,7 +278,7 @@ describe("changes", () => {
 });
 
 describe("the cluster's address", () => {
-  const client = new FakeClient({ admin: { listTopics: async () => [] } });
+  const client = new FakeClient({ admin: withoutTopics });
   const environment = { SORDINI_BOOTSTRAP: "env:1" };
 
   test.each([
@@ -270,7 +305,7 @@ describe("the cluster's address", () => {
 
 describe("errors", () => {
   function refusing(error: Error): Partial<Admin> {
-    return { listTopics: () => Promise.reject(error) };
+    return { summarizeTopics: () => Promise.reject(error) };
   }
 
   test.each([

@@ -1,4 +1,4 @@
-import { type Endpoint, readinessWaitMsMax } from "@sordini/base";
+import type { Endpoint } from "@sordini/base";
 import {
   adminService,
   clientService,
@@ -48,6 +48,7 @@ import type {
   GroupReset,
   ResetOffset,
 } from "../types/group-admin.ts";
+import type { HealthOptions } from "../types/health-admin.ts";
 import type { QuotaChange, QuotaDescription, QuotaEntity } from "../types/quota-admin.ts";
 import type { TransactionDescription, TransactionFilter } from "../types/transaction-admin.ts";
 import type { NewUser, UserDescription } from "../types/user-admin.ts";
@@ -55,7 +56,6 @@ import type { OnWaiting } from "../types/waiting.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { checkArray, checkNames, checkTypes, checkOptionNames } from "../options.ts";
-import { pause, retryDelayMs } from "../waiting.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import { checkAcl, createAcls, deleteAcls, describeAcls } from "./acls.ts";
 import type { AdminCalls } from "./calls.ts";
@@ -65,11 +65,15 @@ import { describeLogDirs } from "./describe-log-dirs.ts";
 import { type ElectionOptions, electLeaders } from "./elect-leaders.ts";
 import { listEvents } from "./events.ts";
 import { listConnections } from "./list-connections.ts";
-import { deleteGroupOffsets, describeLag, isCommitted, storedOffsets } from "./group-offsets.ts";
+import { deleteGroupOffsets, isCommitted, storedOffsets } from "./group-offsets.ts";
 import { deleteGroup, describeGroup, eachGroup, listGroups } from "./groups.ts";
-import { sendInChunks, type Outcome, throwIfFailed, valuesOf } from "./items.ts";
+import { sendInChunks, throwIfFailed, valuesOf } from "./items.ts";
 import { expandPartitions } from "../cluster/topic-partitions.ts";
 import { alterQuotas, describeQuotas } from "./quotas.ts";
+import { describeGroupLag } from "./group-lag.ts";
+import { summarizeGroups } from "./group-survey.ts";
+import { checkHealth, checkStop } from "./health.ts";
+import { summarizeTopics } from "./topic-summaries.ts";
 import { resetOffsets } from "./reset-offsets.ts";
 import { abortTransaction, describeTransaction, listTransactions } from "./transactions.ts";
 import {
@@ -77,17 +81,18 @@ import {
   isValidateOnly,
   resourceName,
   resourceOutcome,
-  toBroker,
   toChange,
+  toCluster,
   toDescription,
   toNewPartitions,
   toListing,
   toNewTopic,
   topicOutcome,
   toEndpoint,
-  toReplica,
+  toQuorum,
 } from "./translate.ts";
 import { deleteUser, describeUsers, setUser } from "./users.ts";
+import { waitForLeaders } from "./wait-for-leaders.ts";
 
 export interface AdminContext {
   readonly runtime: Runtime;
@@ -138,7 +143,7 @@ export class ClusterAdmin implements Admin {
       const request = { topics: chunk, validateOnly, timeoutMs: this.#timeoutMs };
       return (await this.#call(adminService.createTopics, request)).topics.map(topicOutcome);
     });
-    if (!validateOnly) await this.#waitForLeaders(created);
+    if (!validateOnly) await waitForLeaders(this.#context, created);
     return valuesOf(created, ({ name, topicId, partitions, replicationFactor }) => ({
       name,
       topicId: topicId || null,
@@ -186,7 +191,7 @@ export class ClusterAdmin implements Admin {
       const request = { topics: chunk, validateOnly, timeoutMs: this.#timeoutMs };
       return (await this.#call(adminService.createPartitions, request)).topics.map(topicOutcome);
     });
-    if (!validateOnly) await this.#waitForLeaders(results);
+    if (!validateOnly) await waitForLeaders(this.#context, results);
     throwIfFailed(results);
   }
 
@@ -230,31 +235,13 @@ export class ClusterAdmin implements Admin {
   }
 
   async describeCluster(): Promise<ClusterDescription> {
-    const { clusterId, controllerId, brokers, metadataVersion } = await this.#call(
-      adminService.describeCluster,
-      {},
-      readOnlyCall,
-    );
-    return {
-      clusterId,
-      controllerId: controllerId < 0 ? null : controllerId,
-      brokers: brokers.map(toBroker),
-      metadataVersion: metadataVersion || 1,
-    };
+    return toCluster(await this.#call(adminService.describeCluster, {}, readOnlyCall));
   }
 
   async describeQuorum(): Promise<QuorumDescription> {
     const quorum = await this.#call(adminService.describeQuorum, {}, readOnlyCall);
     if (quorum.errorCode !== 0) throw errorOf(quorum.errorCode, quorum.errorMessage);
-    const { leaderId, leaderEpoch, highWatermark, voters, observers } = quorum;
-    return {
-      leaderId,
-      leaderEpoch,
-      highWatermark,
-      voters: voters.map(toReplica),
-      observers: observers.map(toReplica),
-      configuredVoterCount: quorum.configuredVoterCount || null,
-    };
+    return toQuorum(quorum);
   }
 
   async addQuorumVoter(voter: NewQuorumVoter): Promise<QuorumVoter[]> {
@@ -336,6 +323,22 @@ export class ClusterAdmin implements Admin {
     return nodeIds?.map((nodeId) => brokerIn(cluster, nodeId)) ?? cluster.brokers;
   }
 
+  checkHealth(options: HealthOptions = {}) {
+    return checkHealth(this.#context.leaders, options);
+  }
+
+  checkStop(nodeId: number) {
+    return checkStop(this.#context.leaders, nodeId);
+  }
+
+  summarizeTopics() {
+    return this.#withRequestContext(summarizeTopics);
+  }
+
+  summarizeGroups(filter: GroupFilter = {}) {
+    return this.#withRequestContext((context) => summarizeGroups(context, filter));
+  }
+
   createAcls(acls: readonly NewAcl[]): Promise<void> {
     return createAcls(this.#calls, acls);
   }
@@ -361,7 +364,7 @@ export class ClusterAdmin implements Admin {
   }
 
   describeGroupLag(groups: readonly string[]): Promise<GroupLag[]> {
-    return this.#withRequestContext((context) => eachGroup(context, groups, describeLag));
+    return this.#withRequestContext((context) => describeGroupLag(context, groups));
   }
 
   async listGroupOffsets(group: string): Promise<GroupOffset[]> {
@@ -458,22 +461,5 @@ export class ClusterAdmin implements Admin {
   /** Runs a call to leaders or coordinators, and reports it to `onWaiting` if it is slow. */
   #withRequestContext<T>(call: (context: LeadersContext) => Promise<T>): Promise<T> {
     return this.#waiting((wait) => call({ ...this.#context.leaders, wait }));
-  }
-
-  /**
-   * Waits until every partition of the topics has a leader, so that the caller's next request need
-   * not retry. Brokers learn of a topic shortly after the controller commits it. The wait is
-   * bounded because a partition may have no live replica.
-   */
-  async #waitForLeaders(topics: readonly Outcome<unknown>[]): Promise<void> {
-    const names = topics.filter(({ error }) => error === null).map(({ name }) => name);
-    if (names.length === 0) return;
-    const { metadata, runtime } = this.#context;
-    const { clock, rng } = runtime;
-    const deadlineMs = clock.monotonicMs() + readinessWaitMsMax;
-    for (let attempt = 1; clock.monotonicMs() < deadlineMs; attempt++) {
-      if (await metadata.haveLeaders(names)) return;
-      await pause(runtime, retryDelayMs(rng, attempt));
-    }
   }
 }

@@ -8,9 +8,10 @@ import { sortPartitions } from "../cluster/topic-partitions.ts";
 /** Describes one broker's log directories. Does not retry: a failure is part of the result. */
 export async function describeLogDirs(
   brokers: Brokers,
-  { nodeId, host, port }: BrokerDescription,
+  { nodeId, host, port }: Pick<BrokerDescription, "nodeId" | "host" | "port">,
+  timeoutMs = 5 * attemptTimeoutMsMax,
 ): Promise<BrokerLogDirs> {
-  const ms = Math.min(5 * attemptTimeoutMsMax, brokers.requestTimeoutMs);
+  const ms = Math.min(timeoutMs, brokers.requestTimeoutMs);
   const call = { method: adminService.describeLogDirs, request: {}, ms };
   const response = await settled(`broker ${nodeId}`, brokers.callAtLeader({ host, port }, call));
   if (response.error !== null) return { nodeId, logDirs: [], error: response.error };

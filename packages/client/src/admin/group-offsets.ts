@@ -5,16 +5,11 @@ import { type FoundOffset, listOffsets, offsetKinds } from "../cluster/offsets.t
 import { SordiniError } from "../errors.ts";
 import { groupOffsetsPerRequestMax } from "../limits.ts";
 import { checkArray } from "../options.ts";
-import type { GroupLag, GroupOffset } from "../types/group-admin.ts";
+import type { GroupOffset } from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { checkGroup, describeGroup } from "./groups.ts";
+import { checkGroup } from "./groups.ts";
 import { type ItemResponse, sendInChunks, outcomeOf, valuesOf } from "./items.ts";
-import {
-  indexByPartition,
-  sortPartitions,
-  partitionName,
-  toTopicPartition,
-} from "../cluster/topic-partitions.ts";
+import { indexByPartition, partitionName, toTopicPartition } from "../cluster/topic-partitions.ts";
 
 /** Returns all stored offsets, including the -2 and -1 that kafkajs commits for a reset. */
 export async function storedOffsets(
@@ -32,34 +27,6 @@ export function isCommitted({ offset }: GroupOffset): boolean {
   return offset >= 0;
 }
 
-/** Reads committed offsets before end offsets, so that the lag is never negative. */
-export async function describeLag(context: LeadersContext, group: string): Promise<GroupLag> {
-  const [description, stored] = await Promise.all([
-    describeGroup(context, group),
-    storedOffsets(context, group),
-  ]);
-  const assigned = description.members.flatMap(({ memberId, assignment }) =>
-    assignment.map((topicPartition) => ({ ...topicPartition, memberId })),
-  );
-  const [owners, committed] = [
-    indexByPartition(assigned),
-    indexByPartition(stored.filter(isCommitted)),
-  ];
-  const topicPartitions = sortPartitions([...assigned, ...stored].map(toTopicPartition));
-  const bounds = await findBounds(context, topicPartitions);
-  const partitions = topicPartitions.map((topicPartition, index) => {
-    const offset = committed.get(partitionName(topicPartition))?.offset ?? null;
-    const memberId = owners.get(partitionName(topicPartition))?.memberId ?? null;
-    const log = bounds[index] as Bounds | SordiniError;
-    if (log instanceof SordiniError) {
-      return { ...topicPartition, offset, endOffset: null, lag: null, memberId, error: log };
-    }
-    const lag = offset === null ? null : log.end - clamped(offset, log);
-    return { ...topicPartition, offset, endOffset: log.end, lag, memberId, error: null };
-  });
-  return { ...description, partitions };
-}
-
 /** A partition's log start offset and high watermark. */
 export interface Bounds {
   readonly start: number;
@@ -75,11 +42,7 @@ export async function findBounds(
   context: LeadersContext,
   topicPartitions: readonly TopicPartition[],
 ): Promise<(Bounds | SordiniError)[]> {
-  const { metadata } = context;
-  const isNew = ({ topic, partition }: TopicPartition): boolean =>
-    partition >= (metadata.topic(topic)?.partitions.length ?? Number.POSITIVE_INFINITY);
-  // The group may be reading partitions that were added since the last metadata refresh.
-  if (topicPartitions.some(isNew)) await metadata.tryRefresh();
+  await context.metadata.include(topicPartitions);
   const at = (timestampMs: number) => {
     const queries = topicPartitions.map(({ topic, partition }) => ({
       topic,

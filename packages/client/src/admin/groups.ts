@@ -3,8 +3,9 @@ import { inChunks } from "../cluster/chunks.ts";
 import { callCoordinator } from "../cluster/coordinators.ts";
 import { callLeaders, type LeadersContext } from "../cluster/leader-calls.ts";
 import { SordiniError } from "../errors.ts";
-import { coordinatorCallMs, concurrentGroupsMax } from "../limits.ts";
+import { coordinatorCallMs, concurrentGroupsMax, surveyCallMs } from "../limits.ts";
 import { checkArray, checkTypes, checkOptionNames, formatValue } from "../options.ts";
+import type { Address } from "../runtime/address.ts";
 import type {
   GroupDescription,
   GroupFilter,
@@ -14,7 +15,7 @@ import type {
 } from "../types/group-admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { internalPartitions } from "./internal-topics.ts";
-import { settled, valuesOf } from "./items.ts";
+import { type Outcome, settled, valuesOf } from "./items.ts";
 import { sortPartitions } from "../cluster/topic-partitions.ts";
 
 const offsetsTopic = "__consumer_offsets";
@@ -27,33 +28,52 @@ const groupStates: readonly GroupState[] = [
   "Reconciling",
 ];
 
-/**
- * Lists groups by querying the leader of each `__consumer_offsets` partition. Kafka's clients query
- * each broker instead, and so miss groups whose coordinator is changing.
- */
+/** The groups in one partition of `__consumer_offsets`, and the address of its leader. */
+export interface CoordinatedGroups {
+  readonly coordinator: Address;
+  readonly groups: readonly GroupListing[];
+}
+
+/** See `Admin.listGroups`. */
 export async function listGroups(
   context: LeadersContext,
   filter: GroupFilter,
 ): Promise<GroupListing[]> {
+  const { lists, error } = await listGroupsByCoordinator(context, filter);
+  if (error !== null) throw error;
+  return lists.flatMap(({ groups }) => groups).sort((a, b) => (a.group < b.group ? -1 : 1));
+}
+
+/**
+ * Lists groups by querying the leader of each `__consumer_offsets` partition. Kafka's clients query
+ * each broker instead, and so miss groups whose coordinator is changing. `error` is that of the
+ * first partition that could not be listed.
+ */
+export async function listGroupsByCoordinator(
+  context: LeadersContext,
+  filter: GroupFilter,
+): Promise<{ readonly lists: CoordinatedGroups[]; readonly error: SordiniError | null }> {
   const isWanted = matcherOf(filter);
+  const ms = context.retryMs === undefined ? coordinatorCallMs : surveyCallMs;
   const listed = await callLeaders(context, await internalPartitions(context, offsetsTopic), {
-    send: async (address, routed) => {
+    send: async (coordinator, routed) => {
       const request = { partitions: routed.map(({ query }) => query.partition) };
-      const call = { method: adminService.listGroups, request, ms: coordinatorCallMs };
-      const { partitions } = await context.brokers.callAtLeader(address, call);
+      const call = { method: adminService.listGroups, request, ms };
+      const { partitions } = await context.brokers.callAtLeader(coordinator, call);
       return partitions.map(({ errorCode, errorMessage, groups }) => {
-        return { errorCode, errorMessage, groups, currentLeader: null };
+        return { errorCode, errorMessage, groups, coordinator, currentLeader: null };
       });
     },
-    toResult: (_, { groups }) => groups.map((each) => toListing(each.groupId, each)),
-    onError: (_, error) => {
-      throw error;
-    },
+    toResult: (_, { groups, coordinator }): CoordinatedGroups | SordiniError => ({
+      coordinator,
+      groups: groups.map((each) => toListing(each.groupId, each)).filter(isWanted),
+    }),
+    onError: (_, error) => error,
   });
-  return listed
-    .flat()
-    .filter(isWanted)
-    .sort((a, b) => (a.group < b.group ? -1 : 1));
+  return {
+    lists: listed.flatMap((each) => (each instanceof SordiniError ? [] : [each])),
+    error: listed.find((each) => each instanceof SordiniError) ?? null,
+  };
 }
 
 function matcherOf(filter: GroupFilter) {
@@ -116,12 +136,20 @@ export async function eachGroup<Value>(
   groups: readonly string[],
   send: (context: LeadersContext, group: string) => Promise<Value>,
 ): Promise<Value[]> {
+  return valuesOf(await settleEachGroup(context, groups, send), (value) => value);
+}
+
+/** Like `eachGroup`, but resolves to the outcome of each group. */
+export async function settleEachGroup<Value>(
+  context: LeadersContext,
+  groups: readonly string[],
+  send: (context: LeadersContext, group: string) => Promise<Value>,
+): Promise<Outcome<Value>[]> {
   checkArray(groups, "groups");
   for (const group of groups) checkGroup(group);
-  const outcomes = await inChunks(groups, concurrentGroupsMax, (chunk) =>
+  return inChunks(groups, concurrentGroupsMax, (chunk) =>
     Promise.all(chunk.map((group) => settled(group, send(context, group)))),
   );
-  return valuesOf(outcomes, (value) => value);
 }
 
 /** Accepts the empty group id, because old Kafka clients commit offsets under it. */

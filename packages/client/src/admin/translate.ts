@@ -9,6 +9,7 @@ import type {
   ConfigChange,
   ConfigResource,
   NewTopic,
+  QuorumDescription,
   QuorumReplica,
   ReplicaAssignment,
   TopicDescription,
@@ -117,9 +118,28 @@ export function toDescription(topic: Metadata["topics"][number]): TopicDescripti
   };
 }
 
-export function toBroker(broker: Cluster["brokers"][number]): BrokerDescription {
+function toBroker(broker: Cluster["brokers"][number]): BrokerDescription {
   const { nodeId, host, port, rack, fenced, partitions, leaders } = broker;
   return { nodeId, host, port, rack: rack === "" ? null : rack, fenced, partitions, leaders };
+}
+
+export function toCluster(cluster: Cluster): ClusterDescription {
+  const { clusterId, controllerId, brokers, metadataVersion, offlinePartitions } = cluster;
+  return {
+    clusterId,
+    controllerId: controllerId < 0 ? null : controllerId,
+    brokers: brokers.map(toBroker),
+    metadataVersion: metadataVersion || 1,
+    offlinePartitions: offlinePartitions ?? null,
+  };
+}
+
+/** Returns the replicas that should be in sync. A move's new replicas need not be (KIP-352). */
+export function settledReplicas({
+  replicas,
+  adding,
+}: Metadata["topics"][number]["partitions"][number]): number[] {
+  return replicas.filter((nodeId) => !adding.includes(nodeId));
 }
 
 /** Returns the broker with this id. Throws BROKER_ID_NOT_REGISTERED if there is none. */
@@ -138,7 +158,19 @@ export function toEndpoint(text: string): Endpoint {
   throw new SordiniError("INVALID_REQUEST", `A voter's endpoint must be host:port, got "${text}"`);
 }
 
-export function toReplica(replica: Quorum["voters"][number]): QuorumReplica {
+export function toQuorum(quorum: Quorum): QuorumDescription {
+  const { leaderId, leaderEpoch, highWatermark, voters, observers } = quorum;
+  return {
+    leaderId,
+    leaderEpoch,
+    highWatermark,
+    voters: voters.map(toReplica),
+    observers: observers.map(toReplica),
+    configuredVoterCount: quorum.configuredVoterCount || null,
+  };
+}
+
+function toReplica(replica: Quorum["voters"][number]): QuorumReplica {
   const { nodeId, directoryId, logEndOffset, lastContactMs, lastCaughtUpMs } = replica;
   return {
     nodeId,

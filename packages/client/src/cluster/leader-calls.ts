@@ -18,6 +18,8 @@ export interface LeadersContext {
   readonly topicTimeoutMs: number;
   /** If true, offset lookups treat the last stable offset as the end of a partition. */
   readonly readsCommitted?: boolean;
+  /** How long `callLeaders` retries, if that should be less than the request timeout. */
+  readonly retryMs?: number;
   readonly signal?: AbortSignal | undefined;
   /** Tracks what the call is waiting for, for `onWaiting`. */
   readonly wait?: Wait | undefined;
@@ -58,7 +60,8 @@ export async function callLeaders<Query extends TopicPartition, Result extends L
 ): Promise<A[]> {
   const { brokers, metadata, runtime, signal, wait } = context;
   const { clock, rng } = runtime;
-  const deadlineMs = clock.monotonicMs() + brokers.requestTimeoutMs;
+  const retryMs = Math.min(context.retryMs ?? Infinity, brokers.requestTimeoutMs);
+  const deadlineMs = clock.monotonicMs() + retryMs;
   const found = new Map<Query, A>();
   const fail = (query: Query, error: SordiniError): void => {
     found.set(query, leaderCall.onError(query, error));

@@ -5,6 +5,7 @@ import { attemptTimeoutMsMax, lagMsMax, namesPerRequestMax } from "../limits.ts"
 import { checkWellFormed } from "../options.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import type { PartitionDescription } from "../types/admin.ts";
+import type { TopicPartition } from "../types/topic.ts";
 import { abortable, pause, retryDelayMs, bulkRetryDelayMs, within } from "../waiting.ts";
 import type { Address } from "../runtime/address.ts";
 import type { OnFailed } from "./attempts.ts";
@@ -135,6 +136,20 @@ export class Metadata {
     } finally {
       this.#searches.delete(search);
     }
+  }
+
+  /**
+   * Fetches the partitions that are not cached yet in one refresh. Without it, looking up many
+   * topics would take one refresh each, and partitions that were just added would be unknown.
+   */
+  async include(partitions: readonly TopicPartition[]): Promise<void> {
+    const unknown = partitions.filter(
+      ({ topic, partition }) => this.#topics.get(topic)?.partitions[partition] === undefined,
+    );
+    if (unknown.length === 0) return;
+    for (const { topic } of unknown) this.#interests.add(topic);
+    await this.#awaitRefreshInFlight();
+    await this.tryRefresh();
   }
 
   /** Makes one lookup attempt. Returns null if the caller should try again. */

@@ -15,6 +15,7 @@ import type {
   GroupReset,
   ResetOffset,
 } from "./group-admin.ts";
+import type { HealthAdmin } from "./health-admin.ts";
 import type { TransactionDescription, TransactionFilter } from "./transaction-admin.ts";
 import type { UserAdmin } from "./user-admin.ts";
 
@@ -135,6 +136,8 @@ export interface ClusterDescription {
   readonly brokers: readonly BrokerDescription[];
   /** The finalized level of `metadata.version`. See `finalizeMetadataVersion`. */
   readonly metadataVersion: number;
+  /** The number of partitions without a leader, or null if the broker is too old to report it. */
+  readonly offlinePartitions: number | null;
 }
 
 /** A registered broker. */
@@ -256,7 +259,13 @@ export interface LogDirDescription {
  * first error, whose `items` lists every result. The exceptions are calls whose results have their
  * own `error` field: those resolve.
  */
-export interface Admin extends AclAdmin, EventAdmin, UserAdmin, QuotaAdmin, AsyncDisposable {
+export interface Admin
+  extends AclAdmin,
+    EventAdmin,
+    HealthAdmin,
+    UserAdmin,
+    QuotaAdmin,
+    AsyncDisposable {
   /**
    * Creates topics, and waits up to 5 s for their partitions to have leaders. Rejects with
    * `TOPIC_ALREADY_EXISTS` if a name is taken.

@@ -84,6 +84,13 @@ export interface GroupPartitionLag extends TopicPartition {
   readonly endOffset: number | null;
   /** The offsets left to read, excluding deleted ones. Null if `offset` or `endOffset` is null. */
   readonly lag: number | null;
+  /**
+   * The age of the oldest record that is left to read, by its timestamp. It is 0 if only
+   * transaction markers or aborted records are left, and null if it is unknown.
+   */
+  readonly lagMs: number | null;
+  /** The time since the offset was committed, or null if that is unknown or there is no offset. */
+  readonly commitAgeMs: number | null;
   /** The member that owns the partition, or null if it is unassigned. */
   readonly memberId: string | null;
   /** Why the end offset is unknown, for example because the partition has no leader. */

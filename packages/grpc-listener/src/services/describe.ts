@@ -33,6 +33,8 @@ export async function describeCluster(
       const endpoint = endpoints.find(({ listener }) => listener === context.caller.listener);
       return { nodeId, rack, fenced, ...endpoint, ...counts.get(nodeId) };
     }),
+    // A partition without a leader is counted under the id -1.
+    offlinePartitions: counts.get(-1)?.leaders ?? 0,
   };
 }
 

@@ -1,13 +1,13 @@
 import { abbreviateDirectoryId } from "@sordini/base";
 import type { QuorumDescription, QuorumReplica, QuorumVoters } from "@sordini/metadata";
-import type { adminService, ReceivedResponseOf, ResponseOf } from "@sordini/rpc";
+import type { adminService, ReceivedResponseOf } from "@sordini/rpc";
 
 // Directory ids are shortened before they leave a controller, because a full id would let the
 // receiver impersonate that controller (docs/adr/0021).
 
 type DescribeQuorum = typeof adminService.describeQuorum;
 
-export function toQuorumResponse(quorum: QuorumDescription): ResponseOf<DescribeQuorum> {
+export function toQuorumResponse(quorum: QuorumDescription) {
   const toMessage = ({ logEnd, directoryId, ...replica }: QuorumReplica) => ({
     ...replica,
     directoryId: abbreviateDirectoryId(directoryId),

@@ -1640,6 +1640,12 @@ export namespace sordini {
                 /** Partition isr. */
                 isr: number[];
 
+                /** Partition adding. */
+                adding: number[];
+
+                /** Partition removing. */
+                removing: number[];
+
                 /**
                  * Creates a new Partition instance using the specified properties.
                  * @param [properties] Properties to set
@@ -1686,6 +1692,12 @@ export namespace sordini {
 
                     /** Partition isr */
                     isr?: (number[]|null);
+
+                    /** Partition adding */
+                    adding?: (number[]|null);
+
+                    /** Partition removing */
+                    removing?: (number[]|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -7383,6 +7395,9 @@ export namespace sordini {
                 /** DescribeClusterResponse metadataVersion. */
                 metadataVersion: number;
 
+                /** DescribeClusterResponse offlinePartitions. */
+                offlinePartitions?: (number|null);
+
                 /**
                  * Creates a new DescribeClusterResponse instance using the specified properties.
                  * @param [properties] Properties to set
@@ -7426,6 +7441,9 @@ export namespace sordini {
 
                     /** DescribeClusterResponse metadataVersion */
                     metadataVersion?: (number|null);
+
+                    /** DescribeClusterResponse offlinePartitions */
+                    offlinePartitions?: (number|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -13620,6 +13638,634 @@ export namespace sordini {
 
                 /** Shape of a ReadEventsResponse. */
                 type $Shape = sordini.operations.v1.ReadEventsResponse.$Properties;
+            }
+
+            /**
+             * Properties of an InspectClusterRequest.
+             * @deprecated Use sordini.operations.v1.InspectClusterRequest.$Properties instead.
+             */
+            interface IInspectClusterRequest extends sordini.operations.v1.InspectClusterRequest.$Properties {
+            }
+
+            /** Represents an InspectClusterRequest. */
+            class InspectClusterRequest {
+
+                /**
+                 * Constructs a new InspectClusterRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.InspectClusterRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** InspectClusterRequest brokerId. */
+                brokerId?: (number|null);
+
+                /**
+                 * Creates a new InspectClusterRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns InspectClusterRequest instance
+                 */
+                static create(properties: sordini.operations.v1.InspectClusterRequest.$Shape): sordini.operations.v1.InspectClusterRequest & sordini.operations.v1.InspectClusterRequest.$Shape;
+                static create(properties?: sordini.operations.v1.InspectClusterRequest.$Properties): sordini.operations.v1.InspectClusterRequest;
+
+                /**
+                 * Encodes the specified InspectClusterRequest message. Does not implicitly {@link sordini.operations.v1.InspectClusterRequest.verify|verify} messages.
+                 * @param message InspectClusterRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.InspectClusterRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an InspectClusterRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.InspectClusterRequest & sordini.operations.v1.InspectClusterRequest.$Shape} InspectClusterRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.InspectClusterRequest & sordini.operations.v1.InspectClusterRequest.$Shape;
+            }
+
+            namespace InspectClusterRequest {
+
+                /** Properties of an InspectClusterRequest. */
+                interface $Properties {
+
+                    /** InspectClusterRequest brokerId */
+                    brokerId?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an InspectClusterRequest. */
+                type $Shape = sordini.operations.v1.InspectClusterRequest.$Properties;
+            }
+
+            /**
+             * Properties of an InspectClusterResponse.
+             * @deprecated Use sordini.operations.v1.InspectClusterResponse.$Properties instead.
+             */
+            interface IInspectClusterResponse extends sordini.operations.v1.InspectClusterResponse.$Properties {
+            }
+
+            /** Represents an InspectClusterResponse. */
+            class InspectClusterResponse {
+
+                /**
+                 * Constructs a new InspectClusterResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.InspectClusterResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** InspectClusterResponse isCurrent. */
+                isCurrent: boolean;
+
+                /** InspectClusterResponse quorum. */
+                quorum?: (sordini.admin.v1.DescribeQuorumResponse.$Properties|null);
+
+                /** InspectClusterResponse brokers. */
+                brokers: sordini.operations.v1.InspectedBroker.$Properties[];
+
+                /** InspectClusterResponse partitions. */
+                partitions: sordini.operations.v1.PartitionGroup.$Properties[];
+
+                /**
+                 * Creates a new InspectClusterResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns InspectClusterResponse instance
+                 */
+                static create(properties: sordini.operations.v1.InspectClusterResponse.$Shape): sordini.operations.v1.InspectClusterResponse & sordini.operations.v1.InspectClusterResponse.$Shape;
+                static create(properties?: sordini.operations.v1.InspectClusterResponse.$Properties): sordini.operations.v1.InspectClusterResponse;
+
+                /**
+                 * Encodes the specified InspectClusterResponse message. Does not implicitly {@link sordini.operations.v1.InspectClusterResponse.verify|verify} messages.
+                 * @param message InspectClusterResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.InspectClusterResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an InspectClusterResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.InspectClusterResponse & sordini.operations.v1.InspectClusterResponse.$Shape} InspectClusterResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.InspectClusterResponse & sordini.operations.v1.InspectClusterResponse.$Shape;
+            }
+
+            namespace InspectClusterResponse {
+
+                /** Properties of an InspectClusterResponse. */
+                interface $Properties {
+
+                    /** InspectClusterResponse isCurrent */
+                    isCurrent?: (boolean|null);
+
+                    /** InspectClusterResponse quorum */
+                    quorum?: (sordini.admin.v1.DescribeQuorumResponse.$Properties|null);
+
+                    /** InspectClusterResponse brokers */
+                    brokers?: (sordini.operations.v1.InspectedBroker.$Properties[]|null);
+
+                    /** InspectClusterResponse partitions */
+                    partitions?: (sordini.operations.v1.PartitionGroup.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an InspectClusterResponse. */
+                type $Shape = sordini.operations.v1.InspectClusterResponse.$Properties;
+            }
+
+            /**
+             * Properties of an InspectedBroker.
+             * @deprecated Use sordini.operations.v1.InspectedBroker.$Properties instead.
+             */
+            interface IInspectedBroker extends sordini.operations.v1.InspectedBroker.$Properties {
+            }
+
+            /** Represents an InspectedBroker. */
+            class InspectedBroker {
+
+                /**
+                 * Constructs a new InspectedBroker.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.InspectedBroker.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** InspectedBroker nodeId. */
+                nodeId: number;
+
+                /** InspectedBroker host. */
+                host: string;
+
+                /** InspectedBroker port. */
+                port: number;
+
+                /** InspectedBroker isFenced. */
+                isFenced: boolean;
+
+                /** InspectedBroker mode. */
+                mode: string;
+
+                /**
+                 * Creates a new InspectedBroker instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns InspectedBroker instance
+                 */
+                static create(properties: sordini.operations.v1.InspectedBroker.$Shape): sordini.operations.v1.InspectedBroker & sordini.operations.v1.InspectedBroker.$Shape;
+                static create(properties?: sordini.operations.v1.InspectedBroker.$Properties): sordini.operations.v1.InspectedBroker;
+
+                /**
+                 * Encodes the specified InspectedBroker message. Does not implicitly {@link sordini.operations.v1.InspectedBroker.verify|verify} messages.
+                 * @param message InspectedBroker message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.InspectedBroker.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an InspectedBroker message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.InspectedBroker & sordini.operations.v1.InspectedBroker.$Shape} InspectedBroker
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.InspectedBroker & sordini.operations.v1.InspectedBroker.$Shape;
+            }
+
+            namespace InspectedBroker {
+
+                /** Properties of an InspectedBroker. */
+                interface $Properties {
+
+                    /** InspectedBroker nodeId */
+                    nodeId?: (number|null);
+
+                    /** InspectedBroker host */
+                    host?: (string|null);
+
+                    /** InspectedBroker port */
+                    port?: (number|null);
+
+                    /** InspectedBroker isFenced */
+                    isFenced?: (boolean|null);
+
+                    /** InspectedBroker mode */
+                    mode?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an InspectedBroker. */
+                type $Shape = sordini.operations.v1.InspectedBroker.$Properties;
+            }
+
+            /**
+             * Properties of a PartitionGroup.
+             * @deprecated Use sordini.operations.v1.PartitionGroup.$Properties instead.
+             */
+            interface IPartitionGroup extends sordini.operations.v1.PartitionGroup.$Properties {
+            }
+
+            /** Represents a PartitionGroup. */
+            class PartitionGroup {
+
+                /**
+                 * Constructs a new PartitionGroup.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.PartitionGroup.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** PartitionGroup count. */
+                count: number;
+
+                /** PartitionGroup examples. */
+                examples: string[];
+
+                /** PartitionGroup hasLeader. */
+                hasLeader: boolean;
+
+                /** PartitionGroup replicas. */
+                replicas: number[];
+
+                /** PartitionGroup isr. */
+                isr: number[];
+
+                /** PartitionGroup minIsr. */
+                minIsr: number;
+
+                /**
+                 * Creates a new PartitionGroup instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns PartitionGroup instance
+                 */
+                static create(properties: sordini.operations.v1.PartitionGroup.$Shape): sordini.operations.v1.PartitionGroup & sordini.operations.v1.PartitionGroup.$Shape;
+                static create(properties?: sordini.operations.v1.PartitionGroup.$Properties): sordini.operations.v1.PartitionGroup;
+
+                /**
+                 * Encodes the specified PartitionGroup message. Does not implicitly {@link sordini.operations.v1.PartitionGroup.verify|verify} messages.
+                 * @param message PartitionGroup message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.PartitionGroup.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a PartitionGroup message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.PartitionGroup & sordini.operations.v1.PartitionGroup.$Shape} PartitionGroup
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.PartitionGroup & sordini.operations.v1.PartitionGroup.$Shape;
+            }
+
+            namespace PartitionGroup {
+
+                /** Properties of a PartitionGroup. */
+                interface $Properties {
+
+                    /** PartitionGroup count */
+                    count?: (number|null);
+
+                    /** PartitionGroup examples */
+                    examples?: (string[]|null);
+
+                    /** PartitionGroup hasLeader */
+                    hasLeader?: (boolean|null);
+
+                    /** PartitionGroup replicas */
+                    replicas?: (number[]|null);
+
+                    /** PartitionGroup isr */
+                    isr?: (number[]|null);
+
+                    /** PartitionGroup minIsr */
+                    minIsr?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a PartitionGroup. */
+                type $Shape = sordini.operations.v1.PartitionGroup.$Properties;
+            }
+
+            /**
+             * Properties of an InspectBrokerRequest.
+             * @deprecated Use sordini.operations.v1.InspectBrokerRequest.$Properties instead.
+             */
+            interface IInspectBrokerRequest extends sordini.operations.v1.InspectBrokerRequest.$Properties {
+            }
+
+            /** Represents an InspectBrokerRequest. */
+            class InspectBrokerRequest {
+
+                /**
+                 * Constructs a new InspectBrokerRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.InspectBrokerRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /**
+                 * Creates a new InspectBrokerRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns InspectBrokerRequest instance
+                 */
+                static create(properties: sordini.operations.v1.InspectBrokerRequest.$Shape): sordini.operations.v1.InspectBrokerRequest & sordini.operations.v1.InspectBrokerRequest.$Shape;
+                static create(properties?: sordini.operations.v1.InspectBrokerRequest.$Properties): sordini.operations.v1.InspectBrokerRequest;
+
+                /**
+                 * Encodes the specified InspectBrokerRequest message. Does not implicitly {@link sordini.operations.v1.InspectBrokerRequest.verify|verify} messages.
+                 * @param message InspectBrokerRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.InspectBrokerRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an InspectBrokerRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.InspectBrokerRequest & sordini.operations.v1.InspectBrokerRequest.$Shape} InspectBrokerRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.InspectBrokerRequest & sordini.operations.v1.InspectBrokerRequest.$Shape;
+            }
+
+            namespace InspectBrokerRequest {
+
+                /** Properties of an InspectBrokerRequest. */
+                interface $Properties {
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an InspectBrokerRequest. */
+                type $Shape = sordini.operations.v1.InspectBrokerRequest.$Properties;
+            }
+
+            /**
+             * Properties of an InspectBrokerResponse.
+             * @deprecated Use sordini.operations.v1.InspectBrokerResponse.$Properties instead.
+             */
+            interface IInspectBrokerResponse extends sordini.operations.v1.InspectBrokerResponse.$Properties {
+            }
+
+            /** Represents an InspectBrokerResponse. */
+            class InspectBrokerResponse {
+
+                /**
+                 * Constructs a new InspectBrokerResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.InspectBrokerResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** InspectBrokerResponse hasSession. */
+                hasSession: boolean;
+
+                /** InspectBrokerResponse directories. */
+                directories: sordini.operations.v1.InspectedDirectory.$Properties[];
+
+                /** InspectBrokerResponse offlineReplicas. */
+                offlineReplicas?: (sordini.operations.v1.Sample.$Properties|null);
+
+                /** InspectBrokerResponse hangingTransactions. */
+                hangingTransactions?: (sordini.operations.v1.Sample.$Properties|null);
+
+                /**
+                 * Creates a new InspectBrokerResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns InspectBrokerResponse instance
+                 */
+                static create(properties: sordini.operations.v1.InspectBrokerResponse.$Shape): sordini.operations.v1.InspectBrokerResponse & sordini.operations.v1.InspectBrokerResponse.$Shape;
+                static create(properties?: sordini.operations.v1.InspectBrokerResponse.$Properties): sordini.operations.v1.InspectBrokerResponse;
+
+                /**
+                 * Encodes the specified InspectBrokerResponse message. Does not implicitly {@link sordini.operations.v1.InspectBrokerResponse.verify|verify} messages.
+                 * @param message InspectBrokerResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.InspectBrokerResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an InspectBrokerResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.InspectBrokerResponse & sordini.operations.v1.InspectBrokerResponse.$Shape} InspectBrokerResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.InspectBrokerResponse & sordini.operations.v1.InspectBrokerResponse.$Shape;
+            }
+
+            namespace InspectBrokerResponse {
+
+                /** Properties of an InspectBrokerResponse. */
+                interface $Properties {
+
+                    /** InspectBrokerResponse hasSession */
+                    hasSession?: (boolean|null);
+
+                    /** InspectBrokerResponse directories */
+                    directories?: (sordini.operations.v1.InspectedDirectory.$Properties[]|null);
+
+                    /** InspectBrokerResponse offlineReplicas */
+                    offlineReplicas?: (sordini.operations.v1.Sample.$Properties|null);
+
+                    /** InspectBrokerResponse hangingTransactions */
+                    hangingTransactions?: (sordini.operations.v1.Sample.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an InspectBrokerResponse. */
+                type $Shape = sordini.operations.v1.InspectBrokerResponse.$Properties;
+            }
+
+            /**
+             * Properties of an InspectedDirectory.
+             * @deprecated Use sordini.operations.v1.InspectedDirectory.$Properties instead.
+             */
+            interface IInspectedDirectory extends sordini.operations.v1.InspectedDirectory.$Properties {
+            }
+
+            /** Represents an InspectedDirectory. */
+            class InspectedDirectory {
+
+                /**
+                 * Constructs a new InspectedDirectory.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.InspectedDirectory.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** InspectedDirectory path. */
+                path: string;
+
+                /** InspectedDirectory state. */
+                state: string;
+
+                /** InspectedDirectory totalBytes. */
+                totalBytes: number;
+
+                /** InspectedDirectory usableBytes. */
+                usableBytes: number;
+
+                /**
+                 * Creates a new InspectedDirectory instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns InspectedDirectory instance
+                 */
+                static create(properties: sordini.operations.v1.InspectedDirectory.$Shape): sordini.operations.v1.InspectedDirectory & sordini.operations.v1.InspectedDirectory.$Shape;
+                static create(properties?: sordini.operations.v1.InspectedDirectory.$Properties): sordini.operations.v1.InspectedDirectory;
+
+                /**
+                 * Encodes the specified InspectedDirectory message. Does not implicitly {@link sordini.operations.v1.InspectedDirectory.verify|verify} messages.
+                 * @param message InspectedDirectory message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.InspectedDirectory.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an InspectedDirectory message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.InspectedDirectory & sordini.operations.v1.InspectedDirectory.$Shape} InspectedDirectory
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.InspectedDirectory & sordini.operations.v1.InspectedDirectory.$Shape;
+            }
+
+            namespace InspectedDirectory {
+
+                /** Properties of an InspectedDirectory. */
+                interface $Properties {
+
+                    /** InspectedDirectory path */
+                    path?: (string|null);
+
+                    /** InspectedDirectory state */
+                    state?: (string|null);
+
+                    /** InspectedDirectory totalBytes */
+                    totalBytes?: (number|null);
+
+                    /** InspectedDirectory usableBytes */
+                    usableBytes?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an InspectedDirectory. */
+                type $Shape = sordini.operations.v1.InspectedDirectory.$Properties;
+            }
+
+            /**
+             * Properties of a Sample.
+             * @deprecated Use sordini.operations.v1.Sample.$Properties instead.
+             */
+            interface ISample extends sordini.operations.v1.Sample.$Properties {
+            }
+
+            /** Represents a Sample. */
+            class Sample {
+
+                /**
+                 * Constructs a new Sample.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.Sample.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** Sample count. */
+                count: number;
+
+                /** Sample examples. */
+                examples: string[];
+
+                /**
+                 * Creates a new Sample instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns Sample instance
+                 */
+                static create(properties: sordini.operations.v1.Sample.$Shape): sordini.operations.v1.Sample & sordini.operations.v1.Sample.$Shape;
+                static create(properties?: sordini.operations.v1.Sample.$Properties): sordini.operations.v1.Sample;
+
+                /**
+                 * Encodes the specified Sample message. Does not implicitly {@link sordini.operations.v1.Sample.verify|verify} messages.
+                 * @param message Sample message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.Sample.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a Sample message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.Sample & sordini.operations.v1.Sample.$Shape} Sample
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.Sample & sordini.operations.v1.Sample.$Shape;
+            }
+
+            namespace Sample {
+
+                /** Properties of a Sample. */
+                interface $Properties {
+
+                    /** Sample count */
+                    count?: (number|null);
+
+                    /** Sample examples */
+                    examples?: (string[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a Sample. */
+                type $Shape = sordini.operations.v1.Sample.$Properties;
             }
         }
     }

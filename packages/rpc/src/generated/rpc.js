@@ -2377,6 +2377,8 @@ export const sordini = $root.sordini = (() => {
                 const Partition = function (properties) {
                     this.replicas = [];
                     this.isr = [];
+                    this.adding = [];
+                    this.removing = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -2388,6 +2390,8 @@ export const sordini = $root.sordini = (() => {
                 Partition.prototype.leaderEpoch = 0;
                 Partition.prototype.replicas = $util.emptyArray;
                 Partition.prototype.isr = $util.emptyArray;
+                Partition.prototype.adding = $util.emptyArray;
+                Partition.prototype.removing = $util.emptyArray;
 
                 Partition.create = function(properties) {
                     return new Partition(properties);
@@ -2410,6 +2414,10 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(34).int32s(message.replicas);
                     if (message.isr != null && message.isr.length)
                         writer.uint32(42).int32s(message.isr);
+                    if (message.adding != null && message.adding.length)
+                        writer.uint32(50).int32s(message.adding);
+                    if (message.removing != null && message.removing.length)
+                        writer.uint32(58).int32s(message.removing);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -2496,6 +2504,34 @@ export const sordini = $root.sordini = (() => {
                                 if (!(message.isr && message.isr.length))
                                     message.isr = [];
                                 message.isr.push(reader.int32());
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType === 2) {
+                                    if (!(message.adding && message.adding.length))
+                                        message.adding = [];
+                                    reader.int32s(message.adding);
+                                    continue;
+                                }
+                                if (wireType !== 0)
+                                    break;
+                                if (!(message.adding && message.adding.length))
+                                    message.adding = [];
+                                message.adding.push(reader.int32());
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType === 2) {
+                                    if (!(message.removing && message.removing.length))
+                                        message.removing = [];
+                                    reader.int32s(message.removing);
+                                    continue;
+                                }
+                                if (wireType !== 0)
+                                    break;
+                                if (!(message.removing && message.removing.length))
+                                    message.removing = [];
+                                message.removing.push(reader.int32());
                                 continue;
                             }
                         }
@@ -10661,6 +10697,15 @@ export const sordini = $root.sordini = (() => {
                 DescribeClusterResponse.prototype.controllerId = 0;
                 DescribeClusterResponse.prototype.brokers = $util.emptyArray;
                 DescribeClusterResponse.prototype.metadataVersion = 0;
+                DescribeClusterResponse.prototype.offlinePartitions = null;
+
+                let $oneOfFields;
+
+                // Virtual OneOf for proto3 optional field
+                $Object.defineProperty(DescribeClusterResponse.prototype, "_offlinePartitions", {
+                    get: $util.oneOfGetter($oneOfFields = ["offlinePartitions"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
 
                 DescribeClusterResponse.create = function(properties) {
                     return new DescribeClusterResponse(properties);
@@ -10682,6 +10727,8 @@ export const sordini = $root.sordini = (() => {
                             $root.sordini.admin.v1.ClusterBroker.encode(message.brokers[i], writer.uint32(26).fork(), _depth + 1).ldelim();
                     if (message.metadataVersion != null && $Object.hasOwnProperty.call(message, "metadataVersion") && message.metadataVersion !== 0)
                         writer.uint32(32).uint32(message.metadataVersion);
+                    if (message.offlinePartitions != null && $Object.hasOwnProperty.call(message, "offlinePartitions"))
+                        writer.uint32(40).uint32(message.offlinePartitions);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -10748,6 +10795,13 @@ export const sordini = $root.sordini = (() => {
                                     message.metadataVersion = value;
                                 else
                                     delete message.metadataVersion;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 0)
+                                    break;
+                                message.offlinePartitions = reader.uint32();
+                                message._offlinePartitions = "offlinePartitions";
                                 continue;
                             }
                         }
@@ -19632,6 +19686,920 @@ export const sordini = $root.sordini = (() => {
                 };
 
                 return ReadEventsResponse;
+            })();
+
+            v1.InspectClusterRequest = (function() {
+
+                const InspectClusterRequest = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                InspectClusterRequest.prototype.brokerId = null;
+
+                let $oneOfFields;
+
+                // Virtual OneOf for proto3 optional field
+                $Object.defineProperty(InspectClusterRequest.prototype, "_brokerId", {
+                    get: $util.oneOfGetter($oneOfFields = ["brokerId"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
+
+                InspectClusterRequest.create = function(properties) {
+                    return new InspectClusterRequest(properties);
+                };
+
+                InspectClusterRequest.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.brokerId != null && $Object.hasOwnProperty.call(message, "brokerId"))
+                        writer.uint32(8).int32(message.brokerId);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                InspectClusterRequest.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.operations.v1.InspectClusterRequest();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                message.brokerId = reader.int32();
+                                message._brokerId = "brokerId";
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return InspectClusterRequest;
+            })();
+
+            v1.InspectClusterResponse = (function() {
+
+                const InspectClusterResponse = function (properties) {
+                    this.brokers = [];
+                    this.partitions = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                InspectClusterResponse.prototype.isCurrent = false;
+                InspectClusterResponse.prototype.quorum = null;
+                InspectClusterResponse.prototype.brokers = $util.emptyArray;
+                InspectClusterResponse.prototype.partitions = $util.emptyArray;
+
+                InspectClusterResponse.create = function(properties) {
+                    return new InspectClusterResponse(properties);
+                };
+
+                InspectClusterResponse.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.isCurrent != null && $Object.hasOwnProperty.call(message, "isCurrent") && message.isCurrent !== false)
+                        writer.uint32(8).bool(message.isCurrent);
+                    if (message.quorum != null && $Object.hasOwnProperty.call(message, "quorum"))
+                        $root.sordini.admin.v1.DescribeQuorumResponse.encode(message.quorum, writer.uint32(18).fork(), _depth + 1).ldelim();
+                    if (message.brokers != null && message.brokers.length)
+                        for (let i = 0; i < message.brokers.length; ++i)
+                            $root.sordini.operations.v1.InspectedBroker.encode(message.brokers[i], writer.uint32(26).fork(), _depth + 1).ldelim();
+                    if (message.partitions != null && message.partitions.length)
+                        for (let i = 0; i < message.partitions.length; ++i)
+                            $root.sordini.operations.v1.PartitionGroup.encode(message.partitions[i], writer.uint32(34).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                InspectClusterResponse.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.operations.v1.InspectClusterResponse();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.isCurrent = value;
+                                else
+                                    delete message.isCurrent;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                message.quorum = $root.sordini.admin.v1.DescribeQuorumResponse.decode(reader, reader.size(), $undefined, _depth + 1, message.quorum);
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.brokers && message.brokers.length))
+                                    message.brokers = [];
+                                message.brokers.push($root.sordini.operations.v1.InspectedBroker.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.partitions && message.partitions.length))
+                                    message.partitions = [];
+                                message.partitions.push($root.sordini.operations.v1.PartitionGroup.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return InspectClusterResponse;
+            })();
+
+            v1.InspectedBroker = (function() {
+
+                const InspectedBroker = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                InspectedBroker.prototype.nodeId = 0;
+                InspectedBroker.prototype.host = "";
+                InspectedBroker.prototype.port = 0;
+                InspectedBroker.prototype.isFenced = false;
+                InspectedBroker.prototype.mode = "";
+
+                InspectedBroker.create = function(properties) {
+                    return new InspectedBroker(properties);
+                };
+
+                InspectedBroker.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.nodeId != null && $Object.hasOwnProperty.call(message, "nodeId") && message.nodeId !== 0)
+                        writer.uint32(8).int32(message.nodeId);
+                    if (message.host != null && $Object.hasOwnProperty.call(message, "host") && message.host !== "")
+                        writer.uint32(18).string(message.host);
+                    if (message.port != null && $Object.hasOwnProperty.call(message, "port") && message.port !== 0)
+                        writer.uint32(24).uint32(message.port);
+                    if (message.isFenced != null && $Object.hasOwnProperty.call(message, "isFenced") && message.isFenced !== false)
+                        writer.uint32(32).bool(message.isFenced);
+                    if (message.mode != null && $Object.hasOwnProperty.call(message, "mode") && message.mode !== "")
+                        writer.uint32(42).string(message.mode);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                InspectedBroker.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.operations.v1.InspectedBroker();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.int32())
+                                    message.nodeId = value;
+                                else
+                                    delete message.nodeId;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.host = value;
+                                else
+                                    delete message.host;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.port = value;
+                                else
+                                    delete message.port;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.isFenced = value;
+                                else
+                                    delete message.isFenced;
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.mode = value;
+                                else
+                                    delete message.mode;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return InspectedBroker;
+            })();
+
+            v1.PartitionGroup = (function() {
+
+                const PartitionGroup = function (properties) {
+                    this.examples = [];
+                    this.replicas = [];
+                    this.isr = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                PartitionGroup.prototype.count = 0;
+                PartitionGroup.prototype.examples = $util.emptyArray;
+                PartitionGroup.prototype.hasLeader = false;
+                PartitionGroup.prototype.replicas = $util.emptyArray;
+                PartitionGroup.prototype.isr = $util.emptyArray;
+                PartitionGroup.prototype.minIsr = 0;
+
+                PartitionGroup.create = function(properties) {
+                    return new PartitionGroup(properties);
+                };
+
+                PartitionGroup.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.count != null && $Object.hasOwnProperty.call(message, "count") && message.count !== 0)
+                        writer.uint32(8).uint32(message.count);
+                    if (message.examples != null && message.examples.length)
+                        for (let i = 0; i < message.examples.length; ++i)
+                            writer.uint32(18).string(message.examples[i]);
+                    if (message.hasLeader != null && $Object.hasOwnProperty.call(message, "hasLeader") && message.hasLeader !== false)
+                        writer.uint32(24).bool(message.hasLeader);
+                    if (message.replicas != null && message.replicas.length)
+                        writer.uint32(34).int32s(message.replicas);
+                    if (message.isr != null && message.isr.length)
+                        writer.uint32(42).int32s(message.isr);
+                    if (message.minIsr != null && $Object.hasOwnProperty.call(message, "minIsr") && message.minIsr !== 0)
+                        writer.uint32(48).uint32(message.minIsr);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                PartitionGroup.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.operations.v1.PartitionGroup();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.count = value;
+                                else
+                                    delete message.count;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.examples && message.examples.length))
+                                    message.examples = [];
+                                message.examples.push(reader.stringVerify());
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.hasLeader = value;
+                                else
+                                    delete message.hasLeader;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType === 2) {
+                                    if (!(message.replicas && message.replicas.length))
+                                        message.replicas = [];
+                                    reader.int32s(message.replicas);
+                                    continue;
+                                }
+                                if (wireType !== 0)
+                                    break;
+                                if (!(message.replicas && message.replicas.length))
+                                    message.replicas = [];
+                                message.replicas.push(reader.int32());
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType === 2) {
+                                    if (!(message.isr && message.isr.length))
+                                        message.isr = [];
+                                    reader.int32s(message.isr);
+                                    continue;
+                                }
+                                if (wireType !== 0)
+                                    break;
+                                if (!(message.isr && message.isr.length))
+                                    message.isr = [];
+                                message.isr.push(reader.int32());
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.minIsr = value;
+                                else
+                                    delete message.minIsr;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return PartitionGroup;
+            })();
+
+            v1.InspectBrokerRequest = (function() {
+
+                const InspectBrokerRequest = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                InspectBrokerRequest.create = function(properties) {
+                    return new InspectBrokerRequest(properties);
+                };
+
+                InspectBrokerRequest.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                InspectBrokerRequest.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.operations.v1.InspectBrokerRequest();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        reader.skipType(tag & 7, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return InspectBrokerRequest;
+            })();
+
+            v1.InspectBrokerResponse = (function() {
+
+                const InspectBrokerResponse = function (properties) {
+                    this.directories = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                InspectBrokerResponse.prototype.hasSession = false;
+                InspectBrokerResponse.prototype.directories = $util.emptyArray;
+                InspectBrokerResponse.prototype.offlineReplicas = null;
+                InspectBrokerResponse.prototype.hangingTransactions = null;
+
+                InspectBrokerResponse.create = function(properties) {
+                    return new InspectBrokerResponse(properties);
+                };
+
+                InspectBrokerResponse.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.hasSession != null && $Object.hasOwnProperty.call(message, "hasSession") && message.hasSession !== false)
+                        writer.uint32(8).bool(message.hasSession);
+                    if (message.directories != null && message.directories.length)
+                        for (let i = 0; i < message.directories.length; ++i)
+                            $root.sordini.operations.v1.InspectedDirectory.encode(message.directories[i], writer.uint32(18).fork(), _depth + 1).ldelim();
+                    if (message.offlineReplicas != null && $Object.hasOwnProperty.call(message, "offlineReplicas"))
+                        $root.sordini.operations.v1.Sample.encode(message.offlineReplicas, writer.uint32(26).fork(), _depth + 1).ldelim();
+                    if (message.hangingTransactions != null && $Object.hasOwnProperty.call(message, "hangingTransactions"))
+                        $root.sordini.operations.v1.Sample.encode(message.hangingTransactions, writer.uint32(34).fork(), _depth + 1).ldelim();
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                InspectBrokerResponse.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.operations.v1.InspectBrokerResponse();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.hasSession = value;
+                                else
+                                    delete message.hasSession;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.directories && message.directories.length))
+                                    message.directories = [];
+                                message.directories.push($root.sordini.operations.v1.InspectedDirectory.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 2)
+                                    break;
+                                message.offlineReplicas = $root.sordini.operations.v1.Sample.decode(reader, reader.size(), $undefined, _depth + 1, message.offlineReplicas);
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 2)
+                                    break;
+                                message.hangingTransactions = $root.sordini.operations.v1.Sample.decode(reader, reader.size(), $undefined, _depth + 1, message.hangingTransactions);
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return InspectBrokerResponse;
+            })();
+
+            v1.InspectedDirectory = (function() {
+
+                const InspectedDirectory = function (properties) {
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                InspectedDirectory.prototype.path = "";
+                InspectedDirectory.prototype.state = "";
+                InspectedDirectory.prototype.totalBytes = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+                InspectedDirectory.prototype.usableBytes = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
+
+                InspectedDirectory.create = function(properties) {
+                    return new InspectedDirectory(properties);
+                };
+
+                InspectedDirectory.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.path != null && $Object.hasOwnProperty.call(message, "path") && message.path !== "")
+                        writer.uint32(10).string(message.path);
+                    if (message.state != null && $Object.hasOwnProperty.call(message, "state") && message.state !== "")
+                        writer.uint32(18).string(message.state);
+                    if (message.totalBytes != null && $Object.hasOwnProperty.call(message, "totalBytes") && (typeof message.totalBytes === "object" ? message.totalBytes.low || message.totalBytes.high : message.totalBytes !== 0))
+                        writer.uint32(24).int64(message.totalBytes);
+                    if (message.usableBytes != null && $Object.hasOwnProperty.call(message, "usableBytes") && (typeof message.usableBytes === "object" ? message.usableBytes.low || message.usableBytes.high : message.usableBytes !== 0))
+                        writer.uint32(32).int64(message.usableBytes);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                InspectedDirectory.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.operations.v1.InspectedDirectory();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.path = value;
+                                else
+                                    delete message.path;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.state = value;
+                                else
+                                    delete message.state;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.totalBytes = value;
+                                else
+                                    delete message.totalBytes;
+                                continue;
+                            }
+                        case 4: {
+                                if (wireType !== 0)
+                                    break;
+                                if (typeof (value = reader.int64()) === "object" ? value.low || value.high : value !== 0)
+                                    message.usableBytes = value;
+                                else
+                                    delete message.usableBytes;
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return InspectedDirectory;
+            })();
+
+            v1.Sample = (function() {
+
+                const Sample = function (properties) {
+                    this.examples = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                Sample.prototype.count = 0;
+                Sample.prototype.examples = $util.emptyArray;
+
+                Sample.create = function(properties) {
+                    return new Sample(properties);
+                };
+
+                Sample.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.count != null && $Object.hasOwnProperty.call(message, "count") && message.count !== 0)
+                        writer.uint32(8).uint32(message.count);
+                    if (message.examples != null && message.examples.length)
+                        for (let i = 0; i < message.examples.length; ++i)
+                            writer.uint32(18).string(message.examples[i]);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                Sample.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.operations.v1.Sample();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.uint32())
+                                    message.count = value;
+                                else
+                                    delete message.count;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.examples && message.examples.length))
+                                    message.examples = [];
+                                message.examples.push(reader.stringVerify());
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return Sample;
             })();
 
             return v1;

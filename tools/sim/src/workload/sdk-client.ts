@@ -7,6 +7,7 @@ import {
   clientHandlers,
   eventHandlers,
   groupHandlers,
+  inspectionHandlers,
   lagHandlers,
   quotaHandlers,
   transactionHandlers,
@@ -16,6 +17,7 @@ import {
   clientService,
   eventService,
   groupService,
+  inspectionService,
   lagService,
   quotaService,
   transactionService,
@@ -75,6 +77,7 @@ function serverOf(cluster: SimCluster, nodeId: NodeId): InMemoryServer | undefin
   server.add(clientService, clientHandlers(broker.api, listenerName, process));
   server.add(groupService, groupHandlers(broker.api, listenerName));
   server.add(transactionService, transactionHandlers(broker.api, listenerName));
+  server.add(inspectionService, inspectionHandlers(broker.api, listenerName));
   server.add(lagService, lagHandlers(broker.api, listenerName));
   server.add(eventService, eventHandlers(broker.api, listenerName));
   server.add(quotaService, quotaHandlers(broker.api, listenerName));

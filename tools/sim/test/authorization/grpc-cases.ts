@@ -5,6 +5,7 @@ import {
   connectionService,
   eventService,
   groupService,
+  inspectionService,
   lagService,
   type Method,
   quotaService,
@@ -207,6 +208,11 @@ const aclCases = casesOf(aclService, {
   ],
 });
 
+const inspectionCases = casesOf(inspectionService, {
+  inspectCluster: reads([onCluster("describe")], () => ({ brokerId: 1 })),
+  inspectBroker: reads([onCluster("describe")], () => ({})),
+});
+
 const lagCases = casesOf(lagService, {
   describeBacklogs: reads([onTopic("describe")], (each) => ({ positions: [partitionOf(each)] })),
   describeGroupProgress: reads([onGroup("describe"), toBeListed(onTopic("describe"))], (each) => ({
@@ -251,6 +257,7 @@ export const grpcCases: readonly GrpcCase[] = [
   ...adminCases,
   ...eventCases,
   ...aclCases,
+  ...inspectionCases,
   ...lagCases,
   ...quotaCases,
   ...userCases,

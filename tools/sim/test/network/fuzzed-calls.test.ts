@@ -3,6 +3,7 @@ import { anonymousPrincipal } from "@sordini/base";
 import {
   aclHandlers,
   brokerAdminHandlers,
+  inspectionHandlers,
   clientHandlers,
   connectionHandlers,
   controllerHandlers,
@@ -22,6 +23,7 @@ import { type LocatedBatch, readBatchHeader } from "@sordini/records";
 import {
   aclService,
   adminService,
+  inspectionService,
   bytesOf,
   clientService,
   connectionService,
@@ -417,6 +419,14 @@ describe("a node responds to any request", () => {
         }),
       },
     );
+  });
+
+  test("for an inspection", async () => {
+    const target = () => {
+      const handlers = inspectionHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
+      return { node: 1, service: inspectionService, handlers };
+    };
+    await fuzz(target, { inspectCluster: fc.record({ brokerId: int32 }), inspectBroker: nothing });
   });
 
   test("for the lag of groups", async () => {

@@ -7,6 +7,7 @@ import {
   connectionHandlers,
   eventHandlers,
   groupHandlers,
+  inspectionHandlers,
   lagHandlers,
   quotaHandlers,
   transactionHandlers,
@@ -22,6 +23,7 @@ import {
   connectionService,
   eventService,
   groupService,
+  inspectionService,
   lagService,
   type Method,
   quotaService,
@@ -46,6 +48,7 @@ export const grpcMethods = {
   ...adminService,
   ...userService,
   ...eventService,
+  ...inspectionService,
   ...lagService,
   ...quotaService,
   ...connectionService,
@@ -192,6 +195,7 @@ export class GuardedCluster {
     server.add(eventService, eventHandlers(broker.api, listenerName));
     server.add(userService, userHandlers(broker.api, listenerName));
     server.add(aclService, aclHandlers(broker.api, listenerName));
+    server.add(inspectionService, inspectionHandlers(broker.api, listenerName));
     server.add(lagService, lagHandlers(broker.api, listenerName));
     server.add(quotaService, quotaHandlers(broker.api, listenerName));
     server.add(adminService, brokerAdminHandlers(broker.api, listenerName));

@@ -1,0 +1,92 @@
+import type { BrokerFacts, ClusterFacts, MetadataSource } from "./facts.ts";
+import { type Finding, severities } from "./findings.ts";
+import { checkBrokerModes, checkBrokers, checkControllers } from "./node-rules.ts";
+import { checkAssignments, checkPartitions } from "./partition-rules.ts";
+import { checkDisks, checkLogs } from "./storage-rules.ts";
+import { nodes, sentence } from "./wording.ts";
+
+export interface HealthThresholds {
+  /** A disk that is fuller than this is reported. Default: 90. */
+  readonly diskUsedPercentMax?: number | undefined;
+  /** How many voters the quorum should have. By default this is inferred. */
+  readonly voters?: number | undefined;
+}
+
+export interface HealthAssessment {
+  /** "unknown" means that nothing is wrong as far as the checks that were made can tell. */
+  readonly status: "healthy" | "unhealthy" | "unknown";
+  /** The most severe findings come first. */
+  readonly findings: readonly Finding[];
+  readonly skipped: readonly SkippedChecks[];
+}
+
+/** Checks that could not be made, or only in part, for the same reason. */
+export interface SkippedChecks {
+  readonly checks: readonly CheckName[];
+  readonly reason: string;
+}
+
+export type CheckName = "brokers" | "quorum" | "partitions" | "disks" | "logs" | "transactions";
+
+const localChecks: readonly CheckName[] = ["disks", "logs", "transactions"];
+const findingOrder: readonly string[] = Object.keys(severities);
+
+/** Applies every health rule. The cluster is healthy only if all checks could be made. */
+export function assessHealth(
+  facts: ClusterFacts,
+  { diskUsedPercentMax = 90, voters }: HealthThresholds = {},
+): HealthAssessment {
+  const { source, brokers } = facts;
+  const reports = brokers.flatMap(({ nodeId, probe }) =>
+    probe.kind === "report" ? [{ ...probe, nodeId }] : [],
+  );
+  const findings = [
+    ...checkControllers(source, voters),
+    ...checkBrokers(brokers),
+    ...checkBrokerModes(brokers),
+    ...checkPartitions(facts),
+    // Public metadata omits the brokers that lack the caller's listener.
+    ...(source.kind === "public" ? [] : checkAssignments(facts)),
+    ...checkDisks(reports, diskUsedPercentMax),
+    ...checkLogs(reports),
+  ].sort((a, b) => findingOrder.indexOf(a.code) - findingOrder.indexOf(b.code));
+  const skipped = [...skippedForSource(source), ...skippedOnBrokers(brokers)];
+  if (findings.some(({ severity }) => severity !== "info")) {
+    return { status: "unhealthy", findings, skipped };
+  }
+  return { status: skipped.length === 0 ? "healthy" : "unknown", findings, skipped };
+}
+
+function skippedForSource(source: MetadataSource): SkippedChecks[] {
+  switch (source.kind) {
+    case "current":
+      return [];
+    case "stale": {
+      const reason = "No broker could confirm its metadata, so this is the last known state.";
+      return [
+        { checks: source.quorum === null ? ["quorum", "partitions"] : ["partitions"], reason },
+      ];
+    }
+    case "public": {
+      const limits = "Only the leaders and ISRs of the topics that you may describe were checked.";
+      return [{ checks: ["quorum", "partitions"], reason: `${sentence(source.reason)} ${limits}` }];
+    }
+    case "none": {
+      const checks = ["brokers", "quorum", "partitions", ...localChecks] as const;
+      return [{ checks, reason: "No broker provides metadata." }];
+    }
+  }
+}
+
+function skippedOnBrokers(brokers: readonly BrokerFacts[]): SkippedChecks[] {
+  return (["silent", "refused"] as const).flatMap((kind) => {
+    const failed = brokers.flatMap(({ nodeId, probe }) =>
+      probe.kind === kind ? [{ nodeId, reason: probe.reason }] : [],
+    );
+    const [first] = failed;
+    if (first === undefined) return [];
+    const nodeIds = failed.map(({ nodeId }) => nodeId);
+    const reason = sentence(`No report from ${nodes("broker", nodeIds)}: ${first.reason}`);
+    return [{ checks: localChecks, reason }];
+  });
+}

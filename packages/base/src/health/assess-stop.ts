@@ -1,0 +1,92 @@
+import type { NodeId } from "../types.ts";
+import type { ClusterFacts, PartitionGroup, QuorumFacts, Sample } from "./facts.ts";
+import { isDown, isLagging, majorityOf } from "./voters.ts";
+import { counted, listed, merged, nodes, sampleOf, sentence } from "./wording.ts";
+
+/** A reason not to stop a node now. */
+export interface StopObstacle extends Sample {
+  readonly code: "stale-metadata" | "quorum" | "partitions-offline" | "partitions-under-min-isr";
+  /** True if there are too few replicas or voters altogether, so that waiting does not help. */
+  readonly unavoidable: boolean;
+  readonly message: string;
+}
+
+/**
+ * Returns the reasons why stopping a broker or controller now would interrupt service. Only current
+ * metadata can show that there are none. A node that is not known to work is counted as down, even
+ * if the controller has not noticed yet.
+ */
+export function assessStop(facts: ClusterFacts, nodeId: NodeId): StopObstacle[] {
+  const { source } = facts;
+  if (source.kind === "current") {
+    return [...checkQuorum(facts, source.quorum, nodeId), ...checkReplicas(facts, nodeId)];
+  }
+  let cause = "No broker could confirm that its metadata is current";
+  if (source.kind !== "stale") cause = source.reason;
+  else if (source.quorum === null) cause = "There is no active controller";
+  const message = `The state of the cluster is unknown. ${sentence(cause)}`;
+  return [{ code: "stale-metadata", unavoidable: false, message, count: 1, examples: [] }];
+}
+
+function checkQuorum({ brokers }: ClusterFacts, quorum: QuorumFacts, stopped: NodeId) {
+  const others = quorum.voters.filter(({ nodeId }) => nodeId !== stopped);
+  if (others.length === quorum.voters.length) return [];
+  const silent = new Set(
+    brokers.flatMap((each) => (each.probe.kind === "silent" ? each.nodeId : [])),
+  );
+  const missing = others
+    .filter((voter) => isDown(voter) || isLagging(voter, quorum) || silent.has(voter.nodeId))
+    .map(({ nodeId }) => nodeId);
+  const remaining = others.length - missing.length;
+  const majority = majorityOf(quorum);
+  if (remaining >= majority) return [];
+  const unavoidable = missing.length === 0;
+  const voters = counted(quorum.voters.length, "voter");
+  const loss = `The quorum would lose its majority: ${remaining} of ${voters} would remain`;
+  const message = unavoidable ? `${loss}.` : `${loss}. Wait for ${nodes("controller", missing)}.`;
+  return [{ code: "quorum", unavoidable, message, ...sampleOf(missing) } as const];
+}
+
+/** What stopping the broker would do to some partitions. */
+interface Harm {
+  readonly group: PartitionGroup;
+  readonly code: "partitions-offline" | "partitions-under-min-isr";
+  /** The other replicas that are not in sync. If there are none, the harm is unavoidable. */
+  readonly awaited: readonly NodeId[];
+}
+
+function checkReplicas({ brokers, partitions }: ClusterFacts, stopped: NodeId): StopObstacle[] {
+  const broker = brokers.find(({ nodeId }) => nodeId === stopped);
+  // The controller has already moved everything that it can off a broker that is down.
+  if (broker === undefined || (broker.isFenced && broker.probe.kind === "silent")) return [];
+  const working = new Set(
+    brokers.flatMap(({ nodeId, isFenced, probe }) =>
+      nodeId === stopped || isFenced || probe.kind === "silent" ? [] : nodeId,
+    ),
+  );
+  // A replica that is still catching up counts too: the partition may be waiting for it.
+  const harms = partitions
+    .filter(({ replicas, isr }) => replicas.includes(stopped) || isr.includes(stopped))
+    .flatMap((group): Harm[] => {
+      const remaining = group.isr.filter((nodeId) => working.has(nodeId));
+      if (remaining.length >= (group.minIsr ?? 1)) return [];
+      const code = remaining.length === 0 ? "partitions-offline" : "partitions-under-min-isr";
+      const awaited = group.replicas.filter((id) => id !== stopped && !remaining.includes(id));
+      return [{ group, code, awaited }];
+    });
+  const alike = Map.groupBy(harms, ({ code, awaited }) => `${code} ${awaited.length === 0}`);
+  return [...alike.keys()].sort().map((key) => toObstacle(alike.get(key) as Harm[]));
+}
+
+function toObstacle(harms: readonly Harm[]): StopObstacle {
+  const { code } = harms[0] as Harm;
+  const sample = merged(harms.map(({ group }) => group));
+  const awaited = harms.flatMap((harm) => harm.awaited);
+  const unavoidable = awaited.length === 0;
+  const state = code === "partitions-offline" ? "offline" : "below min.insync.replicas";
+  const effect = `${counted(sample.count, "partition")} would be ${state}: ${listed(sample)}.`;
+  const remedy = unavoidable
+    ? "The replication factor is too low to avoid that."
+    : `Wait for the replicas on ${nodes("broker", awaited)}.`;
+  return { code, unavoidable, message: `${effect} ${remedy}`, ...sample };
+}

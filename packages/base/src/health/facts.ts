@@ -1,0 +1,86 @@
+import type { Millis, NodeId, Offset } from "../types.ts";
+
+/** What could be learned about a cluster. The rules never treat a missing fact as a good one. */
+export interface ClusterFacts {
+  readonly source: MetadataSource;
+  /** The registered brokers, sorted by id. */
+  readonly brokers: readonly BrokerFacts[];
+  /** Partitions that are fully in sync may be omitted, except on a broker to be stopped. */
+  readonly partitions: readonly PartitionGroup[];
+}
+
+/** Where the metadata in the facts came from, and so how far it can be trusted. */
+export type MetadataSource =
+  /** The broker had replayed everything that was committed before the inspection began. */
+  | { readonly kind: "current"; readonly quorum: QuorumFacts }
+  /** The broker could not confirm that. Without a quorum, no active controller responded to it. */
+  | { readonly kind: "stale"; readonly quorum: QuorumFacts | null }
+  /** No broker allowed an inspection, so there is only the metadata that the caller gets anyway. */
+  | { readonly kind: "public"; readonly reason: string; readonly hasController: boolean }
+  /** No broker provided any metadata. */
+  | { readonly kind: "none"; readonly reason: string };
+
+export interface QuorumFacts {
+  readonly highWatermark: Offset;
+  readonly voters: readonly ControllerFacts[];
+  readonly observers: readonly ControllerFacts[];
+  /** How many controllers the leader's `controller.quorum.voters` lists, or null if unknown. */
+  readonly configuredVoterCount: number | null;
+}
+
+/** A controller, as the quorum's leader sees it. A null time means never. */
+export interface ControllerFacts {
+  readonly nodeId: NodeId;
+  readonly logEndOffset: Offset;
+  readonly lastContactMs: Millis | null;
+  readonly lastCaughtUpMs: Millis | null;
+}
+
+export interface BrokerFacts {
+  readonly nodeId: NodeId;
+  /** True if it is fenced or in a controlled shutdown, according to the metadata. */
+  readonly isFenced: boolean;
+  readonly mode: "active" | "maintenance" | "draining";
+  readonly probe: BrokerProbe;
+}
+
+/** The outcome of a request that was sent directly to one broker. */
+export type BrokerProbe =
+  | ({ readonly kind: "report" } & BrokerReport)
+  /** It is running, but the caller lacks a permission or the broker is too old. */
+  | { readonly kind: "refused"; readonly reason: string }
+  | { readonly kind: "silent"; readonly reason: string };
+
+/** What only a broker itself knows. */
+export interface BrokerReport {
+  readonly directories: readonly DirectoryFacts[];
+  /** The replicas whose log is corrupt or could not be opened. */
+  readonly offlineReplicas: Sample;
+  /** The partitions that it leads and that a hanging transaction blocks. */
+  readonly hangingTransactions: Sample;
+}
+
+export interface DirectoryFacts {
+  readonly path: string;
+  /** "full" also covers running out of file descriptors. */
+  readonly state: "online" | "full" | "failed";
+  /** The size of the file system, or 0 if it is unknown. */
+  readonly totalBytes: number;
+  readonly usableBytes: number;
+}
+
+/** A number of things, and a few of those that the caller may know about. */
+export interface Sample {
+  readonly count: number;
+  readonly examples: readonly string[];
+}
+
+/** Partitions that are in the same state. The examples are names such as `orders-0`. */
+export interface PartitionGroup extends Sample {
+  readonly hasLeader: boolean;
+  /** The replicas that are expected to be in sync. Those that a move is adding are not (O10). */
+  readonly replicas: readonly NodeId[];
+  readonly isr: readonly NodeId[];
+  /** The effective `min.insync.replicas`, or null if it is unknown. */
+  readonly minIsr: number | null;
+}

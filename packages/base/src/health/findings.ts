@@ -1,0 +1,52 @@
+import type { Sample } from "./facts.ts";
+import { sentence } from "./wording.ts";
+
+/** "critical": requests fail now. "warning": redundancy is reduced or at risk. "info": a note. */
+export type Severity = "critical" | "warning" | "info";
+
+/** Every kind of finding with its severity, in the order in which they are reported. */
+export const severities = {
+  "cluster-unreachable": "critical",
+  "no-active-controller": "critical",
+  "disk-failed": "critical",
+  "disk-full": "critical",
+  "partitions-offline": "critical",
+  "partitions-under-min-isr": "critical",
+  "replicas-offline": "critical",
+  "hanging-transactions": "critical",
+  "brokers-down": "warning",
+  "brokers-unresponsive": "warning",
+  "brokers-fenced": "warning",
+  "voters-down": "warning",
+  "voters-lagging": "warning",
+  "voters-missing": "warning",
+  "partitions-under-replicated": "warning",
+  "replicas-on-unregistered-brokers": "warning",
+  "disk-nearly-full": "warning",
+  "brokers-in-maintenance": "info",
+  "brokers-draining": "info",
+} as const satisfies Record<string, Severity>;
+
+export type FindingCode = keyof typeof severities;
+
+/** One problem, however many nodes or partitions it affects. */
+export interface Finding extends Sample {
+  readonly code: FindingCode;
+  readonly severity: Severity;
+  readonly message: string;
+  /** What to do about it. */
+  readonly advice: string;
+}
+
+/** Returns a list with the finding, or an empty one if it affects nothing. */
+export function finding(
+  code: FindingCode,
+  { count, examples }: Sample,
+  { message, advice }: Pick<Finding, "message" | "advice">,
+): Finding[] {
+  if (count === 0) return [];
+  const severity = severities[code];
+  return [
+    { code, severity, message: sentence(message), advice: sentence(advice), count, examples },
+  ];
+}

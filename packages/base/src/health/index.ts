@@ -1,0 +1,9 @@
+// "@sordini/base/health" holds the rules of `cluster health` and `broker can-stop`. They are pure
+// functions in this package, because both the SDK and a broker may import it (docs/adr/0053).
+
+export * from "./assess-health.ts";
+export * from "./assess-stop.ts";
+export type * from "./facts.ts";
+export type { Finding, FindingCode, Severity } from "./findings.ts";
+export * from "./voters.ts";
+export { examplesMax } from "./wording.ts";

@@ -1,0 +1,112 @@
+import type { NodeId } from "../types.ts";
+import type { BrokerFacts, MetadataSource, QuorumFacts } from "./facts.ts";
+import { type Finding, finding } from "./findings.ts";
+import { findMissingVoter, findReplacedVoters, isDown, isLagging, majorityOf } from "./voters.ts";
+import { nodes, sampleOf, verb } from "./wording.ts";
+
+const wholeCluster = { count: 1, examples: [] };
+
+/** Checks that there is an active controller, and that the quorum is complete. */
+export function checkControllers(source: MetadataSource, votersWanted?: number): Finding[] {
+  if (source.kind === "none") {
+    return finding("cluster-unreachable", wholeCluster, {
+      message: `No broker provides metadata. ${source.reason}`,
+      advice:
+        "Check the bootstrap addresses, and start the nodes. A broker that has just started " +
+        "needs a majority of the controllers; its log names the unreachable ones.",
+    });
+  }
+  if (source.kind === "public") return source.hasController ? [] : noActiveController();
+  if (source.quorum === null) return noActiveController();
+  return [...checkVoters(source.quorum), ...checkVoterCount(source.quorum, votersWanted)];
+}
+
+function noActiveController(): Finding[] {
+  return finding("no-active-controller", wholeCluster, {
+    message: "There is no active controller, so failed leaders are not replaced.",
+    advice:
+      "Start a majority of the controllers; the logs of the running ones name the unreachable " +
+      "ones. If a majority is lost for good, see `sordini quorum recover --help`.",
+  });
+}
+
+function checkVoters(quorum: QuorumFacts): Finding[] {
+  const { voters } = quorum;
+  const down = idsOf(voters.filter(isDown));
+  const lagging = idsOf(voters.filter((voter) => isLagging(voter, quorum)));
+  const up = `${voters.length - down.length} of ${voters.length} voters are up`;
+  return [
+    ...finding("voters-down", sampleOf(down), {
+      message: `${are("controller", down)} down. ${up}, and ${majorityOf(quorum)} are needed.`,
+      advice: `Start ${nodes("node", down)}. \`sordini quorum status\` shows the last contact.`,
+    }),
+    ...finding("voters-lagging", sampleOf(lagging), {
+      message: `${are("controller", lagging)} behind in the metadata log.`,
+      advice: "Check the disk and the network if the lag in `sordini quorum status` does not fall.",
+    }),
+  ];
+}
+
+function checkVoterCount(quorum: QuorumFacts, wanted: number | undefined): Finding[] {
+  const problem = findReplacedVoters(quorum)[0] ?? findMissingVoter(quorum, wanted);
+  if (problem === null) return [];
+  return finding("voters-missing", wholeCluster, {
+    message: problem.problem,
+    advice: `To restore the quorum: ${problem.fix}.`,
+  });
+}
+
+/** Compares what the metadata says about each broker with whether it responds. */
+export function checkBrokers(brokers: readonly BrokerFacts[]): Finding[] {
+  const silent = brokers.filter(({ probe }) => probe.kind === "silent");
+  const down = idsOf(silent.filter(({ isFenced }) => isFenced));
+  const unresponsive = idsOf(silent.filter(({ isFenced }) => !isFenced));
+  const fenced = idsOf(
+    brokers.filter(({ isFenced, probe }) => isFenced && probe.kind !== "silent"),
+  );
+  return [
+    ...finding("brokers-down", sampleOf(down), {
+      message: `${are("broker", down)} down.`,
+      advice:
+        `Start ${nodes("node", down)}. If a broker is gone for good, move its replicas ` +
+        `elsewhere with \`sordini broker decommission ${down[0]}\`.`,
+    }),
+    ...finding("brokers-unresponsive", sampleOf(unresponsive), {
+      message: `${are("broker", unresponsive)} not responding, but not fenced either.`,
+      advice:
+        "Start or restart a dead or frozen process. If it runs well, check that this machine " +
+        "can reach the address that `sordini cluster info` shows.",
+    }),
+    ...finding("brokers-fenced", sampleOf(fenced), {
+      message: `${are("broker", fenced)} running, but fenced.`,
+      advice:
+        "A broker is fenced while it starts or stops; `sordini cluster wait` waits for that. " +
+        "Otherwise its log says why the controller does not accept it.",
+    }),
+  ];
+}
+
+/** Notes the brokers that an operator has taken out of normal service. */
+export function checkBrokerModes(brokers: readonly BrokerFacts[]): Finding[] {
+  const maintained = idsOf(brokers.filter(({ mode }) => mode === "maintenance"));
+  const draining = idsOf(brokers.filter(({ mode }) => mode === "draining"));
+  return [
+    ...finding("brokers-in-maintenance", sampleOf(maintained), {
+      message: `${are("broker", maintained)} in maintenance mode.`,
+      advice: `When the work is done, run \`sordini broker maintenance ${maintained[0]} --off\`.`,
+    }),
+    ...finding("brokers-draining", sampleOf(draining), {
+      message: `${are("broker", draining)} being drained.`,
+      advice: "`sordini partition status` shows the progress.",
+    }),
+  ];
+}
+
+/** Formats `broker 1 is` or `brokers 1, 2 are`. */
+function are(noun: string, nodeIds: readonly NodeId[]): string {
+  return `${nodes(noun, nodeIds)} ${verb(nodeIds.length, ["is", "are"])}`;
+}
+
+function idsOf(items: readonly { readonly nodeId: NodeId }[]): NodeId[] {
+  return items.map(({ nodeId }) => nodeId);
+}

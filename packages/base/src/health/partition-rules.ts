@@ -1,0 +1,66 @@
+import type { NodeId } from "../types.ts";
+import type { ClusterFacts, PartitionGroup } from "./facts.ts";
+import { type Finding, finding } from "./findings.ts";
+import { counted, listed, merged, nodes, verb } from "./wording.ts";
+
+/** Checks leaders and ISRs. A partition is counted only under the worst of its three states. */
+export function checkPartitions({ partitions }: ClusterFacts): Finding[] {
+  const byState = Map.groupBy(partitions, stateOf);
+  const offline = byState.get("offline") ?? [];
+  const underMinIsr = byState.get("underMinIsr") ?? [];
+  const underReplicated = byState.get("underReplicated") ?? [];
+  const lastInSync = offline.flatMap(({ isr }) => isr);
+  return [
+    ...finding("partitions-offline", merged(offline), {
+      message: describe(offline, "offline"),
+      advice:
+        `Start ${nodes("broker", lastInSync)}, where the last in-sync replicas are. If those are ` +
+        "gone for good, `sordini cluster elect-leaders --unclean` elects a replica that may lack " +
+        "acknowledged records.",
+    }),
+    ...finding("partitions-under-min-isr", merged(underMinIsr), {
+      message: describe(underMinIsr, "below min.insync.replicas, so producers cannot commit"),
+      advice: catchUpAdvice(underMinIsr),
+    }),
+    ...finding("partitions-under-replicated", merged(underReplicated), {
+      message: describe(underReplicated, "under-replicated"),
+      advice: catchUpAdvice(underReplicated),
+    }),
+  ];
+}
+
+/** Finds replicas that will never catch up, because their broker has left the cluster. */
+export function checkAssignments({ brokers, partitions }: ClusterFacts): Finding[] {
+  const registered = new Set(brokers.map(({ nodeId }) => nodeId));
+  const isUnregistered = (nodeId: NodeId) => !registered.has(nodeId);
+  const affected = partitions.filter(({ replicas }) => replicas.some(isUnregistered));
+  const nodeIds = affected.flatMap(({ replicas }) => replicas.filter(isUnregistered));
+  return finding("replicas-on-unregistered-brokers", merged(affected), {
+    message: describe(affected, `assigned to unregistered ${nodes("broker", nodeIds)}`),
+    advice: "Start a broker with the same id, or move the replicas with `sordini cluster balance`.",
+  });
+}
+
+function stateOf(group: PartitionGroup) {
+  if (!group.hasLeader) return "offline";
+  if (group.isr.length < (group.minIsr ?? 0)) return "underMinIsr";
+  return group.isr.length < group.replicas.length ? "underReplicated" : "inSync";
+}
+
+/** Returns the replicas that should be in the ISR and are not. */
+function outOfSync({ replicas, isr }: PartitionGroup): NodeId[] {
+  return replicas.filter((nodeId) => !isr.includes(nodeId));
+}
+
+function describe(groups: readonly PartitionGroup[], state: string): string {
+  const sample = merged(groups);
+  const subject = `${counted(sample.count, "partition")} ${verb(sample.count, ["is", "are"])}`;
+  return `${subject} ${state}: ${listed(sample)}`;
+}
+
+function catchUpAdvice(groups: readonly PartitionGroup[]): string {
+  return (
+    `Make sure that ${nodes("broker", groups.flatMap(outOfSync))} can run and reach the leaders. ` +
+    "The replicas then catch up by themselves; `sordini cluster wait` waits for that."
+  );
+}

@@ -1,0 +1,83 @@
+import type { NodeId } from "../types.ts";
+import type { BrokerReport, DirectoryFacts, Sample } from "./facts.ts";
+import { type Finding, finding } from "./findings.ts";
+import { counted, listed, merged, sampleOf } from "./wording.ts";
+
+/** A broker's report, together with its id. */
+export type NodeReport = BrokerReport & { readonly nodeId: NodeId };
+
+type Disk = DirectoryFacts & { readonly nodeId: NodeId };
+
+/** Finds disks that have failed, are full, or are used to more than `usedPercentMax`. */
+export function checkDisks(reports: readonly NodeReport[], usedPercentMax: number): Finding[] {
+  const disks = reports.flatMap(({ nodeId, directories }) =>
+    directories.map((directory) => ({ ...directory, nodeId })),
+  );
+  const failed = sampleOf(disks.filter(({ state }) => state === "failed").map(nameOf));
+  const full = sampleOf(disks.filter(({ state }) => state === "full").map(nameOf));
+  const nearlyFull = sampleOf(
+    disks
+      .filter((disk) => disk.state === "online" && usedPercent(disk) > usedPercentMax)
+      .map((disk) => `${nameOf(disk)} (${Math.floor(usedPercent(disk))}%)`),
+  );
+  return [
+    ...finding("disk-failed", failed, {
+      message: `A disk has failed: ${listed(failed)}`,
+      advice:
+        "Replace the disk and restart the broker, which then copies its replicas again. " +
+        "`sordini cluster log-dirs` shows what was on it.",
+    }),
+    ...finding("disk-full", full, {
+      message: `A disk is full, or its broker is out of file descriptors: ${listed(full)}`,
+      advice:
+        "Grow the volume, or free space with `sordini topic delete TOPIC`. The broker then " +
+        "recovers by itself. `sordini cluster log-dirs` shows what uses the space.",
+    }),
+    ...finding("disk-nearly-full", nearlyFull, {
+      message: `A disk is more than ${usedPercentMax}% full: ${listed(nearlyFull)}`,
+      advice:
+        "Grow the volume, or free space: `sordini cluster log-dirs` shows what uses it, and " +
+        "`sordini topic alter TOPIC --config retention.ms=MS` shortens a topic's retention.",
+    }),
+  ];
+}
+
+/** Finds logs that cannot be used, or that a transaction blocks. */
+export function checkLogs(reports: readonly NodeReport[]): Finding[] {
+  // A disk that is offline takes all of its replicas with it, and has its own finding.
+  const offline = merged(
+    reports
+      .filter(({ directories }) => directories.every(({ state }) => state === "online"))
+      .map(({ nodeId, offlineReplicas }) => onBroker(offlineReplicas, nodeId)),
+  );
+  const hanging = merged(reports.map(({ hangingTransactions }) => hangingTransactions));
+  return [
+    ...finding("replicas-offline", offline, {
+      message: `A log is corrupt or cannot be opened: ${listed(offline)}`,
+      advice:
+        "The broker's log says why. If no other replica has the records, stop the broker and " +
+        "run `sordini log repair DIRECTORY`.",
+    }),
+    ...finding("hanging-transactions", hanging, {
+      message:
+        `A hanging transaction blocks read_committed consumers in ` +
+        `${counted(hanging.count, "partition")}: ${listed(hanging)}`,
+      advice:
+        "If `sordini txn list --state ongoing` shows it, use `sordini txn abort ID`. Otherwise " +
+        "its coordinator has lost it: use Kafka's `kafka-transactions.sh abort` with the topic, " +
+        "partition and start offset.",
+    }),
+  ];
+}
+
+function onBroker({ count, examples }: Sample, nodeId: NodeId): Sample {
+  return { count, examples: examples.map((name) => `${name} on broker ${nodeId}`) };
+}
+
+function nameOf({ path, nodeId }: Disk): string {
+  return `${path} on broker ${nodeId}`;
+}
+
+function usedPercent({ totalBytes, usableBytes }: DirectoryFacts): number {
+  return totalBytes === 0 ? 0 : (100 * (totalBytes - usableBytes)) / totalBytes;
+}

@@ -1,0 +1,181 @@
+import { describe, expect, test } from "vitest";
+import {
+  assessHealth,
+  assessStop,
+  type BrokerFacts,
+  type BrokerReport,
+  type ClusterFacts,
+  type ControllerFacts,
+  type PartitionGroup,
+} from "../src/health/index.ts";
+
+const nothing = { count: 0, examples: [] };
+const disk = { path: "/data", state: "online", totalBytes: 100, usableBytes: 50 } as const;
+const silent = { kind: "silent", reason: "timed out" } as const;
+
+function broker(nodeId: number, more: Partial<BrokerFacts> = {}): BrokerFacts {
+  return { nodeId, isFenced: false, mode: "active", ...reporting({}), ...more };
+}
+
+function reporting(report: Partial<BrokerReport>): Pick<BrokerFacts, "probe"> {
+  const fine = { directories: [disk], offlineReplicas: nothing, hangingTransactions: nothing };
+  return { probe: { kind: "report", ...fine, ...report } };
+}
+
+function voter(nodeId: number, more: Partial<ControllerFacts> = {}): ControllerFacts {
+  return { nodeId, logEndOffset: 10, lastContactMs: 0, lastCaughtUpMs: 0, ...more };
+}
+
+function withVoters(voters: ControllerFacts[], observers: ControllerFacts[] = []) {
+  const quorum = { highWatermark: 10, voters, observers, configuredVoterCount: 3 };
+  return { source: { kind: "current", quorum } } as const;
+}
+
+function withPartitions(more: Partial<PartitionGroup>): Pick<ClusterFacts, "partitions"> {
+  const inSync = { hasLeader: true, replicas: [1, 2, 3], isr: [1, 2, 3], minIsr: 2 };
+  return { partitions: [{ count: 1, examples: ["orders-0"], ...inSync, ...more }] };
+}
+
+function withBroker3(more: Partial<BrokerFacts>): Pick<ClusterFacts, "brokers"> {
+  return { brokers: [broker(1), broker(2), broker(3, more)] };
+}
+
+const healthy: ClusterFacts = {
+  ...withVoters([voter(1), voter(2), voter(3)]),
+  ...withBroker3({}),
+  ...withPartitions({}),
+};
+const deadVoter = withVoters([voter(1), voter(2), voter(3, { lastContactMs: 5_000 })]);
+const slowVoter = withVoters([
+  voter(1),
+  voter(2),
+  voter(3, { logEndOffset: 4, lastCaughtUpMs: 9_000 }),
+]);
+const oneLog = { count: 1, examples: ["orders-0"] };
+
+describe("assessHealth", () => {
+  const assess = (changed: Partial<ClusterFacts>) => assessHealth({ ...healthy, ...changed });
+
+  test("finds nothing in a healthy cluster", () => {
+    expect(assess({})).toEqual({ status: "healthy", findings: [], skipped: [] });
+  });
+
+  test.each<[string, Partial<ClusterFacts>]>([
+    [
+      "cluster-unreachable",
+      { source: { kind: "none", reason: "refused" }, brokers: [], partitions: [] },
+    ],
+    ["no-active-controller", { source: { kind: "stale", quorum: null } }],
+    [
+      "no-active-controller",
+      { source: { kind: "public", reason: "denied", hasController: false } },
+    ],
+    ["voters-down", deadVoter],
+    ["voters-lagging", slowVoter],
+    ["voters-missing", withVoters([voter(1), voter(2)], [voter(3)])],
+    ["brokers-down", withBroker3({ isFenced: true, probe: silent })],
+    ["brokers-unresponsive", withBroker3({ probe: silent })],
+    ["brokers-fenced", withBroker3({ isFenced: true })],
+    ["partitions-offline", withPartitions({ hasLeader: false, isr: [3] })],
+    ["partitions-under-min-isr", withPartitions({ isr: [3] })],
+    ["partitions-under-replicated", withPartitions({ isr: [1, 3] })],
+    ["replicas-on-unregistered-brokers", { brokers: [broker(1), broker(2)] }],
+    [
+      "disk-failed",
+      withBroker3(
+        reporting({ directories: [{ ...disk, state: "failed" }], offlineReplicas: oneLog }),
+      ),
+    ],
+    [
+      "disk-full",
+      withBroker3(reporting({ directories: [{ ...disk, state: "full", usableBytes: 0 }] })),
+    ],
+    ["disk-nearly-full", withBroker3(reporting({ directories: [{ ...disk, usableBytes: 9 }] }))],
+    ["replicas-offline", withBroker3(reporting({ offlineReplicas: oneLog }))],
+    ["hanging-transactions", withBroker3(reporting({ hangingTransactions: oneLog }))],
+  ])("reports only %s", (code, changed) => {
+    expect(assess(changed)).toMatchObject({ status: "unhealthy", findings: [{ code }] });
+  });
+
+  test("a broker's mode is a note, not a problem", () => {
+    expect(assess(withBroker3({ mode: "maintenance" }))).toMatchObject({
+      status: "healthy",
+      findings: [{ code: "brokers-in-maintenance", severity: "info" }],
+    });
+  });
+
+  test("O10: a replica that a move has added and that is in sync replaces one that is not", () => {
+    expect(assess(withPartitions({ replicas: [1, 2], isr: [1, 3] })).status).toBe("healthy");
+  });
+
+  test.each<Partial<ClusterFacts>>([
+    { source: { kind: "stale", quorum: withVoters([voter(1), voter(2), voter(3)]).source.quorum } },
+    { source: { kind: "public", reason: "denied", hasController: true } },
+    withBroker3({ probe: { kind: "refused", reason: "too old" } }),
+  ])("never calls a cluster healthy after skipping a check (%#)", (changed) => {
+    expect(assess(changed)).toMatchObject({ status: "unknown", findings: [], skipped: [{}] });
+  });
+
+  test("summarizes many partitions, and puts critical findings first", () => {
+    const examples = ["a-0", "a-1", "a-2", "a-3"];
+    const { partitions } = withPartitions({ hasLeader: false, isr: [3], count: 5_000, examples });
+    const { findings } = assess({ ...deadVoter, partitions: [...partitions, ...partitions] });
+    expect(findings.map(({ message }) => message)).toEqual([
+      "10000 partitions are offline: a-0, a-1, a-2, a-3, a-0 and 9995 more.",
+      "Controller 3 is down. 2 of 3 voters are up, and 2 are needed.",
+    ]);
+  });
+});
+
+describe("assessStop", () => {
+  const obstaclesOf = (changed: Partial<ClusterFacts>, nodeId = 1) =>
+    assessStop({ ...healthy, ...changed }, nodeId).map(
+      ({ code, unavoidable }) => `${code}${unavoidable ? " for good" : ""}`,
+    );
+  const onlyBrokers = withVoters([voter(7), voter(8), voter(9)]);
+
+  test.each<[string, Partial<ClusterFacts>, string[]]>([
+    ["a healthy cluster", {}, []],
+    ["stale metadata", { source: { kind: "stale", quorum: null } }, ["stale-metadata"]],
+    ["another voter that is down", deadVoter, ["quorum"]],
+    ["another voter that lags", slowVoter, ["quorum"]],
+    ["two voters", withVoters([voter(1), voter(2)]), ["quorum for good"]],
+    ["an ISR at its minimum", withPartitions({ isr: [1, 2] }), ["partitions-under-min-isr"]],
+    ["an ISR that does not need it", withPartitions({ isr: [2, 3] }), []],
+    ["an ISR that waits for it", withPartitions({ isr: [2] }), ["partitions-under-min-isr"]],
+    ["the last member of an ISR", withPartitions({ isr: [1], minIsr: 1 }), ["partitions-offline"]],
+    [
+      "one replica",
+      withPartitions({ replicas: [1], isr: [1], minIsr: 1 }),
+      ["partitions-offline for good"],
+    ],
+    [
+      "as many replicas as the minimum",
+      withPartitions({ minIsr: 3 }),
+      ["partitions-under-min-isr for good"],
+    ],
+    [
+      "an outage of other brokers",
+      withPartitions({ replicas: [3], isr: [3], hasLeader: false }),
+      [],
+    ],
+    [
+      "a dead broker that is still in the ISR",
+      { ...onlyBrokers, ...withBroker3({ probe: silent }) },
+      ["partitions-under-min-isr"],
+    ],
+    [
+      "a dead node that the quorum has not missed yet",
+      { ...withBroker3({ probe: silent }), partitions: [] },
+      ["quorum"],
+    ],
+  ])("with %s", (_, changed, expected) => {
+    expect(obstaclesOf(changed)).toEqual(expected);
+  });
+
+  test("a node that is already down can be stopped", () => {
+    const down = withBroker3({ isFenced: true, probe: silent });
+    const offline = withPartitions({ replicas: [3], isr: [3], hasLeader: false, minIsr: 1 });
+    expect(obstaclesOf({ ...deadVoter, ...down, ...offline }, 3)).toEqual([]);
+  });
+});

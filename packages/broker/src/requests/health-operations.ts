@@ -1,0 +1,181 @@
+import { type Endpoint, isFailure, type NodeId } from "@sordini/base";
+import {
+  type BrokerFacts,
+  type BrokerReport,
+  controllerSilentMsMax,
+  type DirectoryFacts,
+  examplesMax,
+  type PartitionGroup,
+} from "@sordini/base/health";
+import {
+  brokerModeOf,
+  brokersOf,
+  clusterResource,
+  isLive,
+  isUnderReplicated,
+  originalReplicas,
+  type QuorumDescription,
+  topicResource,
+} from "@sordini/metadata";
+import type { DirectoryDescription } from "../api.ts";
+import { delay } from "../delay.ts";
+import { controllerShortTimeoutMs, reconnectDelayMsMin, transactionOverdueMs } from "../limits.ts";
+import type { Partition } from "../replicas/partition.ts";
+import type { BrokerCore } from "./core.ts";
+import { type HandlerScope, mapInSlices, operation } from "./operation.ts";
+import type { Rule } from "./rules.ts";
+
+// The operations that provide the facts for the rules in "@sordini/base/health" (docs/adr/0053).
+
+interface InspectionRequest {
+  /** Set by authorization. The partitions of other topics are counted, but not named. */
+  readonly mayName?: (topic: string) => boolean;
+}
+
+export interface ClusterInspectionRequest extends InspectionRequest {
+  /** Also selects the partitions that have a replica on this broker and are fully in sync. */
+  readonly brokerId: NodeId | null;
+}
+
+export interface ClusterInspection {
+  /** True if the metadata includes everything that was committed before the request. */
+  readonly isCurrent: boolean;
+  /** Null if no active controller responded. */
+  readonly quorum: QuorumDescription | null;
+  /** The registered brokers, with their endpoints on the caller's listener. */
+  readonly brokers: readonly (Omit<BrokerFacts, "probe"> & { endpoint: Endpoint | undefined })[];
+  /** The partitions that are offline, under-replicated or below `min.insync.replicas`. */
+  readonly partitions: readonly PartitionGroup[];
+}
+
+/** Describes what is wrong in the metadata. Without an active controller it responds after 2 s. */
+export const describeClusterHealth = operation<ClusterInspectionRequest, ClusterInspection>({
+  authorize: namingVisibleTopics(),
+  cost: (_, { view }) => view.topics().reduce((sum, { partitions }) => sum + partitions.size, 0),
+  async handle(request, scope) {
+    const { core, context, releaseSlot } = scope;
+    releaseSlot();
+    const [isCurrent, quorum] = await Promise.all([
+      core.sync.barrier(controllerShortTimeoutMs),
+      describeSettledQuorum(core),
+    ]);
+    const { image } = core.view;
+    const brokers = brokersOf(image).map((broker) => ({
+      nodeId: broker.brokerId,
+      isFenced: !isLive(broker),
+      mode: brokerModeOf(image, broker.brokerId),
+      endpoint: core.view.endpointOf(broker.brokerId, context.caller.listener),
+    }));
+    return { isCurrent, quorum, brokers, partitions: await groupPartitions(request, scope) };
+  },
+});
+
+/** Describes the disks and the logs of this broker. */
+export const describeBrokerHealth = operation<
+  InspectionRequest,
+  BrokerReport & { readonly hasSession: boolean }
+>({
+  authorize: namingVisibleTopics(),
+  cost: (_, { partitions }) => [...partitions].length,
+  async handle({ mayName }, { core, pause, releaseSlot }) {
+    // A disk that hangs must not block the large requests of other clients.
+    releaseSlot();
+    const directories = (await core.describeDirectories()).map(toDirectoryFacts);
+    const offlineReplicas = emptySample();
+    const hangingTransactions = emptySample();
+    const idleMsMax = core.view.setting("transaction.max.timeout.ms") + transactionOverdueMs;
+    const idleSinceMs = core.clock.monotonicMs() - idleMsMax;
+    await mapInSlices([...core.partitions], pause, (partition) => {
+      const { name, topicName, logError } = partition;
+      const isNamed = () => mayName?.(topicName) ?? true;
+      if (logError !== null) addTo(offlineReplicas, name, isNamed);
+      const start = hangingTransactionStart(partition, idleSinceMs);
+      if (start !== null) addTo(hangingTransactions, `${name} (start offset ${start})`, isNamed);
+    });
+    return { hasSession: core.sync.canCatchUp, directories, offlineReplicas, hangingTransactions };
+  },
+});
+
+/** Requires Describe on the cluster, and tells the handler which topics it may name. */
+function namingVisibleTopics<Request extends InspectionRequest, Response>(): Rule<
+  Request,
+  Response
+> {
+  return (request, permissions) => {
+    const mayName = (topic: string) => permissions.allows("describe", topicResource(topic));
+    return permissions.check("describe", clusterResource) ?? { request: { ...request, mayName } };
+  };
+}
+
+/**
+ * Describes the quorum once every voter has either been in contact since this call or counts as
+ * down. A single description would show a controller that has just died as up.
+ */
+async function describeSettledQuorum(core: BrokerCore): Promise<QuorumDescription | null> {
+  const { client, clock, timers } = core;
+  const startMs = clock.monotonicMs();
+  for (let pauseMs = reconnectDelayMsMin; ; pauseMs *= 2) {
+    const elapsedMs = clock.monotonicMs() - startMs;
+    const quorum = await client.describeQuorum(controllerShortTimeoutMs);
+    if (isFailure<QuorumDescription>(quorum)) return null;
+    // This ends at the latest when the elapsed time reaches the limit of silence.
+    const isInDoubt = quorum.voters.some(
+      ({ lastContactMs }) => lastContactMs > elapsedMs && lastContactMs <= controllerSilentMsMax,
+    );
+    if (!isInDoubt) return quorum;
+    await delay(timers, pauseMs);
+  }
+}
+
+/** Groups the selected partitions by their state, which keeps the response small in an outage. */
+async function groupPartitions(
+  { brokerId, mayName }: ClusterInspectionRequest,
+  { core: { view }, pause }: HandlerScope,
+): Promise<PartitionGroup[]> {
+  const groups = new Map<string, PartitionGroup & GrowingSample>();
+  for (const topic of view.topics()) {
+    const configuredMinIsr = view.topicSetting(topic.name, "min.insync.replicas");
+    const isNamed = () => mayName?.(topic.name) ?? true;
+    await mapInSlices(view.partitionsOf(topic), pause, (state) => {
+      const { isr } = state;
+      const hasLeader = state.leader >= 0;
+      const minIsr = Math.min(configuredMinIsr, originalReplicas(state).length);
+      const isHealthy = hasLeader && !isUnderReplicated(state) && isr.length >= minIsr;
+      if (isHealthy && (brokerId === null || !state.replicas.includes(brokerId))) return;
+      const replicas = originalReplicas(state).toSorted((a, b) => a - b);
+      const key = `${hasLeader} ${replicas.join()} ${isr.join()} ${minIsr}`;
+      const group = groups.get(key) ?? { hasLeader, replicas, isr, minIsr, ...emptySample() };
+      groups.set(key, group);
+      addTo(group, `${topic.name}-${state.partition}`, isNamed);
+    });
+  }
+  return [...groups.values()];
+}
+
+/**
+ * Returns the first offset of a leader's oldest transaction if its producer has been idle since
+ * `idleSinceMs`. That is a time of the broker's clock, because producers may use any timestamps.
+ */
+function hangingTransactionStart({ replica, producers }: Partition, idleSinceMs: number) {
+  const oldest = replica.role === "leader" ? producers?.table?.oldestTransaction() : undefined;
+  return oldest !== undefined && oldest.lastAppendMs <= idleSinceMs ? oldest.firstOffset : null;
+}
+
+function toDirectoryFacts({ path, outage, space }: DirectoryDescription): DirectoryFacts {
+  const state = outage === "exhausted" ? "full" : (outage ?? "online");
+  return { path, state, totalBytes: space?.totalBytes ?? 0, usableBytes: space?.usableBytes ?? 0 };
+}
+
+interface GrowingSample {
+  count: number;
+  examples: string[];
+}
+
+function emptySample(): GrowingSample {
+  return { count: 0, examples: [] };
+}
+
+function addTo(sample: GrowingSample, example: string, isNamed: () => boolean): void {
+  sample.count += 1;
+  if (sample.examples.length < examplesMax && isNamed()) sample.examples.push(example);
+}

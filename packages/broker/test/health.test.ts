@@ -1,0 +1,26 @@
+import { expect, test } from "vitest";
+import { transactionOverdueMs } from "../src/limits.ts";
+import { callFrom } from "./client.ts";
+import { TransactionalTopic } from "./transactional-topic.ts";
+
+test("a transaction hangs once it is idle for too long, whatever its timestamps say", async () => {
+  const topic = await TransactionalTopic.start([1]);
+  const { cluster } = topic;
+  const resource = { type: "cluster", name: "" } as const;
+  const changes = [{ resource, key: "transaction.max.timeout.ms", value: "1000" }];
+  cluster.controller.run({ kind: "alterConfigs", changes, validateOnly: false });
+  const expectHanging = async (examples: string[]) => {
+    const report = cluster.broker(1).api.describeBrokerHealth({}, callFrom("test"));
+    await cluster.time.advance(10);
+    expect(await report).toMatchObject({
+      hangingTransactions: { count: examples.length, examples },
+    });
+  };
+  await topic.write(null, "a=1");
+  await topic.write(7, "b=open", 0);
+  await expectHanging([]);
+  await cluster.time.advance(1_000 + transactionOverdueMs);
+  await expectHanging(["orders-0 (start offset 1)"]);
+  await topic.end(7, "abort");
+  await expectHanging([]);
+});

@@ -1,0 +1,83 @@
+import { setTimeout } from "node:timers/promises";
+import { type Command, Option } from "commander";
+import type { Admin, StopCheck } from "@sordini/client";
+import { duration, wholeNumber } from "../arguments.ts";
+import { clusterCommand, withAdmin } from "../command.ts";
+import type { Context } from "../context.ts";
+import { Exit, exitCodes, oneLine } from "../errors.ts";
+import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
+
+interface Options {
+  readonly wait?: boolean;
+  readonly waitTimeout?: number;
+  readonly acceptUnavoidable?: boolean;
+  readonly output: OutputFormat;
+}
+
+const waitMsDefault = 600_000;
+/** The polling interval starts short, because most waits are short. */
+const pauseMsMin = 100;
+const pauseMsMax = 2_000;
+
+/** `sordini broker can-stop NODE` */
+export function brokerCanStop(context: Context): Command {
+  return clusterCommand("can-stop", {
+    summary:
+      "Check whether a node can stop now without interrupting producers or consumers.\n" +
+      "Exits with code 0 if it can, and with 3 if a partition would go offline or below " +
+      "min.insync.replicas, if the quorum would lose its majority, or if that is unknown.",
+    examples: ["sordini broker can-stop 2", "sordini broker can-stop 2 --wait && kill $PID"],
+  })
+    .argument("<node>", "The id of a broker or controller", wholeNumber(0, 2 ** 31 - 1))
+    .option("--wait", "Wait until the node can stop, unless an obstacle is unavoidable")
+    .addOption(
+      new Option("--wait-timeout <time>", "How long --wait may take (default: 10m)")
+        .argParser(duration)
+        .implies({ wait: true }),
+    )
+    .option(
+      "--accept-unavoidable",
+      "Accept outages that waiting cannot prevent, such as those of topics with one replica",
+    )
+    .addOption(outputOption())
+    .action(async (nodeId: number, options: Options, command: Command) => {
+      await withAdmin(context, command, async (admin) => {
+        const check = await checkUntilDecided(context, admin, { ...options, nodeId });
+        await printObject(context, options.output, { object: check, text: () => describe(check) });
+        if (!check.canStop) throw new Exit(exitCodes.checkFailed);
+      });
+    });
+}
+
+async function checkUntilDecided(
+  { stderr }: Context,
+  admin: Admin,
+  options: Options & { readonly nodeId: number },
+): Promise<StopCheck> {
+  const { nodeId, wait = false, waitTimeout = waitMsDefault, acceptUnavoidable = false } = options;
+  const deadline = AbortSignal.timeout(waitTimeout);
+  let lastReported = "";
+  for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
+    const check = await admin.checkStop(nodeId);
+    const blocking = check.obstacles.filter((each) => !(acceptUnavoidable && each.unavoidable));
+    const [first] = blocking;
+    if (first === undefined) return { ...check, canStop: true };
+    if (!wait || deadline.aborted || blocking.some((each) => each.unavoidable)) return check;
+    if (first.message !== lastReported)
+      stderr.write(`sordini: waiting: ${oneLine(first.message)}\n`);
+    lastReported = first.message;
+    await setTimeout(pauseMs);
+  }
+}
+
+function describe({ nodeId, canStop, obstacles }: StopCheck): string {
+  const accepted = obstacles.length > 0 ? ", with unavoidable outages" : "";
+  const lines = [
+    canStop ? `node ${nodeId} can stop${accepted}` : `node ${nodeId} cannot stop now`,
+    ...obstacles.map(({ message }) => `- ${oneLine(message)}`),
+  ];
+  if (!canStop && obstacles.some(({ unavoidable }) => unavoidable)) {
+    lines.push("Add replicas or voters, or accept the outage with --accept-unavoidable.");
+  }
+  return `${lines.join("\n")}\n`;
+}

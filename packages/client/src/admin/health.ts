@@ -1,0 +1,38 @@
+import { assessHealth, assessStop, type ClusterFacts } from "@sordini/base/health";
+import type { LeadersContext } from "../cluster/leader-calls.ts";
+import { SordiniError } from "../errors.ts";
+import { checkOptionNames, checkTypes } from "../options.ts";
+import type { ClusterHealth, HealthOptions, StopCheck } from "../types/health-admin.ts";
+import { Inspector } from "./inspector.ts";
+
+/** See `HealthAdmin.checkHealth`. */
+export async function checkHealth(
+  context: LeadersContext,
+  options: HealthOptions,
+): Promise<ClusterHealth> {
+  checkOptionNames(options, { subject: "checkHealth", known: ["diskUsedPercentMax", "voters"] });
+  checkTypes(options, { diskUsedPercentMax: "int32", voters: "int32" });
+  return assessHealth(await new Inspector(context).inspect(null), options);
+}
+
+/** See `HealthAdmin.checkStop`. */
+export async function checkStop(context: LeadersContext, nodeId: number): Promise<StopCheck> {
+  checkTypes({ nodeId: nodeId ?? null }, { nodeId: "int32" });
+  const inspector = new Inspector(context);
+  const facts = await inspector.inspect(nodeId);
+  // A missing permission or an old cluster is an error, because waiting would not help.
+  if (inspector.refusal?.retriable === false) throw inspector.refusal;
+  requireKnown(facts, nodeId);
+  const obstacles = assessStop(facts, nodeId);
+  return { nodeId, canStop: obstacles.length === 0, obstacles };
+}
+
+/** A mistyped id must not look like a node that is safe to stop. */
+function requireKnown({ source, brokers }: ClusterFacts, nodeId: number): void {
+  if (source.kind !== "current") return;
+  const nodes = [...brokers, ...source.quorum.voters, ...source.quorum.observers];
+  const nodeIds = [...new Set(nodes.map((node) => node.nodeId))].sort((a, b) => a - b);
+  if (nodeIds.includes(nodeId)) return;
+  const message = `Node ${nodeId} not found. The cluster's nodes are ${nodeIds.join(", ")}`;
+  throw new SordiniError("BROKER_ID_NOT_REGISTERED", message);
+}

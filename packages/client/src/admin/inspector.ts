@@ -1,0 +1,170 @@
+import type {
+  BrokerFacts,
+  BrokerProbe,
+  ClusterFacts,
+  DirectoryFacts,
+  PartitionGroup,
+  Sample,
+} from "@sordini/base/health";
+import { clientService, inspectionService, type ReceivedResponseOf } from "@sordini/rpc";
+import type { LeadersContext } from "../cluster/leader-calls.ts";
+import { ConnectionError, type SordiniError, TimeoutError } from "../errors.ts";
+import { attemptTimeoutMsMax, inspectionCallMs, surveyCallMs } from "../limits.ts";
+import type { Address } from "../runtime/address.ts";
+import { type Outcome, settled } from "./items.ts";
+import { settledReplicas, toQuorum } from "./translate.ts";
+
+type Metadata = ReceivedResponseOf<typeof clientService.getMetadata>;
+type Inspection = ReceivedResponseOf<typeof inspectionService.inspectCluster>;
+type Report = ReceivedResponseOf<typeof inspectionService.inspectBroker>;
+type Node = Address & { readonly nodeId: number };
+
+/** How many more brokers are asked if the first cannot confirm its metadata. */
+const secondOpinionsMax = 2;
+
+/**
+ * Collects the facts for one health check. It contacts every broker directly and at most once per
+ * method, so dead and frozen nodes cost a few seconds in total, however many there are.
+ */
+export class Inspector {
+  readonly #context: LeadersContext;
+  readonly #reports = new Map<number, Promise<Outcome<Report>>>();
+  /** Why no broker allowed an inspection, if the facts come from the public metadata. */
+  refusal: SordiniError | null = null;
+
+  constructor(context: LeadersContext) {
+    this.#context = context;
+  }
+
+  /** With a `brokerId`, the facts include all partitions of that broker. */
+  async inspect(brokerId: number | null): Promise<ClusterFacts> {
+    const known = await this.#getMetadata({ allTopics: false });
+    if (known.error !== null) return withoutMetadata(known.error);
+    // The brokers are probed first, so that the metadata is the most recent of the facts.
+    const inspection = await this.#inspectAtAny(await this.#rank(known.value.brokers), brokerId);
+    if (inspection.error === null) return this.#fromInspection(inspection.value);
+    if (!isSilence(inspection.error)) this.refusal = inspection.error;
+    const visible = await this.#getMetadata({ allTopics: true });
+    if (visible.error !== null) return withoutMetadata(visible.error);
+    return this.#fromMetadata(visible.value, inspection.error);
+  }
+
+  #getMetadata(request: { readonly allTopics: boolean }): Promise<Outcome<Metadata>> {
+    const { brokers } = this.#context;
+    const attemptMs = request.allTopics ? surveyCallMs : attemptTimeoutMsMax;
+    const options = { attemptMs, timeoutMs: Math.min(2 * surveyCallMs, brokers.requestTimeoutMs) };
+    return settled("metadata", brokers.call(clientService.getMetadata, request, options));
+  }
+
+  /** Returns the brokers that responded, starting with those most likely to have current facts. */
+  async #rank(nodes: readonly Node[]): Promise<Node[]> {
+    const reports = await Promise.all(nodes.map((node) => this.#reportOf(node)));
+    const rankOf = (report: Outcome<Report>): number | null => {
+      if (report.error === null) return report.value.hasSession ? 0 : 1;
+      return isSilence(report.error) ? null : 2;
+    };
+    const ranks = reports.map(rankOf);
+    return [0, 1, 2].flatMap((rank) => nodes.filter((_, index) => ranks[index] === rank));
+  }
+
+  async #inspectAtAny(ranked: readonly Node[], brokerId: number | null) {
+    const [first, ...others] = ranked;
+    if (first === undefined) {
+      const message = "No broker responds at its advertised address (see advertised.listeners)";
+      return { name: "cluster", error: new ConnectionError(message) };
+    }
+    const request = brokerId === null ? {} : { brokerId };
+    const call = { method: inspectionService.inspectCluster, request, ms: inspectionCallMs };
+    const inspectAt = (node: Node) => settled("cluster", this.#context.brokers.callAt(node, call));
+    const isCurrent = (each: Outcome<Inspection>) => each.error === null && each.value.isCurrent;
+    const outcome = await inspectAt(first);
+    if (isCurrent(outcome)) return outcome;
+    // That broker may be cut off from the controllers. If the best one has no session, none has.
+    const report = await this.#reportOf(first);
+    if (outcome.error === null && report.error === null && !report.value.hasSession) return outcome;
+    const all = [
+      outcome,
+      ...(await Promise.all(others.slice(0, secondOpinionsMax).map(inspectAt))),
+    ];
+    return all.find(isCurrent) ?? all.find(({ error }) => error === null) ?? outcome;
+  }
+
+  #reportOf(node: Node): Promise<Outcome<Report>> {
+    const call = { method: inspectionService.inspectBroker, request: {}, ms: surveyCallMs };
+    const report =
+      this.#reports.get(node.nodeId) ?? settled("broker", this.#context.brokers.callAt(node, call));
+    this.#reports.set(node.nodeId, report);
+    return report;
+  }
+
+  async #probe(node: Node): Promise<BrokerProbe> {
+    if (node.host === "") return { kind: "refused", reason: "It lacks this client's listener" };
+    const report = await this.#reportOf(node);
+    if (report.error !== null) {
+      return { kind: isSilence(report.error) ? "silent" : "refused", reason: report.error.message };
+    }
+    const { directories, offlineReplicas, hangingTransactions } = report.value;
+    return {
+      kind: "report",
+      directories: directories.map(({ path, state, totalBytes, usableBytes }) => {
+        return { path, state: state as DirectoryFacts["state"], totalBytes, usableBytes };
+      }),
+      offlineReplicas: offlineReplicas ?? nothing,
+      hangingTransactions: hangingTransactions ?? nothing,
+    };
+  }
+
+  async #fromInspection(inspection: Inspection): Promise<ClusterFacts> {
+    const { isCurrent, partitions } = inspection;
+    const quorum = inspection.quorum && toQuorum(inspection.quorum);
+    const brokers = inspection.brokers.map(async (broker) => ({
+      nodeId: broker.nodeId,
+      isFenced: broker.isFenced,
+      mode: broker.mode as BrokerFacts["mode"],
+      probe: await this.#probe(broker),
+    }));
+    return {
+      source:
+        isCurrent && quorum !== null ? { kind: "current", quorum } : { kind: "stale", quorum },
+      brokers: await Promise.all(brokers),
+      partitions,
+    };
+  }
+
+  async #fromMetadata(metadata: Metadata, { message }: SordiniError): Promise<ClusterFacts> {
+    const brokers = metadata.brokers.map(async (broker) => ({
+      nodeId: broker.nodeId,
+      isFenced: broker.fenced,
+      mode: "active" as const,
+      probe: await this.#probe(broker),
+    }));
+    return {
+      source: { kind: "public", reason: message, hasController: metadata.controllerId >= 0 },
+      brokers: await Promise.all(brokers),
+      partitions: metadata.topics.flatMap(toGroups),
+    };
+  }
+}
+
+const nothing: Sample = { count: 0, examples: [] };
+
+function toGroups({ name, partitions }: Metadata["topics"][number]): PartitionGroup[] {
+  return partitions.map((each) => ({
+    count: 1,
+    examples: [`${name}-${each.partition}`],
+    hasLeader: each.leaderId >= 0,
+    replicas: settledReplicas(each),
+    isr: each.isr,
+    minIsr: null,
+  }));
+}
+
+/** Only an outage is a finding. Other errors, such as a failed login, are the caller's. */
+function withoutMetadata(error: SordiniError): ClusterFacts {
+  if (!isSilence(error)) throw error;
+  return { source: { kind: "none", reason: error.message }, brokers: [], partitions: [] };
+}
+
+function isSilence(error: SordiniError): boolean {
+  return error instanceof ConnectionError || error instanceof TimeoutError;
+}

@@ -1,0 +1,113 @@
+import { clientService, type ReceivedResponseOf } from "@sordini/rpc";
+import type { LeadersContext } from "../cluster/leader-calls.ts";
+import { partitionName } from "../cluster/topic-partitions.ts";
+import { surveyCallMs } from "../limits.ts";
+import type { LagSummary, TopicSummaries, TopicSummary } from "../types/health-admin.ts";
+import { describeLogDirs } from "./describe-log-dirs.ts";
+import { combine, surveyGroups, totalLag, Warnings } from "./group-survey.ts";
+import { settledReplicas, toListing } from "./translate.ts";
+
+type Metadata = ReceivedResponseOf<typeof clientService.getMetadata>;
+type Topic = Metadata["topics"][number];
+
+/** See `HealthAdmin.summarizeTopics`. */
+export async function summarizeTopics(context: LeadersContext): Promise<TopicSummaries> {
+  const { brokers, wait } = context;
+  const options = { attemptMs: surveyCallMs, onFailed: wait?.failed.bind(wait) };
+  const metadata = await brokers.call(clientService.getMetadata, { allTopics: true }, options);
+  const warnings = new Warnings();
+  const [sizes, lags] = await Promise.all([
+    sizesOfTopics(context, metadata, warnings),
+    lagsOfTopics(context, warnings),
+  ]);
+  const topics = metadata.topics
+    .map((topic) => ({
+      ...toListing(topic),
+      ...stateOf(topic),
+      sizeBytes: sizes.get(topic.name) ?? null,
+      ...(lags.get(topic.name) ?? { lag: null, lagMs: null }),
+    }))
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
+  const stale = metadata.controllerId < 0 ? [noController] : [];
+  return { topics, warnings: [...stale, ...warnings.sentences.sort()] };
+}
+
+const noController = "The states may be out of date: there is no active controller";
+
+function stateOf({ partitions }: Topic) {
+  const online = partitions.filter(({ leaderId }) => leaderId >= 0);
+  const underReplicated = online.filter((each) => each.isr.length < settledReplicas(each).length);
+  const moving = partitions.filter(({ adding, removing }) => adding.length + removing.length > 0);
+  let state: TopicSummary["state"] = "online";
+  if (online.length < partitions.length) state = "offline";
+  else if (underReplicated.length > 0) state = "under-replicated";
+  else if (moving.length > 0) state = "moving";
+  return {
+    state,
+    offlinePartitions: partitions.length - online.length,
+    underReplicatedPartitions: underReplicated.length,
+    movingPartitions: moving.length,
+  };
+}
+
+/** Takes the size of each partition from its largest replica, so that any broker may be down. */
+async function sizesOfTopics(
+  { brokers }: LeadersContext,
+  metadata: Metadata,
+  warnings: Warnings,
+): Promise<Map<string, number | null>> {
+  const live = metadata.brokers.filter(({ fenced }) => !fenced);
+  const described = await Promise.all(
+    live.map((each) => describeLogDirs(brokers, each, surveyCallMs)),
+  );
+  const largest = new Map<string, number>();
+  for (const replica of described.flatMap(({ logDirs }) =>
+    logDirs.flatMap((each) => each.replicas),
+  )) {
+    const name = partitionName(replica);
+    largest.set(name, Math.max(largest.get(name) ?? 0, replica.sizeBytes));
+  }
+  const sizes = new Map(
+    metadata.topics.map(({ name: topic, partitions }) => {
+      const parts = partitions.map(
+        ({ partition }) => largest.get(partitionName({ topic, partition })) ?? null,
+      );
+      return [topic, combine(parts, (a, b) => a + b)];
+    }),
+  );
+  if ([...sizes.values()].includes(null)) {
+    for (const { error } of described) warnings.add("The size of some topics is unknown", error);
+  }
+  return sizes;
+}
+
+/** Returns the largest lag of any group in each topic that a group reads. */
+async function lagsOfTopics(
+  context: LeadersContext,
+  warnings: Warnings,
+): Promise<Map<string, LagSummary>> {
+  const { groups, listError, backlogOf } = await surveyGroups(context, {});
+  const incomplete = "The lag does not include every group";
+  warnings.add(incomplete, listError);
+  const lags = groups.flatMap(({ commits }) => {
+    const byTopic = Map.groupBy(warnings.valueOr(commits, incomplete) ?? [], ({ topic }) => topic);
+    return Array.from(byTopic, ([topic, ofTopic]) => {
+      const backlogs = ofTopic.map(backlogOf);
+      for (const { error } of backlogs) warnings.add("The lag of some topics is unknown", error);
+      return { topic, ...totalLag(backlogs) };
+    });
+  });
+  const largest = (values: readonly (number | null)[]) => combine(values, (a, b) => Math.max(a, b));
+  return new Map(
+    Array.from(
+      Map.groupBy(lags, ({ topic }) => topic),
+      ([topic, ofGroups]) => [
+        topic,
+        {
+          lag: largest(ofGroups.map(({ lag }) => lag)),
+          lagMs: largest(ofGroups.map(({ lagMs }) => lagMs)),
+        },
+      ],
+    ),
+  );
+}

@@ -1,0 +1,23 @@
+import { readinessWaitMsMax } from "@sordini/base";
+import type { LeadersContext } from "../cluster/leader-calls.ts";
+import { pause, retryDelayMs } from "../waiting.ts";
+import type { Outcome } from "./items.ts";
+
+/**
+ * Waits until every partition of the topics has a leader, so that the caller's next request need
+ * not retry. Brokers learn of a topic shortly after the controller commits it. The wait is bounded
+ * because a partition may have no live replica.
+ */
+export async function waitForLeaders(
+  { metadata, runtime }: Pick<LeadersContext, "metadata" | "runtime">,
+  topics: readonly Outcome<unknown>[],
+): Promise<void> {
+  const names = topics.filter(({ error }) => error === null).map(({ name }) => name);
+  if (names.length === 0) return;
+  const { clock, rng } = runtime;
+  const deadlineMs = clock.monotonicMs() + readinessWaitMsMax;
+  for (let attempt = 1; clock.monotonicMs() < deadlineMs; attempt++) {
+    if (await metadata.haveLeaders(names)) return;
+    await pause(runtime, retryDelayMs(rng, attempt));
+  }
+}

@@ -1,0 +1,140 @@
+import type { GroupListing, GroupFilter } from "./group-admin.ts";
+
+// The types for the methods of `Admin` that show the state of a cluster.
+
+/** Options for `checkHealth`. */
+export interface HealthOptions {
+  /** A disk that is fuller than this is reported. Default: 90. */
+  readonly diskUsedPercentMax?: number | undefined;
+  /** How many voters the quorum should have. By default this is inferred from the settings. */
+  readonly voters?: number | undefined;
+}
+
+/** The result of `checkHealth`. */
+export interface ClusterHealth {
+  /**
+   * "unhealthy" if there is a critical finding or a warning. Otherwise "healthy" if every check was
+   * made, and "unknown" if some were skipped.
+   */
+  readonly status: "healthy" | "unhealthy" | "unknown";
+  /** The most severe findings come first. */
+  readonly findings: readonly HealthFinding[];
+  readonly skipped: readonly SkippedHealthChecks[];
+}
+
+/** One problem, however many nodes or partitions it affects. */
+export interface HealthFinding {
+  /** A stable name for scripts, such as "partitions-offline". The health guide lists them all. */
+  readonly code: string;
+  /** "critical": requests fail now. "warning": redundancy is reduced or at risk. */
+  readonly severity: "critical" | "warning" | "info";
+  readonly message: string;
+  /** What to do about it. */
+  readonly advice: string;
+  /** How many nodes, disks or partitions are affected. */
+  readonly count: number;
+  /** Up to five of them. Topics that the caller may not describe are never named. */
+  readonly examples: readonly string[];
+}
+
+/** One of the things that `checkHealth` checks. */
+export type HealthCheck = "brokers" | "quorum" | "partitions" | "disks" | "logs" | "transactions";
+
+/** Checks that could not be made, or only in part, for the same reason. */
+export interface SkippedHealthChecks {
+  readonly checks: readonly HealthCheck[];
+  readonly reason: string;
+}
+
+/** The result of `checkStop`. */
+export interface StopCheck {
+  readonly nodeId: number;
+  /** True if there are no obstacles. */
+  readonly canStop: boolean;
+  readonly obstacles: readonly StopObstacle[];
+}
+
+/** A reason not to stop a node now. */
+export interface StopObstacle {
+  readonly code: "stale-metadata" | "quorum" | "partitions-offline" | "partitions-under-min-isr";
+  /** True if there are too few replicas or voters altogether, so that waiting does not help. */
+  readonly unavoidable: boolean;
+  readonly message: string;
+  /** How many partitions would be affected, or how many other voters are missing. */
+  readonly count: number;
+  /** Up to five of them. */
+  readonly examples: readonly string[];
+}
+
+/** How far a group is behind. A null value is unknown, or the group has committed no offset. */
+export interface LagSummary {
+  /** The number of offsets left to read. */
+  readonly lag: number | null;
+  /** The age of the oldest record that is left to read, or 0 if there is none. */
+  readonly lagMs: number | null;
+}
+
+/** A topic with its state. Its lag is that of the group that is furthest behind in it. */
+export interface TopicSummary extends LagSummary {
+  readonly name: string;
+  readonly topicId: string;
+  readonly partitions: number;
+  readonly replicationFactor: number;
+  /** The first of these states that any of its partitions is in. */
+  readonly state: "offline" | "under-replicated" | "moving" | "online";
+  readonly offlinePartitions: number;
+  /** The partitions that have a leader, but fewer in-sync replicas than they should. */
+  readonly underReplicatedPartitions: number;
+  readonly movingPartitions: number;
+  /** The size of one copy of the topic, or null if it is unknown. */
+  readonly sizeBytes: number | null;
+}
+
+/** A group with its lag over all partitions. */
+export interface GroupSummary extends GroupListing, LagSummary {
+  /** The number of members, or null if it is unknown. */
+  readonly members: number | null;
+  /** The time since the group's latest commit, or null if that is unknown or it has none. */
+  readonly commitAgeMs: number | null;
+}
+
+/** The result of `summarizeTopics`. */
+export interface TopicSummaries {
+  /** Sorted by name. */
+  readonly topics: readonly TopicSummary[];
+  /** Why values are unknown or may be out of date, in one sentence for each cause. */
+  readonly warnings: readonly string[];
+}
+
+/** The result of `summarizeGroups`. */
+export interface GroupSummaries {
+  /** Sorted by name. */
+  readonly groups: readonly GroupSummary[];
+  /** False if a coordinator was unavailable, so that groups may be missing. */
+  readonly complete: boolean;
+  /** Why groups or values are missing, in one sentence for each cause. */
+  readonly warnings: readonly string[];
+}
+
+/**
+ * The methods of `Admin` that show the state of a cluster. They are meant for a cluster in an
+ * outage too: they wait only a few seconds for each broker, and report what they could not learn.
+ */
+export interface HealthAdmin {
+  /**
+   * Checks the nodes, the quorum, the partitions, the disks and the transactions. All checks need
+   * Describe on the cluster; without it, only brokers and visible partitions are checked.
+   */
+  checkHealth(options?: HealthOptions): Promise<ClusterHealth>;
+  /**
+   * Checks whether stopping a broker or controller now would take a partition offline or below
+   * `min.insync.replicas`, or cost the quorum its majority. It reserves nothing, so stop one node
+   * at a time. Needs Describe on the cluster. Rejects with `BROKER_ID_NOT_REGISTERED` for an
+   * unknown id.
+   */
+  checkStop(nodeId: number): Promise<StopCheck>;
+  /** Lists the topics with their state, size and lag. The size needs Describe on the cluster. */
+  summarizeTopics(): Promise<TopicSummaries>;
+  /** Lists the groups with their members and their lag in the topics that you may describe. */
+  summarizeGroups(filter?: GroupFilter): Promise<GroupSummaries>;
+}

@@ -1,0 +1,68 @@
+import type { PartitionGroup, Sample } from "@sordini/base/health";
+import {
+  type BrokerApi,
+  chunksOf,
+  type ClusterInspection,
+  mapInSlices,
+  type Pause,
+} from "@sordini/broker";
+import { EncodedMessage, type Handlers, type inspectionService, sordini } from "@sordini/rpc";
+import { entriesPerStepMax } from "../limits.ts";
+import { toQuorumResponse } from "../translate/quorum.ts";
+import { orThrow, requireMetadata } from "../translate/refuse.ts";
+import { contextsOn } from "./request-context.ts";
+
+const { InspectClusterResponse } = sordini.operations.v1;
+
+/** Implements InspectionService on one listener. */
+export function inspectionHandlers(
+  broker: BrokerApi,
+  listener: string,
+): Handlers<typeof inspectionService> {
+  const contextOf = contextsOn(listener);
+  return {
+    async inspectCluster({ brokerId }, origin) {
+      requireMetadata(broker);
+      const request = { brokerId: brokerId ?? null };
+      const parts = await broker.describeClusterHealth(request, contextOf(origin), encodeCluster);
+      return new EncodedMessage(orThrow(parts));
+    },
+    async inspectBroker(_, origin) {
+      const report = orThrow(await broker.describeBrokerHealth({}, contextOf(origin)));
+      return {
+        hasSession: report.hasSession,
+        directories: [...report.directories],
+        offlineReplicas: toSample(report.offlineReplicas),
+        hangingTransactions: toSample(report.hangingTransactions),
+      };
+    },
+  };
+}
+
+async function encodeCluster(inspection: ClusterInspection, pause: Pause): Promise<Uint8Array[]> {
+  const { isCurrent, quorum, brokers, partitions } = inspection;
+  const head = InspectClusterResponse.encode({
+    isCurrent,
+    quorum: quorum && toQuorumResponse(quorum),
+    brokers: brokers.map(({ endpoint, ...broker }) => ({ ...broker, ...endpoint })),
+  }).finish();
+  const rest = await mapInSlices(chunksOf(partitions, entriesPerStepMax), pause, (chunk) =>
+    InspectClusterResponse.encode({ partitions: chunk.map(toGroup) }).finish(),
+  );
+  return [head, ...rest];
+}
+
+function toGroup(group: PartitionGroup) {
+  const { hasLeader, replicas, isr, minIsr } = group;
+  return {
+    ...toSample(group),
+    hasLeader,
+    replicas: [...replicas],
+    isr: [...isr],
+    minIsr: minIsr ?? 0,
+  };
+}
+
+function toSample({ count, examples }: Sample) {
+  return { count, examples: [...examples] };
+}
