@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { TestCluster } from "./cluster.ts";
+import { retentionCheckMs, TestCluster } from "./cluster.ts";
 
 // Each 1 MiB segment holds two batches of 500 kB, and retention keeps one segment.
 const small = { "segment.bytes": `${1 << 20}`, "retention.bytes": `${1 << 20}` };
@@ -27,4 +27,16 @@ test("a follower restarts its log if retention deletes what is being read for it
   const log = [...cluster.broker(2).replicas][0]?.log;
   expect(log?.logStart).toBeGreaterThan(0);
   expect((await cluster.at(2).read(flights, log?.logStart)).at(-1)).toBe("last");
+});
+
+test("only a retention pass that deletes records is an event", async () => {
+  const cluster = await TestCluster.start([1]);
+  const flights = await cluster.topic("flights", { replicas: [1], configs: small });
+  for (let i = 0; i < 8; i++) await cluster.at(1).produce(flights, [value]);
+  await cluster.time.advance(2 * retentionCheckMs + 1_000);
+  const logStart = [...cluster.broker(1).replicas][0]?.log?.logStart ?? 0;
+  const events = cluster.log.lines.filter(({ fields }) => fields.event === "log.trimmed");
+  expect(events.map(({ message }) => message)).toEqual([
+    expect.stringContaining(`Retention deleted offsets 0 to ${logStart - 1} of flights-0`),
+  ]);
 });

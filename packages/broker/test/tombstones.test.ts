@@ -161,6 +161,18 @@ test("an idle log drops its tombstones after a restart, and is not cleaned again
   expect(passes()).toBe(before);
 });
 
+test("only a compaction pass that removes records is an event", async () => {
+  const { cluster, logOf, write } = await start([1]);
+  const events = () => cluster.log.lines.filter(({ fields }) => fields.event === "log.compacted");
+  for (const key of ["a", "b", "c"]) await write(key, "1");
+  await cluster.time.advance(removalMs);
+  expect(logOf(1).cleanedEnd).toBeGreaterThan(0);
+  expect(events()).toEqual([]);
+  for (const key of ["a", "d"]) await write(key, "2");
+  await cluster.time.advance(removalMs);
+  expect(events()).toMatchObject([{ fields: { topic: "flights", partition: 0 } }]);
+});
+
 test("a deleted offset stays deleted when an absent replica becomes coordinator", async () => {
   const { cluster } = await start([1, 2, 3]);
   const settle = async <T>(pending: Promise<T>): Promise<T> => {

@@ -11,7 +11,7 @@ let client: Client;
 beforeAll(async () => {
   cluster = await createCluster({
     brokers: 3,
-    settings: { "offsets.topic.replication.factor": "2" },
+    settings: { "offsets.topic.replication.factor": "2", "offsets.topic.num.partitions": "1" },
   });
   // Node 3 is the only controller, and is not a broker.
   for (const nodeId of [1, 2, 3]) setRole(nodeId, nodeId === 3 ? "controller" : "broker");

@@ -42,6 +42,21 @@ describe("a quorum of controllers", () => {
     await world.time.runUntil(() => world.nodes.every((node) => configOf(node) === "7"));
   });
 
+  test("records a change once, and says why another controller took over", async () => {
+    const world = await World.started();
+    const first = await world.active();
+    await submit(world, first, setConfig("7"));
+    await world.time.runUntil(() => world.nodes.every((node) => configOf(node) === "7"));
+    const eventsOf = ({ controller }: Node) =>
+      controller.events.read({ after: null, sinceMs: 0, entriesMax: 100 }).events;
+    const changes = world.nodes.flatMap(eventsOf).filter(({ type }) => type === "config.changed");
+    expect(changes).toMatchObject([{ nodeId: first.id }]);
+    await world.kill(first);
+    expect(eventsOf(await world.active()).at(-1)?.message).toContain(
+      `because controller ${first.id} stopped responding`,
+    );
+  });
+
   test("works with a single controller", async () => {
     const world = await World.started({ controllers: 1 });
     await submit(world, world.node(1), setConfig("7"));

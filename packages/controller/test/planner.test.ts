@@ -83,3 +83,18 @@ test("a large command is planned over several ticks, and later commands build on
   for (const [index, { done }] of proposed.entries()) done({ outcome: "committed", index });
   expect(await again).toMatchObject({ topics: [{ error: "TOPIC_ALREADY_EXISTS" }] });
 });
+
+test("events follow the order of the log, and only a committed change has them", async () => {
+  const harness = new Harness();
+  void harness.planner.submit(create("large", 1_000));
+  void harness.planner.submit(create("small"));
+  void harness.planner.submit(create("lost"));
+  await harness.run();
+  expect(harness.events).toEqual([]);
+  const [large, small, lost] = harness.proposed;
+  large?.done({ outcome: "committed", index: 1 });
+  small?.done({ outcome: "committed", index: 2 });
+  lost?.done({ outcome: "unknown", leader: null });
+  await settled();
+  expect(harness.events.map(({ topic }) => topic)).toEqual(["large", "small"]);
+});

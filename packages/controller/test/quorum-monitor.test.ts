@@ -3,7 +3,7 @@ import { type Node, World } from "./world.ts";
 
 function quorumLogLines(node: Node): string[] {
   return node.logLines
-    .filter((line) => /quorum|controllers/.test(line) && !line.includes("Raft"))
+    .filter((line) => /quorum|controllers/.test(line) && !/Raft|"event":/.test(line))
     .map((line) => line.replace(/,?"(for|after)Ms":\d+/, ""));
 }
 

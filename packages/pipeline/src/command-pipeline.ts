@@ -51,6 +51,8 @@ export interface CommandPipelineOptions<State, Command, Change, Reply> {
   readonly log: ReplicatedLog<State>;
   readonly limits: PipelineLimits;
   readonly timers: Pick<Timers, "soon">;
+  /** Called when a command's changes have committed. The calls come in the order of the log. */
+  readonly onCommitted?: (command: Command) => void;
   /**
    * Called when a command's changes are too large or fail to commit. The call is synchronous, so it
    * precedes the planning of any other command.
@@ -174,7 +176,8 @@ export class CommandPipeline<State, Command, Change, Reply> {
     const end = new Promise<AppendOutcome>((resolve) => {
       this.#options.log.append(entry, (result) => {
         this.#settle(item, result);
-        if (result.outcome !== "committed") this.#options.onDiscarded?.(command, result.outcome);
+        if (result.outcome === "committed") this.#options.onCommitted?.(command);
+        else this.#options.onDiscarded?.(command, result.outcome);
         resolve(result);
       });
     });

@@ -1,4 +1,11 @@
-import { type EventSink, isFailure, type NodeId, type Timers, unreachable } from "@sordini/base";
+import {
+  assert,
+  type EventSink,
+  isFailure,
+  type NodeId,
+  type Timers,
+  unreachable,
+} from "@sordini/base";
 import {
   type Command,
   type CommandOrigin,
@@ -43,6 +50,7 @@ export interface PlannerOptions {
 /** A command on its way through the pipeline. */
 interface Submission {
   readonly command: Command;
+  readonly origin: CommandOrigin;
   /** What the command changes, once it has been planned. */
   change?: {
     readonly before: Image;
@@ -54,11 +62,9 @@ interface Submission {
 /** Plans the commands of one term, each on top of the previous ones, and commits them via Raft. */
 export class Planner {
   readonly #nodeId: NodeId;
-  readonly #events: EventSink;
   readonly #pipeline: CommandPipeline<Image, Submission, MetadataRecord, CommandReply>;
 
   constructor({ nodeId, context, proposer, committed, timers, events }: PlannerOptions) {
-    this.#events = events;
     this.#nodeId = nodeId;
     this.#pipeline = new CommandPipeline({
       core: metadataCore(context),
@@ -69,6 +75,10 @@ export class Planner {
         bytesInFlightMax: 2 * commandBytesMax,
       },
       timers,
+      onCommitted: ({ command, origin, change }) => {
+        assert(change !== undefined, "a command is planned before it commits");
+        for (const event of describeChange({ ...change, command, origin })) events.record(event);
+      },
     });
   }
 
@@ -84,13 +94,7 @@ export class Planner {
 
   /** Plans and commits a command, and then records its events. */
   async submit(command: Command, origin: CommandOrigin = {}): Promise<CommandReply | Redirect> {
-    const submission: Submission = { command };
-    const result = await this.#pipeline.submit(submission);
-    if (result.outcome === "done" && submission.change !== undefined) {
-      const events = describeChange({ ...submission.change, command, origin });
-      for (const event of events) this.#events.record(event);
-    }
-    return toReply(result, this.#nodeId);
+    return toReply(await this.#pipeline.submit({ command, origin }), this.#nodeId);
   }
 }
 

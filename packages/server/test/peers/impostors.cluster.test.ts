@@ -50,6 +50,8 @@ const peerMethods: readonly PeerMethod[] = [
   { ...onController, method: controller.alterPartition, asNode1: { brokerId: 1 } },
   { ...onController, method: controller.allocateProducerIds, asNode1: { brokerId: 1 } },
   { ...onController, method: controller.forward },
+  { ...onController, method: rpc.eventPeerService.readEvents },
+  { ...onBroker, method: rpc.eventPeerService.readEvents },
   { ...onController, method: rpc.quorumService.describeQuorum },
   { ...onController, method: rpc.nodeService.identify, role: null },
   {

@@ -290,6 +290,7 @@ test("the matrix has every gRPC method that calls the broker for a client", () =
   const { authenticationService, healthService, nodeService } = rpc;
   const { controllerService, quorumService, raftService } = rpc;
   const betweenBrokers = [
+    rpc.eventPeerService,
     rpc.replicationService,
     rpc.transactionPeerService,
     rpc.metricsPeerService,
