@@ -17,6 +17,7 @@ import { ControllerSession } from "./controller/controller-session.ts";
 import { MetadataFeed } from "./controller/metadata-feed.ts";
 import type { GroupsApi } from "./groups/api.ts";
 import { diskReadsMax, shutdownMsMax } from "./limits.ts";
+import { DiskReporter } from "./maintenance/disk-reporter.ts";
 import { FreeSpaceMonitor } from "./maintenance/free-space-monitor.ts";
 import { LogCleaner } from "./maintenance/log-cleaner.ts";
 import { PartitionManager } from "./maintenance/partition-manager.ts";
@@ -41,6 +42,7 @@ export class Broker {
   readonly #retention: RetentionManager;
   readonly #cleaner: LogCleaner;
   readonly #freeSpace: FreeSpaceMonitor;
+  readonly #diskReporter: DiskReporter;
   #logs: ReplicaLogs | undefined;
   #manager: PartitionManager | undefined;
   #session: ControllerSession | undefined;
@@ -62,6 +64,12 @@ export class Broker {
       timers,
       onSpaceFreed: () =>
         options.onSpaceFreed?.("A log directory that was full has free space again"),
+    });
+    this.#diskReporter = new DiskReporter({
+      ...this.#components,
+      nodeId: config.nodeId,
+      brokerEpoch: () => this.brokerEpoch,
+      log,
     });
     this.#retention = new RetentionManager({
       partitions,
@@ -179,6 +187,7 @@ export class Broker {
         isNew = false;
         manager.caughtUp();
         producerIds.prepare();
+        this.#diskReporter.reportNow();
       },
       onFencing: (fenced) => onFencing?.(fenced),
       onReplaced,
@@ -214,6 +223,7 @@ export class Broker {
   /** Stops immediately, without closing the log directories. */
   stop(): void {
     this.#freeSpace.stop();
+    this.#diskReporter.stop();
     this.#retention.stop();
     this.#cleaner.stop();
     this.#session?.stop();

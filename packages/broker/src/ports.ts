@@ -11,9 +11,11 @@ import type {
 import type {
   CommandReply,
   CommittedEntry,
+  DiskReport,
   ForwardedCommand,
   HeartbeatReply,
   LeaderCommand,
+  PlanBalanceReply,
   QuorumDescription,
   QuorumVoters,
   Redirect,
@@ -57,7 +59,13 @@ export interface Peers {
     controller: ControllerAddress,
     request: ControllerRequest,
     timeoutMs: Millis,
-  ): Promise<CommandReply | QuorumVoters | Redirect>;
+  ): Promise<CommandReply | QuorumVoters | PlanBalanceReply | Redirect>;
+  /** Sends the broker's disk usage. Never rejects, and resolves to null if it was accepted. */
+  reportDiskUsage(
+    controller: ControllerAddress,
+    report: DiskReport,
+    timeoutMs: Millis,
+  ): Promise<Redirect | null>;
   describeQuorum(
     controller: ControllerAddress,
     timeoutMs: Millis,

@@ -92,7 +92,8 @@ export class MemoryNetwork {
       openSession: (controller, registration, events) =>
         this.#openSession({ from: node, to: controller.nodeId }, registration, events),
       forward: (controller, { command }, timeoutMs) => {
-        if ("peer" in command) return Promise.resolve(this.#redirect());
+        if ("peer" in command || command.kind === "planBalance")
+          return Promise.resolve(this.#redirect());
         const respond = () => this.#active().respond(command);
         const response = this.#request({ from: node, to: controller.nodeId }, timeoutMs, respond);
         return response as Promise<CommandReply | Redirect>;
@@ -100,6 +101,7 @@ export class MemoryNetwork {
       readEvents: async ({ nodeId }, query) =>
         this.brokers.get(nodeId)?.events.read(query) ??
         failure("BROKER_NOT_AVAILABLE", "connection refused"),
+      reportDiskUsage: () => Promise.resolve(null),
       describeQuorum: (controller, timeoutMs) => {
         const highWatermark = () => this.#active().entries.length + 1;
         const quorum = { leaderId: controller, leaderEpoch: 1, voters: [], observers: [] };

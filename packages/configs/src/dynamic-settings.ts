@@ -1,3 +1,4 @@
+import { balancerSettings } from "./balancer-settings.ts";
 import { boolean, clamped, double, integer, oneOf } from "./config-types.ts";
 import { groupSettings } from "./group-settings.ts";
 import type { ServerSetting, UpdateMode } from "./setting-types.ts";
@@ -129,6 +130,7 @@ export const dynamicSettings = {
     type: oneOf(["debug", "info", "warn", "error", "silent"]),
     doc: "The minimum level of the log messages that the server writes to stderr.",
   }),
+  ...balancerSettings,
   ...groupSettings,
   ...transactionSettings,
 } as const;

@@ -34,10 +34,10 @@ export interface ConfigAlias {
   readonly mustAgree?: boolean;
 }
 
-/** Defines a numeric setting that can be changed at run time, for all brokers at once. */
-export function clusterWide<F extends string>(
+/** Defines a setting that can be changed at run time, for all brokers at once. */
+export function clusterWide<T, F extends string>(
   defaultValue: F,
-  rest: { readonly type: ConfigType<number>; readonly doc: string },
+  rest: { readonly type: ConfigType<T>; readonly doc: string },
 ): typeof rest & { readonly update: "cluster-wide"; readonly defaultValue: F } {
   return { update: "cluster-wide", defaultValue, ...rest };
 }

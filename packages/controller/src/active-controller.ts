@@ -1,6 +1,7 @@
 import {
   type Clock,
   type EventSink,
+  type Failure,
   failure,
   isFailure,
   type LogSink,
@@ -13,6 +14,7 @@ import {
   type Command,
   type CommandOrigin,
   type CommandReply,
+  type DiskReport,
   emptyImage,
   type Image,
   type InitialCredential,
@@ -22,6 +24,10 @@ import {
   serverConfigValue,
 } from "@sordini/metadata";
 import { currentVoters } from "@sordini/raft";
+import { Balancer } from "./balancer/balancer.ts";
+import { ClusterMonitor } from "./balancer/cluster-monitor.ts";
+import { DryRuns } from "./balancer/dry-runs.ts";
+import type { SubmitCommand } from "./balancer/move-window.ts";
 import type { ControllerConfig } from "./config.ts";
 import { InitialUsers } from "./initial-users.ts";
 import type { MetadataState } from "./metadata-state.ts";
@@ -52,12 +58,15 @@ export interface ActiveControllerOptions {
 
 /**
  * The part of a controller that exists only during one term as the Raft leader. It plans commands,
- * manages the broker sessions, and moves leadership back to preferred replicas.
+ * manages the broker sessions, runs the balancer, and moves leadership back to preferred replicas.
  */
 export class ActiveController {
   readonly sessions: BrokerSessions;
   readonly initialUsers: InitialUsers;
+  readonly dryRuns: DryRuns;
   readonly #options: ActiveControllerOptions;
+  readonly #monitor: ClusterMonitor;
+  readonly #balancer: Balancer;
   readonly #planner: Planner;
   #rebalanceTimer: Timer | null = null;
   /** The image at the last rebalance. Until it changes, another rebalance is pointless. */
@@ -66,9 +75,15 @@ export class ActiveController {
   constructor(options: ActiveControllerOptions) {
     const { nodeId, node, metadata, clock, timers, log, config, probe } = options;
     this.#options = options;
+    const image = () => metadata.image;
+    const monitor = new ClusterMonitor({ image, defaults: options.planDefaults, clock });
+    const submit = (async (command, origin = {}) => this.submit(command, origin)) as SubmitCommand;
+    this.#monitor = monitor;
+    this.#balancer = new Balancer({ monitor, submit, clock, timers, log });
+    this.dryRuns = new DryRuns(monitor, timers);
     this.#planner = new Planner({
       nodeId,
-      context: { ...options.planDefaults, rng: options.rng },
+      context: { ...options.planDefaults, rng: options.rng, disks: monitor.disks },
       proposer: node,
       committed: () => metadata.image,
       timers,
@@ -119,9 +134,23 @@ export class ActiveController {
     });
   }
 
+  /** Shows the committed metadata to the balancer, at the start of the term and after a commit. */
+  updateBalancer(): void {
+    this.#monitor.onCommitted();
+    this.#balancer.onCommitted();
+  }
+
+  /** Stores a broker's disk usage, as described at `Controller.reportDiskUsage`. */
+  reportDiskUsage(report: DiskReport): Failure | null {
+    const refused = this.#monitor.onDiskReport(report);
+    if (refused === null) this.#balancer.onDiskReport(report);
+    return refused;
+  }
+
   /** Ends the term, and redirects all brokers to the new leader if it is known. */
   stop(leaderId: NodeId | null): void {
     this.#rebalanceTimer?.cancel();
+    this.#balancer.stop();
     this.#planner.stop();
     const message = `Controller ${this.#options.nodeId} is no longer the active controller`;
     this.sessions.stop(redirectTo(leaderId, message));

@@ -6,6 +6,7 @@ import {
   type Endpoint,
   type EventLog,
   failure,
+  isFailure,
   isSameEndpoint,
   type LogSink,
   type Millis,
@@ -17,10 +18,13 @@ import {
   type Command,
   type CommandOrigin,
   type CommandReply,
+  type DiskReport,
   type Image,
   type InitialCredential,
   metadataVersionOf,
   newestMetadataVersion,
+  type PlanBalance,
+  type PlanBalanceReply,
   type PlanContext,
   type QuorumChange,
   type QuorumDescription,
@@ -260,6 +264,23 @@ export class Controller {
     return noopHandle;
   }
 
+  /**
+   * Plans a drain or a balancing run without starting it (docs/adr/0051). Returns
+   * BROKER_ID_NOT_REGISTERED, or UNSUPPORTED_VERSION before the upgrade has been finalized.
+   */
+  async planBalance(request: PlanBalance): Promise<PlanBalanceReply | Redirect> {
+    if (this.#active === null) return this.#notActive();
+    const reply = await this.#active.dryRuns.plan(request);
+    return isFailure(reply) ? { ...reply, controllerId: this.#options.nodeId } : reply;
+  }
+
+  /** Keeps a broker's disk usage in memory, for this term. Returns null if it was accepted. */
+  reportDiskUsage(report: DiskReport): Redirect | null {
+    if (this.#active === null) return this.#notActive();
+    const refused = this.#active.reportDiskUsage(report);
+    return refused === null ? null : { ...refused, controllerId: this.#options.nodeId };
+  }
+
   /** Describes the quorum. The active controller first confirms that it is still the leader. */
   async describeQuorum(): Promise<QuorumDescription | Redirect> {
     if (this.#active === null) return this.#notActive();
@@ -353,6 +374,7 @@ export class Controller {
     this.#metadata.apply(entries, { isActive: this.isActive });
     this.#active?.sessions.pump();
     this.#active?.initialUsers.onCommitted();
+    this.#active?.updateBalancer();
     this.#recordEndpoints();
   }
 
@@ -370,6 +392,7 @@ export class Controller {
     active.sessions.start();
     this.#waiting.releaseAll((registration, sink) => active.sessions.open(registration, sink));
     active.scheduleRebalance();
+    active.updateBalancer();
   }
 
   #follow(leader: Peer | null): void {

@@ -51,3 +51,17 @@ export const recoveryProducerIdGap = 100_000_000;
 export const raftAddressesMax = 128;
 /** How long a node's other endpoints are also tried after its advertised endpoint has failed. */
 export const endpointFallbackMs = 10_000;
+/** How long a new active controller waits for the brokers' disk reports before it plans moves. */
+export const diskReportsWaitMs = 1_000;
+/** The balancer reacts to a commit after this delay, so that a burst of commits costs one step. */
+export const balancerDelayMs = 20;
+/** The least time between two plans, unless the brokers change or all planned moves have ended. */
+export const replanIntervalMs = 10_000;
+/** How long a move of the balancer waits for a target that is down. A restart takes less. */
+export const unreachableTargetMs = 30_000;
+/** The planned moves that the balancer examines for one command. */
+export const movesPerCommandMax = 200;
+/** The moves that a dry run lists. It only counts the others. */
+export const plannedMovesListedMax = 1_000;
+/** The dry runs that may run or wait at a time. */
+export const dryRunsMax = 16;

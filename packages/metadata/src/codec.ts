@@ -178,7 +178,10 @@ const brokerMode: Check = {
 };
 const reassignment: Check = {
   expected: "a reassignment with the adding, removing and original replicas",
-  holds: (v) => isObject(v) && [v.adding, v.removing, v.original].every(list(count).holds),
+  holds: (v) =>
+    isObject(v) &&
+    [v.adding, v.removing, v.original].every(list(count).holds) &&
+    optional(text).holds(v.reason),
 };
 const removal: Check = {
   expected: "a broker id with a leader epoch",
@@ -246,6 +249,7 @@ const layouts: {
   scramCredentialIdGiven: { lastCredentialId: count },
   aclCreated: { acl },
   aclDeleted: { acl },
+  balancingSet: { enabled: flag },
   producerIdsGiven: { nextProducerId: count },
   featureLevel: { feature: text, level: count },
 };

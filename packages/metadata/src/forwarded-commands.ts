@@ -1,5 +1,7 @@
 import { entriesPerRequestMax, type Failure, failure } from "@sordini/base";
+import type { PlanBalance } from "./balancer/types.ts";
 import { type AdminCommand, adminCommands } from "./commands.ts";
+import { registeredBrokersMax } from "./limits.ts";
 import type { QuorumChange } from "./session.ts";
 import {
   type Fields,
@@ -13,7 +15,7 @@ import {
 } from "./shapes.ts";
 
 /** What a broker forwards to the active controller for a client (docs/adr/0034). */
-export type ForwardedCommand = AdminCommand | QuorumChange;
+export type ForwardedCommand = AdminCommand | QuorumChange | PlanBalance;
 
 const quorumChangeFields: Fields<Omit<QuorumChange, "kind">> = {
   peer: struct({ nodeId: int32, directoryId: text }),
@@ -24,6 +26,7 @@ const forwardedCommands: Record<ForwardedCommand["kind"], { readonly fields: obj
   ...adminCommands,
   addVoter: { fields: quorumChangeFields },
   removeVoter: { fields: quorumChangeFields },
+  planBalance: { fields: { drain: list(int32, registeredBrokersMax) } },
 };
 
 const commandShapes = new Map<unknown, Validator>(

@@ -29,6 +29,7 @@ export interface Image {
   readonly acls: AclIndex;
   readonly quotas: Quotas;
   readonly scram: ScramImage;
+  readonly balancing: boolean;
   /** The highest broker epoch assigned so far, or 0 if no broker has registered. */
   readonly lastBrokerEpoch: BrokerEpoch;
   readonly nextProducerId: number;
@@ -72,6 +73,7 @@ export const emptyImage: Image = {
   acls: noAcls,
   quotas: PersistentMap.empty(),
   scram: emptyScramImage,
+  balancing: false,
   lastBrokerEpoch: 0,
   nextProducerId: 0,
 };
@@ -115,6 +117,11 @@ export function isLive(broker: BrokerImage | undefined): boolean {
 /** Returns the mode of a broker. An id that is not registered counts as active. */
 export function brokerModeOf(image: Image, brokerId: NodeId): BrokerMode {
   return image.brokers.get(brokerId)?.mode ?? "active";
+}
+
+/** Returns true while a balancing run is in progress (docs/adr/0051). */
+export function isBalancing(image: Image): boolean {
+  return image.balancing;
 }
 
 /** Returns the number of replicas that are assigned to the broker id. */

@@ -4,6 +4,7 @@ export type { NamedFailure } from "./admin/topic-requests.ts";
 export * from "./apply.ts";
 export * from "./audited-changes.ts";
 export * from "./authorization.ts";
+export * from "./balancer/index.ts";
 export * from "./broker-commands.ts";
 export * from "./codec.ts";
 export * from "./commands.ts";
@@ -21,6 +22,7 @@ export {
   type TopicValue,
 } from "./effective-configs.ts";
 export * from "./delta.ts";
+export { type DiskReport, type DiskUsage, type DiskUsages, diskUsageOf } from "./disk-usage.ts";
 export * from "./forwarded-commands.ts";
 export * from "./image.ts";
 export { type AddressBits, anyAddress, parseAddress } from "./ip-addresses.ts";

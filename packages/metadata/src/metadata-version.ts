@@ -36,6 +36,7 @@ export const levelOfKind: Readonly<Record<RecordKind, number>> = {
   scramCredentialSet: securityLevel,
   scramCredentialRemoved: securityLevel,
   scramCredentialIdGiven: securityLevel,
+  balancingSet: reassignmentLevel,
   producerIdsGiven: 1,
   featureLevel: 1,
 };
@@ -98,4 +99,9 @@ export function checkRecordLevel(kind: RecordKind, image: Image): string | null 
     `${kind} needs metadata.version ${levelOfKind[kind]}, and the cluster has finalized ` +
     `${finalized}: upgrade every node, then run \`sordini cluster finalize\``
   );
+}
+
+/** Returns why the finalized level does not allow the balancer to work, or null if it does. */
+export function checkBalancerLevel(image: Image): string | null {
+  return checkRecordLevel("balancingSet", image);
 }

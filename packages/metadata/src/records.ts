@@ -27,6 +27,7 @@ export type MetadataRecord =
   | AclDeleted
   | QuotaSet
   | ScramRecord
+  | BalancingSet
   | ProducerIdsGiven
   | FeatureLevel;
 
@@ -140,6 +141,8 @@ export interface Reassignment {
   readonly removing: readonly NodeId[];
   /** The assignment that a cancellation restores. A new target does not change it. */
   readonly original: readonly NodeId[];
+  /** Why the balancer started the move. It is absent if an operator chose the target. */
+  readonly reason?: string;
 }
 
 /** The proof that a broker may delete its log. It remains if the broker is added again. */
@@ -208,6 +211,13 @@ export interface AclDeleted {
   readonly kind: "aclDeleted";
   readonly v: 1;
   readonly acl: Acl;
+}
+
+/** Starts or ends a balancing run (docs/adr/0051). */
+export interface BalancingSet {
+  readonly kind: "balancingSet";
+  readonly v: 1;
+  readonly enabled: boolean;
 }
 
 /** Marks all producer ids below `nextProducerId` as allocated (I29). */

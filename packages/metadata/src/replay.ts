@@ -63,6 +63,8 @@ export function replay(image: Image, record: MetadataRecord): Image {
       return { ...image, acls: withAcl(image.acls, record.acl) };
     case "aclDeleted":
       return { ...image, acls: withoutAcl(image.acls, record.acl) };
+    case "balancingSet":
+      return { ...image, balancing: record.enabled };
     case "producerIdsGiven":
       assert(
         record.nextProducerId > image.nextProducerId,

@@ -63,6 +63,7 @@ function* recordsOf(image: Image): Records {
   yield* quotaRecords(image.quotas);
   yield* configRecords(image);
   for (const acl of sortedAcls(allEntries(image.acls))) yield { kind: "aclCreated", v: 1, acl };
+  if (image.balancing) yield { kind: "balancingSet", v: 1, enabled: true };
   const { nextProducerId } = image;
   if (nextProducerId > 0) yield { kind: "producerIdsGiven", v: 1, nextProducerId };
 }

@@ -78,6 +78,7 @@ const oneOfEachKind: readonly MetadataRecord[] = [
   },
   { kind: "scramCredentialRemoved", v: 1, user: "alice", mechanism: "SCRAM-SHA-256" },
   { kind: "scramCredentialIdGiven", v: 1, lastCredentialId: 1 },
+  { kind: "balancingSet", v: 1, enabled: true },
   { kind: "producerIdsGiven", v: 1, nextProducerId: 1000 },
   { kind: "featureLevel", v: 1, feature: "metadata.version", level: 1 },
 ];

@@ -57,6 +57,8 @@ export function renderRecord(record: MetadataRecord, image: Image): string {
       return `acl created: ${formatAcl(record.acl)}`;
     case "aclDeleted":
       return `acl deleted: ${formatAcl(record.acl)}`;
+    case "balancingSet":
+      return `balancing ${record.enabled}`;
     case "producerIdsGiven":
       return `producer ids below ${record.nextProducerId} given`;
     case "featureLevel":

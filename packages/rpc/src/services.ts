@@ -319,6 +319,12 @@ export const controllerService = {
     ...request(codec(peer.ForwardRequest)),
     ...response(codec(peer.ForwardResponse)),
   },
+  reportDiskUsage: {
+    ...unary,
+    ...path("sordini.peer.v1.ControllerService/ReportDiskUsage"),
+    ...request(codec(peer.ReportDiskUsageRequest), { 5: partitions }),
+    ...response(codec(peer.ReportDiskUsageResponse)),
+  },
 } as const;
 
 export const raftService = {

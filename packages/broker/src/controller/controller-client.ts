@@ -12,7 +12,10 @@ import {
 import type {
   AdminCommand,
   Command,
+  DiskReport,
   LeaderCommand,
+  PlanBalance,
+  PlanBalanceReply,
   QuorumChange,
   QuorumDescription,
   QuorumVoters,
@@ -77,6 +80,26 @@ export class ControllerClient {
       repeatable: true,
       attempt: (node, attemptMs) => this.#peers.describeQuorum(node, attemptMs),
     });
+  }
+
+  /** Requests a dry run of the balancer. It changes nothing, so it may be resent. */
+  planBalance(
+    command: PlanBalance,
+    { caller, timeoutMs }: Call,
+  ): Promise<PlanBalanceReply | Failure> {
+    return this.#send({
+      timeoutMs,
+      repeatable: true,
+      attempt: (node, attemptMs) =>
+        this.#peers.forward(node, { command, caller }, attemptMs) as Promise<
+          PlanBalanceReply | Redirect
+        >,
+    });
+  }
+
+  /** Sends the report once, to the controller that is believed to be active. */
+  reportDiskUsage(report: DiskReport): Promise<Failure | null> {
+    return this.#peers.reportDiskUsage(this.#active.candidate, report, internalTimeoutMs);
   }
 
   /** Changes the voters. It is not resent if the outcome is unknown, since it is not idempotent. */

@@ -19,6 +19,7 @@ import * as aclOperations from "./acl-operations.ts";
 import { adminOperations, changeQuorum } from "./admin-operations.ts";
 import { Permissions } from "./authorizer.ts";
 import { describeBacklogs } from "./backlog-operations.ts";
+import { planBalance } from "./balance-operations.ts";
 import { listConnections } from "./connection-operations.ts";
 import type { BrokerCore } from "./core.ts";
 import { listEvents } from "./event-operations.ts";
@@ -50,6 +51,7 @@ export const operations = {
   describeMoves,
   describeBacklogs,
   listConnections,
+  planBalance,
   listReassignments,
   alterReplicaLogDirs,
   listEvents,

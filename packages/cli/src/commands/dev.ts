@@ -109,9 +109,12 @@ async function createCluster(
       brokers,
       port,
       secure: secure === true,
-      // Together with the default replication factor, this keeps an acknowledged record safe even
-      // if the leader is lost while its followers are out of sync.
-      settings: { "min.insync.replicas": String(Math.min(2, brokers)) },
+      settings: {
+        // Together with the default replication factor, this keeps an acknowledged record safe
+        // even if the leader is lost while its followers are out of sync.
+        "min.insync.replicas": String(Math.min(2, brokers)),
+        "sordini.balancer.mode": "auto",
+      },
       ...(data === undefined ? {} : { dataDirectory: data }),
       ...(log === undefined
         ? {}

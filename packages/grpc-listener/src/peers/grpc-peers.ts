@@ -48,6 +48,11 @@ export function createGrpcPeers(clusterId: Uuid, options: ChannelsOptions = {}):
       openSessionStream({ channels: control, inputGuard }, controller, { registration, events }),
     forward: (controller, request, timeoutMs) =>
       send({ client: control.to(controller), timeoutMs }, request, clusterId).catch(toRedirect),
+    reportDiskUsage: (controller, report, timeoutMs) => {
+      const target = { client: control.to(controller), timeoutMs };
+      const request = { ...report, logs: [...report.logs] };
+      return call(target, controllerService.reportDiskUsage, request).then(() => null, toRedirect);
+    },
     describeQuorum: (controller, timeoutMs) =>
       call({ client: control.to(controller), timeoutMs }, quorumService.describeQuorum, {}).then(
         toQuorumDescription,

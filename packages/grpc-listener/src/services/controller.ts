@@ -1,6 +1,6 @@
-import { errorCode, isFailure } from "@sordini/base";
+import { errorCode, type Failure, failure, isFailure } from "@sordini/base";
 import type { Controller, SessionHandle, SessionSink } from "@sordini/controller";
-import type { LeaderCommand, Registration, ReplyTo } from "@sordini/metadata";
+import type { DiskReport, LeaderCommand, Registration, ReplyTo } from "@sordini/metadata";
 import type {
   controllerService,
   Handlers,
@@ -15,7 +15,10 @@ import { orThrow, refuse } from "../translate/refuse.ts";
 import { forwardHandler, type ForwardOptions } from "./forward.ts";
 import { awaitHello, type HelloTimers } from "./hello.ts";
 
-type ControllerApi = Pick<Controller, "submit" | "openSession" | "describeQuorum" | "changeVoters">;
+type ControllerApi = Pick<
+  Controller,
+  "submit" | "openSession" | "describeQuorum" | "changeVoters" | "planBalance" | "reportDiskUsage"
+>;
 type SessionStream = ServerStream<typeof controllerService.session>;
 type SessionRequest = ReceivedRequestOf<typeof controllerService.session>;
 
@@ -35,7 +38,15 @@ export function controllerHandlers(
     allocateProducerIds: ({ brokerId, brokerEpoch, incarnationId }) =>
       submit({ kind: "allocateProducerIds", brokerId, brokerEpoch, incarnationId }),
     forward: forwardHandler(controller, options),
+    reportDiskUsage: async (report) =>
+      orThrow(checkDiskReport(report) ?? controller.reportDiskUsage(report) ?? {}),
   };
+}
+
+function checkDiskReport({ capacityBytes, freeBytes, logs }: DiskReport): Failure | null {
+  const hasSizes = freeBytes >= 0 && logs.every(({ sizeBytes }) => sizeBytes >= 0);
+  if (hasSizes && capacityBytes > 0) return null;
+  return failure("INVALID_REQUEST", "A disk report needs a capacity, and sizes of 0 or more");
 }
 
 /** Implements DescribeQuorum on a controller listener. */

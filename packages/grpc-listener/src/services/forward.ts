@@ -17,7 +17,7 @@ export interface ForwardOptions {
  * so the controller only validates the command before it plans it.
  */
 export function forwardHandler(
-  controller: Pick<Controller, "submit" | "changeVoters">,
+  controller: Pick<Controller, "submit" | "changeVoters" | "planBalance">,
   { clusterId, log }: ForwardOptions,
 ): UnaryHandler<typeof controllerService.forward> {
   const limits = controllerCommandLimits();
@@ -39,6 +39,9 @@ export function forwardHandler(
     if ("peer" in command) {
       const voters = orThrow(await controller.changeVoters(command, timeoutMs));
       return { reply: encodeReply(toAbbreviatedVoters(voters)) };
+    }
+    if (command.kind === "planBalance") {
+      return { reply: encodeReply(orThrow(await controller.planBalance(command))) };
     }
     const pending = { command, caller: origin.getPeer(), timeoutMs };
     const submit = () => controller.submit(command, { principal: principal || undefined });

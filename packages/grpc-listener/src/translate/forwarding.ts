@@ -3,6 +3,7 @@ import {
   type CommandReply,
   type ForwardedCommand,
   parseForwardedCommand,
+  type PlanBalanceReply,
   type QuorumVoters,
 } from "@sordini/metadata";
 import { forwardedValuesMax } from "../limits.ts";
@@ -10,7 +11,7 @@ import { forwardedValuesMax } from "../limits.ts";
 // The JSON encoding of the commands and replies of the Forward call (docs/adr/0034). It is the same
 // for every command, so a new command needs no code here.
 
-export type ForwardedReply = CommandReply | QuorumVoters;
+export type ForwardedReply = CommandReply | QuorumVoters | PlanBalanceReply;
 
 export function encodeCommand(command: ForwardedCommand): Uint8Array {
   return Buffer.from(JSON.stringify(command));

@@ -36,6 +36,8 @@ export interface RequestedReassignment extends TopicPartition {
   readonly replicas: readonly NodeId[] | null;
   /** If set, the partition fails with INVALID_UPDATE_VERSION unless it still has this epoch. */
   readonly expectedPartitionEpoch?: number;
+  /** Only the balancer sets it. It marks the move as one that the balancer may redirect. */
+  readonly reason?: string;
 }
 
 /** Results in the order of the request. */
@@ -61,6 +63,7 @@ export const alterReassignments: AdminCommandDefinition<
         partition: int32,
         replicas: nullable(list(int32, numbersPerRequestMax)),
         expectedPartitionEpoch: optional(int32),
+        reason: optional(text),
       }),
       entriesPerRequestMax,
     ),
@@ -94,11 +97,11 @@ function* planAlterReassignments(
       return failure("INVALID_REQUEST", "The partition appears more than once in the request");
     }
     seen.add(state);
-    const { replicas: target } = request;
+    const { replicas: target, reason } = request;
     const next =
       target === null
         ? cancelMove(image, state, context)
-        : (checkTarget(image, { state, target }, command) ?? startMove(state, target));
+        : (checkTarget(image, { state, target }, command) ?? startMove(state, target, reason));
     return isFailure<PartitionState>(next) ? next : batch.add({ state, next });
   };
   const results: ReassignmentResult[] = [];

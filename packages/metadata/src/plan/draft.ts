@@ -1,4 +1,5 @@
 import { type Failure, itemsPerTickMax, type Rng, type Steps } from "@sordini/base";
+import type { DiskUsages } from "../disk-usage.ts";
 import type { Image } from "../image.ts";
 import { changesPerPlanMax, partitionsPerPlanMax } from "../limits.ts";
 import type { MetadataRecord, PartitionRecord, PartitionUpdate } from "../records.ts";
@@ -21,6 +22,8 @@ export interface PlanContext {
   readonly rng: Rng;
   /** The settings from server.properties, by key. */
   readonly staticConfigs: ReadonlyMap<string, string>;
+  /** What the brokers have reported. A move to a broker that is too full is refused. */
+  readonly disks?: DiskUsages;
 }
 
 /**

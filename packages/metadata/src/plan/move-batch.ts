@@ -1,4 +1,5 @@
 import { type Failure, failure, type NodeId, type Steps } from "@sordini/base";
+import { TargetSpace } from "../disk-usage.ts";
 import type { Image } from "../image.ts";
 import { reassignmentsMax } from "../limits.ts";
 import { checkRecordLevel } from "../metadata-version.ts";
@@ -29,15 +30,20 @@ export class MoveBatch {
   readonly #image: Image;
   readonly #context: PlanContext;
   readonly #records: PartitionUpdate[] = [];
+  readonly #space: TargetSpace;
   #movingCount: number;
 
   constructor(image: Image, context: PlanContext) {
     this.#image = image;
     this.#context = context;
+    this.#space = new TargetSpace(image, context.disks);
     this.#movingCount = reassignmentCount(image);
   }
 
-  /** Adds a change, or returns POLICY_VIOLATION. A change without an effect writes no record. */
+  /**
+   * Adds a change. One without an effect writes no record. Returns POLICY_VIOLATION if too many
+   * partitions would move, and INVALID_REPLICA_ASSIGNMENT if a new replica's broker is too full.
+   */
   add({ state, next: requested }: PartitionChange): AssignmentChange | Failure {
     const next = completeMove(this.#image, requested, this.#context) ?? requested;
     const isMoving = next.reassignment !== undefined;
@@ -47,6 +53,8 @@ export class MoveBatch {
       const message = `At most ${reassignmentsMax} partitions can move at once: retry later`;
       return failure("POLICY_VIOLATION", message);
     }
+    const tooFull = this.#space.claim(state, targetReplicas(next));
+    if (tooFull !== null) return tooFull;
     this.#movingCount = movingCount;
     if (!haveSameAssignment(state, next)) {
       this.#records.push(updatePartition(this.#image, { state, next }, this.#context));

@@ -14,14 +14,18 @@ import { electClean, electUnclean, uncleanAllowed } from "./elections.ts";
  * wanted is dropped at once if it is out of sync. If it is in sync, it may be what keeps the
  * partition available, so it stays until the move completes.
  */
-export function startMove(state: PartitionState, target: readonly NodeId[]): PartitionState {
+export function startMove(
+  state: PartitionState,
+  target: readonly NodeId[],
+  reason?: string,
+): PartitionState {
   const original = originalReplicas(state);
   const adding = target.filter((id) => !original.includes(id));
   const removing = state.replicas
     .filter((id) => !target.includes(id) && (original.includes(id) || state.isr.includes(id)))
     .sort((a, b) => a - b);
   if (adding.length + removing.length === 0) return restrictTo(state, target);
-  const reassignment = { adding, removing, original };
+  const reassignment = { adding, removing, original, ...(reason === undefined ? {} : { reason }) };
   return { ...state, replicas: [...target, ...removing], reassignment };
 }
 

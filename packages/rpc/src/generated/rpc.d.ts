@@ -16641,6 +16641,231 @@ export namespace sordini {
             }
 
             /**
+             * Properties of a ReportDiskUsageRequest.
+             * @deprecated Use sordini.peer.v1.ReportDiskUsageRequest.$Properties instead.
+             */
+            interface IReportDiskUsageRequest extends sordini.peer.v1.ReportDiskUsageRequest.$Properties {
+            }
+
+            /** Represents a ReportDiskUsageRequest. */
+            class ReportDiskUsageRequest {
+
+                /**
+                 * Constructs a new ReportDiskUsageRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReportDiskUsageRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReportDiskUsageRequest brokerId. */
+                brokerId: number;
+
+                /** ReportDiskUsageRequest brokerEpoch. */
+                brokerEpoch: number;
+
+                /** ReportDiskUsageRequest capacityBytes. */
+                capacityBytes: number;
+
+                /** ReportDiskUsageRequest freeBytes. */
+                freeBytes: number;
+
+                /** ReportDiskUsageRequest logs. */
+                logs: sordini.peer.v1.LogSize.$Properties[];
+
+                /**
+                 * Creates a new ReportDiskUsageRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReportDiskUsageRequest instance
+                 */
+                static create(properties: sordini.peer.v1.ReportDiskUsageRequest.$Shape): sordini.peer.v1.ReportDiskUsageRequest & sordini.peer.v1.ReportDiskUsageRequest.$Shape;
+                static create(properties?: sordini.peer.v1.ReportDiskUsageRequest.$Properties): sordini.peer.v1.ReportDiskUsageRequest;
+
+                /**
+                 * Encodes the specified ReportDiskUsageRequest message. Does not implicitly {@link sordini.peer.v1.ReportDiskUsageRequest.verify|verify} messages.
+                 * @param message ReportDiskUsageRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReportDiskUsageRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReportDiskUsageRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReportDiskUsageRequest & sordini.peer.v1.ReportDiskUsageRequest.$Shape} ReportDiskUsageRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportDiskUsageRequest & sordini.peer.v1.ReportDiskUsageRequest.$Shape;
+            }
+
+            namespace ReportDiskUsageRequest {
+
+                /** Properties of a ReportDiskUsageRequest. */
+                interface $Properties {
+
+                    /** ReportDiskUsageRequest brokerId */
+                    brokerId?: (number|null);
+
+                    /** ReportDiskUsageRequest brokerEpoch */
+                    brokerEpoch?: (number|null);
+
+                    /** ReportDiskUsageRequest capacityBytes */
+                    capacityBytes?: (number|null);
+
+                    /** ReportDiskUsageRequest freeBytes */
+                    freeBytes?: (number|null);
+
+                    /** ReportDiskUsageRequest logs */
+                    logs?: (sordini.peer.v1.LogSize.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReportDiskUsageRequest. */
+                type $Shape = sordini.peer.v1.ReportDiskUsageRequest.$Properties;
+            }
+
+            /**
+             * Properties of a LogSize.
+             * @deprecated Use sordini.peer.v1.LogSize.$Properties instead.
+             */
+            interface ILogSize extends sordini.peer.v1.LogSize.$Properties {
+            }
+
+            /** Represents a LogSize. */
+            class LogSize {
+
+                /**
+                 * Constructs a new LogSize.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.LogSize.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** LogSize topicId. */
+                topicId: string;
+
+                /** LogSize partition. */
+                partition: number;
+
+                /** LogSize sizeBytes. */
+                sizeBytes: number;
+
+                /**
+                 * Creates a new LogSize instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns LogSize instance
+                 */
+                static create(properties: sordini.peer.v1.LogSize.$Shape): sordini.peer.v1.LogSize & sordini.peer.v1.LogSize.$Shape;
+                static create(properties?: sordini.peer.v1.LogSize.$Properties): sordini.peer.v1.LogSize;
+
+                /**
+                 * Encodes the specified LogSize message. Does not implicitly {@link sordini.peer.v1.LogSize.verify|verify} messages.
+                 * @param message LogSize message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.LogSize.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a LogSize message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.LogSize & sordini.peer.v1.LogSize.$Shape} LogSize
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.LogSize & sordini.peer.v1.LogSize.$Shape;
+            }
+
+            namespace LogSize {
+
+                /** Properties of a LogSize. */
+                interface $Properties {
+
+                    /** LogSize topicId */
+                    topicId?: (string|null);
+
+                    /** LogSize partition */
+                    partition?: (number|null);
+
+                    /** LogSize sizeBytes */
+                    sizeBytes?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a LogSize. */
+                type $Shape = sordini.peer.v1.LogSize.$Properties;
+            }
+
+            /**
+             * Properties of a ReportDiskUsageResponse.
+             * @deprecated Use sordini.peer.v1.ReportDiskUsageResponse.$Properties instead.
+             */
+            interface IReportDiskUsageResponse extends sordini.peer.v1.ReportDiskUsageResponse.$Properties {
+            }
+
+            /** Represents a ReportDiskUsageResponse. */
+            class ReportDiskUsageResponse {
+
+                /**
+                 * Constructs a new ReportDiskUsageResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.peer.v1.ReportDiskUsageResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /**
+                 * Creates a new ReportDiskUsageResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReportDiskUsageResponse instance
+                 */
+                static create(properties: sordini.peer.v1.ReportDiskUsageResponse.$Shape): sordini.peer.v1.ReportDiskUsageResponse & sordini.peer.v1.ReportDiskUsageResponse.$Shape;
+                static create(properties?: sordini.peer.v1.ReportDiskUsageResponse.$Properties): sordini.peer.v1.ReportDiskUsageResponse;
+
+                /**
+                 * Encodes the specified ReportDiskUsageResponse message. Does not implicitly {@link sordini.peer.v1.ReportDiskUsageResponse.verify|verify} messages.
+                 * @param message ReportDiskUsageResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.peer.v1.ReportDiskUsageResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReportDiskUsageResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.peer.v1.ReportDiskUsageResponse & sordini.peer.v1.ReportDiskUsageResponse.$Shape} ReportDiskUsageResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.peer.v1.ReportDiskUsageResponse & sordini.peer.v1.ReportDiskUsageResponse.$Shape;
+            }
+
+            namespace ReportDiskUsageResponse {
+
+                /** Properties of a ReportDiskUsageResponse. */
+                interface $Properties {
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReportDiskUsageResponse. */
+                type $Shape = sordini.peer.v1.ReportDiskUsageResponse.$Properties;
+            }
+
+            /**
              * Properties of a ForwardRequest.
              * @deprecated Use sordini.peer.v1.ForwardRequest.$Properties instead.
              */

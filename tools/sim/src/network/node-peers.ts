@@ -29,6 +29,8 @@ import type { Controller, SessionHandle, SessionSink } from "@sordini/controller
 import type {
   CommandReply,
   CommittedEntry,
+  DiskReport,
+  PlanBalanceReply,
   QuorumDescription,
   QuorumVoters,
   Redirect,
@@ -40,6 +42,8 @@ import type { Connection } from "./connection.ts";
 import type { ListenerRole, Listeners } from "./listeners.ts";
 import type { Network } from "./network.ts";
 import { openTransactionStream } from "./transaction-stream.ts";
+
+type ForwardResult = CommandReply | QuorumVoters | PlanBalanceReply | Redirect;
 
 export interface NodePeersOptions {
   readonly process: SimProcess;
@@ -159,12 +163,22 @@ export class NodePeers implements Peers {
     controller: ControllerAddress,
     { command, caller }: ControllerRequest,
     timeoutMs: Millis,
-  ): Promise<CommandReply | QuorumVoters | Redirect> {
-    const handle = (target: Controller): Promise<CommandReply | QuorumVoters | Redirect> =>
-      "peer" in command
-        ? target.changeVoters(command, timeoutMs)
-        : target.submit(command, { principal: caller?.principal });
+  ): Promise<ForwardResult> {
+    const handle = (target: Controller): Promise<ForwardResult> => {
+      if ("peer" in command) return target.changeVoters(command, timeoutMs);
+      if (command.kind === "planBalance") return target.planBalance(command);
+      return target.submit(command, { principal: caller?.principal });
+    };
     return this.#call(controller, { what: command.kind, timeoutMs, handle });
+  }
+
+  reportDiskUsage(
+    controller: ControllerAddress,
+    report: DiskReport,
+    timeoutMs: Millis,
+  ): Promise<Redirect | null> {
+    const handle = async (target: Controller) => target.reportDiskUsage(report);
+    return this.#call(controller, { what: "reportDiskUsage", timeoutMs, handle });
   }
 
   describeQuorum(

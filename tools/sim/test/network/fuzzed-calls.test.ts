@@ -411,6 +411,16 @@ describe("a node responds to any request", () => {
           .record({ sender, changes: few(isrChange) })
           .map((each) => ({ ...each.sender, changes: each.changes })),
         allocateProducerIds: sender,
+        reportDiskUsage: fc
+          .record({
+            sender,
+            capacityBytes: fc.maxSafeInteger(),
+            freeBytes: fc.maxSafeInteger(),
+            logs: few(
+              fc.record({ topicId: text, partition: fc.integer(), sizeBytes: fc.maxSafeInteger() }),
+            ),
+          })
+          .map(({ sender: broker, ...usage }) => ({ ...broker, ...usage })),
         forward: fc.record({
           clusterId: realOrForged(() => small.cluster.clusterId, text),
           caller: fc.option(fc.record({ principal: text, clientId: text, address: text })),

@@ -1,0 +1,100 @@
+import {
+  type BrokerEpoch,
+  entriesPerRequestMax,
+  type LogSink,
+  type Millis,
+  type NodeId,
+  type Timer,
+  type Timers,
+} from "@sordini/base";
+import { checkBalancerLevel, type DiskReport, type Image } from "@sordini/metadata";
+import type { DirectoryDescription } from "../api.ts";
+import type { ControllerClient } from "../controller/controller-client.ts";
+
+/** The interval between reports. It grows with their size, which bounds the controller's work. */
+const intervalMsMin = 5_000;
+const intervalMsPerLog = 10;
+
+export interface DiskReporterOptions {
+  readonly nodeId: NodeId;
+  readonly brokerEpoch: () => BrokerEpoch;
+  readonly view: { readonly image: Image };
+  readonly describeDirectories: () => Promise<readonly DirectoryDescription[]>;
+  readonly client: Pick<ControllerClient, "reportDiskUsage">;
+  readonly timers: Timers;
+  readonly log: LogSink;
+}
+
+/**
+ * Reports the broker's disk usage to the active controller, for the balancer (docs/adr/0051). A
+ * report is a call of its own, so neither a slow disk nor a large report holds up a heartbeat.
+ */
+export class DiskReporter {
+  readonly #options: DiskReporterOptions;
+  #timer: Timer | undefined;
+  #isReporting = false;
+  #isDue = false;
+  #isStopped = false;
+
+  constructor(options: DiskReporterOptions) {
+    this.#options = options;
+  }
+
+  /** Reports now and then periodically. Call it for each session, as the controller may be new. */
+  reportNow(): void {
+    this.#timer?.cancel();
+    this.#isDue = true;
+    if (!this.#isReporting) void this.#reportWhileDue();
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#timer?.cancel();
+  }
+
+  async #reportWhileDue(): Promise<void> {
+    this.#isReporting = true;
+    let intervalMs: Millis = intervalMsMin;
+    while (this.#isDue && !this.#isStopped) {
+      this.#isDue = false;
+      intervalMs = intervalMsMin + intervalMsPerLog * (await this.#report());
+    }
+    this.#isReporting = false;
+    if (this.#isStopped) return;
+    this.#timer = this.#options.timers.after(intervalMs, () => this.reportNow());
+  }
+
+  /** Returns the number of logs in the report. The next report replaces one that fails. */
+  async #report(): Promise<number> {
+    const { nodeId, brokerEpoch, view, client, log } = this.#options;
+    // Below the balancer's metadata.version, the controller may be too old to know the call.
+    if (checkBalancerLevel(view.image) !== null) return 0;
+    const usage = summarize(await this.#options.describeDirectories());
+    if (usage === null || this.#isStopped) return 0;
+    const reply = await client.reportDiskUsage({
+      brokerId: nodeId,
+      brokerEpoch: brokerEpoch(),
+      ...usage,
+    });
+    if (reply !== null) {
+      log.debug("Failed to report the disk usage", { reason: reply.message });
+    }
+    return usage.logs.length;
+  }
+}
+
+/** Adds up the directories whose disks respond. Returns null if there are none. */
+function summarize(
+  directories: readonly DirectoryDescription[],
+): Omit<DiskReport, "brokerId" | "brokerEpoch"> | null {
+  let capacityBytes = 0;
+  let freeBytes = 0;
+  for (const { space, isOnline } of directories) {
+    capacityBytes += space?.totalBytes ?? 0;
+    freeBytes += isOnline ? (space?.usableBytes ?? 0) : 0;
+  }
+  if (capacityBytes === 0) return null;
+  const logs = directories.flatMap((each) => each.logs).filter(({ sizeBytes }) => sizeBytes > 0);
+  if (logs.length > entriesPerRequestMax) logs.sort((a, b) => b.sizeBytes - a.sizeBytes);
+  return { capacityBytes, freeBytes, logs: logs.slice(0, entriesPerRequestMax) };
+}

@@ -1,0 +1,113 @@
+import { type Clock, type Failure, failure, type Millis, type NodeId } from "@sordini/base";
+import {
+  type BalanceInput,
+  type BalanceScope,
+  brokerModeOf,
+  brokersOf,
+  type ConfigDefaults,
+  type DiskReport,
+  type DiskUsage,
+  type DiskUsages,
+  diskUsageOf,
+  emptyImage,
+  type Image,
+  isLive,
+} from "@sordini/metadata";
+import { BrokerOutages } from "./broker-outages.ts";
+import { type BalancerSettings, balancerSettingsOf } from "./settings.ts";
+
+export interface ClusterMonitorOptions {
+  /** The committed metadata. */
+  readonly image: () => Image;
+  readonly defaults: ConfigDefaults;
+  readonly clock: Clock;
+}
+
+/** Collects the planner's input during one term: the metadata, disk usage and outages. */
+export class ClusterMonitor {
+  readonly #options: ClusterMonitorOptions;
+  readonly #outages: BrokerOutages;
+  readonly #disks = new Map<NodeId, DiskUsage>();
+  #brokers = emptyImage.brokers;
+  #draining: readonly NodeId[] = [];
+  #settings: { readonly configs: Image["configs"]; readonly values: BalancerSettings } | undefined;
+
+  constructor(options: ClusterMonitorOptions) {
+    this.#options = options;
+    this.#outages = new BrokerOutages(options.clock);
+  }
+
+  get image(): Image {
+    return this.#options.image();
+  }
+
+  /** A live view of the latest reports. That of a broker that is down still tells its sizes. */
+  get disks(): DiskUsages {
+    return this.#disks;
+  }
+
+  get settings(): BalancerSettings {
+    const { image } = this;
+    if (this.#settings?.configs !== image.configs) {
+      const values = balancerSettingsOf(image, this.#options.defaults);
+      this.#settings = { configs: image.configs, values };
+    }
+    return this.#settings.values;
+  }
+
+  /** When an outage will next have lasted long enough to change the input, or Infinity. */
+  get nextChangeMs(): Millis {
+    const { lostAfterMs, unreachableAfterMs } = this.settings;
+    const outages = this.#outages;
+    return Math.min(outages.nextChangeMs(lostAfterMs), outages.nextChangeMs(unreachableAfterMs));
+  }
+
+  get hasReplicasToDrain(): boolean {
+    return this.#draining.some((brokerId) => this.image.replicasByBroker.has(brokerId));
+  }
+
+  /** Called at the start of the term and after each commit. It works only if a broker changed. */
+  onCommitted(): void {
+    const { image } = this;
+    if (image.brokers === this.#brokers) return;
+    this.#brokers = image.brokers;
+    const brokers = brokersOf(image);
+    this.#outages.observe(brokers);
+    this.#draining = brokers.filter(({ mode }) => mode === "draining").map((each) => each.brokerId);
+    for (const id of this.#disks.keys()) if (!image.brokers.has(id)) this.#disks.delete(id);
+  }
+
+  /** Stores a report. Returns STALE_BROKER_EPOCH unless it comes from the registered process. */
+  onDiskReport(report: DiskReport): Failure | null {
+    const { brokerId, brokerEpoch } = report;
+    if (this.image.brokers.get(brokerId)?.brokerEpoch !== brokerEpoch) {
+      const message = `Broker ${brokerId} is not registered with epoch ${brokerEpoch}`;
+      return failure("STALE_BROKER_EPOCH", message);
+    }
+    this.#disks.set(brokerId, diskUsageOf(report));
+    return null;
+  }
+
+  /** Returns an input that does not change while a plan runs across event-loop ticks. */
+  inputFor(scope: BalanceScope): BalanceInput {
+    const { diskPercentMax, lostAfterMs, unreachableAfterMs } = this.settings;
+    return {
+      image: this.image,
+      scope,
+      disks: new Map(this.#disks),
+      diskPercentMax,
+      lost: this.#outages.downFor(lostAfterMs),
+      unreachable: this.#outages.downFor(unreachableAfterMs),
+    };
+  }
+}
+
+/** Returns the premises of a plan. When they change, its remaining moves must not start. */
+export function premisesOf(input: BalanceInput): string {
+  const { image, scope, diskPercentMax, lost, unreachable } = input;
+  const brokers = brokersOf(image).map((broker) => {
+    const { brokerId: id, rack } = broker;
+    return [id, rack, brokerModeOf(image, id), isLive(broker), lost.has(id), unreachable.has(id)];
+  });
+  return JSON.stringify([scope, diskPercentMax, brokers]);
+}

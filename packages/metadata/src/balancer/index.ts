@@ -1,0 +1,2 @@
+export { planBalance } from "./plan-balance.ts";
+export type * from "./types.ts";

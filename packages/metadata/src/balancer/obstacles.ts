@@ -1,0 +1,110 @@
+import type { NodeId, Steps } from "@sordini/base";
+import { counted } from "../counted.ts";
+import { isLive } from "../image.ts";
+import { targetReplicas } from "../reassignments.ts";
+import { DiskLimits, usedPercent } from "./constraints.ts";
+import type { Broker, Layout, Partition } from "./layout.ts";
+import { inBetterRacks, type Racks, racksOf } from "./safety-goals.ts";
+
+/** A longer list would not help an operator. */
+const obstaclesMax = 50;
+
+/** Returns the brokers whose outage postpones every goal except the evacuations. */
+export function awaitedBrokers({ brokers, input }: Layout): Broker[] {
+  if (input.scope === "drain") return [];
+  const holdsReplicas = ({ brokerId }: Broker) => input.image.replicasByBroker.has(brokerId);
+  return [...brokers.values()].filter((each) => each.status === "down" && holdsReplicas(each));
+}
+
+/** Explains what the finished layout leaves undone. Equal problems share a sentence. */
+export function* findObstacles(layout: Layout): Steps<string[]> {
+  const awaited = awaitedBrokers(layout);
+  const isComplete = awaited.length === 0;
+  const racks: Racks = isComplete && layout.input.scope === "balance" ? racksOf(layout) : new Map();
+  const counts = new Map<string, number>();
+  for (const partition of layout.partitions) {
+    const problem =
+      checkEvacuation(layout, partition) ??
+      checkMoveInProgress(layout, partition) ??
+      checkRacks(layout, partition, racks);
+    if (problem !== null) counts.set(problem, (counts.get(problem) ?? 0) + 1);
+    if (layout.shouldYield(partition.replicas.length)) yield;
+  }
+  return [
+    ...awaited.map(describeOutage),
+    ...Array.from(counts, ([problem, count]) => `${counted(count, "partition")} ${problem}`),
+    ...(isComplete && layout.input.scope !== "drain" ? describeFullDisks(layout) : []),
+  ].slice(0, obstaclesMax);
+}
+
+function describeOutage({ brokerId }: Broker): string {
+  return (
+    `Balancing waits for broker ${brokerId}, which is down. Start it, drain it, or wait until ` +
+    "sordini.balancer.dead.broker.timeout.ms has passed."
+  );
+}
+
+function checkEvacuation({ available }: Layout, { state, replicas }: Partition): string | null {
+  const stuck = replicas.find(({ isLeaving }) => isLeaving);
+  if (stuck === undefined) return null;
+  const problem = `cannot leave broker ${stuck.brokerId}`;
+  if (state.leader === -1) return `${problem}: ${describeOffline(state.isr)}`;
+  if (state.reassignment !== undefined && state.reassignment.reason === undefined) {
+    return `${problem} during a move that an operator started. Wait for that move or cancel it.`;
+  }
+  if (available.some((broker) => !replicas.includes(broker))) {
+    return `${problem}: every other broker is too full. Free some disk space or add a broker.`;
+  }
+  return (
+    `${problem}: there are too few brokers for replication factor ${replicas.length} ` +
+    `(${available.length} available). Add or start a broker, or lower the replication factor.`
+  );
+}
+
+function checkMoveInProgress({ input }: Layout, { state, reason }: Partition): string | null {
+  const { reassignment, isr, leader } = state;
+  if (reassignment === undefined || reason !== null) return null;
+  const problem = "cannot finish moving";
+  if (leader === -1) return `${problem}: ${describeOffline(isr)}`;
+  const down = reassignment.adding.find((id) => !isLive(input.image.brokers.get(id)));
+  if (down !== undefined) {
+    return `${problem}: the target, broker ${down}, is down. Start it or cancel the move.`;
+  }
+  if (!reassignment.adding.every((id) => isr.includes(id))) return null;
+  const absent = targetReplicas(state).find((id) => !isLive(input.image.brokers.get(id)));
+  if (absent === undefined) return null;
+  return `${problem}: too few replicas would be in sync while broker ${absent} is down. Start it.`;
+}
+
+function describeOffline(isr: readonly NodeId[]): string {
+  return `there is no live in-sync replica to copy from. Start broker ${isr.join(" or ")}.`;
+}
+
+function checkRacks(layout: Layout, partition: Partition, racks: Racks): string | null {
+  const { replicas, reason, isMovable } = partition;
+  if (reason !== null && losesRack(layout, partition)) {
+    return "would span fewer racks than now: too few racks have an available broker with space.";
+  }
+  if (!isMovable || racks.size < 2) return null;
+  if (replicas.every((source) => inBetterRacks({ partition, source }, racks).length === 0)) {
+    return null;
+  }
+  return "cannot be spread over more racks: the brokers in the other racks are too full.";
+}
+
+function losesRack({ input }: Layout, { state, replicas }: Partition): boolean {
+  const before = targetReplicas(state).flatMap((id) => input.image.brokers.get(id)?.rack ?? []);
+  return new Set(replicas.map(({ rack }) => rack)).size < new Set(before).size;
+}
+
+function describeFullDisks(layout: Layout): string[] {
+  const limits = new DiskLimits(layout);
+  const most = Math.max(...layout.available.map(({ replicaCount }) => replicaCount));
+  return layout.available.flatMap((broker) => {
+    const percent = Math.round(usedPercent(broker));
+    const disk = `The disk of broker ${broker.brokerId} will be ${percent} % full`;
+    if (limits.isOverfull(broker)) return `${disk}, and no other broker can take its replicas.`;
+    if (most - broker.replicaCount < 2 || limits.accepts(broker, 0)) return [];
+    return `${disk}, so it cannot take its share of the replicas.`;
+  });
+}

@@ -1,0 +1,92 @@
+import type { NodeId, Steps } from "@sordini/base";
+import { targetReplicas } from "../reassignments.ts";
+import { isAvailable, Layout, type Partition } from "./layout.ts";
+import { exchangeReplicas, reorderReplicas } from "./leader-goals.ts";
+import { awaitedBrokers, findObstacles } from "./obstacles.ts";
+import { evenOutTopics, evenOutTotals } from "./replica-goals.ts";
+import { evacuate, redirectMoves, relieveDisks, spreadOverRacks } from "./safety-goals.ts";
+import type { BalanceInput, BalancePlan, BrokerLoad, PlannedMove } from "./types.ts";
+
+/**
+ * Plans the moves that balance a cluster (docs/adr/0051). The goals are, in order: lost replicas,
+ * draining brokers, racks, disk use, the replicas of each topic, all replicas, and leaders.
+ *
+ * Every change improves one goal and worsens no higher one, so repeating the goals until nothing
+ * changes must end. It ends in a layout for which a second plan would be empty.
+ */
+export function* planBalance(input: BalanceInput): Steps<BalancePlan> {
+  const layout = yield* Layout.of(input);
+  const before = yield* loadsOf(layout, ({ state }) => state.leader);
+  const isPostponed = awaitedBrokers(layout).length > 0;
+  const scope = isPostponed ? "drain" : input.scope;
+  for (let seen = -1; seen !== layout.changeCount; ) {
+    seen = layout.changeCount;
+    yield* evacuate(layout, "lost");
+    yield* redirectMoves(layout);
+    yield* evacuate(layout, "draining");
+    if (scope === "balance") yield* spreadOverRacks(layout);
+    if (scope !== "drain") yield* relieveDisks(layout);
+    if (scope === "balance") yield* evenOutCounts(layout);
+  }
+  // A narrower plan still chooses the leaders of the partitions that it moves anyway.
+  if (scope !== "balance") yield* reorderReplicas(layout, layout.changed);
+  const after = yield* loadsOf(layout, (partition) =>
+    scope === "balance" || partition.reason !== null
+      ? electedLeader(partition)
+      : partition.state.leader,
+  );
+  const brokers = Array.from(layout.brokers.values(), ({ brokerId, status }) => ({
+    brokerId,
+    status,
+    before: before.get(brokerId) as BrokerLoad,
+    after: after.get(brokerId) as BrokerLoad,
+  }));
+  return {
+    moves: yield* movesOf(layout),
+    obstacles: yield* findObstacles(layout),
+    brokers: brokers.sort((a, b) => a.brokerId - b.brokerId),
+    isPostponed,
+  };
+}
+
+function* evenOutCounts(layout: Layout): Steps<void> {
+  yield* evenOutTopics(layout);
+  yield* evenOutTotals(layout);
+  yield* reorderReplicas(layout, layout.partitions);
+  yield* exchangeReplicas(layout);
+}
+
+function electedLeader({ replicas, state }: Partition): NodeId {
+  return state.leader === -1 ? -1 : (replicas.find(isAvailable)?.brokerId ?? state.leader);
+}
+
+function* loadsOf(
+  layout: Layout,
+  leaderOf: (partition: Partition) => NodeId,
+): Steps<ReadonlyMap<NodeId, BrokerLoad>> {
+  const loads = new Map<NodeId, { replicas: number; leaders: number; bytes: number }>();
+  for (const { brokerId, replicaCount, bytes } of layout.brokers.values()) {
+    loads.set(brokerId, { replicas: replicaCount, leaders: 0, bytes });
+  }
+  for (const partition of layout.partitions) {
+    const load = loads.get(leaderOf(partition));
+    if (load !== undefined) load.leaders += 1;
+    if (layout.shouldYield()) yield;
+  }
+  return loads;
+}
+
+/** Returns the net change of each partition, however many goals have changed it. */
+function* movesOf(layout: Layout): Steps<PlannedMove[]> {
+  const moves: PlannedMove[] = [];
+  for (const { topic, state, replicas, bytes, reason } of layout.changed) {
+    if (layout.shouldYield(replicas.length)) yield;
+    const from = targetReplicas(state);
+    const to = replicas.map(({ brokerId }) => brokerId);
+    if (reason === null || to.every((brokerId, index) => brokerId === from[index])) continue;
+    const copies = to.filter((brokerId) => !state.replicas.includes(brokerId)).length;
+    const { partition } = state;
+    moves.push({ topic: topic.name, partition, from, to, bytes: copies * bytes, reason });
+  }
+  return moves;
+}

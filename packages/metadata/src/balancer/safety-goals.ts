@@ -1,0 +1,172 @@
+import type { Steps } from "@sordini/base";
+import { DiskLimits, hasSpace, rackMates, usedPercent } from "./constraints.ts";
+import {
+  type Broker,
+  isAvailable,
+  type Layout,
+  minBy,
+  type Partition,
+  replicasOf,
+} from "./layout.ts";
+
+// The goals that protect data: lost replicas, draining brokers, racks and disk use.
+
+/** Moves the replicas off the leaving brokers that have this status. */
+export function* evacuate(layout: Layout, status: "lost" | "draining"): Steps<void> {
+  const sources = [...layout.brokers.values()].filter(
+    (broker) => broker.isLeaving && broker.status === status && broker.replicaCount > 0,
+  );
+  if (sources.length === 0) return;
+  const reasons = new Map(sources.map((source) => [source, evacuationReason(layout, source)]));
+  const limits = new DiskLimits(layout);
+  for (const partition of layout.partitions) {
+    if (layout.shouldYield()) yield;
+    if (!partition.isMovable && !isRedirectable(partition)) continue;
+    for (const source of partition.replicas) {
+      const reason = reasons.get(source);
+      if (reason === undefined) continue;
+      const target = chooseTarget({ partition, source }, layout.available, limits);
+      if (target !== undefined) layout.move({ partition, source, target }, reason);
+      if (layout.shouldYield(layout.available.length)) yield;
+    }
+  }
+}
+
+function evacuationReason({ input }: Layout, { brokerId, status }: Broker): string {
+  if (status === "draining") return `Broker ${brokerId} is being drained`;
+  if (!input.image.brokers.has(brokerId)) return `Broker ${brokerId} is no longer registered`;
+  return `Broker ${brokerId} has been down for too long`;
+}
+
+/** Gives a new target to each of the balancer's moves whose target is unreachable. */
+export function* redirectMoves(layout: Layout): Steps<void> {
+  const { image, unreachable } = layout.input;
+  const limits = new DiskLimits(layout);
+  for (const partition of layout.partitions) {
+    if (layout.shouldYield()) yield;
+    if (!isRedirectable(partition)) continue;
+    for (const source of partition.replicas) {
+      const { brokerId } = source;
+      if (partition.state.reassignment?.adding.includes(brokerId) !== true) continue;
+      if (image.brokers.has(brokerId) && !unreachable.has(brokerId)) continue;
+      const target = chooseTarget({ partition, source }, layout.available, limits);
+      const reason = `Broker ${brokerId}, the previous target, is down`;
+      if (target !== undefined) layout.move({ partition, source, target }, reason);
+    }
+  }
+}
+
+/** Only the balancer's own moves have a reason. It never changes the move of an operator. */
+function isRedirectable({ state }: Partition): boolean {
+  return state.reassignment?.reason !== undefined && state.leader !== -1;
+}
+
+/** Moves replicas that share a rack to racks that have fewer replicas of their partition. */
+export function* spreadOverRacks(layout: Layout): Steps<void> {
+  const racks = racksOf(layout);
+  if (racks.size < 2) return;
+  const limits = new DiskLimits(layout);
+  for (const partition of layout.partitions) {
+    if (layout.shouldYield()) yield;
+    if (!partition.isMovable) continue;
+    // Followers move first, so that the leader can stay.
+    for (const source of partition.replicas.toReversed()) {
+      const candidates = inBetterRacks({ partition, source }, racks);
+      if (candidates.length === 0) continue;
+      const target = chooseTarget({ partition, source }, candidates, limits);
+      const reason = `Broker ${source.brokerId} shares its rack with another replica`;
+      if (target !== undefined) layout.move({ partition, source, target }, reason);
+      if (layout.shouldYield(candidates.length)) yield;
+    }
+  }
+}
+
+export type Racks = ReadonlyMap<string | null, readonly Broker[]>;
+
+/** Groups the available brokers by rack. Brokers without a rack count as one rack. */
+export function racksOf({ available }: Layout): Racks {
+  const racks = new Map<string | null, Broker[]>();
+  for (const broker of available)
+    racks.set(broker.rack, [...(racks.get(broker.rack) ?? []), broker]);
+  return racks;
+}
+
+interface Replica {
+  readonly partition: Partition;
+  readonly source: Broker;
+}
+
+/** Returns the brokers on which the replica would share its rack with fewer other replicas. */
+export function inBetterRacks({ partition, source }: Replica, racks: Racks): Broker[] {
+  const better: Broker[] = [];
+  const mates = rackMates(partition, source, source.rack);
+  if (mates === 0 || !isAvailable(source)) return better;
+  for (const [rack, brokers] of racks) {
+    if (rackMates(partition, source, rack) >= mates) continue;
+    better.push(...brokers.filter((broker) => !partition.replicas.includes(broker)));
+  }
+  return better;
+}
+
+/** Moves the largest replicas off each overfull broker, until it is no longer overfull. */
+export function* relieveDisks(layout: Layout): Steps<void> {
+  const limits = new DiskLimits(layout);
+  // A broker that has not reported yet might be even fuller.
+  const targets = layout.available.filter(({ disk }) => disk !== undefined);
+  for (const source of layout.available.filter((broker) => limits.isOverfull(broker))) {
+    const percent = Math.round(usedPercent(source));
+    const reason = `The disk of broker ${source.brokerId} is ${percent} % full`;
+    const held = yield* movableOn(layout, source);
+    for (const partition of held.sort((a, b) => b.bytes - a.bytes)) {
+      if (partition.bytes === 0 || !limits.isOverfull(source)) break;
+      const allowed = targets.filter((target) => limits.allows({ partition, source, target }));
+      const target = minBy(allowed, (broker) => usedPercent(broker, partition.bytes));
+      if (target !== undefined) layout.move({ partition, source, target }, reason);
+      if (layout.shouldYield(layout.available.length)) yield;
+    }
+  }
+}
+
+/** Returns the movable partitions that have a planned replica on the broker. */
+export function* movableOn(layout: Layout, broker: Broker): Steps<Partition[]> {
+  const held: Partition[] = [];
+  for (const partition of layout.partitions) {
+    if (partition.isMovable && partition.replicas.includes(broker)) held.push(partition);
+    if (layout.shouldYield()) yield;
+  }
+  return held;
+}
+
+/** Chooses the best broker for a replica that has to move, or undefined if none has space. */
+function chooseTarget(
+  { partition, source }: Replica,
+  candidates: readonly Broker[],
+  limits: DiskLimits,
+): Broker | undefined {
+  const { topic, state, replicas, bytes } = partition;
+  let best: Broker | undefined;
+  let lowest: readonly number[] = [];
+  for (const broker of candidates) {
+    if (replicas.includes(broker) || !hasSpace(broker, bytes)) continue;
+    const costs = [
+      rackMates(partition, source, broker.rack),
+      limits.accepts(broker, bytes) ? 0 : 1,
+      // A broker that a move in progress would remove still has the data.
+      state.replicas.includes(broker.brokerId) ? 0 : 1,
+      replicasOf(topic, broker),
+      broker.replicaCount,
+    ];
+    if (best !== undefined && !isLower(costs, lowest)) continue;
+    best = broker;
+    lowest = costs;
+  }
+  return best;
+}
+
+/** Compares two lists of costs, in which earlier costs take priority. */
+function isLower(a: readonly number[], b: readonly number[]): boolean {
+  for (let index = 0; index < a.length; index++) {
+    if (a[index] !== b[index]) return (a[index] as number) < (b[index] as number);
+  }
+  return false;
+}
