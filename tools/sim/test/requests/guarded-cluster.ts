@@ -135,6 +135,10 @@ export class GuardedCluster {
     return broker;
   }
 
+  killNode(nodeId: number): void {
+    this.#small.cluster.node(nodeId).kill();
+  }
+
   /** Advances virtual time. */
   pass(forMs: number): Promise<void> {
     return this.#small.pass(forMs);
