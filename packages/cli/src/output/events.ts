@@ -1,5 +1,6 @@
 import type { ClusterEvent } from "@sordini/client";
 import type { OutputFormat } from "./listing.ts";
+import { printable } from "./printable.ts";
 
 /** The columns have fixed widths, so that the lines which `--follow` adds later line up. */
 const widths = [24, 4, 5, 19];
@@ -23,17 +24,4 @@ function linesOf(events: readonly ClusterEvent[], format: OutputFormat): string[
 
 function lineOf(cells: readonly string[]): string {
   return cells.map((cell, index) => cell.padEnd(widths[index] ?? 0)).join("  ");
-}
-
-/**
- * Escapes the characters with which a client's name could control a terminal, break a line or
- * reverse the direction of text. The escapes are also valid inside a JSON string.
- */
-function printable(text: string): string {
-  return text.replaceAll(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, (character) =>
-    character
-      .split("")
-      .map((unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`)
-      .join(""),
-  );
 }

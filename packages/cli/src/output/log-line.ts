@@ -1,3 +1,5 @@
+import { printable } from "./printable.ts";
+
 /** The names of pino's numeric log levels. */
 const levels: Readonly<Record<number, string>> = {
   20: "debug",
@@ -32,5 +34,6 @@ function parsed(line: string): Readonly<Record<string, unknown>> | null {
 }
 
 function textOf(value: unknown): string {
-  return typeof value === "string" ? value : JSON.stringify(value);
+  // Events contain names that clients have chosen.
+  return printable(typeof value === "string" ? value : JSON.stringify(value));
 }
