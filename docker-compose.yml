@@ -2,6 +2,7 @@
 # host connect to localhost:29092, :39092 and :49092. Containers on this network connect to port
 # 19092 of broker-1, broker-2 and broker-3. This file uses no TLS, so it publishes the ports on
 # loopback only. See deploy/README.md for variants with separate roles and with security.
+# `docker compose --profile monitoring up --wait` adds Prometheus and Grafana (localhost:3000).
 name: sordini
 
 x-environment: &environment
@@ -15,6 +16,7 @@ x-environment: &environment
   KAFKA_LOG_DIRS: /var/lib/kafka/data
   KAFKA_DEFAULT_REPLICATION_FACTOR: "3"
   KAFKA_MIN_INSYNC_REPLICAS: "2"
+  SORDINI_HTTP_LISTENERS: http://:8080
   # The CLI uses this in `docker compose exec broker-1 sordini ...`.
   SORDINI_BOOTSTRAP: broker-1:19092,broker-2:19092,broker-3:19092
 
@@ -37,6 +39,12 @@ x-node: &node
     timeout: 15s # The node has 3 s to respond. The rest lets the check start on a busy host.
     retries: 5
     start_period: 30s
+
+x-monitoring: &monitoring
+  profiles: [monitoring]
+  cap_drop: [ALL]
+  security_opt: ["no-new-privileges:true"]
+  restart: unless-stopped
 
 services:
   broker-1:
@@ -63,6 +71,24 @@ services:
       KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://broker-3:19092,PLAINTEXT_HOST://localhost:49092
     ports: ["127.0.0.1:49092:9092"]
     volumes: ["broker-3-data:/var/lib/kafka/data"]
+  prometheus:
+    <<: *monitoring
+    image: prom/prometheus:v3.5.0
+    ports: ["127.0.0.1:9090:9090"]
+    volumes: ["./deploy/monitoring:/etc/prometheus:ro"]
+  grafana:
+    <<: *monitoring
+    image: grafana/grafana:12.1.0
+    environment:
+      # Everyone who reaches the port can view the dashboard, and there is no administrator.
+      GF_AUTH_ANONYMOUS_ENABLED: "true"
+      GF_AUTH_DISABLE_LOGIN_FORM: "true"
+      GF_SECURITY_DISABLE_INITIAL_ADMIN_CREATION: "true"
+      GF_DASHBOARDS_DEFAULT_HOME_DASHBOARD_PATH: /etc/grafana/dashboards/sordini.json
+    ports: ["127.0.0.1:3000:3000"]
+    volumes:
+      - ./deploy/monitoring/grafana/provisioning:/etc/grafana/provisioning:ro
+      - ./deploy/monitoring/grafana/dashboards:/etc/grafana/dashboards:ro
 
 volumes:
   broker-1-data:

@@ -43,7 +43,7 @@ RUN ln -s /opt/sordini/lib/sordini.js /usr/local/bin/sordini \
 # The user is numeric so that Kubernetes can verify that it is not root.
 USER 1000:1000
 VOLUME /var/lib/kafka/data
-EXPOSE 9092 9093
+EXPOSE 9092 9093 8080
 
 # The exec form delivers SIGTERM directly to the server, which transfers its leaderships and exits
 # within 30 s. Node's flags are given here because `sordini server` re-executes itself to set them,

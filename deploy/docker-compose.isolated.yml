@@ -12,6 +12,7 @@ x-environment: &environment
   KAFKA_LOG_DIRS: /var/lib/kafka/data
   KAFKA_DEFAULT_REPLICATION_FACTOR: "3"
   KAFKA_MIN_INSYNC_REPLICAS: "2"
+  SORDINI_HTTP_LISTENERS: http://:8080
 
 x-controller-environment: &controller-environment
   <<: *environment

@@ -22,6 +22,8 @@ x-environment: &environment
   KAFKA_LOG_DIRS: /var/lib/kafka/data
   KAFKA_DEFAULT_REPLICATION_FACTOR: "3"
   KAFKA_MIN_INSYNC_REPLICAS: "2"
+  SORDINI_HTTP_LISTENERS: https://:8080
+  SORDINI_HTTP_AUTHENTICATION: basic
   # The CLI uses this in `docker compose exec broker-1 sordini ...`.
   SORDINI_BOOTSTRAP: broker-1:19092,broker-2:19092,broker-3:19092
 

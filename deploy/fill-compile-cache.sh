@@ -15,6 +15,11 @@ exec 3<>/dev/tcp/127.0.0.1/9092
 printf '\0\0\0\x0a\0\x12\0\0\0\0\0\x01\0\0' >&3
 head -c 1 <&3 >/dev/null
 
+# A scrape loads the rest of the HTTP listener, and must succeed.
+exec 4<>/dev/tcp/127.0.0.1/8080
+printf 'GET /metrics HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n' >&4
+grep -c '^sordini_node_info' <&4 >/dev/null
+
 kill $server
 wait $server
 chmod -R a+rX "$NODE_COMPILE_CACHE"

@@ -154,6 +154,10 @@ describe("deploy/docker-compose.secure.yml", () => {
       const listeners = [...config.brokerListeners, ...config.controllerListeners];
       const protocols = listeners.map((listener) => config.security.protocolOf(listener.name));
       expect(protocols).toEqual(["SASL_SSL", "SASL_SSL", "SSL", "SSL"]);
+      expect(config.http).toMatchObject({
+        endpoints: [{ scheme: "https" }],
+        authentication: ["basic"],
+      });
       for (const listener of ["INTERNAL", "CONTROLLER"]) {
         expect(config.security.forListener(listener).optional("ssl.client.auth")).toBe("required");
       }
@@ -176,7 +180,7 @@ test("the image runs as a non-root user, receives signals and keeps data in a vo
   // signals in the meantime.
   expect(image.command.slice(0, 1 + serverNodeFlags.length)).toEqual(["node", ...serverNodeFlags]);
   expect(image.volumes).toEqual(["/var/lib/kafka/data"]);
-  expect(image.ports).toEqual([9092, 9093]);
+  expect(image.ports).toEqual([9092, 9093, 8080]);
   const settings = image.command.slice(-2);
   expect(image.command.at(-3)).toBe("/opt/sordini/lib/server.js");
   expect(image.healthcheck).toEqual(["sordini", "health", ...settings]);
@@ -188,6 +192,12 @@ test("the image runs a single-node cluster when given an advertised listener", (
   expect(config.brokerListeners).toMatchObject([{ host: "0.0.0.0", port: 9092 }]);
   expect(config.controllerListeners).toMatchObject([{ port: 9093 }]);
   expect(config.logDirectory).toBe(image.volumes[0]);
+});
+
+test("the image serves HTTP unless an empty variable turns that off", () => {
+  const endpoints = [{ scheme: "http", host: "0.0.0.0", port: 8080 }];
+  expect(configOf({ environment: {} }).http).toMatchObject({ endpoints });
+  expect(configOf({ environment: { SORDINI_HTTP_LISTENERS: "" } }).http).toBeNull();
 });
 
 describe("an unsupported compose file", () => {

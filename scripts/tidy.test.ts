@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import dockerConfig from "../vitest.docker.config.ts";
 import fullConfig from "../vitest.full.config.ts";
+import monitoringConfig from "../vitest.monitoring.config.ts";
 import packedConfig from "../vitest.packed.config.ts";
 import { wordsAreStandard } from "./tidy/dialect.ts";
 import * as imports from "./tidy/imports.ts";
@@ -71,7 +72,7 @@ describe("text", () => {
     check(text.invariantsNameTheirGuard(repository));
   });
   test("every test file is run by one vitest project", () => {
-    const configs = [fullConfig, dockerConfig, packedConfig];
+    const configs = [fullConfig, dockerConfig, monitoringConfig, packedConfig];
     const projects = configs.flatMap((config) => config.test?.projects ?? []);
     check(text.testsAreRun(repository, projects.map(testProject)));
   });

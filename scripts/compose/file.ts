@@ -68,20 +68,23 @@ const serviceKeys = [
   "volumes",
 ];
 
-/** Reads a compose file. Throws an Error that names any missing or unsupported key. */
+/**
+ * Reads the services that start without a profile. Throws an Error that names any missing or
+ * unsupported key.
+ */
 export function readComposeFile(path: string): ComposeFile {
   const file = parse(readFileSync(path, "utf8"), { merge: true }) as Fields;
   const unknown = Object.keys(file).find((key) => !/^(name|services|volumes|x-.*)$/.test(key));
   if (unknown !== undefined) throw new Error(`${path}: ${unknown} is not supported`);
-  const services = Object.entries(file["services"] as Record<string, Fields>).map(
-    ([name, fields]) => {
+  const services = Object.entries(file["services"] as Record<string, Fields>)
+    .filter(([, fields]) => !("profiles" in fields))
+    .map(([name, fields]) => {
       try {
         return readService(name, fields, dirname(path));
       } catch (error) {
         throw new Error(`${path}: ${name}: ${(error as Error).message}`, { cause: error });
       }
-    },
-  );
+    });
   return { services, volumes: Object.keys(file["volumes"] ?? {}) };
 }
 

@@ -9,11 +9,10 @@ export type LocalPorts = (service: string, port: number) => number;
 
 /** Returns every port on which a service listens, as `service:port`. */
 export function listeningPorts({ services }: ComposeFile): string[] {
-  return services.flatMap(({ name, environment }) =>
-    [...(environment["KAFKA_LISTENERS"] ?? "").matchAll(/:(\d+)/g)].map(
-      (match) => `${name}:${match[1]}`,
-    ),
-  );
+  return services.flatMap(({ name, environment }) => {
+    const listeners = [environment["KAFKA_LISTENERS"], environment["SORDINI_HTTP_LISTENERS"]];
+    return [...listeners.join().matchAll(/:(\d+)/g)].map((match) => `${name}:${match[1]}`);
+  });
 }
 
 /** Maps each listening port to one of the `free` ports. The result throws for any other port. */

@@ -4,10 +4,12 @@ import { randomInt } from "node:crypto";
 import { createServer } from "node:net";
 
 /**
- * The client ports of `sordini dev` come first, then the controller, replication and Compose ports.
+ * The client ports of `sordini dev` come first, then the controller, replication and Compose ports,
+ * and last those of HTTP, Prometheus and Grafana.
  */
 const documented = [
-  9092, 9093, 9094, 9192, 9193, 9194, 9195, 9196, 9292, 9293, 9294, 29092, 39092, 49092,
+  9092, 9093, 9094, 9192, 9193, 9194, 9195, 9196, 9292, 9293, 9294, 29092, 39092, 49092, 8080, 8081,
+  8082, 9090, 3000,
 ];
 
 /** This is below the ephemeral range, so the kernel cannot reuse a port while its node restarts. */
@@ -35,11 +37,12 @@ function isFree(port: number): Promise<boolean> {
 
 /** Replaces the documented ports in `text` with consecutive ports that start at `first`. */
 export function withPorts(text: string, first: number): string {
+  const httpPort = first + documented.indexOf(8080);
   return text
     .replaceAll(/(?<=(?:127\.0\.0\.1|localhost):)\d+/g, (port) => {
       const index = documented.indexOf(Number(port));
       if (index < 0) throw new Error(`port ${port} is not listed in scripts/docs/ports.ts`);
       return String(first + index);
     })
-    .replaceAll(/^(npx )?sordini dev\b/gm, `$& --port ${first}`);
+    .replaceAll(/^(npx )?sordini dev\b/gm, `$& --port ${first} --http-port ${httpPort}`);
 }

@@ -25,6 +25,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
   Operations: {
     "Run a cluster": "operations/cluster",
     "Docker Compose": "operations/compose",
+    Monitoring: "operations/monitoring",
     "Sizing and disks": "operations/sizing",
     "Consumer groups": "operations/groups",
     Quotas: "operations/quotas",

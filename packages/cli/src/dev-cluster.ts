@@ -14,13 +14,38 @@ export function isSecureIn(directory: string): boolean {
   return existsSync(join(directory, "security"));
 }
 
+/** The defaults of `--port` and `--http-port`. */
+export const defaultPorts = { client: 9092, http: 8080 };
+
+/**
+ * Returns the `http` option of the cluster. Many programs use port 8080, so the cluster falls back
+ * to free ports unless the user has chosen one. A cluster with another `--port` is probably not the
+ * only one, and leaves 8080 to the first. Throws UserError if a chosen port is unavailable.
+ */
+export async function chooseHttpPorts(
+  { port, httpPort }: { readonly port: number; readonly httpPort?: number },
+  count: number,
+): Promise<true | { readonly port: number }> {
+  if (httpPort === undefined && port !== defaultPorts.client) return true;
+  const first = httpPort ?? defaultPorts.http;
+  const problem = await findUnavailablePort(first, count);
+  if (problem === null) return { port: first };
+  if (httpPort === undefined) return true;
+  throw new UserError(`${problem}. Choose another with --http-port.`);
+}
+
 /** Throws UserError if any of the `count` ports starting at `first` is unavailable. */
 export async function checkPortsFree(first: number, count: number): Promise<void> {
+  const problem = await findUnavailablePort(first, count);
+  if (problem !== null) throw new UserError(`${problem}. Choose another with --port.`);
+}
+
+async function findUnavailablePort(first: number, count: number): Promise<string | null> {
   for (let port = first; port < first + count; port++) {
     const problem = await listenError(port);
-    if (problem === null) continue;
-    throw new UserError(`port ${port} cannot be used (${problem}). Choose another with --port.`);
+    if (problem !== null) return `port ${port} cannot be used (${problem})`;
   }
+  return null;
 }
 
 function listenError(port: number): Promise<string | null> {

@@ -7,9 +7,9 @@ import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { freePorts } from "@sordini/testing";
 import kafkajs from "kafkajs";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, onTestFinished, test } from "vitest";
 import { serverNodeFlags } from "@sordini/server/node-flags";
-import { checkPortsFree } from "../src/dev-cluster.ts";
+import { checkPortsFree, chooseHttpPorts, defaultPorts } from "../src/dev-cluster.ts";
 import { run } from "../src/run.ts";
 import { binary, Sordini, sordini } from "./support/binary.ts";
 import { contextOf } from "./support/console.ts";
@@ -34,11 +34,26 @@ async function served(dev: Sordini): Promise<string> {
   return /^bootstrap {2}(.*)$/m.exec(dev.stdout)?.[1] ?? "";
 }
 
+test("a taken HTTP port stops the cluster only if the user has chosen it", async () => {
+  // The port is taken either by this server or by another program.
+  const server = createServer().on("error", () => undefined);
+  server.listen(defaultPorts.http, "127.0.0.1");
+  onTestFinished(() => void server.close());
+  const port = defaultPorts.client;
+  expect(await chooseHttpPorts({ port }, 3)).toBe(true);
+  await expect(chooseHttpPorts({ port, httpPort: defaultPorts.http }, 3)).rejects.toThrow(
+    "port 8080 cannot be used (EADDRINUSE). Choose another with --http-port.",
+  );
+});
+
 test("runs the README's example, and resumes from --data after a restart", async () => {
   const port = await freePortRow(3);
   await using dev = new Sordini(["dev", "--data", join(data, "walk"), "--port", String(port)]);
   const bootstrap = await served(dev);
   expect(bootstrap.split(",")).toEqual([0, 1, 2].map((index) => `127.0.0.1:${port + index}`));
+
+  const [, metricsUrl = ""] = /^metrics +(\S+)/m.exec(dev.stdout) ?? [];
+  expect((await fetch(new URL("/healthz/live", metricsUrl))).status).toBe(200);
 
   const on = { bootstrap };
   const create = ["topic", "create", "flights", "--partitions", "3", "--replication-factor", "3"];

@@ -5,11 +5,11 @@ import type { ServerSetting } from "./setting-types.ts";
 export const httpSettings: Readonly<Record<string, ServerSetting>> = {
   "sordini.http.listeners": {
     type: anyText("list"),
-    defaultValue: null,
+    defaultValue: "",
     doc:
       "Where the node serves `/healthz/live`, `/healthz/ready` and Prometheus metrics, as a list " +
       "of `http://host:port` and `https://host:port`. HTTPS uses the `ssl.*` settings, which the " +
-      "prefix `listener.name.http.` overrides.",
+      "prefix `listener.name.http.` overrides. If the list is empty, no HTTP port is opened.",
   },
   "sordini.http.authentication": {
     type: listOf(["basic", "bearer", "certificate"]),

@@ -31,6 +31,7 @@ beforeAll(async () => {
   sdk = load(join(directory, "client")) as typeof Sdk;
   cluster = await testing.startCluster({
     brokers: 1,
+    http: true,
     settings: { "sordini.grpc.reflection": "true" },
   });
 });
@@ -51,6 +52,11 @@ test("the Kafka listener is loaded for its first client", async () => {
   onTestFinished(() => admin.disconnect());
   await admin.connect();
   expect((await admin.describeCluster()).brokers).toHaveLength(1);
+});
+
+test("the HTTP listener and the metrics are loaded", async () => {
+  const response = await fetch(`${cluster.node(1).httpUrl}/metrics`);
+  expect(await response.text()).toContain("nodejs_eventloop_lag_p99_seconds");
 });
 
 test.each(["v1", "v1alpha"])("reflection %s finds its schemas", async (version) => {

@@ -4,7 +4,13 @@ import type { Cluster, NodeProcess } from "@sordini/testing";
 import { wholeNumber } from "../arguments.ts";
 import { describedCommand } from "../command.ts";
 import type { Context } from "../context.ts";
-import { checkPortsFree, isSecureIn, nodesIn } from "../dev-cluster.ts";
+import {
+  checkPortsFree,
+  chooseHttpPorts,
+  defaultPorts,
+  isSecureIn,
+  nodesIn,
+} from "../dev-cluster.ts";
 import { plainInstructions, secureInstructions, writeClientFiles } from "../dev-clients.ts";
 import { UserError } from "../errors.ts";
 import { counted, inTime } from "../output/amounts.ts";
@@ -16,6 +22,7 @@ interface Options {
   readonly brokers?: number;
   readonly data?: string;
   readonly port: number;
+  readonly httpPort?: number;
   readonly secure?: true;
   readonly log?: true;
 }
@@ -52,7 +59,12 @@ export function dev(context: Context): Command {
       "--port <port>",
       "The port of broker 1; the other brokers use the following ports",
       wholeNumber(1, 65_535),
-      9092,
+      defaultPorts.client,
+    )
+    .option(
+      "--http-port <port>",
+      "The first port for probes and metrics (default: 8080 if it is free and --port is not set)",
+      wholeNumber(1, 65_536 - brokersMax),
     )
     .option("--secure", "Enable TLS, logins and ACLs, and print the settings for clients")
     .option("--log", "Print the brokers' logs in a readable format")
@@ -100,14 +112,17 @@ function checkStaysSecure({ data, secure }: Options): void {
 
 async function createCluster(
   brokers: number,
-  { data, port, secure, log }: Options,
+  options: Options,
   { stderr }: Context,
 ): Promise<Cluster> {
+  const { data, port, secure, log } = options;
+  const http = await chooseHttpPorts(options, brokers);
   const testing = await import("@sordini/testing");
   try {
     return await testing.createCluster({
       brokers,
       port,
+      http,
       secure: secure === true,
       settings: {
         // Together with the default replication factor, this keeps an acknowledged record safe
@@ -153,6 +168,7 @@ function welcome(
     `bootstrap  ${bootstrap}`,
     `brokers    ${nodes.length}, serving after ${took}`,
     `processes  ${nodes.map(({ pid }) => pid).join(" ")}, in order of broker id`,
+    `metrics    ${nodes.map(({ httpUrl }) => `${httpUrl}/metrics`).join(" ")}`,
     `data       ${directory} (${options.data === undefined ? "deleted on exit" : "kept"})`,
     "",
     ...(options.secure ? secureInstructions(cluster) : plainInstructions(cluster)),

@@ -2,6 +2,7 @@ export { SaslListener, type SaslListenerPorts } from "./listener.ts";
 export type { SaslCrypto } from "./scram-keys.ts";
 export type { SaslConnection, ServerSession } from "./session.ts";
 export {
+  type EnabledMechanisms,
   type ListenerSettings,
   type MechanismSettings,
   nodeSaslOptions,

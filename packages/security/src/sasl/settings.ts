@@ -68,8 +68,14 @@ export interface KeySetSettings {
 export interface SaslListenerOptions {
   /** Whether the node's own secret is accepted. */
   readonly servesNodes: boolean;
-  /** Default: `sasl.enabled.mechanisms`. */
-  readonly enabled?: readonly SaslMechanism[] | undefined;
+  /** Default: those of `sasl.enabled.mechanisms`. */
+  readonly enabled?: EnabledMechanisms | undefined;
+}
+
+export interface EnabledMechanisms {
+  readonly mechanisms: readonly SaslMechanism[];
+  /** Names the setting that has enabled them, for error messages. */
+  readonly source: string;
 }
 
 /** Reads a listener's settings and its JAAS file. Throws SaslConfigError. */
@@ -78,15 +84,16 @@ export function readSaslSettings(
   { servesNodes, enabled }: SaslListenerOptions,
 ): SaslSettings {
   const settings = source.settingsOf();
-  const mechanisms = (enabled ?? enabledMechanisms(settings)).map(
-    (mechanism): MechanismSettings => {
-      if (mechanism === "OAUTHBEARER") return readTokenSettings(source.settingsOf(mechanism));
-      const entries = jaasEntriesOf(source, mechanism);
-      const nodeSecret = servesNodes ? nodeSecretIn(entries) : null;
-      if (mechanism !== "PLAIN") return { mechanism, nodeSecret };
-      return { mechanism, nodeSecret, passwords: passwordsIn(entries) };
-    },
-  );
+  const enabledBy = enabled?.source ?? settings.describe("sasl.enabled.mechanisms");
+  const names = enabled?.mechanisms ?? enabledMechanisms(settings);
+  const mechanisms = names.map((mechanism): MechanismSettings => {
+    if (mechanism === "OAUTHBEARER")
+      return readTokenSettings(source.settingsOf(mechanism), enabledBy);
+    const entries = jaasEntriesOf(source, mechanism);
+    const nodeSecret = servesNodes ? nodeSecretIn(entries) : null;
+    if (mechanism !== "PLAIN") return { mechanism, nodeSecret };
+    return { mechanism, nodeSecret, passwords: passwordsIn(entries) };
+  });
   // Kafka allows a limit for each mechanism. The strictest one applies to the whole listener.
   const lifetimesMs = mechanisms
     .map(({ mechanism }) =>
@@ -225,14 +232,13 @@ function passwordsIn(entries: readonly JaasEntry[]): Map<string, string> {
   return passwords;
 }
 
-function readTokenSettings(settings: SecuritySettings): TokenSettings {
+function readTokenSettings(settings: SecuritySettings, enabledBy: string): TokenSettings {
   const number = (name: string) => Number(settings.optional(`sasl.oauthbearer.${name}`));
   const required = (name: string): string => {
     const value = settings.optional(`sasl.oauthbearer.${name}`) ?? "";
     if (listOf(value).length > 0) return value;
-    const enabled = settings.describe("sasl.enabled.mechanisms");
     throw new SaslConfigError(
-      `OAUTHBEARER requires sasl.oauthbearer.${name}: set it, or change ${enabled}.`,
+      `OAUTHBEARER requires sasl.oauthbearer.${name}: set it, or change ${enabledBy}.`,
     );
   };
   const source = settings.describe("sasl.oauthbearer.jwks.endpoint.url");

@@ -42,7 +42,7 @@ export function readSecurity(input: SecurityInput): SecurityConfig {
   const protocols = protocolsOf(input);
   const known = new Set([...protocols.keys(), ...(input.protocols?.keys() ?? securityProtocols)]);
   for (const property of properties.values()) checkClientAuthPrefix(property, known);
-  if (given.optional("sordini.http.listeners") !== null) known.add(httpListenerName);
+  if (given.text("sordini.http.listeners") !== "") known.add(httpListenerName);
   const internal = listeners.internalListener && internalSecurity(input, protocols);
   if (internal !== null) protocols.set(internalListenerName, internal.protocol);
   checkInterBrokerProtocol(given, protocols.get(listeners.replicationListener ?? ""));

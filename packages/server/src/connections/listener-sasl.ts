@@ -11,7 +11,12 @@ import {
   type Uuid,
 } from "@sordini/base";
 import type { Listener } from "@sordini/configs";
-import type { SaslListener, SaslListenerPorts, SaslSettings } from "@sordini/security/sasl";
+import type {
+  EnabledMechanisms,
+  SaslListener,
+  SaslListenerPorts,
+  SaslSettings,
+} from "@sordini/security/sasl";
 import { httpListenerName } from "../config/http.ts";
 import { isMigratingToTls, servesNodes } from "../config/listener-security.ts";
 import { isLoopback } from "../config/machine.ts";
@@ -68,8 +73,9 @@ export class ListenerSasl {
    * Returns the mechanisms that check the credentials of HTTP requests. They never reveal a salt,
    * so its key need not survive a restart. Throws ServerError.
    */
-  async prepareHttp(enabled: readonly SaslMechanism[], users: ScramUsers): Promise<SaslListener> {
+  async prepareHttp(names: readonly SaslMechanism[], users: ScramUsers): Promise<SaslListener> {
     const ports = { users, saltKey: randomBytes(32) };
+    const enabled = { mechanisms: names, source: "sordini.http.authentication" };
     const { mechanisms } = await this.#create(httpListenerName, ports, enabled);
     return mechanisms;
   }
@@ -150,7 +156,7 @@ export class ListenerSasl {
     this.#listeners.set(name, mechanisms);
   }
 
-  async #create(name: string, ports: UserPorts, enabled?: readonly SaslMechanism[]) {
+  async #create(name: string, ports: UserPorts, enabled?: EnabledMechanisms) {
     const { security } = this.#config;
     const sasl = await import("@sordini/security/sasl");
     try {

@@ -75,10 +75,11 @@ export class Readiness {
 
 /**
  * A partition without a leader does not count, because its replica cannot catch up until another
- * broker has started.
+ * broker has started. Neither does a replica that a move adds, because no partition relies on it.
  */
 function countLaggingReplicas(image: Image, brokerId: NodeId): number {
   return replicasOn(image, brokerId).filter(
-    ({ isr, leader }) => !isr.includes(brokerId) && leader !== -1,
+    ({ isr, leader, reassignment }) =>
+      !isr.includes(brokerId) && leader !== -1 && reassignment?.adding.includes(brokerId) !== true,
   ).length;
 }

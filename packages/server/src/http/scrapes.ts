@@ -27,10 +27,17 @@ export class Scrapes {
     const abort = (): void => void connection.stream.destroy();
     const deadline = this.#timers.after(scrapeMsMax, abort);
     this.#running.acquire(host, 1);
-    outgoing.once("close", () => {
+    let isReleased = false;
+    const release = (): void => {
+      connection.stream.off("close", release);
+      if (isReleased) return;
+      isReleased = true;
       deadline.cancel();
       this.#running.release(host, 1);
-    });
+    };
+    // A response that is queued behind an unread one emits no event when its connection closes.
+    outgoing.on("close", release);
+    connection.stream.on("close", release);
     const body = ReadableStream.from(this.#encode(slices, abort));
     // With this header, the adapter does not read ahead to compute a content length.
     const headers = { "Content-Type": prometheusText, "Transfer-Encoding": "chunked" };

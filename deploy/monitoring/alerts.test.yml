@@ -1,0 +1,356 @@
+# Run with `promtool test rules alerts.test.yml`. Each series has one sample per minute.
+rule_files: [alerts.yml]
+evaluation_interval: 1m
+
+tests:
+  - name: a node that stays down fires, but a quick restart and another job do not
+    interval: 1m
+    input_series:
+      - series: up{job="sordini",instance="a"}
+        values: "1 1 0x10"
+      - series: up{job="sordini",instance="b"}
+        values: "1 1 0 1x10"
+      - series: up{job="other",instance="c"}
+        values: "0x12"
+    alert_rule_test:
+      - { eval_time: 3m, alertname: SordiniNodeDown, exp_alerts: [] }
+      - eval_time: 5m
+        alertname: SordiniNodeDown
+        exp_alerts:
+          - exp_labels: { severity: warning, job: sordini, instance: a }
+            exp_annotations:
+              summary: Prometheus cannot scrape node a.
+              runbook: docs/operations/monitoring.md#sordininodedown
+
+  - name: a failover does not fire, but no or two active controllers do
+    interval: 1m
+    input_series:
+      - series: up{job="sordini",instance="a"}
+        values: "1x12"
+      - series: kafka_controller_kafkacontroller_activecontrollercount{job="sordini",instance="a"}
+        values: "1 1 0 0 0 0 0 0 1 1 1"
+      - series: kafka_controller_kafkacontroller_activecontrollercount{job="sordini",instance="b"}
+        values: "0 0 0 1 1 0 0 0 1 1 1"
+    alert_rule_test:
+      - { eval_time: 2m, alertname: SordiniActiveControllerCount, exp_alerts: [] }
+      - { eval_time: 4m, alertname: SordiniActiveControllerCount, exp_alerts: [] }
+      - eval_time: 7m
+        alertname: SordiniActiveControllerCount
+        exp_alerts:
+          - exp_labels: { severity: critical, job: sordini }
+            exp_annotations:
+              summary: Cluster sordini has 0 active controllers instead of 1.
+              runbook: docs/operations/monitoring.md#sordiniactivecontrollercount
+      - eval_time: 10m
+        alertname: SordiniActiveControllerCount
+        exp_alerts:
+          - exp_labels: { severity: critical, job: sordini }
+            exp_annotations:
+              summary: Cluster sordini has 2 active controllers instead of 1.
+              runbook: docs/operations/monitoring.md#sordiniactivecontrollercount
+
+  - name: the loss of all controllers fires although their metric is gone
+    interval: 1m
+    input_series:
+      - series: up{job="sordini",instance="a"}
+        values: "1 1 0x5"
+      - series: kafka_controller_kafkacontroller_activecontrollercount{job="sordini",instance="a"}
+        values: "1 1 stale"
+    alert_rule_test:
+      - { eval_time: 1m, alertname: SordiniActiveControllerCount, exp_alerts: [] }
+      - eval_time: 4m
+        alertname: SordiniActiveControllerCount
+        exp_alerts:
+          - exp_labels: { severity: critical, job: sordini }
+            exp_annotations:
+              summary: Cluster sordini has 0 active controllers instead of 1.
+              runbook: docs/operations/monitoring.md#sordiniactivecontrollercount
+
+  - name: partitions that stay unavailable fire
+    interval: 1m
+    input_series:
+      - series: kafka_controller_kafkacontroller_offlinepartitionscount{job="sordini",instance="a"}
+        values: "0 2 0 2x5"
+      - series: sordini_broker_stalled_partitions{job="sordini",instance="a"}
+        values: "0 3 0 3x5"
+      - series: kafka_server_replicamanager_underminisrpartitioncount{job="sordini",instance="a"}
+        values: "0 1 0 1x5"
+      - series: kafka_server_replicamanager_underminisrpartitioncount{job="sordini",instance="b"}
+        values: "0 3 0 3x5"
+    alert_rule_test:
+      - { eval_time: 1m, alertname: SordiniPartitionsOffline, exp_alerts: [] }
+      - { eval_time: 1m, alertname: SordiniPartitionsStalled, exp_alerts: [] }
+      - { eval_time: 1m, alertname: SordiniUnderMinIsr, exp_alerts: [] }
+      - eval_time: 5m
+        alertname: SordiniPartitionsOffline
+        exp_alerts:
+          - exp_labels: { severity: critical, job: sordini }
+            exp_annotations:
+              summary: 2 partitions of sordini have no leader.
+              runbook: docs/operations/monitoring.md#sordinipartitionsoffline
+      - eval_time: 5m
+        alertname: SordiniPartitionsStalled
+        exp_alerts:
+          - exp_labels: { severity: critical, job: sordini }
+            exp_annotations:
+              summary: 3 replicas of sordini wait for a node that is gone.
+              runbook: docs/operations/monitoring.md#sordinipartitionsstalled
+      - eval_time: 5m
+        alertname: SordiniUnderMinIsr
+        exp_alerts:
+          - exp_labels: { severity: critical, job: sordini }
+            exp_annotations:
+              summary: 4 partitions of sordini refuse writes with acks=all.
+              runbook: docs/operations/monitoring.md#sordiniunderminisr
+
+  - name: replicas may be out of sync for the length of a restart
+    interval: 1m
+    input_series:
+      - series: kafka_server_replicamanager_underreplicatedpartitions{job="sordini",instance="a"}
+        values: "0 5x3 0 5x10"
+    alert_rule_test:
+      - { eval_time: 4m, alertname: SordiniUnderReplicated, exp_alerts: [] }
+      - eval_time: 12m
+        alertname: SordiniUnderReplicated
+        exp_alerts:
+          - exp_labels: { severity: warning, job: sordini }
+            exp_annotations:
+              summary: 5 partitions of sordini have an out-of-sync replica.
+              runbook: docs/operations/monitoring.md#sordiniunderreplicated
+
+  - name: a disk fires if it is almost full or fills steadily, but not if it is stable or empty
+    interval: 1m
+    input_series:
+      - series: sordini_disk_size_bytes{job="sordini",instance="a"}
+        values: "1000x60"
+      - series: sordini_disk_size_bytes{job="sordini",instance="b"}
+        values: "1000x60"
+      - series: sordini_disk_size_bytes{job="sordini",instance="c"}
+        values: "1000x60"
+      - series: sordini_disk_size_bytes{job="sordini",instance="d"}
+        values: "1000x60"
+      - series: sordini_disk_free_bytes{job="sordini",instance="a"}
+        values: "50x60"
+      - series: sordini_disk_free_bytes{job="sordini",instance="b"}
+        values: "360-1x60"
+      - series: sordini_disk_free_bytes{job="sordini",instance="c"}
+        values: "200x60"
+      - series: sordini_disk_free_bytes{job="sordini",instance="d"}
+        values: "1000-5x60"
+    alert_rule_test:
+      - eval_time: 60m
+        alertname: SordiniDiskFullSoon
+        exp_alerts:
+          - exp_labels: { severity: warning, job: sordini, instance: a }
+            exp_annotations:
+              summary: a has 5% of its disk left.
+              runbook: docs/operations/monitoring.md#sordinidiskfullsoon
+          - exp_labels: { severity: warning, job: sordini, instance: b }
+            exp_annotations:
+              summary: b has 30% of its disk left.
+              runbook: docs/operations/monitoring.md#sordinidiskfullsoon
+
+  - name: a failed disk fires
+    interval: 1m
+    input_series:
+      - series: kafka_log_logmanager_offlinelogdirectorycount{job="sordini",instance="a"}
+        values: "0 0 1x5"
+    alert_rule_test:
+      - { eval_time: 1m, alertname: SordiniLogDirectoryOffline, exp_alerts: [] }
+      - eval_time: 4m
+        alertname: SordiniLogDirectoryOffline
+        exp_alerts:
+          - exp_labels: { severity: critical, job: sordini, instance: a }
+            exp_annotations:
+              summary: The disk of a is full or has failed.
+              runbook: docs/operations/monitoring.md#sordinilogdirectoryoffline
+
+  - name: a certificate fires with 10 days left, but not with 30
+    interval: 1m
+    input_series:
+      - series: sordini_certificate_expiry_timestamp_seconds{job="sordini",instance="a"}
+        values: "864000x20"
+      - series: sordini_certificate_expiry_timestamp_seconds{job="sordini",instance="b"}
+        values: "2592000x20"
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: SordiniCertificateExpiresSoon
+        exp_alerts:
+          - exp_labels: { severity: warning, job: sordini, instance: a }
+            exp_annotations:
+              summary: A certificate of a expires in 10 days.
+              runbook: docs/operations/monitoring.md#sordinicertificateexpiressoon
+
+  - name: a lasting delay of the event loop fires, but a spike does not
+    interval: 1m
+    input_series:
+      - series: nodejs_eventloop_lag_p99_seconds{job="sordini",instance="a"}
+        values: "0.25x10"
+      - series: nodejs_eventloop_lag_p99_seconds{job="sordini",instance="b"}
+        values: "0.01x5 2 0.01x5"
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: SordiniEventLoopDelay
+        exp_alerts:
+          - exp_labels: { severity: warning, job: sordini, instance: a }
+            exp_annotations:
+              summary: a delays its work by 250ms.
+              runbook: docs/operations/monitoring.md#sordinieventloopdelay
+
+  - name: a stuck group is told from a slow one
+    interval: 1m
+    input_series:
+      - series: >-
+          kafka_consumergroup_current_offset{
+          job="sordini",instance="a",consumergroup="stuck",topic="t",partition="0"}
+        values: "7x30"
+      - series: >-
+          kafka_consumergroup_current_offset_sum{
+          job="sordini",instance="a",consumergroup="stuck",topic="t"}
+        values: "7x30"
+      - series: >-
+          kafka_consumergroup_lag_sum{
+          job="sordini",instance="a",consumergroup="stuck",topic="t"}
+        values: "10+100x30"
+      - series: >-
+          sordini_consumergroup_lag_seconds{
+          job="sordini",instance="a",consumergroup="stuck",topic="t",partition="0"}
+        values: "60+60x30"
+      - series: >-
+          kafka_consumergroup_current_offset{
+          job="sordini",instance="a",consumergroup="slow",topic="t",partition="0"}
+        values: "0+50x30"
+      - series: >-
+          kafka_consumergroup_current_offset_sum{
+          job="sordini",instance="a",consumergroup="slow",topic="t"}
+        values: "0+50x30"
+      - series: >-
+          kafka_consumergroup_lag_sum{
+          job="sordini",instance="a",consumergroup="slow",topic="t"}
+        values: "10+50x30"
+      - series: >-
+          sordini_consumergroup_lag_seconds{
+          job="sordini",instance="a",consumergroup="slow",topic="t",partition="0"}
+        values: "60+30x30"
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: SordiniConsumerStuck
+        exp_alerts:
+          - exp_labels: { severity: warning, job: sordini, consumergroup: stuck, topic: t }
+            exp_annotations:
+              summary: Group stuck is stuck in 1 partitions of t.
+              runbook: docs/operations/monitoring.md#sordiniconsumerstuck
+      - eval_time: 20m
+        alertname: SordiniConsumerLagGrowing
+        exp_alerts:
+          - exp_labels: { severity: warning, job: sordini, consumergroup: slow, topic: t }
+            exp_annotations:
+              summary: Group slow reads t slower than it is written.
+              runbook: docs/operations/monitoring.md#sordiniconsumerlaggrowing
+
+  - name: a failed scrape does not interrupt the alert for a slow group
+    interval: 1m
+    input_series:
+      - series: >-
+          kafka_consumergroup_current_offset{
+          job="sordini",instance="a",consumergroup="slow",topic="t",partition="0"}
+        values: "0+50x17 stale 950+50x5"
+      - series: >-
+          kafka_consumergroup_current_offset_sum{
+          job="sordini",instance="a",consumergroup="slow",topic="t"}
+        values: "0+50x17 stale 950+50x5"
+      - series: >-
+          kafka_consumergroup_lag_sum{
+          job="sordini",instance="a",consumergroup="slow",topic="t"}
+        values: "10+50x17 stale 960+50x5"
+      - series: >-
+          sordini_consumergroup_lag_seconds{
+          job="sordini",instance="a",consumergroup="slow",topic="t",partition="0"}
+        values: "600x17 stale 600x5"
+    alert_rule_test:
+      - eval_time: 20m
+        alertname: SordiniConsumerLagGrowing
+        exp_alerts:
+          - exp_labels: { severity: warning, job: sordini, consumergroup: slow, topic: t }
+            exp_annotations:
+              summary: Group slow reads t slower than it is written.
+              runbook: docs/operations/monitoring.md#sordiniconsumerlaggrowing
+
+  - name: a group that is idle or catching up does not fire
+    interval: 1m
+    input_series:
+      - series: >-
+          kafka_consumergroup_current_offset{
+          job="sordini",instance="a",consumergroup="idle",topic="t",partition="0"}
+        values: "7x30"
+      - series: >-
+          kafka_consumergroup_current_offset_sum{
+          job="sordini",instance="a",consumergroup="idle",topic="t"}
+        values: "7x30"
+      - series: >-
+          kafka_consumergroup_lag_sum{
+          job="sordini",instance="a",consumergroup="idle",topic="t"}
+        values: "0x30"
+      - series: >-
+          sordini_consumergroup_lag_seconds{
+          job="sordini",instance="a",consumergroup="idle",topic="t",partition="0"}
+        values: "0x30"
+      - series: >-
+          kafka_consumergroup_current_offset{
+          job="sordini",instance="a",consumergroup="replay",topic="t",partition="0"}
+        values: "0+200x30"
+      - series: >-
+          kafka_consumergroup_current_offset_sum{
+          job="sordini",instance="a",consumergroup="replay",topic="t"}
+        values: "0+200x30"
+      - series: >-
+          kafka_consumergroup_lag_sum{
+          job="sordini",instance="a",consumergroup="replay",topic="t"}
+        values: "9000-100x30"
+      - series: >-
+          sordini_consumergroup_lag_seconds{
+          job="sordini",instance="a",consumergroup="replay",topic="t",partition="0"}
+        values: "9000-60x30"
+    alert_rule_test:
+      - { eval_time: 20m, alertname: SordiniConsumerStuck, exp_alerts: [] }
+      - { eval_time: 20m, alertname: SordiniConsumerLagGrowing, exp_alerts: [] }
+
+  - name: a stuck group keeps firing when its coordinator moves
+    interval: 1m
+    input_series:
+      - series: >-
+          kafka_consumergroup_current_offset{
+          job="sordini",instance="a",consumergroup="g",topic="t",partition="0"}
+        values: "7x14 stale"
+      - series: >-
+          kafka_consumergroup_current_offset_sum{
+          job="sordini",instance="a",consumergroup="g",topic="t"}
+        values: "7x14 stale"
+      - series: kafka_consumergroup_lag_sum{job="sordini",instance="a",consumergroup="g",topic="t"}
+        values: "5x14 stale"
+      - series: >-
+          sordini_consumergroup_lag_seconds{
+          job="sordini",instance="a",consumergroup="g",topic="t",partition="0"}
+        values: "900x14 stale"
+      - series: >-
+          kafka_consumergroup_current_offset{
+          job="sordini",instance="b",consumergroup="g",topic="t",partition="0"}
+        values: "_x15 7x10"
+      - series: >-
+          kafka_consumergroup_current_offset_sum{
+          job="sordini",instance="b",consumergroup="g",topic="t"}
+        values: "_x15 7x10"
+      - series: kafka_consumergroup_lag_sum{job="sordini",instance="b",consumergroup="g",topic="t"}
+        values: "_x15 5x10"
+      - series: >-
+          sordini_consumergroup_lag_seconds{
+          job="sordini",instance="b",consumergroup="g",topic="t",partition="0"}
+        values: "_x15 900x10"
+    alert_rule_test:
+      - eval_time: 16m
+        alertname: SordiniConsumerStuck
+        exp_alerts:
+          - exp_labels: { severity: warning, job: sordini, consumergroup: g, topic: t }
+            exp_annotations:
+              summary: Group g is stuck in 1 partitions of t.
+              runbook: docs/operations/monitoring.md#sordiniconsumerstuck

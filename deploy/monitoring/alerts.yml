@@ -1,0 +1,157 @@
+# Alert rules for Sordini. They match every job whose name starts with "sordini", and treat each job
+# as one cluster. Each runbook is a section of the documentation, relative to the repository.
+# Test changes with `promtool test rules alerts.test.yml`.
+groups:
+  - name: sordini-availability
+    rules:
+      - alert: SordiniNodeDown
+        expr: up{job=~"sordini.*"} == 0
+        for: 2m
+        labels: { severity: warning }
+        annotations:
+          summary: Prometheus cannot scrape node {{ $labels.instance }}.
+          runbook: docs/operations/monitoring.md#sordininodedown
+
+      # The second half matches when no controller can be scraped at all.
+      - alert: SordiniActiveControllerCount
+        expr: |
+          sum by (job) (
+            kafka_controller_kafkacontroller_activecontrollercount{job=~"sordini.*"}
+          ) != 1
+          or on (job) (
+            0 * count by (job) (up{job=~"sordini.*"})
+            unless count by (job) (kafka_controller_kafkacontroller_activecontrollercount)
+          )
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: Cluster {{ $labels.job }} has {{ $value }} active controllers instead of 1.
+          runbook: docs/operations/monitoring.md#sordiniactivecontrollercount
+
+      - alert: SordiniPartitionsOffline
+        expr: |
+          sum by (job) (
+            kafka_controller_kafkacontroller_offlinepartitionscount{job=~"sordini.*"}
+          ) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: >-
+            {{ $value }} partitions of {{ $labels.job }} have no leader.
+          runbook: docs/operations/monitoring.md#sordinipartitionsoffline
+
+      # Without a quorum, no leader and no ISR changes, so the other partition alerts stay silent.
+      - alert: SordiniPartitionsStalled
+        expr: sum by (job) (sordini_broker_stalled_partitions{job=~"sordini.*"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: >-
+            {{ $value }} replicas of {{ $labels.job }} wait for a node that is gone.
+          runbook: docs/operations/monitoring.md#sordinipartitionsstalled
+
+      - alert: SordiniUnderMinIsr
+        expr: |
+          sum by (job) (kafka_server_replicamanager_underminisrpartitioncount{job=~"sordini.*"}) > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: >-
+            {{ $value }} partitions of {{ $labels.job }} refuse writes with acks=all.
+          runbook: docs/operations/monitoring.md#sordiniunderminisr
+
+      - alert: SordiniUnderReplicated
+        expr: |
+          sum by (job) (kafka_server_replicamanager_underreplicatedpartitions{job=~"sordini.*"}) > 0
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: >-
+            {{ $value }} partitions of {{ $labels.job }} have an out-of-sync replica.
+          runbook: docs/operations/monitoring.md#sordiniunderreplicated
+
+  - name: sordini-nodes
+    rules:
+      # A disk fills quickly until retention starts, so the trend counts only below 40 % free space.
+      - alert: SordiniDiskFullSoon
+        expr: |
+          sordini_disk_free_bytes{job=~"sordini.*"} / sordini_disk_size_bytes < 0.1
+          or (
+            sordini_disk_free_bytes{job=~"sordini.*"} / sordini_disk_size_bytes < 0.4
+            and predict_linear(sordini_disk_free_bytes[60m], 6 * 3600) < 0
+          )
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: >-
+            {{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left.
+          runbook: docs/operations/monitoring.md#sordinidiskfullsoon
+
+      - alert: SordiniLogDirectoryOffline
+        expr: kafka_log_logmanager_offlinelogdirectorycount{job=~"sordini.*"} > 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: The disk of {{ $labels.instance }} is full or has failed.
+          runbook: docs/operations/monitoring.md#sordinilogdirectoryoffline
+
+      # Lower the threshold if your certificates are valid for less than a month.
+      - alert: SordiniCertificateExpiresSoon
+        expr: |
+          (sordini_certificate_expiry_timestamp_seconds{job=~"sordini.*"} - time()) / 86400 < 14
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: >-
+            A certificate of {{ $labels.instance }} expires in {{ $value | printf "%.0f" }} days.
+          runbook: docs/operations/monitoring.md#sordinicertificateexpiressoon
+
+      - alert: SordiniEventLoopDelay
+        expr: nodejs_eventloop_lag_p99_seconds{job=~"sordini.*"} > 0.1
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: >-
+            {{ $labels.instance }} delays its work by {{ $value | humanizeDuration }}.
+          runbook: docs/operations/monitoring.md#sordinieventloopdelay
+
+  - name: sordini-consumers
+    rules:
+      # This compares offsets, because a stuck consumer may keep committing the same one.
+      - alert: SordiniConsumerStuck
+        expr: |
+          count by (job, consumergroup, topic) (
+            max without (instance) (
+              last_over_time(sordini_consumergroup_lag_seconds{job=~"sordini.*"}[2m])
+            ) > 0
+            and
+            max without (instance) (max_over_time(kafka_consumergroup_current_offset[5m]))
+            == min without (instance) (min_over_time(kafka_consumergroup_current_offset[5m]))
+          )
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: >-
+            Group {{ $labels.consumergroup }} is stuck in {{ $value }} partitions of {{
+            $labels.topic }}.
+          runbook: docs/operations/monitoring.md#sordiniconsumerstuck
+
+      # The group makes progress, but is over a minute behind and falls further back. Every term
+      # reads a range, so that one failed scrape does not restart the wait.
+      - alert: SordiniConsumerLagGrowing
+        expr: |
+          max by (job, consumergroup, topic) (
+            deriv(kafka_consumergroup_lag_sum{job=~"sordini.*"}[5m])
+          ) > 0
+          and
+          max by (job, consumergroup, topic) (delta(kafka_consumergroup_current_offset_sum[5m])) > 0
+          and
+          max by (job, consumergroup, topic) (
+            last_over_time(sordini_consumergroup_lag_seconds[2m])
+          ) > 60
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: >-
+            Group {{ $labels.consumergroup }} reads {{ $labels.topic }} slower than it is written.
+          runbook: docs/operations/monitoring.md#sordiniconsumerlaggrowing
