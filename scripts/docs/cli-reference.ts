@@ -14,7 +14,7 @@ Run it as \`npx sordini\` in the checkout, or in a project where you have
   the profile's, otherwise \`127.0.0.1:9092\`. List several brokers, so that commands work while one
   is down.
 - **Output:** results go to stdout, everything else to stderr. \`--debug\` adds stack traces.
-- **Exit codes:** 0 for success, 1 for an error, 2 for invalid arguments.
+- **Exit codes:** 0 for success, 1 for an error, 2 for invalid arguments, and 3 if a check fails.
 `;
 
 const connectionIntro = `## Connection options

@@ -132,6 +132,34 @@ test("topic describe shows the partitions to a client that may not read the conf
   expect(await run("topic describe visible")).toMatchObject({ exitCode: 1, lines: [] });
 });
 
+test("can-stop counts a topic that the client may not describe, but never names it", async () => {
+  await client.admin().createTopics([{ name: "secret", partitions: 2 }]);
+  await rowsOf("acl allow alice --topic secret --operation describe");
+  const { exitCode, lines } = await run("broker can-stop 1");
+  expect(exitCode).toBe(3);
+  expect(lines.join()).toContain("would be offline");
+  expect(lines.join()).not.toContain("secret");
+});
+
+test("without Describe on the cluster, health is unknown and topic list lacks sizes", async () => {
+  // An anonymous client cannot delete this ACL again, so the test needs a cluster of its own.
+  await using limited = await startCluster({
+    brokers: 1,
+    settings: { ...settings, "allow.everyone.if.no.acl.found": "true" },
+  });
+  await run("topic create open", limited);
+  await run("acl allow alice --cluster --operation describe", limited);
+  const health = await run("cluster health", limited);
+  expect([health.exitCode, health.lines[0]]).toEqual([1, expect.stringMatching(/^unknown: /)]);
+  expect(health.lines).toContain("SKIPPED Not fully checked: quorum, partitions.");
+  expect(await run("broker can-stop 1 --wait", limited)).toMatchObject({ exitCode: 1, lines: [] });
+  expect(await run("topic list", limited)).toMatchObject({
+    exitCode: 0,
+    lines: [expect.any(String), "open 1 1 online - - -"],
+    stderr: expect.stringContaining("The size of some topics is unknown"),
+  });
+});
+
 describe("the SDK", () => {
   const acl = { principal: "User:a", operation: "read", resourceType: "topic" } as const;
 
