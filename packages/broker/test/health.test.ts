@@ -1,6 +1,8 @@
 import { expect, test } from "vitest";
 import { transactionOverdueMs } from "../src/limits.ts";
 import { callFrom } from "./client.ts";
+import { TestCluster } from "./cluster.ts";
+import { Mover } from "./moving-cluster.ts";
 import { TransactionalTopic } from "./transactional-topic.ts";
 
 test("a transaction hangs once it is idle for too long, whatever its timestamps say", async () => {
@@ -23,4 +25,21 @@ test("a transaction hangs once it is idle for too long, whatever its timestamps 
   await expectHanging(["orders-0 (start offset 1)"]);
   await topic.end(7, "abort");
   await expectHanging([]);
+});
+
+test("O10: a replica that a move is adding does not make a partition unhealthy", async () => {
+  const cluster = await TestCluster.start([1, 2, 3]);
+  const configs = { "min.insync.replicas": "3" };
+  const ref = await cluster.topic("orders", { replicas: [1, 2], configs });
+  const inspect = async (brokerId: number | null) => {
+    const inspection = cluster.broker(1).api.describeClusterHealth({ brokerId }, callFrom("test"));
+    await cluster.time.advance(3_000);
+    return inspection;
+  };
+  await cluster.shutdown(3);
+  new Mover(cluster).start(ref, [1, 2, 3]);
+  expect(await inspect(null)).toMatchObject({ isCurrent: true, partitions: [] });
+  expect(await inspect(1)).toMatchObject({
+    partitions: [{ examples: ["orders-0"], replicas: [1, 2], isr: [1, 2], minIsr: 2 }],
+  });
 });

@@ -15,8 +15,8 @@ export function checkPartitions({ partitions }: ClusterFacts): Finding[] {
       message: describe(offline, "offline"),
       advice:
         `Start ${nodes("broker", lastInSync)}, where the last in-sync replicas are. If those are ` +
-        "gone for good, `sordini cluster elect-leaders --unclean` elects a replica that may lack " +
-        "acknowledged records.",
+        "gone for good, `sordini cluster elect-leaders --unclean --topic TOPIC` elects a " +
+        "replica that may lack acknowledged records.",
     }),
     ...finding("partitions-under-min-isr", merged(underMinIsr), {
       message: describe(underMinIsr, "below min.insync.replicas, so producers cannot commit"),
