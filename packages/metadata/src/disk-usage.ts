@@ -40,9 +40,10 @@ export function diskUsageOf({ capacityBytes, freeBytes, logs }: DiskReport): Dis
   return { capacityBytes, freeBytes, otherBytes, logBytes };
 }
 
-/** Returns the size of a partition's largest replica, which is what a new replica will need. */
+/** Returns what a new replica will need: the size of the leader's log, or else of the largest. */
 export function partitionBytes(disks: DiskUsages, state: PartitionState): number {
-  let bytes = 0;
+  let bytes = replicaBytes(disks.get(state.leader), state);
+  if (bytes > 0) return bytes;
   for (const id of state.replicas) bytes = Math.max(bytes, replicaBytes(disks.get(id), state));
   return bytes;
 }
@@ -95,7 +96,7 @@ export class TargetSpace {
   #add(state: PartitionState, brokerIds: readonly NodeId[]): void {
     const bytes = partitionBytes(this.#disks, state);
     for (const id of brokerIds) {
-      const missingBytes = bytes - replicaBytes(this.#disks.get(id), state);
+      const missingBytes = Math.max(0, bytes - replicaBytes(this.#disks.get(id), state));
       this.#incoming.set(id, (this.#incoming.get(id) ?? 0) + missingBytes);
     }
   }

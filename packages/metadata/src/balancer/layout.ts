@@ -21,7 +21,8 @@ export interface Broker {
 export interface Topic {
   readonly name: string;
   readonly partitions: Partition[];
-  readonly replicaCounts: Map<Broker, number>;
+  /** Null if it has one partition. A cluster may have so many such topics that maps are slow. */
+  readonly replicaCounts: Map<Broker, number> | null;
 }
 
 export interface Partition {
@@ -51,17 +52,23 @@ export class Layout {
   readonly brokers = new Map<NodeId, Broker>();
   /** The brokers that may receive replicas and leaderships, sorted by id. */
   readonly available: readonly Broker[];
+  /** The available brokers by rack. Brokers without a rack count as one rack. */
+  readonly racks = new Map<string | null, Broker[]>();
   readonly topics: Topic[] = [];
   readonly partitions: Partition[] = [];
   /** The partitions in the order of their first change, which is the order of the goals. */
   readonly changed: Partition[] = [];
-  changeCount = 0;
+  /** How often a replica has been moved so far. Changes of the order do not count. */
+  moveCount = 0;
   #work = 0;
 
   private constructor(input: BalanceInput) {
     this.input = input;
     const registered = brokersOf(input.image).map(({ brokerId }) => this.#brokerOf(brokerId));
     this.available = registered.filter(isAvailable);
+    for (const broker of this.available) {
+      this.racks.set(broker.rack, [...(this.racks.get(broker.rack) ?? []), broker]);
+    }
   }
 
   static *of(input: BalanceInput): Steps<Layout> {
@@ -83,6 +90,7 @@ export class Layout {
     count(partition, source, -1);
     partition.replicas[partition.replicas.indexOf(source)] = target;
     count(partition, target, 1);
+    this.moveCount += 1;
     this.#noteChange(partition, reason);
   }
 
@@ -97,14 +105,14 @@ export class Layout {
   }
 
   #noteChange(partition: Partition, reason: string): void {
-    this.changeCount += 1;
     if (partition.reason !== null) return;
     partition.reason = reason;
     this.changed.push(partition);
   }
 
   *#addTopic({ name, partitions }: TopicImage): Steps<void> {
-    const topic: Topic = { name, partitions: [], replicaCounts: new Map() };
+    const replicaCounts = partitions.size > 1 ? new Map<Broker, number>() : null;
+    const topic: Topic = { name, partitions: [], replicaCounts };
     this.topics.push(topic);
     for (const state of partitions.values()) {
       const partition: Partition = {
@@ -155,7 +163,7 @@ function statusOf({ image, lost, drain = [] }: BalanceInput, brokerId: NodeId): 
 
 function count(partition: Partition, broker: Broker, change: 1 | -1): void {
   const { topic, bytes } = partition;
-  topic.replicaCounts.set(broker, replicasOf(topic, broker) + change);
+  topic.replicaCounts?.set(broker, replicasOf(topic, broker) + change);
   broker.replicaCount += change;
   broker.bytes += change * bytes;
   if (leaderOf(partition) === broker) broker.leaderCount += change;
@@ -171,7 +179,8 @@ export function leaderOf({ replicas }: Partition): Broker {
 }
 
 /** Returns how many of the topic's replicas the plan puts on the broker. */
-export function replicasOf({ replicaCounts }: Topic, broker: Broker): number {
+export function replicasOf({ replicaCounts, partitions }: Topic, broker: Broker): number {
+  if (replicaCounts === null) return partitions[0]?.replicas.includes(broker) === true ? 1 : 0;
   return replicaCounts.get(broker) ?? 0;
 }
 

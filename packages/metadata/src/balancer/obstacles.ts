@@ -4,7 +4,7 @@ import { isLive } from "../image.ts";
 import { targetReplicas } from "../reassignments.ts";
 import { DiskLimits, usedPercent } from "./constraints.ts";
 import type { Broker, Layout, Partition } from "./layout.ts";
-import { inBetterRacks, type Racks, racksOf } from "./safety-goals.ts";
+import { inBetterRacks, sharesRack } from "./safety-goals.ts";
 
 /** A longer list would not help an operator. */
 const obstaclesMax = 50;
@@ -20,13 +20,14 @@ export function awaitedBrokers({ brokers, input }: Layout): Broker[] {
 export function* findObstacles(layout: Layout): Steps<string[]> {
   const awaited = awaitedBrokers(layout);
   const isComplete = awaited.length === 0;
-  const racks: Racks = isComplete && layout.input.scope === "balance" ? racksOf(layout) : new Map();
+  const spreadsOverRacks = isComplete && layout.input.scope === "balance" && layout.racks.size > 1;
   const counts = new Map<string, number>();
   for (const partition of layout.partitions) {
     const problem =
       checkEvacuation(layout, partition) ??
       checkMoveInProgress(layout, partition) ??
-      checkRacks(layout, partition, racks);
+      checkLostRack(layout, partition) ??
+      (spreadsOverRacks ? checkSharedRack(layout, partition) : null);
     if (problem !== null) counts.set(problem, (counts.get(problem) ?? 0) + 1);
     if (layout.shouldYield(partition.replicas.length)) yield;
   }
@@ -80,21 +81,19 @@ function describeOffline(isr: readonly NodeId[]): string {
   return `there is no live in-sync replica to copy from. Start broker ${isr.join(" or ")}.`;
 }
 
-function checkRacks(layout: Layout, partition: Partition, racks: Racks): string | null {
-  const { replicas, reason, isMovable } = partition;
-  if (reason !== null && losesRack(layout, partition)) {
-    return "would span fewer racks than now: too few racks have an available broker with space.";
-  }
-  if (!isMovable || racks.size < 2) return null;
-  if (replicas.every((source) => inBetterRacks({ partition, source }, racks).length === 0)) {
-    return null;
-  }
-  return "cannot be spread over more racks: the brokers in the other racks are too full.";
+function checkLostRack({ input }: Layout, partition: Partition): string | null {
+  const { state, replicas, reason } = partition;
+  if (reason === null || !sharesRack(partition)) return null;
+  const before = targetReplicas(state).flatMap((id) => input.image.brokers.get(id)?.rack ?? []);
+  if (new Set(replicas.map(({ rack }) => rack)).size >= new Set(before).size) return null;
+  return "would span fewer racks than now: too few racks have an available broker with space.";
 }
 
-function losesRack({ input }: Layout, { state, replicas }: Partition): boolean {
-  const before = targetReplicas(state).flatMap((id) => input.image.brokers.get(id)?.rack ?? []);
-  return new Set(replicas.map(({ rack }) => rack)).size < new Set(before).size;
+function checkSharedRack(layout: Layout, partition: Partition): string | null {
+  if (!partition.isMovable || !sharesRack(partition)) return null;
+  const couldImprove = (source: Broker) => inBetterRacks({ partition, source }, layout).length > 0;
+  if (!partition.replicas.some(couldImprove)) return null;
+  return "cannot be spread over more racks: the brokers in the other racks are too full.";
 }
 
 function describeFullDisks(layout: Layout): string[] {

@@ -5,7 +5,7 @@ import { exchangeReplicas, reorderReplicas } from "./leader-goals.ts";
 import { awaitedBrokers, findObstacles } from "./obstacles.ts";
 import { evenOutTopics, evenOutTotals } from "./replica-goals.ts";
 import { evacuate, redirectMoves, relieveDisks, spreadOverRacks } from "./safety-goals.ts";
-import type { BalanceInput, BalancePlan, BrokerLoad, PlannedMove } from "./types.ts";
+import type { BalanceInput, BalancePlan, BalanceScope, BrokerLoad, PlannedMove } from "./types.ts";
 
 /**
  * Plans the moves that balance a cluster (docs/adr/0051). The goals are, in order: lost replicas,
@@ -19,15 +19,7 @@ export function* planBalance(input: BalanceInput): Steps<BalancePlan> {
   const before = yield* loadsOf(layout, ({ state }) => state.leader);
   const isPostponed = awaitedBrokers(layout).length > 0;
   const scope = isPostponed ? "drain" : input.scope;
-  for (let seen = -1; seen !== layout.changeCount; ) {
-    seen = layout.changeCount;
-    yield* evacuate(layout, "lost");
-    yield* redirectMoves(layout);
-    yield* evacuate(layout, "draining");
-    if (scope === "balance") yield* spreadOverRacks(layout);
-    if (scope !== "drain") yield* relieveDisks(layout);
-    if (scope === "balance") yield* evenOutCounts(layout);
-  }
+  yield* pursue(layout, goalsOf[scope]);
   // A narrower plan still chooses the leaders of the partitions that it moves anyway.
   if (scope !== "balance") yield* reorderReplicas(layout, layout.changed);
   const after = yield* loadsOf(layout, (partition) =>
@@ -49,11 +41,37 @@ export function* planBalance(input: BalanceInput): Steps<BalancePlan> {
   };
 }
 
-function* evenOutCounts(layout: Layout): Steps<void> {
-  yield* evenOutTopics(layout);
-  yield* evenOutTotals(layout);
-  yield* reorderReplicas(layout, layout.partitions);
-  yield* exchangeReplicas(layout);
+type Goal = (layout: Layout) => Steps<void>;
+
+const evacuations: readonly Goal[] = [
+  (layout) => evacuate(layout, "lost"),
+  redirectMoves,
+  (layout) => evacuate(layout, "draining"),
+];
+
+/** The goals of each scope, from the highest to the lowest. */
+const goalsOf: Readonly<Record<BalanceScope, readonly Goal[]>> = {
+  drain: evacuations,
+  repair: [...evacuations, relieveDisks],
+  balance: [
+    ...evacuations,
+    spreadOverRacks,
+    relieveDisks,
+    evenOutTopics,
+    evenOutTotals,
+    (layout) => reorderReplicas(layout, layout.partitions),
+    exchangeReplicas,
+  ],
+};
+
+/** Repeats the goals until none moves a replica, because one goal can make way for another. */
+function* pursue(layout: Layout, goals: readonly Goal[]): Steps<void> {
+  let idleCount = 0;
+  for (let index = 0; idleCount < goals.length; index = (index + 1) % goals.length) {
+    const { moveCount } = layout;
+    yield* (goals[index] as Goal)(layout);
+    idleCount = layout.moveCount === moveCount ? idleCount + 1 : 0;
+  }
 }
 
 function electedLeader({ replicas, state }: Partition): NodeId {

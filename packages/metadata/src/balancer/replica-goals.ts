@@ -14,9 +14,10 @@ import {
 export function* evenOutTopics(layout: Layout): Steps<void> {
   const limits = new DiskLimits(layout);
   for (const topic of layout.topics) {
-    if (layout.shouldYield(topic.replicaCounts.size)) yield;
-    // Most topics of a large cluster are small, and this test spares them a look at every broker.
-    if (topic.partitions.length < 2 || Math.max(...topic.replicaCounts.values()) < 2) continue;
+    const { replicaCounts } = topic;
+    if (layout.shouldYield(replicaCounts?.size)) yield;
+    // Most topics of a large cluster are small, and need no visit to every broker.
+    if (replicaCounts === null || Math.max(...replicaCounts.values()) < 2) continue;
     yield* evenOut(layout, limits, {
       name: "replicas of this topic",
       partitions: topic.partitions,
@@ -73,10 +74,13 @@ function* evenOut(layout: Layout, limits: DiskLimits, set: ReplicaSet): Steps<vo
       continue;
     }
     const [source, target] = [from.broker, to.broker];
-    const partition = takeFrom(from, (each) => set.allows({ partition: each, source, target }));
+    const { partition, isRackAllowed } = takeFrom(from, target, set);
     if (layout.shouldYield(partition === undefined ? from.movable.length : moveCost)) yield;
     if (partition === undefined) {
-      noteRejection(from, target, layout);
+      // If the target's rack prevents every move, the rest of that rack need not be tried.
+      const rejecting = isRackAllowed ? [target] : (layout.racks.get(target.rack) ?? []);
+      from.rejectedBy ??= new Set();
+      for (const broker of rejecting) from.rejectedBy.add(broker);
       continue;
     }
     const reason =
@@ -136,26 +140,25 @@ function emptiestFor(from: Share, shares: readonly Share[], limits: DiskLimits):
   return undefined;
 }
 
-/** Removes and returns the next movable partition that is allowed. */
-function takeFrom(share: Share, allows: (partition: Partition) => boolean): Partition | undefined {
-  const { movable } = share;
+/** Removes and returns the next partition that may move to the target, if there is one. */
+function takeFrom(
+  share: Share,
+  target: Broker,
+  { allows }: ReplicaSet,
+): { readonly partition?: Partition; readonly isRackAllowed: boolean } {
+  const { movable, broker: source } = share;
+  let isRackAllowed = false;
   for (let step = 0; step < movable.length; step++) {
     const index = (share.cursor + step) % movable.length;
     const partition = movable[index] as Partition;
-    if (!allows(partition)) continue;
+    const move = { partition, source, target };
+    if (!keepsRacks(move)) continue;
+    isRackAllowed = true;
+    if (!allows(move)) continue;
     movable[index] = movable.at(-1) as Partition;
     movable.pop();
     share.cursor = index + 1;
-    return partition;
+    return { partition, isRackAllowed };
   }
-  return undefined;
-}
-
-/** If the target's rack is what prevents every move, the rest of that rack need not be tried. */
-function noteRejection(from: Share, target: Broker, { available }: Layout): void {
-  const source = from.broker;
-  const rejectedBy = from.rejectedBy ?? new Set();
-  from.rejectedBy = rejectedBy.add(target);
-  if (from.movable.some((partition) => keepsRacks({ partition, source, target }))) return;
-  for (const broker of available) if (broker.rack === target.rack) rejectedBy.add(broker);
+  return { isRackAllowed };
 }

@@ -41,6 +41,7 @@ function evacuationReason({ input }: Layout, { brokerId, status }: Broker): stri
 /** Gives a new target to each of the balancer's moves whose target is unreachable. */
 export function* redirectMoves(layout: Layout): Steps<void> {
   const { image, unreachable } = layout.input;
+  if (image.reassignments.size === 0) return;
   const limits = new DiskLimits(layout);
   for (const partition of layout.partitions) {
     if (layout.shouldYield()) yield;
@@ -63,15 +64,14 @@ function isRedirectable({ state }: Partition): boolean {
 
 /** Moves replicas that share a rack to racks that have fewer replicas of their partition. */
 export function* spreadOverRacks(layout: Layout): Steps<void> {
-  const racks = racksOf(layout);
-  if (racks.size < 2) return;
+  if (layout.racks.size < 2) return;
   const limits = new DiskLimits(layout);
   for (const partition of layout.partitions) {
     if (layout.shouldYield()) yield;
-    if (!partition.isMovable) continue;
+    if (!partition.isMovable || !sharesRack(partition)) continue;
     // Followers move first, so that the leader can stay.
     for (const source of partition.replicas.toReversed()) {
-      const candidates = inBetterRacks({ partition, source }, racks);
+      const candidates = inBetterRacks({ partition, source }, layout);
       if (candidates.length === 0) continue;
       const target = chooseTarget({ partition, source }, candidates, limits);
       const reason = `Broker ${source.brokerId} shares its rack with another replica`;
@@ -81,14 +81,9 @@ export function* spreadOverRacks(layout: Layout): Steps<void> {
   }
 }
 
-export type Racks = ReadonlyMap<string | null, readonly Broker[]>;
-
-/** Groups the available brokers by rack. Brokers without a rack count as one rack. */
-export function racksOf({ available }: Layout): Racks {
-  const racks = new Map<string | null, Broker[]>();
-  for (const broker of available)
-    racks.set(broker.rack, [...(racks.get(broker.rack) ?? []), broker]);
-  return racks;
+/** Returns true if two of the partition's replicas are in one rack. */
+export function sharesRack(partition: Partition): boolean {
+  return partition.replicas.some((broker) => rackMates(partition, broker, broker.rack) > 0);
 }
 
 interface Replica {
@@ -97,7 +92,7 @@ interface Replica {
 }
 
 /** Returns the brokers on which the replica would share its rack with fewer other replicas. */
-export function inBetterRacks({ partition, source }: Replica, racks: Racks): Broker[] {
+export function inBetterRacks({ partition, source }: Replica, { racks }: Layout): Broker[] {
   const better: Broker[] = [];
   const mates = rackMates(partition, source, source.rack);
   if (mates === 0 || !isAvailable(source)) return better;
