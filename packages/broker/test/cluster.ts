@@ -25,6 +25,7 @@ import {
 import { MemoryFiles } from "@sordini/storage-testing";
 import { Broker } from "../src/broker.ts";
 import { logConfigOf } from "../src/maintenance/replica-logs.ts";
+import type { RequestObserver } from "../src/requests/pipeline.ts";
 import { callerAt, TestClient } from "./client.ts";
 import { MemoryNetwork, replicationListener } from "./memory-network.ts";
 import { ScriptedController } from "./scripted-controller.ts";
@@ -57,6 +58,8 @@ export class TestCluster {
   readonly connectionsMax = new Map<NodeId, number>();
   /** All fencing and unfencing events, in order. */
   readonly fencing: [id: NodeId, fenced: boolean][] = [];
+  /** Observes the requests of the brokers that start from now on. */
+  observer: RequestObserver | undefined;
   readonly #rng = new Prng(1);
   readonly #clusterId = randomUuid(this.#rng);
 
@@ -108,6 +111,7 @@ export class TestCluster {
       },
       directories: [(events) => this.#openDirectory(id, events)],
       peers: this.network.peersOf(id),
+      observer: this.observer,
       onReplaced: (reason) => this.replaced.push(`${id}: ${reason}`),
       onSpaceFreed: () => this.withFreeSpace.push(id),
       onSettings: (metadata) => this.connectionsMax.set(id, metadata.setting("max.connections")),

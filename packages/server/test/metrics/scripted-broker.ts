@@ -1,0 +1,131 @@
+import type { NodeId, Offset, Timers } from "@sordini/base";
+import type { BacklogQuery, GroupReport, ReplicaStatistics } from "@sordini/broker";
+import {
+  emptyImage,
+  type Image,
+  type MetadataRecord,
+  partitionOf,
+  type PartitionRef,
+  type PartitionState,
+  replayAll,
+} from "@sordini/metadata";
+import { BrokerMetrics } from "../../src/metrics/broker-metrics.ts";
+import { Recorder } from "../../src/metrics/recorder.ts";
+import type { Lines } from "../../src/metrics/text.ts";
+import { systemTimers } from "../../src/ports/time.ts";
+import { Samples } from "./samples.ts";
+
+export const highWatermark: Offset = 100;
+export const recordAgeMs = 7_000;
+
+/** Returns the metadata of brokers 1 to 3. A topic's id is its name. */
+export function imageOf(topics: Record<string, readonly Partial<PartitionState>[]>): Image {
+  const brokers = [1, 2, 3].map((brokerId) => ({
+    kind: "brokerRegistered",
+    v: 1,
+    brokerId,
+    brokerEpoch: brokerId,
+    fenced: false,
+    endpoints: [{ listener: "INTERNAL", host: "broker", port: brokerId }],
+  }));
+  const defaults = { replicas: [1, 2, 3], isr: [1, 2, 3], leaderEpoch: 0, partitionEpoch: 0 };
+  const records = Object.entries(topics).flatMap(([name, partitions]) => [
+    { kind: "topic", v: 1, topicId: name, name, internal: false },
+    ...partitions.map((state, partition) => {
+      return { kind: "partition", v: 1, topicId: name, partition, leader: 1, ...defaults, ...state };
+    }),
+  ]);
+  return replayAll(emptyImage, [...brokers, ...records] as MetadataRecord[]);
+}
+
+/** Returns a report of one group with these offsets in the topic "orders". */
+export function reportOf(groupId: string, offsets: readonly Offset[]): GroupReport {
+  const topics = [{ topicId: "orders", offsets }];
+  return { groups: [{ groupId, memberCount: 1, lastCommitAgeMs: 500, topics }], omittedCount: 0 };
+}
+
+/** The metrics of broker 1, whose state and whose peers a test controls. */
+export class ScriptedBroker {
+  image: Image;
+  readonly metrics: BrokerMetrics;
+  readonly recorder = new Recorder(1);
+  /** The groups of each coordinator. */
+  readonly reports = new Map<NodeId, GroupReport>();
+  /** Brokers whose calls fail, or never complete. */
+  readonly faults = new Map<NodeId, "fails" | "hangs">();
+  /** The broker that each call went to. */
+  readonly calls: NodeId[] = [];
+  disconnectCount = 0;
+  /** The number of times that the state of a partition was read. */
+  readCount = 0;
+
+  constructor(image: Image, timers: Timers = systemTimers) {
+    this.image = image;
+    const backlogsOf = (queries: readonly BacklogQuery[]) =>
+      queries.map(({ offset }) => {
+        return { logStart: 0, highWatermark, ageMs: offset < highWatermark ? recordAgeMs : 0 };
+      });
+    const statistics = {
+      hasControllerSession: true,
+      bytesLeftToMove: 0,
+      image,
+      replicas: () => this.#replicas(),
+      offsetsOf: (ref: PartitionRef) => this.#offsetsOf(ref),
+      reportGroups: async () => this.#reportOf(1),
+      describeBacklogs: async (queries: readonly BacklogQuery[]) => backlogsOf(queries),
+    };
+    Object.defineProperty(statistics, "image", { get: () => this.image });
+    this.metrics = new BrokerMetrics({
+      nodeId: 1,
+      broker: { statistics, isFenced: false, offlineDirectories: [] },
+      recorder: this.recorder,
+      listener: "INTERNAL",
+      peers: {
+        reportGroups: ({ nodeId }) => this.#call(nodeId, this.#reportOf(nodeId)),
+        describeBacklogs: ({ nodeId }, queries) => this.#call(nodeId, backlogsOf(queries)),
+        disconnect: () => void (this.disconnectCount += 1),
+      },
+      clock: { monotonicMs: () => Date.now(), wallMs: () => Date.now() },
+      timers,
+    });
+  }
+
+  lines(scope: "node" | "cluster"): Lines {
+    const groups = this.#reportOf(1);
+    const { metrics } = this;
+    return scope === "node" ? metrics.nodeLines(groups, []) : metrics.clusterLines(groups);
+  }
+
+  scrape(scope: "node" | "cluster" = "node"): Samples {
+    return Samples.parse([...this.lines(scope)].join(""));
+  }
+
+  [Symbol.dispose](): void {
+    this.metrics.close();
+  }
+
+  #reportOf(nodeId: NodeId): GroupReport {
+    return this.reports.get(nodeId) ?? { groups: [], omittedCount: 0 };
+  }
+
+  #call<T>(nodeId: NodeId, response: T): Promise<T | null> {
+    this.calls.push(nodeId);
+    const fault = this.faults.get(nodeId);
+    if (fault === "hangs") return new Promise(() => undefined);
+    return Promise.resolve(fault === "fails" ? null : response);
+  }
+
+  #offsetsOf(ref: PartitionRef) {
+    this.readCount += 1;
+    return partitionOf(this.image, ref)?.leader === 1 ? { logStart: 0, highWatermark } : null;
+  }
+
+  *#replicas(): Generator<ReplicaStatistics> {
+    for (const { name: topicName, partitions } of this.image.topics.values()) {
+      for (const state of partitions.values()) {
+        const leaderMinIsr = state.leader === 1 ? 2 : null;
+        yield { topicName, state, sizeBytes: 0, leaderMinIsr, isStalled: false };
+      }
+    }
+  }
+}

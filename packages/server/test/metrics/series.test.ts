@@ -1,0 +1,116 @@
+import { statisticsStepsPerTickMax } from "@sordini/broker";
+import { deltaBetween, emptyImage, type Image } from "@sordini/metadata";
+import type { Files } from "@sordini/storage";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { DiskSpaceReader } from "../../src/metrics/disk-space.ts";
+import { diskSpaceWaitMsMax } from "../../src/metrics/limits.ts";
+import { inSlices, labelsOf } from "../../src/metrics/text.ts";
+import { systemTimers } from "../../src/ports/time.ts";
+import { imageOf, reportOf, ScriptedBroker } from "./scripted-broker.ts";
+
+const manager = "kafka_server_replicamanager";
+
+test("label values are escaped", () => {
+  expect(labelsOf({ group: 'a"} 1\nb\\', partition: 0 })).toBe(
+    String.raw`{group="a\"} 1\nb\\",partition="0"}`,
+  );
+});
+
+test.each(["node", "cluster"] as const)(
+  "a scrape of the %s reads and writes a bounded number of partitions in each tick",
+  async (scope) => {
+    const count = 10_000;
+    const neverDue = { ...systemTimers, after: () => ({ cancel: () => undefined }) };
+    const orders = Array.from({ length: count }, () => ({}));
+    using broker = new ScriptedBroker(imageOf({ orders }), neverDue);
+    broker.reports.set(1, reportOf("billing", Array<number>(count).fill(0)));
+    const ticks = [{ reads: 0, lines: 0 }];
+    let lines: string[] = [];
+    let lagCount = 0;
+    const soon = (callback: () => void): void => {
+      ticks.push({ reads: broker.readCount, lines: lines.length });
+      broker.readCount = 0;
+      lines = [];
+      queueMicrotask(callback);
+    };
+    for await (const slice of inSlices(broker.lines(scope), { soon })) {
+      const samples = slice.match(/^[^#\n].*/gm) ?? [];
+      lines.push(...samples);
+      lagCount += samples.filter((line) => line.startsWith("kafka_consumergroup_lag{")).length;
+    }
+    soon(() => undefined);
+    expect(lagCount).toBe(count);
+    expect(Math.max(...ticks.map(({ reads }) => reads))).toBe(statisticsStepsPerTickMax);
+    expect(Math.max(...ticks.map((tick) => tick.lines))).toBe(statisticsStepsPerTickMax);
+  },
+);
+
+test("O10: a replica that a move adds does not count as under-replicated", () => {
+  const reassignment = { adding: [4], removing: [3], original: [1, 2, 3] };
+  const moving = { replicas: [1, 2, 4, 3], reassignment };
+  using broker = new ScriptedBroker(imageOf({ orders: [moving, { ...moving, isr: [1, 2] }] }));
+  for (const scope of ["node", "cluster"] as const) {
+    const samples = broker.scrape(scope);
+    expect(samples.values("kafka_topic_partition_under_replicated_partition")).toEqual([0, 1]);
+  }
+  expect(broker.scrape().values(`${manager}_underreplicatedpartitions`)).toEqual([1]);
+  expect(broker.scrape().values(`${manager}_reassigningpartitions`)).toEqual([2]);
+});
+
+test("a broker reports the size of every replica, but the ISR only where it leads", () => {
+  const orders = [{ isr: [1] }, { isr: [1, 2] }, {}, { leader: 2, isr: [2] }];
+  using broker = new ScriptedBroker(imageOf({ orders }));
+  const samples = broker.scrape();
+  expect(samples.values("kafka_log_log_size")).toHaveLength(4);
+  expect(samples.values("kafka_topic_partition_in_sync_replica")).toEqual([1, 2, 3]);
+  expect(samples.values("kafka_cluster_partition_underminisr")).toEqual([1, 0, 0]);
+  expect(samples.values("kafka_cluster_partition_atminisr")).toEqual([0, 1, 0]);
+  expect(samples.values(`${manager}_underminisrpartitioncount`)).toEqual([1]);
+});
+
+function changeImage(broker: ScriptedBroker, after: Image, isReplay = false): void {
+  broker.recorder.onMetadata(deltaBetween({ before: broker.image, after }), { isReplay });
+  broker.image = after;
+}
+
+test("a leader counts the ISR changes since its start", () => {
+  const withIsr = (isr: number[], partitionEpoch: number) =>
+    imageOf({ orders: [1, 2].map((leader) => ({ leader, isr, partitionEpoch })) });
+  using broker = new ScriptedBroker(withIsr([1, 2, 3], 0));
+  changeImage(broker, withIsr([1, 2], 1), true);
+  changeImage(broker, withIsr([1, 2, 3], 2));
+  changeImage(broker, withIsr([1, 2], 3));
+  changeImage(broker, withIsr([1, 2, 3], 4));
+  const samples = broker.scrape();
+  expect(samples.values(`${manager}_isrshrinks_total`)).toEqual([1]);
+  expect(samples.values(`${manager}_isrexpands_total`)).toEqual([2]);
+});
+
+test("requests for topics that do not exist create no series", () => {
+  using broker = new ScriptedBroker(emptyImage);
+  changeImage(broker, imageOf({ orders: [{}] }));
+  for (const topicId of ["orders", "invented-1", "invented-2"]) {
+    broker.recorder.onPartition("produce", { topicId, error: "CORRUPT_MESSAGE", fetchedBytes: 0 });
+  }
+  const failed = "kafka_server_brokertopicmetrics_failedproducerequests_total";
+  expect(broker.scrape().values(failed)).toEqual([1]);
+  expect(broker.scrape().values("sordini_request_errors_total")).toEqual([3]);
+  changeImage(broker, imageOf({}));
+  expect(broker.scrape().values(failed)).toEqual([]);
+});
+
+test("a disk that hangs delays only one scrape, and is called only once", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const response = Promise.withResolvers<number>();
+  const totalBytes = vi.fn(() => response.promise);
+  const files = { totalBytes, freeBytes: async () => 5 } as unknown as Files;
+  const disk = new DiskSpaceReader("/data", { files, timers: systemTimers });
+  const first = disk.read();
+  await vi.advanceTimersByTimeAsync(diskSpaceWaitMsMax);
+  expect([await first, await disk.read()]).toEqual([null, null]);
+  expect(totalBytes).toHaveBeenCalledOnce();
+  response.resolve(10);
+  await vi.advanceTimersByTimeAsync(0);
+  expect(await disk.read()).toEqual({ totalBytes: 10, usableBytes: 5 });
+});
