@@ -49,7 +49,7 @@ test("the observer learns the outcome of each partition", async () => {
   ]);
 });
 
-test("a partition is stalled from the loss of an in-sync replica until the ISR shrinks", async () => {
+test("losing an in-sync replica stalls a partition until the ISR shrinks", async () => {
   const cluster = await TestCluster.start([1, 2, 3]);
   await cluster.topic("orders", { partitions: 3, replicas: [1, 2, 3] });
   const stalled = () => [...cluster.broker(1).statistics.replicas()].map((each) => each.isStalled);

@@ -33,7 +33,7 @@ const complete = { lag: [10, 20, 30], sum: [60], missingBrokers: 0 };
 const onlyLocal = { lag: [10], sum: [], missingBrokers: 2 };
 const finishRound = () => vi.advanceTimersByTimeAsync(roundPauseMsMin + 100);
 
-test("the first scrape leaves out what it does not know, and the next one is complete", async () => {
+test("the first scrape leaves out unknown values, and the next one is complete", async () => {
   using broker = coordinator();
   expect(lagOf(broker)).toEqual(onlyLocal);
   expect(broker.calls).toEqual([]);

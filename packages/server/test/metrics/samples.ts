@@ -1,5 +1,3 @@
-import { expect } from "vitest";
-
 export interface Sample {
   readonly name: string;
   readonly labels: Readonly<Record<string, string>>;
@@ -17,14 +15,14 @@ export class Samples {
     this.all = all;
   }
 
-  /** Parses one scrape, and fails if a line is malformed or a metric or series appears twice. */
+  /** Parses one scrape, and throws if a line is malformed or a metric or series appears twice. */
   static parse(text: string): Samples {
     const lines = text.split("\n").filter((line) => line !== "");
     const types = lines.filter((line) => line.startsWith("# TYPE"));
-    expect(types.length).toBe(new Set(types).size);
+    requireDistinct(types);
     const samples = lines.filter((line) => !line.startsWith("#")).map(parseLine);
     const series = samples.map(({ name, labels }) => JSON.stringify([name, labels]));
-    expect(series.length).toBe(new Set(series).size);
+    requireDistinct(series);
     return new Samples(samples);
   }
 
@@ -40,6 +38,14 @@ export class Samples {
 
   sum(name: string, labels: Readonly<Record<string, string | number>> = {}): number {
     return this.values(name, labels).reduce((sum, value) => sum + value, 0);
+  }
+}
+
+function requireDistinct(items: readonly string[]): void {
+  const seen = new Set<string>();
+  for (const item of items) {
+    if (seen.has(item)) throw new Error(`Repeated: ${item}`);
+    seen.add(item);
   }
 }
 

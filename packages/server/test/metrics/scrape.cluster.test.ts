@@ -125,9 +125,9 @@ test("every metric in the table is reported with its labels, and no other", asyn
   await expect(scrape(cluster.node(1), "/metrics", "wrong")).rejects.toThrow("401");
 
   const samples = await scrapeAll();
-  const reported = samples.all.map(({ name, labels: { le: _, ...labels } }) => {
+  const reported = samples.all.map(({ name, labels }) => {
     const metric = name in metrics ? name : name.replace(/_(bucket|sum|count)$/, "");
-    return [metric, Object.keys(labels)];
+    return [metric, Object.keys(labels).filter((label) => label !== "le")];
   });
   const defined = Object.entries(metrics)
     .filter(([name]) => process.platform === "linux" || !name.endsWith("_fds"))

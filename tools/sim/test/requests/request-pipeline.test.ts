@@ -110,7 +110,7 @@ describe("a caller with some permissions", () => {
       minBytes: 999,
       topics: [{ topic: "revoked", partitions: [{ partitionMaxBytes: 999 }] }],
     });
-    expect(cluster.completed[0]?.durationMs).toBeGreaterThan(1_000);
+    expect(cluster.wallMs).toBeGreaterThan(revokedAtMs);
     expect(response?.responses[0]?.partitions).toMatchObject([
       { errorCode: denied, highWatermark: -1, records: { length: 0 } },
     ]);
