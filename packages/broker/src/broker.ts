@@ -103,11 +103,6 @@ export class Broker {
     return this.#components.credentials;
   }
 
-  /** The bytes that the new replicas of the partitions that this broker leads have yet to copy. */
-  get moveBytesLeft(): number {
-    return this.#components.moves.bytesLeft();
-  }
-
   /** Paths of the log directories whose disk is full or has failed. */
   get offlineDirectories(): string[] {
     return this.#logs?.offlinePaths ?? [];

@@ -153,10 +153,10 @@ describe("describeMoves", () => {
     expect(progress).toMatchObject({ brokerId: 3, bytesTotal, waitingFor: "throttle" });
     expect((progress?.bytesLeft ?? 0) / bytesTotal).toBeCloseTo(0.5, 0.6);
     expect((progress?.bytesPerSecond ?? 0) / (1024 * kib)).toBeCloseTo(1, 0.4);
-    expect(cluster.broker(1).moveBytesLeft).toBe(progress?.bytesLeft);
+    expect(cluster.broker(1).statistics.bytesLeftToMove).toBe(progress?.bytesLeft);
     await mover.finish(ref);
     expect(await mover.progressOf(ref)).toBeUndefined();
-    expect(cluster.broker(1).moveBytesLeft).toBe(0);
+    expect(cluster.broker(1).statistics.bytesLeftToMove).toBe(0);
   });
 
   test("shows that a large partition waits until a small one has been copied", async () => {

@@ -7,6 +7,7 @@ import type { Backlog, BacklogReader } from "../fetch/backlogs.ts";
 import type { Groups } from "../groups/groups.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
+import type { MoveReporter } from "../replicate/move-progress.ts";
 import { type GroupReport, reportGroups } from "./group-progress.ts";
 import { runInSlices } from "./run-in-slices.ts";
 
@@ -17,6 +18,7 @@ export interface BrokerStatisticsOptions {
   readonly partitions: PartitionTable;
   readonly groups: Groups;
   readonly backlogs: BacklogReader;
+  readonly moves: MoveReporter;
   readonly hasSession: () => boolean;
 }
 
@@ -62,6 +64,11 @@ export class BrokerStatistics {
 
   get hasControllerSession(): boolean {
     return this.#options.hasSession();
+  }
+
+  /** An estimate of what the moves of the partitions that this broker leads have yet to copy. */
+  get bytesLeftToMove(): number {
+    return this.#options.moves.bytesLeft();
   }
 
   /** Describes the replicas one by one. The caller may pause between two of them. */

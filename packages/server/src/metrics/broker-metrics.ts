@@ -68,6 +68,7 @@ export class BrokerMetrics {
     yield* single("sordini_broker_fenced", isFenced);
     yield* single("sordini_broker_controller_connected", statistics.hasControllerSession);
     yield* single("kafka_log_logmanager_offlinelogdirectorycount", offlineDirectories.length);
+    yield* single("sordini_reassignment_remaining_bytes", statistics.bytesLeftToMove);
     const replicas = yield* replicaRowsOf(statistics);
     yield* replicaLines(replicas);
     // The controller learns before the broker that a partition has lost its leader.

@@ -5,7 +5,13 @@ import {
   roundPauseMsMin,
   scrapeIntervalMsMax,
 } from "../../src/metrics/limits.ts";
-import { highWatermark, imageOf, recordAgeMs, reportOf, ScriptedBroker } from "./scripted-broker.ts";
+import {
+  highWatermark,
+  imageOf,
+  recordAgeMs,
+  reportOf,
+  ScriptedBroker,
+} from "./scripted-broker.ts";
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

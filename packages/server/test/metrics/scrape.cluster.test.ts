@@ -9,7 +9,7 @@ import { metrics, metricSections } from "../../src/metrics/definitions.ts";
 import { Samples } from "./samples.ts";
 
 // The cluster is secure, so the brokers exchange their offsets over mutual TLS. The tests run in
-// order, and the last one kills two nodes.
+// order, and the last two each kill a node.
 
 const topic = "orders";
 /** The id has every character that the text format escapes. */
@@ -51,7 +51,8 @@ async function scrape(node: NodeProcess, path = "/metrics", password?: string): 
 }
 
 async function scrapeAll(): Promise<Samples> {
-  const scrapes = await Promise.all(cluster.nodes.map((node) => scrape(node)));
+  const running = cluster.nodes.filter(({ isRunning }) => isRunning);
+  const scrapes = await Promise.all(running.map((node) => scrape(node)));
   return new Samples(scrapes.flatMap(({ all }) => all));
 }
 
@@ -105,14 +106,18 @@ test("each broker reports the whole cluster on /metrics/cluster", async () => {
 
 test("bytes in and out are the bytes that the leaders store", async () => {
   await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
-  expect(await Array.fromAsync(consumer.subscribe(topic))).toHaveLength(40);
+  const offsets: number[] = [];
+  for await (const { offset } of consumer.subscribe(topic)) offsets.push(offset);
+  expect(offsets).toHaveLength(40);
   const samples = await scrapeAll();
   const traffic = (name: string) =>
     samples.sum(`kafka_server_brokertopicmetrics_${name}_total`, { topic });
   expect(traffic("messagesin")).toBe(40);
   expect(traffic("bytesin")).toBe(samples.sum("kafka_log_log_size", { topic }) / 3);
   expect(traffic("bytesout")).toBe(traffic("bytesin"));
-  expect(samples.sum("sordini_request_duration_seconds_count", { api: "fetch" })).toBeGreaterThan(0);
+  expect(samples.sum("sordini_request_duration_seconds_count", { api: "fetch" })).toBeGreaterThan(
+    0,
+  );
   expect(samples.sum("sordini_fsync_duration_seconds_count")).toBeGreaterThan(0);
 });
 
@@ -142,14 +147,32 @@ test("the series of a deleted group and of a deleted topic disappear", async () 
   await admin.deleteGroups([consumergroup]);
   await admin.deleteTopics(["throttled"]);
   const remaining = (samples: Samples) =>
-    samples.all.filter(({ labels }) => "consumergroup" in labels || labels["topic"] === "throttled");
+    samples.all.filter(
+      ({ labels }) => "consumergroup" in labels || labels["topic"] === "throttled",
+    );
   await expect.poll(async () => remaining(await scrapeAll()), patiently).toEqual([]);
   const scrapeCluster = () => scrape(cluster.node(1), "/metrics/cluster");
   await expect.poll(async () => remaining(await scrapeCluster()), patiently).toEqual([]);
 });
 
+test("the active controller reports a partition that has lost its only replica", async () => {
+  await admin.createTopics([{ name: "single", assignments: [{ partition: 0, replicas: [3] }] }]);
+  await cluster.node(3).kill();
+  const state = async () => {
+    const samples = await scrapeAll();
+    return {
+      brokers: samples.values("kafka_brokers"),
+      offline: samples.sum("kafka_controller_kafkacontroller_offlinepartitionscount"),
+      leaders: samples.values("kafka_topic_partition_leader", { topic: "single" }),
+      inSync: samples.values("kafka_topic_partition_in_sync_replica", { topic }),
+    };
+  };
+  const degraded = { brokers: [2], offline: 1, leaders: [-1], inSync: [2, 2, 2, 2] };
+  await expect.poll(state, patiently).toEqual(degraded);
+});
+
 test("the survivor of three nodes reports that the cluster is down", async () => {
-  await Promise.all([cluster.node(2).kill(), cluster.node(3).kill()]);
+  await cluster.node(2).kill();
   const state = async () => {
     const own = await scrape(cluster.node(1));
     const whole = await scrape(cluster.node(1), "/metrics/cluster");
@@ -160,6 +183,6 @@ test("the survivor of three nodes reports that the cluster is down", async () =>
       missingBrokers: whole.sum("sordini_metrics_missing_brokers"),
     };
   };
-  const down = { controllers: 0, sessions: 0, isStalled: true, missingBrokers: 2 };
+  const down = { controllers: 0, sessions: 0, isStalled: true, missingBrokers: 1 };
   await expect.poll(state, patiently).toEqual(down);
 });

@@ -32,7 +32,15 @@ export function imageOf(topics: Record<string, readonly Partial<PartitionState>[
   const records = Object.entries(topics).flatMap(([name, partitions]) => [
     { kind: "topic", v: 1, topicId: name, name, internal: false },
     ...partitions.map((state, partition) => {
-      return { kind: "partition", v: 1, topicId: name, partition, leader: 1, ...defaults, ...state };
+      return {
+        kind: "partition",
+        v: 1,
+        topicId: name,
+        partition,
+        leader: 1,
+        ...defaults,
+        ...state,
+      };
     }),
   ]);
   return replayAll(emptyImage, [...brokers, ...records] as MetadataRecord[]);
