@@ -41,6 +41,27 @@ describe("appending", () => {
     expect(world.directory.queuedBytes).toBe(0);
   });
 
+  test("cold batches leave memory once written, and evict no other batches", async () => {
+    const world = await openOn(memoryFiles(), { limits: { tailBytesMax: 16 << 10 } });
+    const [hot, cold] = [await createLog(world, logId(0)), await createLog(world, logId(1))];
+    const readFirst = (log: PartitionLog) => log.read({ offset: 0, bytesMax: 1, end: log.logEnd });
+    appendMany(hot, 1);
+    while (cold.sizeBytes < 64 << 10) cold.append({ ...recordSetAt(cold.logEnd), isCold: true });
+    const unwritten = await readAll(cold);
+    await world.directory.flush();
+    expect(isSynchronous(readFirst(hot))).toBe(true);
+    expect(isSynchronous(readFirst(cold))).toBe(false);
+    expect(await readAll(cold)).toEqual(unwritten);
+  });
+
+  test("the size from an offset is estimated across segments", async () => {
+    const batchBytes = batchAt(0).length;
+    const { log } = await opened({ segmentBytesMax: 4 * batchBytes });
+    appendMany(log, 10);
+    const sizes = [0, 3, 4, 9, 10].map((offset) => log.sizeBytesFrom(offset) / batchBytes);
+    expect(sizes).toEqual([10, 7, 6, 1, 0]);
+  });
+
   test("in page-cache mode, batches are durable when written and bypass the journal", async () => {
     const { world, log, files } = await opened({ durability: "page-cache" });
     appendMany(log, 1); // The first batch of an epoch is synced.

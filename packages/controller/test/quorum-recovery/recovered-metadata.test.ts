@@ -97,6 +97,18 @@ test("stops reading at corruption and reports how far the log once reached", asy
   expect(salvaged.problems.join()).toMatch(/raft-state-0 is missing.*entry 2 of 3: it is missing/);
 });
 
+test("a recovery discards the removals, so that no broker deletes the only copy", () => {
+  const leadership = { isr: [2], leader: 2, leaderEpoch: 4, partitionEpoch: 4 };
+  const removals = [{ brokerId: 1, leaderEpoch: 4 }];
+  const { image } = applyBatch(emptyImage, [
+    ...decodeRecords(topic),
+    { kind: "partition", v: 1, topicId, partition: 0, replicas: [2], ...leadership, removals },
+  ]);
+  const after = applyBatch(emptyImage, recoveredRecords(image, { brokerEpoch: 0, topics: [] }));
+  expect(image.topics.get(topicId)?.partitions.get(0)).toMatchObject({ removals });
+  expect(after.image.topics.get(topicId)?.partitions.get(0)).not.toHaveProperty("removals");
+});
+
 test("a recovered directory can vote, and all epochs skip a gap", async () => {
   const { image } = readMetadata(
     await salvageState({ ...(await write(topic, partition)), crc32c }),

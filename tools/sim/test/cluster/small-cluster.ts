@@ -1,5 +1,6 @@
 import { topicByName } from "@sordini/metadata";
 import { Chance } from "../../src/chance.ts";
+import type { StateChecker } from "../../src/checkers/cluster-view.ts";
 import { drawShape, type Shape } from "../../src/cluster/shape.ts";
 import { SimCluster, type SimPipeline } from "../../src/cluster/sim-cluster.ts";
 import { instantIo } from "../../src/cluster/sim-disk.ts";
@@ -22,17 +23,21 @@ const defaults: Partial<Shape> = {
   ioMs: instantIo,
 };
 
-/** A simulated cluster without checkers, for tests that need a running cluster. */
+/** A simulated cluster, by default without checkers, for tests that need a running cluster. */
 export class SmallCluster {
   readonly world: World;
   readonly cluster: SimCluster;
 
-  constructor(shape: Partial<Shape> = {}, pipeline: SimPipeline = {}) {
+  constructor(
+    shape: Partial<Shape> = {},
+    pipeline: SimPipeline = {},
+    checkers: readonly StateChecker[] = [],
+  ) {
     this.world = new World({ seed: 1, afterEvent: () => this.cluster.afterEvent() });
     this.cluster = new SimCluster({
       world: this.world,
       shape: { ...drawShape(new Chance(1)), ...defaults, ...shape },
-      checkers: () => [],
+      checkers: () => checkers,
       trace: false,
       pipeline,
     });
@@ -42,8 +47,9 @@ export class SmallCluster {
   static async started(
     shape: Partial<Shape> = {},
     pipeline: SimPipeline = {},
+    checkers: readonly StateChecker[] = [],
   ): Promise<SmallCluster> {
-    const small = new SmallCluster(shape, pipeline);
+    const small = new SmallCluster(shape, pipeline, checkers);
     small.cluster.startFirst();
     void new Topics(small.cluster).createPermanent();
     const { brokers, replicationFactor } = small.cluster.shape;

@@ -68,6 +68,8 @@ export function checkIsrChange(
   const isOutside = (broker: number, isr: readonly number[]): boolean => !isr.includes(broker);
   const joined = now.isr.filter((member) => isOutside(member, was.isr));
   const left = was.isr.filter((member) => isOutside(member, now.isr));
+  const isReassigned = now.replicas.join() !== was.replicas.join();
+  if (isReassigned && joined.length + left.length === 0) return;
   const matching = proposals.filter((proposal) => proposes(proposal, { was, now }));
   if (matching.length === 0) {
     const isRemoval = left.length > 0 && joined.length === 0;

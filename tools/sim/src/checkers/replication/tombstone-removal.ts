@@ -1,4 +1,5 @@
 import type { NodeId, Offset } from "@sordini/base";
+import type { Leader } from "@sordini/replication";
 import { InvariantViolation } from "../cluster-view.ts";
 import type { PartitionModel } from "./partition-model.ts";
 import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
@@ -6,11 +7,13 @@ import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 /**
  * Checks that a leader releases tombstones for removal only below an offset that every assigned
  * replica has cleaned past (I44). Otherwise an absent replica could keep a value whose tombstone
- * the others remove.
+ * the others remove. A replica that is added later copies the cleaned log, so only a new removal
+ * end is checked.
  */
 export class TombstoneRemoval implements ReplicaRule {
   /** The furthest that each replica has ever cleaned, in any of its processes. */
   readonly #cleanedEnds = new WeakMap<PartitionModel, Map<NodeId, Offset>>();
+  readonly #checkedEnds = new WeakMap<Leader, Offset>();
 
   check({ model, nodeId, replica, log, now }: ReplicaObservation): void {
     if (log.config.compaction === null) return;
@@ -19,6 +22,8 @@ export class TombstoneRemoval implements ReplicaRule {
     cleanedEnds.set(nodeId, Math.max(cleanedEnds.get(nodeId) ?? 0, now.cleanedEnd, now.logStart));
     if (replica.role !== "leader") return;
     const { removalEnd } = replica.tombstoneBounds;
+    if (this.#checkedEnds.get(replica) === removalEnd) return;
+    this.#checkedEnds.set(replica, removalEnd);
     for (const other of replica.replicas) {
       const cleanedEnd = cleanedEnds.get(other) ?? 0;
       if (cleanedEnd >= removalEnd) continue;
