@@ -142,7 +142,8 @@ function readDeclaration(source: string, statement: ExportNamedDeclaration): Dec
 }
 
 function describeProperty(source: string, property: Node): string {
-  const signature = code(signatureOf(source, property));
+  // A getter is shown as the property that its users see.
+  const signature = code(signatureOf(source, property).replace(/^(\w+)\(\):/, "$1:"));
   const description = paragraphsOf(property).join(" ");
   return description === "" ? `- ${signature}\n` : `- ${signature}: ${description}\n`;
 }

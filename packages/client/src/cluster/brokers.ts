@@ -50,12 +50,16 @@ export class Brokers {
     return this.#options.requestTimeoutMs;
   }
 
-  /** Adopts the broker list from metadata. The bootstrap addresses remain as a fallback. */
-  setAddresses(addresses: readonly Address[]): void {
+  /**
+   * Adopts the cluster's registered brokers, and forgets those that have left. The bootstrap
+   * addresses remain as a fallback.
+   */
+  setBrokers(registered: readonly (Address & { readonly fenced: boolean })[]): void {
+    const { bootstrap, connections } = this.#options;
+    connections.retainOnly([...registered, ...bootstrap]);
     const current = this.#current();
-    const all = new Map(
-      [...addresses, ...this.#options.bootstrap].map((a) => [formatEndpoint(a), a]),
-    );
+    const live = registered.filter(({ fenced }) => !fenced).map(({ host, port }) => ({ host, port }));
+    const all = new Map([...live, ...bootstrap].map((a) => [formatEndpoint(a), a]));
     this.#addresses = [...all.values()];
     const at = this.#addresses.findIndex((a) => formatEndpoint(a) === formatEndpoint(current));
     this.#index = Math.max(0, at);

@@ -27,7 +27,8 @@ export interface PooledConnection {
 export class Connections {
   readonly #runtime: Runtime;
   readonly #requestTimeoutMs: number;
-  readonly #pool = new Map<string, PooledConnection[]>();
+  /** The connections by address, and then by kind. */
+  readonly #pools = new Map<string, Map<ConnectionKind, PooledConnection[]>>();
   /** Addresses that have responded, with the most recent one last. */
   readonly #reached = new Set<string>();
   /** Addresses that have been unreachable since their last response. */
@@ -42,20 +43,37 @@ export class Connections {
   /** Returns a connection that can take another stream. Throws CLIENT_CLOSED after `close`. */
   to(address: Address, kind: ConnectionKind): PooledConnection {
     if (this.#isClosed) throw new SordiniError("CLIENT_CLOSED", "The client is closed");
-    const key = `${kind} ${formatEndpoint(address)}`;
-    const pool = this.#pool.get(key) ?? [];
+    const target = formatEndpoint(address);
+    const pools = this.#pools.get(target) ?? new Map<ConnectionKind, PooledConnection[]>();
+    const pool = pools.get(kind) ?? [];
     const known = pool.find(({ streamCount }) => streamCount < streamsPerConnectionMax / 2);
     if (known !== undefined) return known;
     const { transport, clock } = this.#runtime;
     const securityFailures = new SecurityFailures({
       clock,
-      target: formatEndpoint(address),
+      target,
       // Until a broker has responded, wrong settings are far more likely than a transient failure.
       toleranceMs: () => (this.#reached.size === 0 ? 0 : this.#requestTimeoutMs),
     });
     const pooled = { connection: transport.connect(address), securityFailures, streamCount: 0 };
-    this.#pool.set(key, [...pool, pooled]);
+    this.#pools.set(target, pools.set(kind, [...pool, pooled]));
     return pooled;
+  }
+
+  /**
+   * Closes the connections to all other addresses, which would otherwise keep reconnecting to a
+   * broker that has left the cluster. An address that is still in use is left for a later call.
+   */
+  retainOnly(addresses: readonly Address[]): void {
+    const retained = new Set(addresses.map(formatEndpoint));
+    for (const [target, pools] of this.#pools) {
+      if (retained.has(target)) continue;
+      const pooled = [...pools.values()].flat();
+      if (pooled.some(({ streamCount }) => streamCount > 0)) continue;
+      for (const { connection } of pooled) connection.close();
+      this.#pools.delete(target);
+      this.#unreachable.delete(target);
+    }
   }
 
   /** Records that a broker responded at this address. */
@@ -95,7 +113,9 @@ export class Connections {
 
   close(): void {
     this.#isClosed = true;
-    for (const { connection } of [...this.#pool.values()].flat()) connection.close();
-    this.#pool.clear();
+    for (const pools of this.#pools.values()) {
+      for (const { connection } of [...pools.values()].flat()) connection.close();
+    }
+    this.#pools.clear();
   }
 }

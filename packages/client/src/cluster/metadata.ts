@@ -293,9 +293,7 @@ export class Metadata {
     this.#addresses = new Map(
       response.brokers.map(({ nodeId, host, port }) => [nodeId, { host, port }]),
     );
-    this.#brokers.setAddresses(
-      response.brokers.filter(({ fenced }) => !fenced).map(({ host, port }) => ({ host, port })),
-    );
+    this.#brokers.setBrokers(response.brokers);
     const { metadataOffset } = response;
     for (const { name, topicId, partitions, errorCode, errorMessage } of response.topics) {
       if (this.#isOutdated({ name, topicId }, metadataOffset)) continue;

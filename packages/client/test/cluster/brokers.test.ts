@@ -9,9 +9,9 @@ import { systemRuntime } from "../../src/runtime/system-runtime.ts";
 import type { Connection } from "../../src/runtime/transport.ts";
 
 /** Returns the brokers h:1 and h:2, whose unary calls are handled by `respond`. */
-function twoBrokers(respond: (address: Address) => object): Brokers {
+function twoBrokers(respond: (address: Address) => object, closed: number[] = []): Brokers {
   const connect = (address: Address) =>
-    ({ unary: async () => respond(address) }) as unknown as Connection;
+    ({ unary: async () => respond(address), close: () => closed.push(address.port) }) as unknown as Connection;
   const system = systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 });
   const runtime = { ...system, transport: { connect } };
   return new Brokers({
@@ -55,4 +55,19 @@ test("a rejected call tries another broker even if a concurrent call already rot
     },
   );
   expect([producer?.producerId, requested]).toEqual([7, ["h:1", "h:2"]]);
+});
+
+test("the connection to a broker is closed once it has left and its calls have ended", async () => {
+  const closed: number[] = [];
+  const brokers = twoBrokers(() => ({}), closed);
+  const call = { method: clientService.getMetadata, request: {}, ms: 1_000 };
+  const callAt = (port: number) => brokers.callAt({ host: "h", port }, call);
+  const fenced = { host: "h", port: 3, fenced: true };
+  await Promise.all([1, 3, 4].map(callAt));
+  const inFlight = callAt(5);
+  brokers.setBrokers([fenced]);
+  expect(closed).toEqual([4]);
+  await inFlight;
+  brokers.setBrokers([fenced]);
+  expect(closed).toEqual([4, 5]);
 });

@@ -23,7 +23,7 @@ class HeldBrokers {
     this.#pending.shift()?.();
   }
 
-  setAddresses(): void {}
+  setBrokers(): void {}
 }
 
 // The refresh in flight does not include the new topic. Joining it would cost an extra retry.
@@ -72,7 +72,7 @@ async function knownAfter(
     const topic = { name: "t", topicId, partitions, errorCode: code, errorMessage: "" };
     return { brokers: [], topics: [topic], metadataOffset };
   });
-  const brokers = { call: () => Promise.resolve(responses.shift()), setAddresses: () => {} };
+  const brokers = { call: () => Promise.resolve(responses.shift()), setBrokers: () => {} };
   const runtime = systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 });
   const metadata = new Metadata({
     brokers: brokers as unknown as Brokers,
@@ -112,7 +112,7 @@ test.each([
   const runtime = systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 });
   let nowMs = 0;
   const metadata = new Metadata({
-    brokers: { call, setAddresses: () => {} } as unknown as Brokers,
+    brokers: { call, setBrokers: () => {} } as unknown as Brokers,
     runtime: { ...runtime, clock: { monotonicMs: () => nowMs, wallMs: () => 0 } },
     maxAgeMs: 1_000,
   });
