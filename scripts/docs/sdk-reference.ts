@@ -38,6 +38,7 @@ export function sdkPage(): string {
     "Transaction administration": ["./types/transaction-admin.ts"],
     "User administration": ["./types/user-admin.ts"],
     "Quota administration": ["./types/quota-admin.ts"],
+    "Moving replicas": ["./types/move-admin.ts"],
     Connections: ["./types/connection-admin.ts"],
     Events: ["./types/event-admin.ts"],
     "Logging and tracing": ["./types/diagnostics.ts"],

@@ -15,6 +15,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Logging and tracing": "sdk/observability",
     "Exactly once": "exactly-once",
     "Graceful shutdown": "sdk/shutdown",
+    "Moving replicas": "sdk/moving-replicas",
     Testing: "sdk/testing",
   },
   Migrate: {

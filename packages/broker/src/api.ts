@@ -14,6 +14,7 @@ import type {
   Uuid,
 } from "@sordini/base";
 import type {
+  BrokerMode,
   ConfigResource,
   DescribedConfig,
   DynamicKey,
@@ -52,6 +53,8 @@ export interface MetadataView {
   readonly isEmpty: boolean;
   /** False until the broker has replayed what was committed when it first reached a controller. */
   readonly isCaughtUp: boolean;
+  /** Whether a balancing run is in progress. */
+  readonly isBalancing: boolean;
   /** Calls `listener` after each change of the ACLs. Returns a function that removes it. */
   onAclsChanged(listener: () => void): () => void;
   brokers(): readonly BrokerDescription[];
@@ -87,6 +90,7 @@ export interface BrokerDescription {
   readonly nodeId: NodeId;
   readonly rack: string | null;
   readonly fenced: boolean;
+  readonly mode: BrokerMode;
   readonly endpoints: readonly ({ readonly listener: string } & Endpoint)[];
 }
 
@@ -111,7 +115,7 @@ export interface TopicDescription {
 /** The part of a partition's metadata that clients see. */
 export type PartitionDescription = Pick<
   PartitionState,
-  "partition" | "leader" | "leaderEpoch" | "replicas" | "isr"
+  "partition" | "leader" | "leaderEpoch" | "replicas" | "isr" | "reassignment"
 >;
 
 export type Acks = -1 | 0 | 1;

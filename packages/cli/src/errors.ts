@@ -94,7 +94,11 @@ function systemReason({ path, message }: NodeJS.ErrnoException): string {
 
 function withHint({ code, message }: { readonly code: string; readonly message: string }): string {
   // If another broker is reachable, the bootstrap address is not the problem.
-  const hint = message.includes("the cluster is reachable at") ? undefined : hints.get(code);
+  if (message.includes("the cluster is reachable at")) return message;
+  if (message.endsWith("which the request does not allow")) {
+    return `${message} (add --allow-replication-factor-change if that is intended)`;
+  }
+  const hint = hints.get(code);
   return hint === undefined ? message : `${message} (${hint})`;
 }
 
@@ -110,6 +114,7 @@ const hints: ReadonlyMap<string, string> = new Map([
   ["TOPIC_AUTHORIZATION_FAILED", "`sordini acl check` shows the reason"],
   ["GROUP_AUTHORIZATION_FAILED", "`sordini acl check` shows the reason"],
   ["TRANSACTIONAL_ID_AUTHORIZATION_FAILED", "`sordini acl check` shows the reason"],
+  ["NO_REASSIGNMENT_IN_PROGRESS", "see `sordini partition status`"],
   ["NOT_ENOUGH_REPLICAS", "`sordini topic describe TOPIC` shows the ISR"],
 ]);
 

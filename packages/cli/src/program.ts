@@ -1,6 +1,9 @@
 import { readFileSync } from "node:fs";
 import { Command } from "commander";
 import { withDebug } from "./command.ts";
+import { brokerDecommission } from "./commands/broker-decommission.ts";
+import { brokerDrain } from "./commands/broker-drain.ts";
+import { brokerMaintenance } from "./commands/broker-maintenance.ts";
 import { certsCreate } from "./commands/certs-create.ts";
 import { certsShow } from "./commands/certs-show.ts";
 import { aclCheck } from "./commands/acl-check.ts";
@@ -8,6 +11,7 @@ import { aclAllow, aclDeny } from "./commands/acl-create.ts";
 import { aclDelete } from "./commands/acl-delete.ts";
 import { aclList } from "./commands/acl-list.ts";
 import { aclSuggest } from "./commands/acl-suggest.ts";
+import { clusterBalance } from "./commands/cluster-balance.ts";
 import { clusterEvents } from "./commands/cluster-events.ts";
 import { brokerCanStop } from "./commands/broker-can-stop.ts";
 import { clusterHealth } from "./commands/cluster-health.ts";
@@ -34,6 +38,9 @@ import { help } from "./commands/help.ts";
 import { logDump } from "./commands/log-dump.ts";
 import { logRepair } from "./commands/log-repair.ts";
 import { offsets } from "./commands/offsets.ts";
+import { partitionCancel } from "./commands/partition-cancel.ts";
+import { partitionMove } from "./commands/partition-move.ts";
+import { partitionStatus } from "./commands/partition-status.ts";
 import { produce } from "./commands/produce.ts";
 import { profileDelete } from "./commands/profile-delete.ts";
 import { profileList } from "./commands/profile-list.ts";
@@ -77,6 +84,8 @@ export function createProgram(context: Context): Command {
   program.addCommand(produce(context)).addCommand(consume(context)).addCommand(offsets(context));
   program.commandsGroup("Administration:");
   for (const command of administration(context)) program.addCommand(command);
+  program.commandsGroup("Operations:");
+  for (const command of operations(context)) program.addCommand(command);
   program.commandsGroup("Setup:");
   for (const command of setup(context)) program.addCommand(command);
 
@@ -135,12 +144,18 @@ function administration(context: Context): Command[] {
       quotaSet(context),
       quotaDelete(context),
     ]),
+  ];
+}
+
+function operations(context: Context): Command[] {
+  return [
     noun("cluster", "Inspect and manage brokers, leaders and upgrades.", [
       clusterHealth(context),
       clusterInfo(context),
       clusterEvents(context),
       clusterLogDirs(context),
       clusterConnections(context),
+      clusterBalance(context),
       clusterElectLeaders(context),
       clusterWait(context),
       clusterUnregister(context),
@@ -148,6 +163,14 @@ function administration(context: Context): Command[] {
     ]),
     noun("broker", "Take brokers out of service, for a while or for good.", [
       brokerCanStop(context),
+      brokerMaintenance(context),
+      brokerDrain(context),
+      brokerDecommission(context),
+    ]),
+    noun("partition", "Move partitions between brokers.", [
+      partitionMove(context),
+      partitionStatus(context),
+      partitionCancel(context),
     ]),
     noun("quorum", "Inspect and manage the controller quorum.", [
       quorumStatus(context),

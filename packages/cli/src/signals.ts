@@ -10,10 +10,10 @@ type StopSignal = keyof typeof exitCodeOf;
  * Runs `action` with an abort signal. The first SIGINT, SIGTERM or SIGHUP aborts it, with an `Exit`
  * as the reason. A second one rejects immediately, without waiting for `action`.
  */
-export async function interruptible(
+export async function interruptible<T>(
   { signals }: Pick<Context, "signals">,
-  action: (stop: AbortSignal) => Promise<void>,
-): Promise<void> {
+  action: (stop: AbortSignal) => Promise<T>,
+): Promise<T> {
   const stop = new AbortController();
   let giveUp: (reason: Exit) => void;
   const secondSignal = new Promise<never>((_, reject) => {
@@ -27,7 +27,7 @@ export async function interruptible(
   const names = Object.keys(exitCodeOf) as StopSignal[];
   for (const name of names) signals.on(name, onSignal);
   try {
-    await Promise.race([action(stop.signal), secondSignal]);
+    return await Promise.race([action(stop.signal), secondSignal]);
   } finally {
     for (const name of names) signals.off(name, onSignal);
   }

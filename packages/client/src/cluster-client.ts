@@ -121,7 +121,7 @@ export class ClusterClient implements ClientApi {
 
   admin(): Admin {
     this.#throwIfClosed();
-    return new ClusterAdmin({
+    return ClusterAdmin.create({
       runtime: this.#runtime,
       brokers: this.#brokers,
       metadata: this.#metadata,

@@ -24,6 +24,7 @@ export type * from "./types/diagnostics.ts";
 export type * from "./types/group.ts";
 export type * from "./types/group-admin.ts";
 export type * from "./types/health-admin.ts";
+export type * from "./types/move-admin.ts";
 export type * from "./types/producer.ts";
 export type * from "./types/quota-admin.ts";
 export type * from "./types/security.ts";

@@ -42,6 +42,12 @@ export const namesPerRequestMax = 2_000;
 export const partitionsPerRequestMax = 5_000;
 /** Topics or config resources per admin request. */
 export const changesPerRequestMax = 500;
+/** Moves per request, which is 300 kB with the longest topic names. */
+export const movesPerRequestMax = 1_000;
+/** How soon a wait for moves checks again: at first, usually, and in a slow or large cluster. */
+export const movePollMsMin = 25;
+export const movePollMsUsual = 500;
+export const movePollMsMax = 5_000;
 /** The number of groups that one admin call processes concurrently. */
 export const concurrentGroupsMax = 16;
 /** How long a health check or a summary waits for one broker, which may be frozen. */

@@ -4,6 +4,7 @@ import { EncodedMessage, encodedField } from "../src/encoded.ts";
 import { refusalOf } from "../src/entries.ts";
 import * as limits from "../src/limits.ts";
 import { sordini } from "../src/messages.ts";
+import { moveService } from "../src/move-service.ts";
 import { bytesOf } from "../src/serialized.ts";
 import {
   adminService,
@@ -111,6 +112,19 @@ const bounds: readonly Bound[] = [
     what: "endpoints",
     max: nodeResourcesMax,
     of: inner(1, 5),
+  },
+  { method: moveService.alterMoves, what: "partitions", max: partitions, of: list(1) },
+  {
+    method: moveService.alterMoves,
+    what: "replicas",
+    max: numbersPerRequestMax,
+    of: (count) => within(1, within(3, Buffer.alloc(count, 1))),
+  },
+  {
+    method: moveService.planBalance,
+    what: "brokers",
+    max: entriesPerRequestMax,
+    of: (count) => within(1, Buffer.alloc(count, 1)),
   },
   { method: controllerService.alterPartition, what: "partitions", max: partitions, of: list(3) },
   {

@@ -24,6 +24,7 @@ import {
   inspectionHandlers,
   lagHandlers,
   metricsPeerHandlers,
+  moveHandlers,
   nodeHandlers,
   quotaHandlers,
   replicationHandlers,
@@ -43,6 +44,7 @@ import {
   inspectionService,
   lagService,
   metricsPeerService,
+  moveService,
   nodeService,
   quotaService,
   replicationService,
@@ -214,6 +216,7 @@ function addServices(
     server.add(inspectionService, inspectionHandlers(broker.api, name));
     server.add(lagService, lagHandlers(broker.api, name));
     server.add(quotaService, quotaHandlers(broker.api, name));
+    server.add(moveService, moveHandlers(broker.api, name));
     server.add(connectionService, connectionHandlers(broker.api, name));
     kafka?.open(broker.api);
   }

@@ -10,7 +10,9 @@ import {
   type Uuid,
 } from "@sordini/base";
 import {
+  brokerModeOf,
   brokersOf,
+  isBalancing,
   checkConfigResource,
   type ConfigDefaults,
   type ConfigResource,
@@ -106,11 +108,16 @@ export class ClusterView implements MetadataView {
     for (const listener of this.#aclListeners) listener();
   }
 
+  get isBalancing(): boolean {
+    return isBalancing(this.image);
+  }
+
   brokers(): readonly BrokerDescription[] {
     return brokersOf(this.image).map(({ brokerId, rack, fenced, endpoints }) => ({
       nodeId: brokerId,
       rack,
       fenced,
+      mode: brokerModeOf(this.image, brokerId),
       endpoints,
     }));
   }

@@ -144,6 +144,7 @@ export type ListenerMetadata = Pick<
   | "controllerListenerName"
   | "metadataOffset"
   | "isEmpty"
+  | "isBalancing"
   | "brokers"
   | "endpointOf"
   | "topicName"

@@ -1,10 +1,10 @@
 import type { Command } from "commander";
-import type { Admin, TopicPartition } from "@sordini/client";
 import { type TopicsOrPartitions, topicsOrPartitions } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { write } from "../output/byte-sink.ts";
 import { throwFailed } from "../output/items.ts";
+import { partitionsOf } from "../partitions.ts";
 
 interface Options {
   readonly topic?: TopicsOrPartitions;
@@ -45,12 +45,4 @@ export function clusterElectLeaders(context: Context): Command {
         throwFailed(needed);
       });
     });
-}
-
-async function partitionsOf(admin: Admin, named: TopicsOrPartitions): Promise<TopicPartition[]> {
-  const topics = await admin.describeTopics(named.filter((each) => typeof each === "string"));
-  const ofTopics = topics.flatMap(({ name, partitions }) =>
-    partitions.map(({ partition }) => ({ topic: name, partition })),
-  );
-  return [...ofTopics, ...named.filter((each) => typeof each !== "string")];
 }

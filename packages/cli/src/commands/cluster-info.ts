@@ -11,7 +11,7 @@ const columns: readonly Column<BrokerDescription>[] = [
   { title: "BROKER", value: ({ nodeId }) => nodeId, align: "right" },
   { title: "ADDRESS", value: ({ host, port }) => `${host}:${port}` },
   { title: "RACK", value: ({ rack }) => rack },
-  { title: "STATE", value: ({ fenced }) => (fenced ? "fenced" : "active") },
+  { title: "STATE", value: stateOf },
   { title: "REPLICAS", value: ({ partitions }) => partitions, align: "right" },
   { title: "LEADERS", value: ({ leaders }) => leaders, align: "right" },
 ];
@@ -42,4 +42,10 @@ export function clusterInfo(context: Context): Command {
         });
       });
     });
+}
+
+/** Returns one word, so that awk can parse the table: `fenced`, `draining` or `fenced,draining`. */
+function stateOf({ fenced, mode }: BrokerDescription): string {
+  if (!fenced) return mode;
+  return mode === "active" ? "fenced" : `fenced,${mode}`;
 }

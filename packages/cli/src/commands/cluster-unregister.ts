@@ -1,5 +1,5 @@
 import type { Command } from "commander";
-import type { Admin, TopicPartition } from "@sordini/client";
+import type { Admin, BrokerDescription, TopicPartition } from "@sordini/client";
 import { wholeNumber } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -19,7 +19,9 @@ interface AtRiskPartition extends TopicPartition {
 export function clusterUnregister(context: Context): Command {
   return adminCommand("unregister", {
     summary:
-      "Unregister a broker that is gone for good or has lost its disk. It may rejoin empty.\n" +
+      "Unregister a broker that has lost its disk, so that it can rejoin empty.\n" +
+      "Its replicas stay assigned to it. To remove a broker for good, use `sordini broker " +
+      "decommission`.\n" +
       "If it has a partition's only in-sync replica, shows what is at risk and requires --yes.",
     examples: ["sordini cluster unregister 2", "sordini cluster unregister 2 --yes"],
   })
@@ -27,7 +29,9 @@ export function clusterUnregister(context: Context): Command {
     .option("--yes", "Accept the loss of records that only this broker has")
     .action(async (broker: number, options: { readonly yes?: boolean }, command: Command) => {
       await withAdmin(context, command, async (admin) => {
-        const atRisk = await findAtRisk(admin, broker);
+        const { brokers } = await admin.describeCluster();
+        const { partitions: replicaCount } = stoppedBroker(brokers, broker);
+        const atRisk = await findAtRisk(admin, broker, brokers);
         if (atRisk.length > 0) await write(context.stdout, description(broker, atRisk));
         if (atRisk.length > 0 && options.yes !== true) {
           await write(context.stdout, "\nNothing was changed. Run again with --yes to proceed.\n");
@@ -36,17 +40,32 @@ export function clusterUnregister(context: Context): Command {
         await electSuccessors(admin, atRisk);
         await admin.unregisterBroker(broker);
         await write(context.stdout, `unregistered broker ${broker}\n`);
+        if (replicaCount > 0) context.stderr.write(leftBehind(broker, replicaCount));
       });
     });
 }
 
-async function findAtRisk(admin: Admin, broker: number): Promise<readonly AtRiskPartition[]> {
-  const [topics, { brokers }] = await Promise.all([admin.listTopics(), admin.describeCluster()]);
+function stoppedBroker(brokers: readonly BrokerDescription[], broker: number): BrokerDescription {
   const known = brokers.find(({ nodeId }) => nodeId === broker);
   if (known === undefined) throw new UserError(`broker ${broker} is not registered`);
-  if (!known.fenced) {
-    throw new UserError(`broker ${broker} is active. Stop it before you unregister it.`);
-  }
+  if (known.fenced) return known;
+  throw new UserError(`broker ${broker} is active. Stop it before you unregister it.`);
+}
+
+function leftBehind(broker: number, replicaCount: number): string {
+  const replicas = counted(replicaCount, "replica is", "replicas are");
+  return (
+    `sordini: warning: ${replicas} still assigned to broker ${broker}. Start a broker with that ` +
+    "id, or run `sordini cluster balance` to use the other brokers instead.\n"
+  );
+}
+
+async function findAtRisk(
+  admin: Admin,
+  broker: number,
+  brokers: readonly BrokerDescription[],
+): Promise<readonly AtRiskPartition[]> {
+  const topics = await admin.listTopics();
   const isLive = (id: number) => brokers.some(({ nodeId, fenced }) => nodeId === id && !fenced);
   const described = await admin.describeTopics(topics.map(({ name }) => name));
   return described.flatMap(({ name, partitions }) =>

@@ -77,7 +77,7 @@ async function checkReadiness(
   if (topics === null) return notYet("topics are being deleted");
   const behind = partitionsWhere(
     topics,
-    ({ leader, isr, replicas }) => leader === null || isr.length < replicas.length,
+    (each) => each.leader === null || expectedReplicas(each).some((id) => !each.isr.includes(id)),
   );
   if (behind.length > 0) {
     return notYet(`${counted(behind.length, "partition")} not in sync, such as ${behind[0]}`);
@@ -111,11 +111,16 @@ async function offlineReplicas(
   return responses.flatMap(({ nodeId, logDirs }) => {
     const online = logDirs.flatMap((each) => (each.online ? each.replicas : []));
     const served = new Set(online.map(({ topic, partition }) => `${topic}-${partition}`));
-    const missing = partitionsWhere(topics, ({ replicas }) => replicas.includes(nodeId)).filter(
-      (name) => !served.has(name),
-    );
+    const missing = partitionsWhere(topics, (each) =>
+      expectedReplicas(each).includes(nodeId),
+    ).filter((name) => !served.has(name));
     return missing.map((name) => `${name} on broker ${nodeId}`);
   });
+}
+
+/** A replica that a move is still copying does not count as missing. */
+function expectedReplicas({ replicas, adding }: PartitionDescription): readonly number[] {
+  return replicas.filter((id) => !adding.includes(id));
 }
 
 /** Returns the names of the partitions that satisfy `predicate`. */

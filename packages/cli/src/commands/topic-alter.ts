@@ -1,53 +1,82 @@
 import type { Command } from "commander";
-import type { ConfigChange } from "@sordini/client";
+import type { Admin, ConfigChange, ReplicaChange } from "@sordini/client";
 import { collected, setting, wholeNumber } from "../arguments.ts";
-import { adminCommand, withAdmin } from "../command.ts";
+import { withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
+import { movesTo } from "../moves/changes.ts";
+import { conclude, follow, moveCommand, type MoveCommandOptions } from "../moves/command.ts";
+import { changeColumns } from "../moves/tables.ts";
 import { write } from "../output/byte-sink.ts";
+import { printObject } from "../output/listing.ts";
+import { formatTable } from "../output/table.ts";
 
-interface Options {
+interface Options extends MoveCommandOptions {
   readonly partitions?: number;
+  readonly replicationFactor?: number;
   readonly config?: readonly (readonly [key: string, value: string])[];
   readonly resetConfig?: readonly string[];
-  readonly dryRun?: boolean;
 }
 
 /** `sordini topic alter NAME` */
 export function topicAlter(context: Context): Command {
-  return adminCommand("alter", {
-    summary: "Add partitions to a topic, or change its settings.",
+  return moveCommand("alter", {
+    summary: "Change a topic's number of partitions, its replication factor or its settings.",
     examples: [
       "sordini topic alter flights --partitions 6",
+      "sordini topic alter flights --replication-factor 3",
       "sordini topic alter flights --config retention.ms=86400000 --reset-config segment.bytes",
     ],
   })
     .argument("<name>")
     .option("--partitions <count>", "Increase the partition count to this total", wholeNumber(1))
+    .option(
+      "--replication-factor <count>",
+      "Add or remove replicas until each partition has this many",
+      wholeNumber(1, 2 ** 15 - 1),
+    )
     .option("--config <key=value>", "Change a setting; repeatable", collected(setting))
     .option(
       "--reset-config <key>",
       "Restore a setting's default; repeatable",
       collected((key) => key),
     )
-    .option("--dry-run", "Validate the change without applying it")
     .action(async (name: string, options: Options, command: Command) => {
-      const { partitions, dryRun = false } = options;
-      const changes = configChanges(name, options);
-      if (partitions === undefined && changes.length === 0) {
-        command.error("error: nothing to change. Use --partitions, --config or --reset-config.");
+      const { partitions, replicationFactor, dryRun = false, output } = options;
+      const kindCount =
+        [partitions, replicationFactor].filter((each) => each !== undefined).length +
+        Math.min(1, configChanges(name, options).length);
+      if (kindCount === 0) {
+        command.error(
+          "error: nothing to change. Use --partitions, --replication-factor, --config or " +
+            "--reset-config.",
+        );
       }
       await withAdmin(context, command, async (admin) => {
-        const growth = partitions === undefined ? null : [{ name, count: partitions }];
-        const check = { validateOnly: dryRun };
-        if (changes.length > 0) {
-          // Validate the count first, so that a failure does not leave the settings changed.
-          if (growth !== null) await admin.createPartitions(growth, { validateOnly: true });
-          await admin.alterConfigs(changes, check);
+        // Validate all changes first, so that a failure does not leave some of them applied.
+        if (kindCount > 1 && !dryRun) await alter(admin, name, { ...options, dryRun: true });
+        const moves = await alter(admin, name, options);
+        if (output !== "table") {
+          await printObject(context, output, { object: { name, moves }, text: () => "" });
+        } else if (moves.length > 0) {
+          await write(context.stdout, formatTable(changeColumns, moves, context.stdout));
         }
-        if (growth !== null) await admin.createPartitions(growth, check);
-        await write(context.stdout, `${dryRun ? "would alter" : "altered"} topic ${name}\n`);
+        const done = `${dryRun ? "would alter" : "altered"} topic ${name}`;
+        if (moves.length === 0) await conclude(context, output, done);
+        else await follow(context, options, movesTo(admin, moves, done));
       });
     });
+}
+
+/** Returns the moves that a new replication factor needs. */
+async function alter(admin: Admin, name: string, options: Options): Promise<ReplicaChange[]> {
+  const { partitions, replicationFactor, dryRun = false } = options;
+  const check = { validateOnly: dryRun };
+  const changes = configChanges(name, options);
+  if (changes.length > 0) await admin.alterConfigs(changes, check);
+  if (partitions !== undefined) await admin.createPartitions([{ name, count: partitions }], check);
+  if (replicationFactor === undefined) return [];
+  const results = await admin.alterReplicationFactor(name, replicationFactor, check);
+  return results.filter(({ from, to }) => from.length !== to.length);
 }
 
 function configChanges(name: string, { config = [], resetConfig = [] }: Options): ConfigChange[] {

@@ -20,6 +20,11 @@ const partitionColumns: readonly Column<PartitionDescription>[] = [
   { title: "ISR", value: ({ isr }) => isr.join(",") },
 ];
 
+const moveColumns: readonly Column<PartitionDescription>[] = [
+  { title: "ADDING", value: ({ adding }) => adding.join(",") },
+  { title: "REMOVING", value: ({ removing }) => removing.join(",") },
+];
+
 const configColumns: readonly Column<ConfigEntry>[] = [
   { title: "CONFIG", value: ({ key }) => key },
   { title: "VALUE", value: ({ value }) => value },
@@ -76,9 +81,11 @@ function describe(
 ): string {
   const changed = (configs ?? []).filter(({ source }) => source !== "default");
   const heading = `topic ${name}, ${counted(partitions.length, "partition")}, id ${topicId}`;
+  const isMoving = partitions.some(({ adding, removing }) => adding.length + removing.length > 0);
+  const columns = isMoving ? [...partitionColumns, ...moveColumns] : partitionColumns;
   return [
     `${heading}\n`,
-    formatTable(partitionColumns, partitions, stdout),
+    formatTable(columns, partitions, stdout),
     ...(changed.length === 0 ? [] : [formatTable(configColumns, changed, stdout)]),
     ...(configs === null ? [hiddenConfigsNote] : []),
   ].join("\n");

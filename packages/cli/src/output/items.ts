@@ -9,7 +9,7 @@ import { write } from "./byte-sink.ts";
 export async function printEach<T>(
   call: Promise<readonly T[]>,
   print: (values: readonly T[]) => Promise<void>,
-): Promise<void> {
+): Promise<readonly T[]> {
   const values = await call.catch(async (failure: unknown) => {
     const { items = [] } = failure as SordiniError;
     const done = items.filter(({ error }) => error === null);
@@ -17,16 +17,17 @@ export async function printEach<T>(
     throw failure;
   });
   await print(values);
+  return values;
 }
 
 /** Like `printEach`, for a call without results. Prints one line per name. */
-export function printDone(
+export async function printDone(
   { stdout }: Pick<Context, "stdout">,
   call: Promise<void>,
   { names, line }: { readonly names: readonly string[]; readonly line: (name: string) => string },
 ): Promise<void> {
   const named = call.then(() => names);
-  return printEach(named, (done) => write(stdout, done.map((name) => `${line(name)}\n`).join("")));
+  await printEach(named, (done) => write(stdout, done.map((name) => `${line(name)}\n`).join("")));
 }
 
 /** Throws the errors of all results that have one. */

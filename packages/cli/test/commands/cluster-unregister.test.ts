@@ -9,6 +9,7 @@ const broker = (nodeId: number, fenced: boolean) => ({
   port: 9092,
   rack: null,
   fenced,
+  mode: "active" as const,
   partitions: 1,
   leaders: 0,
 });
@@ -18,7 +19,7 @@ async function unregister(others: readonly number[]) {
   const done: string[] = [];
   const partitions = [
     { partition: 0, leader: null, leaderEpoch: 3, replicas: [2, ...others], isr: [2] },
-  ];
+  ].map((partition) => ({ ...partition, adding: [], removing: [] }));
   const admin: Partial<Admin> = {
     listTopics: async () => [
       { name: "orders", topicId: "id", partitions: 1, replicationFactor: 2 },

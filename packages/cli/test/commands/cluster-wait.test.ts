@@ -9,6 +9,7 @@ interface State {
   readonly fenced: readonly number[];
   readonly leader: number | null;
   readonly isr: readonly number[];
+  readonly adding?: readonly number[];
   /** The last contact of the voter on node 2. */
   readonly lastContactMs?: number;
   readonly observers?: readonly number[];
@@ -40,6 +41,7 @@ function wait(states: State[], timeout: string, ...more: string[]) {
         rack: null,
         partitions: 1,
         leaders: 0,
+        mode: "active" as const,
         fenced: state.fenced.includes(nodeId),
       }));
       return {
@@ -87,7 +89,8 @@ function wait(states: State[], timeout: string, ...more: string[]) {
     listTopics: async () => [{ ...topic, partitions: 1, replicationFactor: 2 }],
     describeTopics: async () => {
       if (state.isDeleted === true) throw gone;
-      const partitions = [{ ...state, partition: 0, leaderEpoch: 0, replicas: [1, 2] }];
+      const assignment = { replicas: [1, 2], adding: state.adding ?? [], removing: [] };
+      const partitions = [{ ...state, partition: 0, leaderEpoch: 0, ...assignment }];
       return [{ ...topic, partitions }];
     },
   };
@@ -105,6 +108,11 @@ test("exits once the last replica has caught up", async () => {
   const stdout = "2 brokers active, all replicas in sync\n";
   expect(await wait(states, "30s")).toMatchObject({ exitCode: 0, stdout });
   expect(states).toEqual([]);
+});
+
+test("O10: does not wait for a replica that a move is adding", async () => {
+  const moving = { ...healthy, isr: [1], adding: [2], corruptOn: 2 };
+  expect(await wait([moving], "1ms")).toMatchObject({ exitCode: 0 });
 });
 
 test("relies on metadata for a broker that the CLI cannot reach", async () => {

@@ -86,7 +86,7 @@ test("sordini topic describe shows partitions and non-default settings", async (
         partitions: [
           { partition: 0, leader: 1, leaderEpoch: 4, replicas: [1, 2], isr: [1] },
           { partition: 1, leader: null, leaderEpoch: 5, replicas: [2, 1], isr: [] },
-        ],
+        ].map((partition) => ({ ...partition, adding: [], removing: [] })),
       },
     ],
     describeConfigs: async ([resource]) => [
@@ -116,7 +116,14 @@ test("sordini topic describe shows partitions and non-default settings", async (
 });
 
 test("sordini cluster info shows the brokers and the active controller", async () => {
-  const broker = { nodeId: 1, host: "127.0.0.1", port: 9092, rack: null, fenced: false };
+  const broker = {
+    nodeId: 1,
+    host: "127.0.0.1",
+    port: 9092,
+    rack: null,
+    fenced: false,
+    mode: "active",
+  } as const;
   const describeCluster = async () => ({
     clusterId: "c-1",
     controllerId: 2,
@@ -236,7 +243,8 @@ describe("changes", () => {
   test("sordini topic alter changes settings and adds partitions", async () => {
     const requested: unknown[] = [];
     const admin: Partial<Admin> = {
-      alterConfigs: async (changes) => void requested.push(changes),
+      alterConfigs: async (changes, how) =>
+        void requested.push(how?.validateOnly ? "tried" : changes),
       createPartitions: async (topics, how) =>
         void requested.push(how?.validateOnly ? "tried" : topics),
     };
@@ -245,6 +253,7 @@ describe("changes", () => {
     expect(stdout).toBe("altered topic flights\n");
     const resource = { type: "topic", name: "flights" };
     expect(requested).toEqual([
+      "tried",
       "tried",
       [
         { resource, key: "a", value: "1" },

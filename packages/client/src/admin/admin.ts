@@ -49,6 +49,7 @@ import type {
   ResetOffset,
 } from "../types/group-admin.ts";
 import type { HealthOptions } from "../types/health-admin.ts";
+import type { MoveAdmin } from "../types/move-admin.ts";
 import type { QuotaChange, QuotaDescription, QuotaEntity } from "../types/quota-admin.ts";
 import type { TransactionDescription, TransactionFilter } from "../types/transaction-admin.ts";
 import type { NewUser, UserDescription } from "../types/user-admin.ts";
@@ -69,6 +70,7 @@ import { deleteGroupOffsets, isCommitted, storedOffsets } from "./group-offsets.
 import { deleteGroup, describeGroup, eachGroup, listGroups } from "./groups.ts";
 import { sendInChunks, throwIfFailed, valuesOf } from "./items.ts";
 import { expandPartitions } from "../cluster/topic-partitions.ts";
+import { moveAdmin } from "./moves/move-admin.ts";
 import { alterQuotas, describeQuotas } from "./quotas.ts";
 import { describeGroupLag } from "./group-lag.ts";
 import { summarizeGroups } from "./group-survey.ts";
@@ -116,7 +118,7 @@ const configChunks = {
 };
 
 /** Implements `Admin` on top of the client's shared connections and metadata. */
-export class ClusterAdmin implements Admin {
+export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
   readonly #context: AdminContext;
   readonly #waits: WaitReporter;
   readonly #calls: AdminCalls = {
@@ -125,7 +127,13 @@ export class ClusterAdmin implements Admin {
       this.#call(method, { ...(request as object), timeoutMs: this.#timeoutMs } as typeof request),
   };
 
-  constructor(context: AdminContext) {
+  /** Returns an admin that also has the methods which are implemented outside this class. */
+  static create(context: AdminContext): Admin {
+    const admin = new ClusterAdmin(context);
+    return Object.assign(admin, moveAdmin({ ...context, admin, calls: admin.#calls }));
+  }
+
+  private constructor(context: AdminContext) {
     const { runtime, onWaiting } = context;
     this.#context = context;
     // A failure while reporting a wait must not fail the admin call.
@@ -235,7 +243,10 @@ export class ClusterAdmin implements Admin {
   }
 
   async describeCluster(): Promise<ClusterDescription> {
-    return toCluster(await this.#call(adminService.describeCluster, {}, readOnlyCall));
+    const cluster = toCluster(await this.#call(adminService.describeCluster, {}, readOnlyCall));
+    // An admin must outlive its bootstrap broker, which may be the one that it decommissions.
+    this.#context.brokers.setBrokers(cluster.brokers.filter(({ host }) => host !== ""));
+    return cluster;
   }
 
   async describeQuorum(): Promise<QuorumDescription> {

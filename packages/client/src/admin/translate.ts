@@ -5,6 +5,7 @@ import { checkArray, checkTypes, checkOptionNames } from "../options.ts";
 import type {
   Admin,
   BrokerDescription,
+  BrokerMode,
   ClusterDescription,
   ConfigChange,
   ConfigResource,
@@ -97,7 +98,8 @@ export function toChange(change: ConfigChange) {
 }
 
 export function toListing({ name, topicId, partitions }: Metadata["topics"][number]): TopicListing {
-  const replicationFactor = partitions[0]?.replicas.length ?? 0;
+  const { replicas = [], removing = [] } = partitions[0] ?? {};
+  const replicationFactor = replicas.length - removing.length;
   return { name, topicId, partitions: partitions.length, replicationFactor };
 }
 
@@ -107,12 +109,14 @@ export function toDescription(topic: Metadata["topics"][number]): TopicDescripti
     name,
     topicId,
     partitions: partitions
-      .map(({ partition, leaderId, leaderEpoch, replicas, isr }) => ({
+      .map(({ partition, leaderId, leaderEpoch, replicas, isr, adding, removing }) => ({
         partition,
         leader: leaderId < 0 ? null : leaderId,
         leaderEpoch,
         replicas,
         isr,
+        adding,
+        removing,
       }))
       .toSorted((a, b) => a.partition - b.partition),
   };
@@ -120,7 +124,9 @@ export function toDescription(topic: Metadata["topics"][number]): TopicDescripti
 
 function toBroker(broker: Cluster["brokers"][number]): BrokerDescription {
   const { nodeId, host, port, rack, fenced, partitions, leaders } = broker;
-  return { nodeId, host, port, rack: rack === "" ? null : rack, fenced, partitions, leaders };
+  // An older broker does not report modes.
+  const mode = (broker.mode || "active") as BrokerMode;
+  return { nodeId, host, port, rack: rack || null, fenced, mode, partitions, leaders };
 }
 
 export function toCluster(cluster: Cluster): ClusterDescription {

@@ -58,7 +58,9 @@ export class Brokers {
     const { bootstrap, connections } = this.#options;
     connections.retainOnly([...registered, ...bootstrap]);
     const current = this.#current();
-    const live = registered.filter(({ fenced }) => !fenced).map(({ host, port }) => ({ host, port }));
+    const live = registered
+      .filter(({ fenced }) => !fenced)
+      .map(({ host, port }) => ({ host, port }));
     const all = new Map([...live, ...bootstrap].map((a) => [formatEndpoint(a), a]));
     this.#addresses = [...all.values()];
     const at = this.#addresses.findIndex((a) => formatEndpoint(a) === formatEndpoint(current));

@@ -20,7 +20,8 @@ export interface TopicInfo {
   readonly partitions: readonly PartitionInfo[];
 }
 
-export interface PartitionInfo extends Omit<PartitionDescription, "leader"> {
+export interface PartitionInfo
+  extends Omit<PartitionDescription, "leader" | "adding" | "removing"> {
   /** -1 while there is no leader. */
   readonly leaderId: number;
 }

@@ -2,6 +2,7 @@ import type { SordiniError } from "../errors.ts";
 import type { AclAdmin } from "./acl-admin.ts";
 import type { ChangeOptions } from "./change-options.ts";
 import type { EventAdmin } from "./event-admin.ts";
+import type { MoveAdmin } from "./move-admin.ts";
 import type { QuotaAdmin } from "./quota-admin.ts";
 import type { BrokerConnections, ConnectionFilter } from "./connection-admin.ts";
 import type { TopicDefinition, TopicPartition } from "./topic.ts";
@@ -75,6 +76,10 @@ export interface PartitionDescription {
   readonly replicas: readonly number[];
   /** The broker ids of the in-sync replicas. */
   readonly isr: readonly number[];
+  /** Those of `replicas` that a running move is adding. They are not expected to be in sync. */
+  readonly adding: readonly number[];
+  /** Those of `replicas` that a running move will remove. */
+  readonly removing: readonly number[];
 }
 
 /** A topic, group or broker, or the cluster as a whole, whose settings are read or changed. */
@@ -148,11 +153,18 @@ export interface BrokerDescription {
   readonly rack: string | null;
   /** True while the broker is down, starting or shutting down. */
   readonly fenced: boolean;
+  readonly mode: BrokerMode;
   /** The number of replicas on this broker. */
   readonly partitions: number;
   /** The number of partitions that this broker leads. */
   readonly leaders: number;
 }
+
+/**
+ * What an operator has decided about a broker, whether or not it is running. In "maintenance" it
+ * gives up leadership, and while "draining" it also gives up its replicas.
+ */
+export type BrokerMode = "active" | "maintenance" | "draining";
 
 /** The state of the controllers' Raft quorum. */
 export interface QuorumDescription {
@@ -263,6 +275,7 @@ export interface Admin
   extends AclAdmin,
     EventAdmin,
     HealthAdmin,
+    MoveAdmin,
     UserAdmin,
     QuotaAdmin,
     AsyncDisposable {

@@ -11,7 +11,10 @@ import type { Connection } from "../../src/runtime/transport.ts";
 /** Returns the brokers h:1 and h:2, whose unary calls are handled by `respond`. */
 function twoBrokers(respond: (address: Address) => object, closed: number[] = []): Brokers {
   const connect = (address: Address) =>
-    ({ unary: async () => respond(address), close: () => closed.push(address.port) }) as unknown as Connection;
+    ({
+      unary: async () => respond(address),
+      close: () => closed.push(address.port),
+    }) as unknown as Connection;
   const system = systemRuntime({ clientId: "test", connectTimeoutMs: 1_000 });
   const runtime = { ...system, transport: { connect } };
   return new Brokers({

@@ -121,6 +121,9 @@ function encodeMissing({ name, error, message: errorMessage }: MissingTopic): Ui
   return encodedField(topicsField, [topic.finish()]);
 }
 
-function toMessage({ partition, leader, leaderEpoch, replicas, isr }: PartitionDescription) {
-  return { partition, leaderId: leader, leaderEpoch, replicas: [...replicas], isr: [...isr] };
+function toMessage(description: PartitionDescription) {
+  const { partition, leader: leaderId, leaderEpoch, replicas, isr, reassignment } = description;
+  const message = { partition, leaderId, leaderEpoch, replicas: [...replicas], isr: [...isr] };
+  if (reassignment === undefined) return message;
+  return { ...message, adding: [...reassignment.adding], removing: [...reassignment.removing] };
 }

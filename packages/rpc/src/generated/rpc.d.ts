@@ -7493,6 +7493,9 @@ export namespace sordini {
                 /** ClusterBroker leaders. */
                 leaders: number;
 
+                /** ClusterBroker mode. */
+                mode: string;
+
                 /**
                  * Creates a new ClusterBroker instance using the specified properties.
                  * @param [properties] Properties to set
@@ -7545,6 +7548,9 @@ export namespace sordini {
 
                     /** ClusterBroker leaders */
                     leaders?: (number|null);
+
+                    /** ClusterBroker mode */
+                    mode?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -14266,6 +14272,1700 @@ export namespace sordini {
 
                 /** Shape of a Sample. */
                 type $Shape = sordini.operations.v1.Sample.$Properties;
+            }
+
+            /**
+             * Properties of an AlterMovesRequest.
+             * @deprecated Use sordini.operations.v1.AlterMovesRequest.$Properties instead.
+             */
+            interface IAlterMovesRequest extends sordini.operations.v1.AlterMovesRequest.$Properties {
+            }
+
+            /** Represents an AlterMovesRequest. */
+            class AlterMovesRequest {
+
+                /**
+                 * Constructs a new AlterMovesRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.AlterMovesRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AlterMovesRequest partitions. */
+                partitions: sordini.operations.v1.MoveTarget.$Properties[];
+
+                /** AlterMovesRequest allowReplicationFactorChange. */
+                allowReplicationFactorChange: boolean;
+
+                /** AlterMovesRequest validateOnly. */
+                validateOnly: boolean;
+
+                /** AlterMovesRequest timeoutMs. */
+                timeoutMs: number;
+
+                /**
+                 * Creates a new AlterMovesRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AlterMovesRequest instance
+                 */
+                static create(properties: sordini.operations.v1.AlterMovesRequest.$Shape): sordini.operations.v1.AlterMovesRequest & sordini.operations.v1.AlterMovesRequest.$Shape;
+                static create(properties?: sordini.operations.v1.AlterMovesRequest.$Properties): sordini.operations.v1.AlterMovesRequest;
+
+                /**
+                 * Encodes the specified AlterMovesRequest message. Does not implicitly {@link sordini.operations.v1.AlterMovesRequest.verify|verify} messages.
+                 * @param message AlterMovesRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.AlterMovesRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AlterMovesRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.AlterMovesRequest & sordini.operations.v1.AlterMovesRequest.$Shape} AlterMovesRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.AlterMovesRequest & sordini.operations.v1.AlterMovesRequest.$Shape;
+            }
+
+            namespace AlterMovesRequest {
+
+                /** Properties of an AlterMovesRequest. */
+                interface $Properties {
+
+                    /** AlterMovesRequest partitions */
+                    partitions?: (sordini.operations.v1.MoveTarget.$Properties[]|null);
+
+                    /** AlterMovesRequest allowReplicationFactorChange */
+                    allowReplicationFactorChange?: (boolean|null);
+
+                    /** AlterMovesRequest validateOnly */
+                    validateOnly?: (boolean|null);
+
+                    /** AlterMovesRequest timeoutMs */
+                    timeoutMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AlterMovesRequest. */
+                type $Shape = sordini.operations.v1.AlterMovesRequest.$Properties;
+            }
+
+            /**
+             * Properties of an AlterMovesResponse.
+             * @deprecated Use sordini.operations.v1.AlterMovesResponse.$Properties instead.
+             */
+            interface IAlterMovesResponse extends sordini.operations.v1.AlterMovesResponse.$Properties {
+            }
+
+            /** Represents an AlterMovesResponse. */
+            class AlterMovesResponse {
+
+                /**
+                 * Constructs a new AlterMovesResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.AlterMovesResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AlterMovesResponse partitions. */
+                partitions: sordini.operations.v1.ReplicaChange.$Properties[];
+
+                /**
+                 * Creates a new AlterMovesResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AlterMovesResponse instance
+                 */
+                static create(properties: sordini.operations.v1.AlterMovesResponse.$Shape): sordini.operations.v1.AlterMovesResponse & sordini.operations.v1.AlterMovesResponse.$Shape;
+                static create(properties?: sordini.operations.v1.AlterMovesResponse.$Properties): sordini.operations.v1.AlterMovesResponse;
+
+                /**
+                 * Encodes the specified AlterMovesResponse message. Does not implicitly {@link sordini.operations.v1.AlterMovesResponse.verify|verify} messages.
+                 * @param message AlterMovesResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.AlterMovesResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AlterMovesResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.AlterMovesResponse & sordini.operations.v1.AlterMovesResponse.$Shape} AlterMovesResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.AlterMovesResponse & sordini.operations.v1.AlterMovesResponse.$Shape;
+            }
+
+            namespace AlterMovesResponse {
+
+                /** Properties of an AlterMovesResponse. */
+                interface $Properties {
+
+                    /** AlterMovesResponse partitions */
+                    partitions?: (sordini.operations.v1.ReplicaChange.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AlterMovesResponse. */
+                type $Shape = sordini.operations.v1.AlterMovesResponse.$Properties;
+            }
+
+            /**
+             * Properties of a MoveTarget.
+             * @deprecated Use sordini.operations.v1.MoveTarget.$Properties instead.
+             */
+            interface IMoveTarget extends sordini.operations.v1.MoveTarget.$Properties {
+            }
+
+            /** Represents a MoveTarget. */
+            class MoveTarget {
+
+                /**
+                 * Constructs a new MoveTarget.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.MoveTarget.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** MoveTarget topic. */
+                topic: string;
+
+                /** MoveTarget partition. */
+                partition: number;
+
+                /** MoveTarget replicas. */
+                replicas: number[];
+
+                /** MoveTarget cancel. */
+                cancel: boolean;
+
+                /**
+                 * Creates a new MoveTarget instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns MoveTarget instance
+                 */
+                static create(properties: sordini.operations.v1.MoveTarget.$Shape): sordini.operations.v1.MoveTarget & sordini.operations.v1.MoveTarget.$Shape;
+                static create(properties?: sordini.operations.v1.MoveTarget.$Properties): sordini.operations.v1.MoveTarget;
+
+                /**
+                 * Encodes the specified MoveTarget message. Does not implicitly {@link sordini.operations.v1.MoveTarget.verify|verify} messages.
+                 * @param message MoveTarget message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.MoveTarget.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a MoveTarget message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.MoveTarget & sordini.operations.v1.MoveTarget.$Shape} MoveTarget
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.MoveTarget & sordini.operations.v1.MoveTarget.$Shape;
+            }
+
+            namespace MoveTarget {
+
+                /** Properties of a MoveTarget. */
+                interface $Properties {
+
+                    /** MoveTarget topic */
+                    topic?: (string|null);
+
+                    /** MoveTarget partition */
+                    partition?: (number|null);
+
+                    /** MoveTarget replicas */
+                    replicas?: (number[]|null);
+
+                    /** MoveTarget cancel */
+                    cancel?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a MoveTarget. */
+                type $Shape = sordini.operations.v1.MoveTarget.$Properties;
+            }
+
+            /**
+             * Properties of an AlterReplicationFactorRequest.
+             * @deprecated Use sordini.operations.v1.AlterReplicationFactorRequest.$Properties instead.
+             */
+            interface IAlterReplicationFactorRequest extends sordini.operations.v1.AlterReplicationFactorRequest.$Properties {
+            }
+
+            /** Represents an AlterReplicationFactorRequest. */
+            class AlterReplicationFactorRequest {
+
+                /**
+                 * Constructs a new AlterReplicationFactorRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.AlterReplicationFactorRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AlterReplicationFactorRequest topic. */
+                topic: string;
+
+                /** AlterReplicationFactorRequest replicationFactor. */
+                replicationFactor: number;
+
+                /** AlterReplicationFactorRequest validateOnly. */
+                validateOnly: boolean;
+
+                /** AlterReplicationFactorRequest timeoutMs. */
+                timeoutMs: number;
+
+                /**
+                 * Creates a new AlterReplicationFactorRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AlterReplicationFactorRequest instance
+                 */
+                static create(properties: sordini.operations.v1.AlterReplicationFactorRequest.$Shape): sordini.operations.v1.AlterReplicationFactorRequest & sordini.operations.v1.AlterReplicationFactorRequest.$Shape;
+                static create(properties?: sordini.operations.v1.AlterReplicationFactorRequest.$Properties): sordini.operations.v1.AlterReplicationFactorRequest;
+
+                /**
+                 * Encodes the specified AlterReplicationFactorRequest message. Does not implicitly {@link sordini.operations.v1.AlterReplicationFactorRequest.verify|verify} messages.
+                 * @param message AlterReplicationFactorRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.AlterReplicationFactorRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AlterReplicationFactorRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.AlterReplicationFactorRequest & sordini.operations.v1.AlterReplicationFactorRequest.$Shape} AlterReplicationFactorRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.AlterReplicationFactorRequest & sordini.operations.v1.AlterReplicationFactorRequest.$Shape;
+            }
+
+            namespace AlterReplicationFactorRequest {
+
+                /** Properties of an AlterReplicationFactorRequest. */
+                interface $Properties {
+
+                    /** AlterReplicationFactorRequest topic */
+                    topic?: (string|null);
+
+                    /** AlterReplicationFactorRequest replicationFactor */
+                    replicationFactor?: (number|null);
+
+                    /** AlterReplicationFactorRequest validateOnly */
+                    validateOnly?: (boolean|null);
+
+                    /** AlterReplicationFactorRequest timeoutMs */
+                    timeoutMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AlterReplicationFactorRequest. */
+                type $Shape = sordini.operations.v1.AlterReplicationFactorRequest.$Properties;
+            }
+
+            /**
+             * Properties of an AlterReplicationFactorResponse.
+             * @deprecated Use sordini.operations.v1.AlterReplicationFactorResponse.$Properties instead.
+             */
+            interface IAlterReplicationFactorResponse extends sordini.operations.v1.AlterReplicationFactorResponse.$Properties {
+            }
+
+            /** Represents an AlterReplicationFactorResponse. */
+            class AlterReplicationFactorResponse {
+
+                /**
+                 * Constructs a new AlterReplicationFactorResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.AlterReplicationFactorResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AlterReplicationFactorResponse partitions. */
+                partitions: sordini.operations.v1.ReplicaChange.$Properties[];
+
+                /**
+                 * Creates a new AlterReplicationFactorResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AlterReplicationFactorResponse instance
+                 */
+                static create(properties: sordini.operations.v1.AlterReplicationFactorResponse.$Shape): sordini.operations.v1.AlterReplicationFactorResponse & sordini.operations.v1.AlterReplicationFactorResponse.$Shape;
+                static create(properties?: sordini.operations.v1.AlterReplicationFactorResponse.$Properties): sordini.operations.v1.AlterReplicationFactorResponse;
+
+                /**
+                 * Encodes the specified AlterReplicationFactorResponse message. Does not implicitly {@link sordini.operations.v1.AlterReplicationFactorResponse.verify|verify} messages.
+                 * @param message AlterReplicationFactorResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.AlterReplicationFactorResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AlterReplicationFactorResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.AlterReplicationFactorResponse & sordini.operations.v1.AlterReplicationFactorResponse.$Shape} AlterReplicationFactorResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.AlterReplicationFactorResponse & sordini.operations.v1.AlterReplicationFactorResponse.$Shape;
+            }
+
+            namespace AlterReplicationFactorResponse {
+
+                /** Properties of an AlterReplicationFactorResponse. */
+                interface $Properties {
+
+                    /** AlterReplicationFactorResponse partitions */
+                    partitions?: (sordini.operations.v1.ReplicaChange.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AlterReplicationFactorResponse. */
+                type $Shape = sordini.operations.v1.AlterReplicationFactorResponse.$Properties;
+            }
+
+            /**
+             * Properties of a ReplicaChange.
+             * @deprecated Use sordini.operations.v1.ReplicaChange.$Properties instead.
+             */
+            interface IReplicaChange extends sordini.operations.v1.ReplicaChange.$Properties {
+            }
+
+            /** Represents a ReplicaChange. */
+            class ReplicaChange {
+
+                /**
+                 * Constructs a new ReplicaChange.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.ReplicaChange.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ReplicaChange topic. */
+                topic: string;
+
+                /** ReplicaChange partition. */
+                partition: number;
+
+                /** ReplicaChange errorCode. */
+                errorCode: number;
+
+                /** ReplicaChange errorMessage. */
+                errorMessage: string;
+
+                /** ReplicaChange from. */
+                from: number[];
+
+                /** ReplicaChange to. */
+                to: number[];
+
+                /**
+                 * Creates a new ReplicaChange instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ReplicaChange instance
+                 */
+                static create(properties: sordini.operations.v1.ReplicaChange.$Shape): sordini.operations.v1.ReplicaChange & sordini.operations.v1.ReplicaChange.$Shape;
+                static create(properties?: sordini.operations.v1.ReplicaChange.$Properties): sordini.operations.v1.ReplicaChange;
+
+                /**
+                 * Encodes the specified ReplicaChange message. Does not implicitly {@link sordini.operations.v1.ReplicaChange.verify|verify} messages.
+                 * @param message ReplicaChange message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.ReplicaChange.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ReplicaChange message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.ReplicaChange & sordini.operations.v1.ReplicaChange.$Shape} ReplicaChange
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.ReplicaChange & sordini.operations.v1.ReplicaChange.$Shape;
+            }
+
+            namespace ReplicaChange {
+
+                /** Properties of a ReplicaChange. */
+                interface $Properties {
+
+                    /** ReplicaChange topic */
+                    topic?: (string|null);
+
+                    /** ReplicaChange partition */
+                    partition?: (number|null);
+
+                    /** ReplicaChange errorCode */
+                    errorCode?: (number|null);
+
+                    /** ReplicaChange errorMessage */
+                    errorMessage?: (string|null);
+
+                    /** ReplicaChange from */
+                    from?: (number[]|null);
+
+                    /** ReplicaChange to */
+                    to?: (number[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ReplicaChange. */
+                type $Shape = sordini.operations.v1.ReplicaChange.$Properties;
+            }
+
+            /**
+             * Properties of a ListMovesRequest.
+             * @deprecated Use sordini.operations.v1.ListMovesRequest.$Properties instead.
+             */
+            interface IListMovesRequest extends sordini.operations.v1.ListMovesRequest.$Properties {
+            }
+
+            /** Represents a ListMovesRequest. */
+            class ListMovesRequest {
+
+                /**
+                 * Constructs a new ListMovesRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.ListMovesRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /**
+                 * Creates a new ListMovesRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ListMovesRequest instance
+                 */
+                static create(properties: sordini.operations.v1.ListMovesRequest.$Shape): sordini.operations.v1.ListMovesRequest & sordini.operations.v1.ListMovesRequest.$Shape;
+                static create(properties?: sordini.operations.v1.ListMovesRequest.$Properties): sordini.operations.v1.ListMovesRequest;
+
+                /**
+                 * Encodes the specified ListMovesRequest message. Does not implicitly {@link sordini.operations.v1.ListMovesRequest.verify|verify} messages.
+                 * @param message ListMovesRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.ListMovesRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ListMovesRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.ListMovesRequest & sordini.operations.v1.ListMovesRequest.$Shape} ListMovesRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.ListMovesRequest & sordini.operations.v1.ListMovesRequest.$Shape;
+            }
+
+            namespace ListMovesRequest {
+
+                /** Properties of a ListMovesRequest. */
+                interface $Properties {
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ListMovesRequest. */
+                type $Shape = sordini.operations.v1.ListMovesRequest.$Properties;
+            }
+
+            /**
+             * Properties of a ListMovesResponse.
+             * @deprecated Use sordini.operations.v1.ListMovesResponse.$Properties instead.
+             */
+            interface IListMovesResponse extends sordini.operations.v1.ListMovesResponse.$Properties {
+            }
+
+            /** Represents a ListMovesResponse. */
+            class ListMovesResponse {
+
+                /**
+                 * Constructs a new ListMovesResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.ListMovesResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ListMovesResponse moves. */
+                moves: sordini.operations.v1.ListedMove.$Properties[];
+
+                /** ListMovesResponse isBalancing. */
+                isBalancing: boolean;
+
+                /**
+                 * Creates a new ListMovesResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ListMovesResponse instance
+                 */
+                static create(properties: sordini.operations.v1.ListMovesResponse.$Shape): sordini.operations.v1.ListMovesResponse & sordini.operations.v1.ListMovesResponse.$Shape;
+                static create(properties?: sordini.operations.v1.ListMovesResponse.$Properties): sordini.operations.v1.ListMovesResponse;
+
+                /**
+                 * Encodes the specified ListMovesResponse message. Does not implicitly {@link sordini.operations.v1.ListMovesResponse.verify|verify} messages.
+                 * @param message ListMovesResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.ListMovesResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ListMovesResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.ListMovesResponse & sordini.operations.v1.ListMovesResponse.$Shape} ListMovesResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.ListMovesResponse & sordini.operations.v1.ListMovesResponse.$Shape;
+            }
+
+            namespace ListMovesResponse {
+
+                /** Properties of a ListMovesResponse. */
+                interface $Properties {
+
+                    /** ListMovesResponse moves */
+                    moves?: (sordini.operations.v1.ListedMove.$Properties[]|null);
+
+                    /** ListMovesResponse isBalancing */
+                    isBalancing?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ListMovesResponse. */
+                type $Shape = sordini.operations.v1.ListMovesResponse.$Properties;
+            }
+
+            /**
+             * Properties of a ListedMove.
+             * @deprecated Use sordini.operations.v1.ListedMove.$Properties instead.
+             */
+            interface IListedMove extends sordini.operations.v1.ListedMove.$Properties {
+            }
+
+            /** Represents a ListedMove. */
+            class ListedMove {
+
+                /**
+                 * Constructs a new ListedMove.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.ListedMove.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** ListedMove topic. */
+                topic: string;
+
+                /** ListedMove partition. */
+                partition: number;
+
+                /** ListedMove leaderId. */
+                leaderId: number;
+
+                /** ListedMove from. */
+                from: number[];
+
+                /** ListedMove to. */
+                to: number[];
+
+                /** ListedMove adding. */
+                adding: number[];
+
+                /** ListedMove removing. */
+                removing: number[];
+
+                /** ListedMove isr. */
+                isr: number[];
+
+                /**
+                 * Creates a new ListedMove instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns ListedMove instance
+                 */
+                static create(properties: sordini.operations.v1.ListedMove.$Shape): sordini.operations.v1.ListedMove & sordini.operations.v1.ListedMove.$Shape;
+                static create(properties?: sordini.operations.v1.ListedMove.$Properties): sordini.operations.v1.ListedMove;
+
+                /**
+                 * Encodes the specified ListedMove message. Does not implicitly {@link sordini.operations.v1.ListedMove.verify|verify} messages.
+                 * @param message ListedMove message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.ListedMove.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a ListedMove message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.ListedMove & sordini.operations.v1.ListedMove.$Shape} ListedMove
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.ListedMove & sordini.operations.v1.ListedMove.$Shape;
+            }
+
+            namespace ListedMove {
+
+                /** Properties of a ListedMove. */
+                interface $Properties {
+
+                    /** ListedMove topic */
+                    topic?: (string|null);
+
+                    /** ListedMove partition */
+                    partition?: (number|null);
+
+                    /** ListedMove leaderId */
+                    leaderId?: (number|null);
+
+                    /** ListedMove from */
+                    from?: (number[]|null);
+
+                    /** ListedMove to */
+                    to?: (number[]|null);
+
+                    /** ListedMove adding */
+                    adding?: (number[]|null);
+
+                    /** ListedMove removing */
+                    removing?: (number[]|null);
+
+                    /** ListedMove isr */
+                    isr?: (number[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a ListedMove. */
+                type $Shape = sordini.operations.v1.ListedMove.$Properties;
+            }
+
+            /**
+             * Properties of a DescribeMovesRequest.
+             * @deprecated Use sordini.operations.v1.DescribeMovesRequest.$Properties instead.
+             */
+            interface IDescribeMovesRequest extends sordini.operations.v1.DescribeMovesRequest.$Properties {
+            }
+
+            /** Represents a DescribeMovesRequest. */
+            class DescribeMovesRequest {
+
+                /**
+                 * Constructs a new DescribeMovesRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.DescribeMovesRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /**
+                 * Creates a new DescribeMovesRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeMovesRequest instance
+                 */
+                static create(properties: sordini.operations.v1.DescribeMovesRequest.$Shape): sordini.operations.v1.DescribeMovesRequest & sordini.operations.v1.DescribeMovesRequest.$Shape;
+                static create(properties?: sordini.operations.v1.DescribeMovesRequest.$Properties): sordini.operations.v1.DescribeMovesRequest;
+
+                /**
+                 * Encodes the specified DescribeMovesRequest message. Does not implicitly {@link sordini.operations.v1.DescribeMovesRequest.verify|verify} messages.
+                 * @param message DescribeMovesRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.DescribeMovesRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeMovesRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.DescribeMovesRequest & sordini.operations.v1.DescribeMovesRequest.$Shape} DescribeMovesRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.DescribeMovesRequest & sordini.operations.v1.DescribeMovesRequest.$Shape;
+            }
+
+            namespace DescribeMovesRequest {
+
+                /** Properties of a DescribeMovesRequest. */
+                interface $Properties {
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeMovesRequest. */
+                type $Shape = sordini.operations.v1.DescribeMovesRequest.$Properties;
+            }
+
+            /**
+             * Properties of a DescribeMovesResponse.
+             * @deprecated Use sordini.operations.v1.DescribeMovesResponse.$Properties instead.
+             */
+            interface IDescribeMovesResponse extends sordini.operations.v1.DescribeMovesResponse.$Properties {
+            }
+
+            /** Represents a DescribeMovesResponse. */
+            class DescribeMovesResponse {
+
+                /**
+                 * Constructs a new DescribeMovesResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.DescribeMovesResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribeMovesResponse moves. */
+                moves: sordini.operations.v1.DescribedMove.$Properties[];
+
+                /**
+                 * Creates a new DescribeMovesResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribeMovesResponse instance
+                 */
+                static create(properties: sordini.operations.v1.DescribeMovesResponse.$Shape): sordini.operations.v1.DescribeMovesResponse & sordini.operations.v1.DescribeMovesResponse.$Shape;
+                static create(properties?: sordini.operations.v1.DescribeMovesResponse.$Properties): sordini.operations.v1.DescribeMovesResponse;
+
+                /**
+                 * Encodes the specified DescribeMovesResponse message. Does not implicitly {@link sordini.operations.v1.DescribeMovesResponse.verify|verify} messages.
+                 * @param message DescribeMovesResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.DescribeMovesResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribeMovesResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.DescribeMovesResponse & sordini.operations.v1.DescribeMovesResponse.$Shape} DescribeMovesResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.DescribeMovesResponse & sordini.operations.v1.DescribeMovesResponse.$Shape;
+            }
+
+            namespace DescribeMovesResponse {
+
+                /** Properties of a DescribeMovesResponse. */
+                interface $Properties {
+
+                    /** DescribeMovesResponse moves */
+                    moves?: (sordini.operations.v1.DescribedMove.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribeMovesResponse. */
+                type $Shape = sordini.operations.v1.DescribeMovesResponse.$Properties;
+            }
+
+            /**
+             * Properties of a DescribedMove.
+             * @deprecated Use sordini.operations.v1.DescribedMove.$Properties instead.
+             */
+            interface IDescribedMove extends sordini.operations.v1.DescribedMove.$Properties {
+            }
+
+            /** Represents a DescribedMove. */
+            class DescribedMove {
+
+                /**
+                 * Constructs a new DescribedMove.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.DescribedMove.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** DescribedMove topic. */
+                topic: string;
+
+                /** DescribedMove partition. */
+                partition: number;
+
+                /** DescribedMove replicas. */
+                replicas: sordini.operations.v1.AddedReplica.$Properties[];
+
+                /**
+                 * Creates a new DescribedMove instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns DescribedMove instance
+                 */
+                static create(properties: sordini.operations.v1.DescribedMove.$Shape): sordini.operations.v1.DescribedMove & sordini.operations.v1.DescribedMove.$Shape;
+                static create(properties?: sordini.operations.v1.DescribedMove.$Properties): sordini.operations.v1.DescribedMove;
+
+                /**
+                 * Encodes the specified DescribedMove message. Does not implicitly {@link sordini.operations.v1.DescribedMove.verify|verify} messages.
+                 * @param message DescribedMove message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.DescribedMove.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a DescribedMove message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.DescribedMove & sordini.operations.v1.DescribedMove.$Shape} DescribedMove
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.DescribedMove & sordini.operations.v1.DescribedMove.$Shape;
+            }
+
+            namespace DescribedMove {
+
+                /** Properties of a DescribedMove. */
+                interface $Properties {
+
+                    /** DescribedMove topic */
+                    topic?: (string|null);
+
+                    /** DescribedMove partition */
+                    partition?: (number|null);
+
+                    /** DescribedMove replicas */
+                    replicas?: (sordini.operations.v1.AddedReplica.$Properties[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a DescribedMove. */
+                type $Shape = sordini.operations.v1.DescribedMove.$Properties;
+            }
+
+            /**
+             * Properties of an AddedReplica.
+             * @deprecated Use sordini.operations.v1.AddedReplica.$Properties instead.
+             */
+            interface IAddedReplica extends sordini.operations.v1.AddedReplica.$Properties {
+            }
+
+            /** Represents an AddedReplica. */
+            class AddedReplica {
+
+                /**
+                 * Constructs a new AddedReplica.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.AddedReplica.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** AddedReplica brokerId. */
+                brokerId: number;
+
+                /** AddedReplica bytesLeft. */
+                bytesLeft: number;
+
+                /** AddedReplica bytesTotal. */
+                bytesTotal: number;
+
+                /** AddedReplica bytesPerSecond. */
+                bytesPerSecond: number;
+
+                /** AddedReplica waitingFor. */
+                waitingFor: string;
+
+                /**
+                 * Creates a new AddedReplica instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns AddedReplica instance
+                 */
+                static create(properties: sordini.operations.v1.AddedReplica.$Shape): sordini.operations.v1.AddedReplica & sordini.operations.v1.AddedReplica.$Shape;
+                static create(properties?: sordini.operations.v1.AddedReplica.$Properties): sordini.operations.v1.AddedReplica;
+
+                /**
+                 * Encodes the specified AddedReplica message. Does not implicitly {@link sordini.operations.v1.AddedReplica.verify|verify} messages.
+                 * @param message AddedReplica message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.AddedReplica.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes an AddedReplica message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.AddedReplica & sordini.operations.v1.AddedReplica.$Shape} AddedReplica
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.AddedReplica & sordini.operations.v1.AddedReplica.$Shape;
+            }
+
+            namespace AddedReplica {
+
+                /** Properties of an AddedReplica. */
+                interface $Properties {
+
+                    /** AddedReplica brokerId */
+                    brokerId?: (number|null);
+
+                    /** AddedReplica bytesLeft */
+                    bytesLeft?: (number|null);
+
+                    /** AddedReplica bytesTotal */
+                    bytesTotal?: (number|null);
+
+                    /** AddedReplica bytesPerSecond */
+                    bytesPerSecond?: (number|null);
+
+                    /** AddedReplica waitingFor */
+                    waitingFor?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of an AddedReplica. */
+                type $Shape = sordini.operations.v1.AddedReplica.$Properties;
+            }
+
+            /**
+             * Properties of a PlanBalanceRequest.
+             * @deprecated Use sordini.operations.v1.PlanBalanceRequest.$Properties instead.
+             */
+            interface IPlanBalanceRequest extends sordini.operations.v1.PlanBalanceRequest.$Properties {
+            }
+
+            /** Represents a PlanBalanceRequest. */
+            class PlanBalanceRequest {
+
+                /**
+                 * Constructs a new PlanBalanceRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.PlanBalanceRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** PlanBalanceRequest drain. */
+                drain: number[];
+
+                /**
+                 * Creates a new PlanBalanceRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns PlanBalanceRequest instance
+                 */
+                static create(properties: sordini.operations.v1.PlanBalanceRequest.$Shape): sordini.operations.v1.PlanBalanceRequest & sordini.operations.v1.PlanBalanceRequest.$Shape;
+                static create(properties?: sordini.operations.v1.PlanBalanceRequest.$Properties): sordini.operations.v1.PlanBalanceRequest;
+
+                /**
+                 * Encodes the specified PlanBalanceRequest message. Does not implicitly {@link sordini.operations.v1.PlanBalanceRequest.verify|verify} messages.
+                 * @param message PlanBalanceRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.PlanBalanceRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a PlanBalanceRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.PlanBalanceRequest & sordini.operations.v1.PlanBalanceRequest.$Shape} PlanBalanceRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.PlanBalanceRequest & sordini.operations.v1.PlanBalanceRequest.$Shape;
+            }
+
+            namespace PlanBalanceRequest {
+
+                /** Properties of a PlanBalanceRequest. */
+                interface $Properties {
+
+                    /** PlanBalanceRequest drain */
+                    drain?: (number[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a PlanBalanceRequest. */
+                type $Shape = sordini.operations.v1.PlanBalanceRequest.$Properties;
+            }
+
+            /**
+             * Properties of a PlanBalanceResponse.
+             * @deprecated Use sordini.operations.v1.PlanBalanceResponse.$Properties instead.
+             */
+            interface IPlanBalanceResponse extends sordini.operations.v1.PlanBalanceResponse.$Properties {
+            }
+
+            /** Represents a PlanBalanceResponse. */
+            class PlanBalanceResponse {
+
+                /**
+                 * Constructs a new PlanBalanceResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.PlanBalanceResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** PlanBalanceResponse moves. */
+                moves: sordini.operations.v1.PlannedMove.$Properties[];
+
+                /** PlanBalanceResponse omittedCount. */
+                omittedCount: number;
+
+                /** PlanBalanceResponse obstacles. */
+                obstacles: string[];
+
+                /** PlanBalanceResponse brokers. */
+                brokers: sordini.operations.v1.PlannedBroker.$Properties[];
+
+                /** PlanBalanceResponse totalBytes. */
+                totalBytes: number;
+
+                /**
+                 * Creates a new PlanBalanceResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns PlanBalanceResponse instance
+                 */
+                static create(properties: sordini.operations.v1.PlanBalanceResponse.$Shape): sordini.operations.v1.PlanBalanceResponse & sordini.operations.v1.PlanBalanceResponse.$Shape;
+                static create(properties?: sordini.operations.v1.PlanBalanceResponse.$Properties): sordini.operations.v1.PlanBalanceResponse;
+
+                /**
+                 * Encodes the specified PlanBalanceResponse message. Does not implicitly {@link sordini.operations.v1.PlanBalanceResponse.verify|verify} messages.
+                 * @param message PlanBalanceResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.PlanBalanceResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a PlanBalanceResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.PlanBalanceResponse & sordini.operations.v1.PlanBalanceResponse.$Shape} PlanBalanceResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.PlanBalanceResponse & sordini.operations.v1.PlanBalanceResponse.$Shape;
+            }
+
+            namespace PlanBalanceResponse {
+
+                /** Properties of a PlanBalanceResponse. */
+                interface $Properties {
+
+                    /** PlanBalanceResponse moves */
+                    moves?: (sordini.operations.v1.PlannedMove.$Properties[]|null);
+
+                    /** PlanBalanceResponse omittedCount */
+                    omittedCount?: (number|null);
+
+                    /** PlanBalanceResponse obstacles */
+                    obstacles?: (string[]|null);
+
+                    /** PlanBalanceResponse brokers */
+                    brokers?: (sordini.operations.v1.PlannedBroker.$Properties[]|null);
+
+                    /** PlanBalanceResponse totalBytes */
+                    totalBytes?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a PlanBalanceResponse. */
+                type $Shape = sordini.operations.v1.PlanBalanceResponse.$Properties;
+            }
+
+            /**
+             * Properties of a PlannedMove.
+             * @deprecated Use sordini.operations.v1.PlannedMove.$Properties instead.
+             */
+            interface IPlannedMove extends sordini.operations.v1.PlannedMove.$Properties {
+            }
+
+            /** Represents a PlannedMove. */
+            class PlannedMove {
+
+                /**
+                 * Constructs a new PlannedMove.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.PlannedMove.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** PlannedMove topic. */
+                topic: string;
+
+                /** PlannedMove partition. */
+                partition: number;
+
+                /** PlannedMove from. */
+                from: number[];
+
+                /** PlannedMove to. */
+                to: number[];
+
+                /** PlannedMove bytes. */
+                bytes: number;
+
+                /** PlannedMove reason. */
+                reason: string;
+
+                /**
+                 * Creates a new PlannedMove instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns PlannedMove instance
+                 */
+                static create(properties: sordini.operations.v1.PlannedMove.$Shape): sordini.operations.v1.PlannedMove & sordini.operations.v1.PlannedMove.$Shape;
+                static create(properties?: sordini.operations.v1.PlannedMove.$Properties): sordini.operations.v1.PlannedMove;
+
+                /**
+                 * Encodes the specified PlannedMove message. Does not implicitly {@link sordini.operations.v1.PlannedMove.verify|verify} messages.
+                 * @param message PlannedMove message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.PlannedMove.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a PlannedMove message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.PlannedMove & sordini.operations.v1.PlannedMove.$Shape} PlannedMove
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.PlannedMove & sordini.operations.v1.PlannedMove.$Shape;
+            }
+
+            namespace PlannedMove {
+
+                /** Properties of a PlannedMove. */
+                interface $Properties {
+
+                    /** PlannedMove topic */
+                    topic?: (string|null);
+
+                    /** PlannedMove partition */
+                    partition?: (number|null);
+
+                    /** PlannedMove from */
+                    from?: (number[]|null);
+
+                    /** PlannedMove to */
+                    to?: (number[]|null);
+
+                    /** PlannedMove bytes */
+                    bytes?: (number|null);
+
+                    /** PlannedMove reason */
+                    reason?: (string|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a PlannedMove. */
+                type $Shape = sordini.operations.v1.PlannedMove.$Properties;
+            }
+
+            /**
+             * Properties of a PlannedBroker.
+             * @deprecated Use sordini.operations.v1.PlannedBroker.$Properties instead.
+             */
+            interface IPlannedBroker extends sordini.operations.v1.PlannedBroker.$Properties {
+            }
+
+            /** Represents a PlannedBroker. */
+            class PlannedBroker {
+
+                /**
+                 * Constructs a new PlannedBroker.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.PlannedBroker.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** PlannedBroker brokerId. */
+                brokerId: number;
+
+                /** PlannedBroker before. */
+                before?: (sordini.operations.v1.BrokerLoad.$Properties|null);
+
+                /** PlannedBroker after. */
+                after?: (sordini.operations.v1.BrokerLoad.$Properties|null);
+
+                /**
+                 * Creates a new PlannedBroker instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns PlannedBroker instance
+                 */
+                static create(properties: sordini.operations.v1.PlannedBroker.$Shape): sordini.operations.v1.PlannedBroker & sordini.operations.v1.PlannedBroker.$Shape;
+                static create(properties?: sordini.operations.v1.PlannedBroker.$Properties): sordini.operations.v1.PlannedBroker;
+
+                /**
+                 * Encodes the specified PlannedBroker message. Does not implicitly {@link sordini.operations.v1.PlannedBroker.verify|verify} messages.
+                 * @param message PlannedBroker message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.PlannedBroker.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a PlannedBroker message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.PlannedBroker & sordini.operations.v1.PlannedBroker.$Shape} PlannedBroker
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.PlannedBroker & sordini.operations.v1.PlannedBroker.$Shape;
+            }
+
+            namespace PlannedBroker {
+
+                /** Properties of a PlannedBroker. */
+                interface $Properties {
+
+                    /** PlannedBroker brokerId */
+                    brokerId?: (number|null);
+
+                    /** PlannedBroker before */
+                    before?: (sordini.operations.v1.BrokerLoad.$Properties|null);
+
+                    /** PlannedBroker after */
+                    after?: (sordini.operations.v1.BrokerLoad.$Properties|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a PlannedBroker. */
+                type $Shape = sordini.operations.v1.PlannedBroker.$Properties;
+            }
+
+            /**
+             * Properties of a BrokerLoad.
+             * @deprecated Use sordini.operations.v1.BrokerLoad.$Properties instead.
+             */
+            interface IBrokerLoad extends sordini.operations.v1.BrokerLoad.$Properties {
+            }
+
+            /** Represents a BrokerLoad. */
+            class BrokerLoad {
+
+                /**
+                 * Constructs a new BrokerLoad.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.BrokerLoad.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** BrokerLoad replicas. */
+                replicas: number;
+
+                /** BrokerLoad leaders. */
+                leaders: number;
+
+                /** BrokerLoad bytes. */
+                bytes: number;
+
+                /**
+                 * Creates a new BrokerLoad instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns BrokerLoad instance
+                 */
+                static create(properties: sordini.operations.v1.BrokerLoad.$Shape): sordini.operations.v1.BrokerLoad & sordini.operations.v1.BrokerLoad.$Shape;
+                static create(properties?: sordini.operations.v1.BrokerLoad.$Properties): sordini.operations.v1.BrokerLoad;
+
+                /**
+                 * Encodes the specified BrokerLoad message. Does not implicitly {@link sordini.operations.v1.BrokerLoad.verify|verify} messages.
+                 * @param message BrokerLoad message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.BrokerLoad.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a BrokerLoad message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.BrokerLoad & sordini.operations.v1.BrokerLoad.$Shape} BrokerLoad
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.BrokerLoad & sordini.operations.v1.BrokerLoad.$Shape;
+            }
+
+            namespace BrokerLoad {
+
+                /** Properties of a BrokerLoad. */
+                interface $Properties {
+
+                    /** BrokerLoad replicas */
+                    replicas?: (number|null);
+
+                    /** BrokerLoad leaders */
+                    leaders?: (number|null);
+
+                    /** BrokerLoad bytes */
+                    bytes?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a BrokerLoad. */
+                type $Shape = sordini.operations.v1.BrokerLoad.$Properties;
+            }
+
+            /**
+             * Properties of a SetBalancingRequest.
+             * @deprecated Use sordini.operations.v1.SetBalancingRequest.$Properties instead.
+             */
+            interface ISetBalancingRequest extends sordini.operations.v1.SetBalancingRequest.$Properties {
+            }
+
+            /** Represents a SetBalancingRequest. */
+            class SetBalancingRequest {
+
+                /**
+                 * Constructs a new SetBalancingRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.SetBalancingRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** SetBalancingRequest enabled. */
+                enabled: boolean;
+
+                /** SetBalancingRequest timeoutMs. */
+                timeoutMs: number;
+
+                /**
+                 * Creates a new SetBalancingRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns SetBalancingRequest instance
+                 */
+                static create(properties: sordini.operations.v1.SetBalancingRequest.$Shape): sordini.operations.v1.SetBalancingRequest & sordini.operations.v1.SetBalancingRequest.$Shape;
+                static create(properties?: sordini.operations.v1.SetBalancingRequest.$Properties): sordini.operations.v1.SetBalancingRequest;
+
+                /**
+                 * Encodes the specified SetBalancingRequest message. Does not implicitly {@link sordini.operations.v1.SetBalancingRequest.verify|verify} messages.
+                 * @param message SetBalancingRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.SetBalancingRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a SetBalancingRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.SetBalancingRequest & sordini.operations.v1.SetBalancingRequest.$Shape} SetBalancingRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.SetBalancingRequest & sordini.operations.v1.SetBalancingRequest.$Shape;
+            }
+
+            namespace SetBalancingRequest {
+
+                /** Properties of a SetBalancingRequest. */
+                interface $Properties {
+
+                    /** SetBalancingRequest enabled */
+                    enabled?: (boolean|null);
+
+                    /** SetBalancingRequest timeoutMs */
+                    timeoutMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a SetBalancingRequest. */
+                type $Shape = sordini.operations.v1.SetBalancingRequest.$Properties;
+            }
+
+            /**
+             * Properties of a SetBalancingResponse.
+             * @deprecated Use sordini.operations.v1.SetBalancingResponse.$Properties instead.
+             */
+            interface ISetBalancingResponse extends sordini.operations.v1.SetBalancingResponse.$Properties {
+            }
+
+            /** Represents a SetBalancingResponse. */
+            class SetBalancingResponse {
+
+                /**
+                 * Constructs a new SetBalancingResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.SetBalancingResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** SetBalancingResponse wasEnabled. */
+                wasEnabled: boolean;
+
+                /**
+                 * Creates a new SetBalancingResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns SetBalancingResponse instance
+                 */
+                static create(properties: sordini.operations.v1.SetBalancingResponse.$Shape): sordini.operations.v1.SetBalancingResponse & sordini.operations.v1.SetBalancingResponse.$Shape;
+                static create(properties?: sordini.operations.v1.SetBalancingResponse.$Properties): sordini.operations.v1.SetBalancingResponse;
+
+                /**
+                 * Encodes the specified SetBalancingResponse message. Does not implicitly {@link sordini.operations.v1.SetBalancingResponse.verify|verify} messages.
+                 * @param message SetBalancingResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.SetBalancingResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a SetBalancingResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.SetBalancingResponse & sordini.operations.v1.SetBalancingResponse.$Shape} SetBalancingResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.SetBalancingResponse & sordini.operations.v1.SetBalancingResponse.$Shape;
+            }
+
+            namespace SetBalancingResponse {
+
+                /** Properties of a SetBalancingResponse. */
+                interface $Properties {
+
+                    /** SetBalancingResponse wasEnabled */
+                    wasEnabled?: (boolean|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a SetBalancingResponse. */
+                type $Shape = sordini.operations.v1.SetBalancingResponse.$Properties;
+            }
+
+            /**
+             * Properties of a SetBrokerModeRequest.
+             * @deprecated Use sordini.operations.v1.SetBrokerModeRequest.$Properties instead.
+             */
+            interface ISetBrokerModeRequest extends sordini.operations.v1.SetBrokerModeRequest.$Properties {
+            }
+
+            /** Represents a SetBrokerModeRequest. */
+            class SetBrokerModeRequest {
+
+                /**
+                 * Constructs a new SetBrokerModeRequest.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.SetBrokerModeRequest.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** SetBrokerModeRequest brokerId. */
+                brokerId: number;
+
+                /** SetBrokerModeRequest mode. */
+                mode: string;
+
+                /** SetBrokerModeRequest validateOnly. */
+                validateOnly: boolean;
+
+                /** SetBrokerModeRequest timeoutMs. */
+                timeoutMs: number;
+
+                /**
+                 * Creates a new SetBrokerModeRequest instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns SetBrokerModeRequest instance
+                 */
+                static create(properties: sordini.operations.v1.SetBrokerModeRequest.$Shape): sordini.operations.v1.SetBrokerModeRequest & sordini.operations.v1.SetBrokerModeRequest.$Shape;
+                static create(properties?: sordini.operations.v1.SetBrokerModeRequest.$Properties): sordini.operations.v1.SetBrokerModeRequest;
+
+                /**
+                 * Encodes the specified SetBrokerModeRequest message. Does not implicitly {@link sordini.operations.v1.SetBrokerModeRequest.verify|verify} messages.
+                 * @param message SetBrokerModeRequest message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.SetBrokerModeRequest.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a SetBrokerModeRequest message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.SetBrokerModeRequest & sordini.operations.v1.SetBrokerModeRequest.$Shape} SetBrokerModeRequest
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.SetBrokerModeRequest & sordini.operations.v1.SetBrokerModeRequest.$Shape;
+            }
+
+            namespace SetBrokerModeRequest {
+
+                /** Properties of a SetBrokerModeRequest. */
+                interface $Properties {
+
+                    /** SetBrokerModeRequest brokerId */
+                    brokerId?: (number|null);
+
+                    /** SetBrokerModeRequest mode */
+                    mode?: (string|null);
+
+                    /** SetBrokerModeRequest validateOnly */
+                    validateOnly?: (boolean|null);
+
+                    /** SetBrokerModeRequest timeoutMs */
+                    timeoutMs?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a SetBrokerModeRequest. */
+                type $Shape = sordini.operations.v1.SetBrokerModeRequest.$Properties;
+            }
+
+            /**
+             * Properties of a SetBrokerModeResponse.
+             * @deprecated Use sordini.operations.v1.SetBrokerModeResponse.$Properties instead.
+             */
+            interface ISetBrokerModeResponse extends sordini.operations.v1.SetBrokerModeResponse.$Properties {
+            }
+
+            /** Represents a SetBrokerModeResponse. */
+            class SetBrokerModeResponse {
+
+                /**
+                 * Constructs a new SetBrokerModeResponse.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.operations.v1.SetBrokerModeResponse.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** SetBrokerModeResponse leadersMoved. */
+                leadersMoved: number;
+
+                /** SetBrokerModeResponse leadersLeft. */
+                leadersLeft: number;
+
+                /**
+                 * Creates a new SetBrokerModeResponse instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns SetBrokerModeResponse instance
+                 */
+                static create(properties: sordini.operations.v1.SetBrokerModeResponse.$Shape): sordini.operations.v1.SetBrokerModeResponse & sordini.operations.v1.SetBrokerModeResponse.$Shape;
+                static create(properties?: sordini.operations.v1.SetBrokerModeResponse.$Properties): sordini.operations.v1.SetBrokerModeResponse;
+
+                /**
+                 * Encodes the specified SetBrokerModeResponse message. Does not implicitly {@link sordini.operations.v1.SetBrokerModeResponse.verify|verify} messages.
+                 * @param message SetBrokerModeResponse message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.operations.v1.SetBrokerModeResponse.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a SetBrokerModeResponse message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.operations.v1.SetBrokerModeResponse & sordini.operations.v1.SetBrokerModeResponse.$Shape} SetBrokerModeResponse
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.operations.v1.SetBrokerModeResponse & sordini.operations.v1.SetBrokerModeResponse.$Shape;
+            }
+
+            namespace SetBrokerModeResponse {
+
+                /** Properties of a SetBrokerModeResponse. */
+                interface $Properties {
+
+                    /** SetBrokerModeResponse leadersMoved */
+                    leadersMoved?: (number|null);
+
+                    /** SetBrokerModeResponse leadersLeft */
+                    leadersLeft?: (number|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a SetBrokerModeResponse. */
+                type $Shape = sordini.operations.v1.SetBrokerModeResponse.$Properties;
             }
         }
     }

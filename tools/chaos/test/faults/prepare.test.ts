@@ -11,7 +11,15 @@ import { Network } from "../../src/network/network.ts";
 const nodeIds = [1, 2, 3];
 
 function partition(number: number, leader: number) {
-  return { partition: number, leader, leaderEpoch: 1, replicas: nodeIds, isr: nodeIds };
+  return {
+    partition: number,
+    leader,
+    leaderEpoch: 1,
+    replicas: nodeIds,
+    isr: nodeIds,
+    adding: [],
+    removing: [],
+  };
 }
 
 /** Returns three stub nodes. Node 1 leads partition 0, and node 2 leads partition 1. */

@@ -9,6 +9,7 @@ import {
   groupHandlers,
   inspectionHandlers,
   lagHandlers,
+  moveHandlers,
   quotaHandlers,
   transactionHandlers,
 } from "@sordini/grpc-listener";
@@ -19,6 +20,7 @@ import {
   groupService,
   inspectionService,
   lagService,
+  moveService,
   quotaService,
   transactionService,
 } from "@sordini/rpc";
@@ -81,6 +83,7 @@ function serverOf(cluster: SimCluster, nodeId: NodeId): InMemoryServer | undefin
   server.add(lagService, lagHandlers(broker.api, listenerName));
   server.add(eventService, eventHandlers(broker.api, listenerName));
   server.add(quotaService, quotaHandlers(broker.api, listenerName));
+  server.add(moveService, moveHandlers(broker.api, listenerName));
   server.add(adminService, brokerAdminHandlers(broker.api, listenerName));
   servers.set(broker, server);
   return server;

@@ -8,6 +8,7 @@ import {
   inspectionService,
   lagService,
   type Method,
+  moveService,
   quotaService,
   transactionService,
   userService,
@@ -230,6 +231,24 @@ const quotaCases = casesOf(quotaService, {
   }),
 });
 
+const moveCases = casesOf(moveService, {
+  alterMoves: reads([onCluster("alter")], (targets) => ({
+    partitions: [{ ...namedPartitionOf(targets), replicas: [1] }],
+    allowReplicationFactorChange: true,
+    validateOnly: true,
+  })),
+  alterReplicationFactor: reads([onCluster("alter"), onTopic("describe")], ({ topic }) => ({
+    topic,
+    replicationFactor: 1,
+    validateOnly: true,
+  })),
+  listMoves: reads([onCluster("describe")], () => ({})),
+  describeMoves: reads([onCluster("describe")], () => ({})),
+  planBalance: reads([onCluster("describe")], () => ({})),
+  setBalancing: reads([onCluster("alter")], () => ({ enabled: false })),
+  setBrokerMode: reads([onCluster("alter")], () => ({ brokerId: 1, mode: "active" })),
+});
+
 const userCases = casesOf(userService, {
   describeUsers: reads([onCluster("describe")], ({ unusedName }) => ({ names: [unusedName] })),
   setUser: writes([onCluster("alter")], ({ unusedName }) => {
@@ -260,6 +279,7 @@ export const grpcCases: readonly GrpcCase[] = [
   ...inspectionCases,
   ...lagCases,
   ...quotaCases,
+  ...moveCases,
   ...userCases,
   ...connectionCases,
 ];

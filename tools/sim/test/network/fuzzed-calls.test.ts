@@ -12,6 +12,7 @@ import {
   Health,
   InputGuard,
   lagHandlers,
+  moveHandlers,
   nodeHandlers,
   quorumHandlers,
   quotaHandlers,
@@ -34,6 +35,7 @@ import {
   healthService,
   lagService,
   type Method,
+  moveService,
   nodeService,
   quorumService,
   quotaService,
@@ -322,6 +324,35 @@ describe("a node responds to any request", () => {
         alterGroupOffsets: fc.record({ groupId: name, offsets: few(groupOffset) }),
         deleteGroupOffsets: fc.record({ groupId: name, partitions: few(groupOffset) }),
         describeConfigs: fc.record({ resources: few(resource) }),
+      },
+    );
+  });
+
+  test("about moves", async () => {
+    const brokerId = fc.oneof(fc.nat(4), fc.integer());
+    const { partition } = partitionFields;
+    const target = fc.record({
+      topic: name,
+      partition,
+      replicas: few(brokerId),
+      cancel: fc.boolean(),
+    });
+    const mode = fc.oneof(fc.constantFrom("active", "maintenance", "draining"), name);
+    // A change that took effect would move the replicas that the other tests use.
+    const dryRun = { validateOnly: fc.constant(true), timeoutMs };
+    await fuzz(
+      () => {
+        const handlers = moveHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
+        return { node: 1, service: moveService, handlers };
+      },
+      {
+        alterMoves: fc.record({ partitions: few(target), ...dryRun }),
+        alterReplicationFactor: fc.record({ topic: name, replicationFactor: brokerId, ...dryRun }),
+        listMoves: nothing,
+        describeMoves: nothing,
+        planBalance: fc.record({ drain: few(brokerId) }),
+        setBalancing: fc.record({ enabled: fc.constant(false), timeoutMs }),
+        setBrokerMode: fc.record({ brokerId, mode, ...dryRun }),
       },
     );
   });

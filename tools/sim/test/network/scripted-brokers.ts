@@ -247,12 +247,14 @@ export class ScriptedBrokers {
       metadataOffset: 1,
       isEmpty: false,
       isCaughtUp: true,
+      isBalancing: false,
       onAclsChanged: () => () => undefined,
       brokers: () =>
         this.brokerIds.map((nodeId) => ({
           nodeId,
           rack: null,
           fenced: false,
+          mode: "active",
           endpoints: [{ listener, host: "broker", port: nodeId }],
         })),
       topics: () => [state()],

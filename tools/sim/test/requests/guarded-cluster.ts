@@ -9,6 +9,7 @@ import {
   groupHandlers,
   inspectionHandlers,
   lagHandlers,
+  moveHandlers,
   quotaHandlers,
   transactionHandlers,
   userHandlers,
@@ -26,6 +27,7 @@ import {
   inspectionService,
   lagService,
   type Method,
+  moveService,
   quotaService,
   transactionService,
   userService,
@@ -50,6 +52,7 @@ export const grpcMethods = {
   ...eventService,
   ...inspectionService,
   ...lagService,
+  ...moveService,
   ...quotaService,
   ...connectionService,
   ...transactionService,
@@ -202,6 +205,7 @@ export class GuardedCluster {
     server.add(inspectionService, inspectionHandlers(broker.api, listenerName));
     server.add(lagService, lagHandlers(broker.api, listenerName));
     server.add(quotaService, quotaHandlers(broker.api, listenerName));
+    server.add(moveService, moveHandlers(broker.api, listenerName));
     server.add(adminService, brokerAdminHandlers(broker.api, listenerName));
     server.add(connectionService, connectionHandlers(broker.api, listenerName));
     return this.#run(process, () => {

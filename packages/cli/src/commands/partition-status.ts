@@ -1,0 +1,64 @@
+import { type Command, Option } from "commander";
+import type { PartitionMove } from "@sordini/client";
+import { type TopicsOrPartitions, topicsOrPartitions } from "../arguments.ts";
+import { watchableCommand, withAdmin } from "../command.ts";
+import type { Context, Terminal } from "../context.ts";
+import { oneLine } from "../errors.ts";
+import { howToContinueMoves } from "../moves/changes.ts";
+import { withProgress } from "../moves/command.ts";
+import { rateOf } from "../moves/progress.ts";
+import { changeColumns } from "../moves/tables.ts";
+import { inBytes, inTime } from "../output/amounts.ts";
+import { write } from "../output/byte-sink.ts";
+import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
+import { type Column, formatTable } from "../output/table.ts";
+
+interface Options {
+  readonly wait?: boolean;
+  readonly output: OutputFormat;
+}
+
+const columns: readonly Column<PartitionMove>[] = [
+  ...changeColumns,
+  { title: "SIZE", value: ({ bytesTotal }) => ifKnown(bytesTotal, inBytes), align: "right" },
+  { title: "LEFT", value: ({ bytesLeft }) => ifKnown(bytesLeft, inBytes), align: "right" },
+  { title: "RATE", value: rateOf, align: "right" },
+  { title: "TIME-LEFT", value: ({ timeLeftMs }) => ifKnown(timeLeftMs, inTime), align: "right" },
+  { title: "WAITING", value: ({ waits }) => [...new Set(waits.map((w) => w.reason))].join(",") },
+];
+
+/** `sordini partition status` */
+export function partitionStatus(context: Context): Command {
+  const wait = new Option("--wait", "Show a progress bar until the moves have ended");
+  return watchableCommand("status", {
+    summary: "Show the running moves: how much is left to copy, how fast, and why one waits.",
+    examples: ["sordini partition status --watch", "sordini partition status flights --wait"],
+  })
+    .argument("[partitions...]", "TOPIC:0,1,2 or TOPIC (default: all moves)", topicsOrPartitions)
+    .addOption(wait.conflicts("watch"))
+    .addOption(outputOption())
+    .action(async (named: TopicsOrPartitions, { wait, output }: Options, command: Command) => {
+      const filter = named.length === 0 ? {} : { partitions: named };
+      await withAdmin(context, command, async (admin) => {
+        if (wait === true) {
+          await withProgress(context, howToContinueMoves, (options) =>
+            admin.waitForMoves({ ...filter, ...options }),
+          );
+        }
+        const moves = await admin.listMoves(filter);
+        if (output === "table") await write(context.stdout, describe(moves, context.stdout));
+        else await printListing(context, output, { items: moves, columns });
+      });
+    });
+}
+
+function describe(moves: readonly PartitionMove[], stdout: Terminal): string {
+  if (moves.length === 0) return "no partition is moving\n";
+  const table = formatTable(columns, moves, stdout);
+  const waits = new Set(moves.flatMap((move) => move.waits.map(({ message }) => oneLine(message))));
+  return waits.size === 0 ? table : `${table}\n${[...waits].join("\n")}\n`;
+}
+
+function ifKnown(value: number | null, format: (value: number) => string): string | null {
+  return value === null ? null : format(value);
+}

@@ -1,0 +1,93 @@
+import type { CopyProgress, MoveProgress } from "@sordini/client";
+import type { Context } from "../context.ts";
+import { oneLine } from "../errors.ts";
+import { counted, inBytes, inTime } from "../output/amounts.ts";
+import { ProgressLine } from "../output/progress-line.ts";
+
+const barWidth = 12;
+/** The interval between progress lines when stderr is not a terminal. */
+const plainLineMs = 5_000;
+/** Nothing is printed until it has lasted this long, so that quick moves are silent. */
+const silenceMs = 1_000;
+/** A reason for waiting is printed again only if it has been absent for this long. */
+const repeatWaitMs = 30_000;
+
+/**
+ * Shows the progress of moves on stderr: as a bar on a terminal, and otherwise as a line every few
+ * seconds. Each reason for waiting gets its own line.
+ */
+export class ProgressDisplay {
+  readonly #context: Pick<Context, "stderr" | "now">;
+  readonly #bar: ProgressLine;
+  /** The current reasons for waiting, and when each appeared. */
+  #waitsSinceMs = new Map<string, number>();
+  /** The reasons that were printed, and when each was last reported. */
+  readonly #printedMs = new Map<string, number>();
+  #nextLineMs: number;
+  /** The largest total so far. Finished moves drop out of the reported one. */
+  #bytesTotal = 0;
+
+  constructor(context: Pick<Context, "stderr" | "now">) {
+    this.#context = context;
+    this.#nextLineMs = context.now() + silenceMs;
+    this.#bar = new ProgressLine(context.stderr, { quiet: false });
+  }
+
+  show(progress: MoveProgress): void {
+    const { stderr, now } = this.#context;
+    this.#showNewWaits(progress.waits);
+    const moveCount = progress.moves.length + progress.plannedCount;
+    if (moveCount === 0) return this.clear();
+    const text = [`${counted(moveCount, "move")} left`, ...amountsOf(progress)].join(", ");
+    if (stderr.isTTY === true) {
+      this.#bytesTotal = Math.max(this.#bytesTotal, progress.bytesTotal ?? 0);
+      this.#bar.update(() => `${barOf(progress.bytesLeft, this.#bytesTotal)} ${text}`);
+    } else if (now() >= this.#nextLineMs) {
+      this.#nextLineMs = now() + plainLineMs;
+      stderr.write(`sordini: ${text}\n`);
+    }
+  }
+
+  clear(): void {
+    this.#bar.clear();
+  }
+
+  #showNewWaits(waits: readonly string[]): void {
+    const nowMs = this.#context.now();
+    const before = this.#waitsSinceMs;
+    this.#waitsSinceMs = new Map(waits.map((wait) => [wait, before.get(wait) ?? nowMs]));
+    for (const [wait, seenMs] of this.#printedMs) {
+      if (nowMs - seenMs > repeatWaitMs) this.#printedMs.delete(wait);
+    }
+    for (const [wait, sinceMs] of this.#waitsSinceMs) {
+      if (!this.#printedMs.has(wait)) {
+        if (nowMs - sinceMs < silenceMs) continue;
+        this.clear();
+        this.#context.stderr.write(`sordini: ${oneLine(wait)}\n`);
+      }
+      this.#printedMs.set(wait, nowMs);
+    }
+  }
+}
+
+/** Formats a rate, or returns null if nothing is being copied. */
+export function rateOf({ bytesPerSecond }: CopyProgress): string | null {
+  return bytesPerSecond < 1 ? null : `${inBytes(Math.round(bytesPerSecond))}/s`;
+}
+
+function amountsOf(progress: CopyProgress): string[] {
+  const { bytesLeft, timeLeftMs } = progress;
+  if (bytesLeft === null || bytesLeft === 0) return [];
+  const rate = rateOf(progress);
+  return [
+    rate === null ? inBytes(bytesLeft) : `${inBytes(bytesLeft)} at ${rate}`,
+    ...(timeLeftMs === null ? [] : [`about ${inTime(timeLeftMs)}`]),
+  ];
+}
+
+function barOf(bytesLeft: number | null, bytesTotal: number): string {
+  if (bytesLeft === null || bytesTotal === 0) return `[${"?".repeat(barWidth)}]`;
+  const done = Math.max(0, 1 - bytesLeft / bytesTotal);
+  const filled = "#".repeat(Math.floor(done * barWidth));
+  return `[${filled.padEnd(barWidth, "-")}] ${Math.floor(done * 100)}%`;
+}

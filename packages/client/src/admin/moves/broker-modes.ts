@@ -1,0 +1,55 @@
+import { moveService } from "@sordini/rpc";
+import { SordiniError } from "../../errors.ts";
+import { checkTypes } from "../../options.ts";
+import type { BrokerDescription, BrokerMode } from "../../types/admin.ts";
+import type { LeadershipChange } from "../../types/move-admin.ts";
+import { brokerIn } from "../translate.ts";
+import type { MoveContext } from "./context.ts";
+import { type Snapshot, takeSnapshot } from "./snapshot.ts";
+
+export interface ModeChange {
+  readonly nodeId: number;
+  /** The modes that the broker may be in, so that ending one mode does not end another. */
+  readonly from: readonly BrokerMode[];
+  readonly to: BrokerMode;
+  readonly validateOnly: boolean;
+}
+
+const descriptions: Readonly<Record<BrokerMode, string>> = {
+  active: "active",
+  maintenance: "in maintenance",
+  draining: "draining",
+};
+
+export async function changeMode(
+  context: MoveContext,
+  { nodeId, from, to, validateOnly }: ModeChange,
+): Promise<LeadershipChange> {
+  const { mode } = brokerOf(await takeSnapshot(context), nodeId);
+  if (!from.includes(mode)) {
+    const advice = mode === "draining" ? "Cancel the drain first" : "End the maintenance instead";
+    throw new SordiniError(
+      "INVALID_REQUEST",
+      `Broker ${nodeId} is ${descriptions[mode]}. ${advice}`,
+    );
+  }
+  const request = { brokerId: nodeId, mode: to, validateOnly };
+  const { leadersMoved, leadersLeft } = await context.calls.change(
+    moveService.setBrokerMode,
+    request,
+  );
+  return { leadersMoved, leadersLeft };
+}
+
+/** Returns a registered broker, or throws BROKER_ID_NOT_REGISTERED. */
+export function brokerOf({ cluster }: Snapshot, nodeId: number): BrokerDescription {
+  checkTypes({ nodeId: nodeId ?? null }, { nodeId: "int32" });
+  return brokerIn(cluster, nodeId);
+}
+
+/** Throws if the broker is in another mode, in which a wait for `expected` would never end. */
+export function checkMode({ nodeId, mode }: BrokerDescription, expected: BrokerMode): void {
+  if (mode === expected) return;
+  const message = `Broker ${nodeId} is not ${descriptions[expected]}, but ${descriptions[mode]}`;
+  throw new SordiniError("INVALID_REQUEST", message);
+}

@@ -1,0 +1,15 @@
+import type { Brokers } from "../../cluster/brokers.ts";
+import type { Runtime } from "../../runtime/runtime.ts";
+import type { Admin } from "../../types/admin.ts";
+import type { AdminCalls } from "../calls.ts";
+
+/** What the calls that move replicas are built on. */
+export interface MoveContext {
+  readonly runtime: Runtime;
+  readonly brokers: Pick<Brokers, "callAtLeader" | "requestTimeoutMs">;
+  readonly calls: AdminCalls;
+  readonly admin: Pick<
+    Admin,
+    "describeCluster" | "describeQuorum" | "removeQuorumVoter" | "unregisterBroker"
+  >;
+}

@@ -1,0 +1,63 @@
+import { clientService } from "@sordini/rpc";
+import { partitionName } from "../../cluster/topic-partitions.ts";
+import type { ChangeOptions } from "../../types/change-options.ts";
+import type { LeadershipChange, MoveWaitOptions } from "../../types/move-admin.ts";
+import { isValidateOnly } from "../translate.ts";
+import { brokerOf, changeMode, checkMode } from "./broker-modes.ts";
+import type { MoveContext } from "./context.ts";
+import { checkWaitOptions, pollUntilDone } from "./poll.ts";
+import { waitingFor } from "./progress.ts";
+import { takeSnapshot } from "./snapshot.ts";
+
+const from = ["active", "maintenance"] as const;
+
+/** See `Admin.startMaintenance`. */
+export async function startMaintenance(
+  context: MoveContext,
+  nodeId: number,
+  options: ChangeOptions,
+): Promise<LeadershipChange> {
+  const validateOnly = isValidateOnly(options);
+  return changeMode(context, { nodeId, from, to: "maintenance", validateOnly });
+}
+
+/** See `Admin.endMaintenance`. */
+export async function endMaintenance(
+  context: MoveContext,
+  nodeId: number,
+  options: ChangeOptions,
+): Promise<LeadershipChange> {
+  const validateOnly = isValidateOnly(options);
+  return changeMode(context, { nodeId, from, to: "active", validateOnly });
+}
+
+/** See `Admin.waitForMaintenance`. */
+export async function waitForMaintenance(
+  context: MoveContext,
+  nodeId: number,
+  options: MoveWaitOptions,
+): Promise<void> {
+  checkWaitOptions(options);
+  await pollUntilDone(context, options, async () => {
+    const broker = brokerOf(await takeSnapshot(context), nodeId);
+    checkMode(broker, "maintenance");
+    if (broker.leaders === 0) return null;
+    const [name] = await replicatedPartitionsLedBy(context, nodeId);
+    if (name === undefined) return null;
+    return waitingFor(
+      `Broker ${nodeId} leads ${name} until another of its replicas is in sync on an active broker`,
+    );
+  });
+}
+
+async function replicatedPartitionsLedBy(
+  { calls }: MoveContext,
+  nodeId: number,
+): Promise<string[]> {
+  const { topics } = await calls.read(clientService.getMetadata, { allTopics: true });
+  return topics.flatMap(({ name, partitions }) =>
+    partitions
+      .filter(({ leaderId, replicas }) => leaderId === nodeId && replicas.length > 1)
+      .map(({ partition }) => partitionName({ topic: name, partition })),
+  );
+}

@@ -1,0 +1,138 @@
+import { moveService, type ReceivedResponseOf } from "@sordini/rpc";
+import { partitionName, toTopicPartition } from "../../cluster/topic-partitions.ts";
+import { movesPerRequestMax } from "../../limits.ts";
+import { checkArray, checkOptionNames, checkTypes } from "../../options.ts";
+import type { ChangeOptions } from "../../types/change-options.ts";
+import type {
+  MoveFilter,
+  MoveOptions,
+  MoveWaitOptions,
+  NewMove,
+  PartitionMove,
+  ReplicaChange,
+} from "../../types/move-admin.ts";
+import type { TopicPartition } from "../../types/topic.ts";
+import { type Outcome, outcomeOf, sendInChunks, valuesOf } from "../items.ts";
+import { isValidateOnly } from "../translate.ts";
+import type { MoveContext } from "./context.ts";
+import { describeMoves } from "./describe.ts";
+import { checkWaitOptions, pollUntilDone } from "./poll.ts";
+import { progressOf } from "./progress.ts";
+import { type Snapshot, takeSnapshot } from "./snapshot.ts";
+
+type ChangeMessage = ReceivedResponseOf<typeof moveService.alterMoves>["partitions"][number];
+type Target = TopicPartition & ({ replicas: number[] } | { cancel: true });
+
+/** See `Admin.movePartitions`. */
+export async function movePartitions(
+  context: MoveContext,
+  moves: readonly NewMove[],
+  options: MoveOptions,
+): Promise<ReplicaChange[]> {
+  checkArray(moves, "moves");
+  const known = ["validateOnly", "allowReplicationFactorChange"];
+  checkOptionNames(options, { subject: "movePartitions", known });
+  checkTypes(options, { validateOnly: "boolean", allowReplicationFactorChange: "boolean" });
+  return valuesOf(await sendTargets(context, moves.map(toTarget), options), toChange);
+}
+
+/** See `Admin.cancelMoves`. */
+export async function cancelMoves(
+  context: MoveContext,
+  partitions: readonly (string | TopicPartition)[],
+  options: ChangeOptions,
+): Promise<ReplicaChange[]> {
+  checkArray(partitions, "partitions");
+  const validateOnly = isValidateOnly(options);
+  const topics = new Set(partitions.filter((each) => typeof each === "string"));
+  const { moves } = await context.calls.read(moveService.listMoves, {});
+  const ofTopics = moves.filter(({ topic }) => topics.has(topic));
+  const named = partitions.filter((each) => typeof each !== "string");
+  const targets = [...ofTopics, ...named].map((each): Target => {
+    return { ...toTopicPartition(each), cancel: true };
+  });
+  const outcomes = await sendTargets(context, targets, { validateOnly });
+  // A move that the caller did not name may have ended since it was listed.
+  const isRelevant = ({ error }: Outcome<ChangeMessage>, index: number) =>
+    index >= ofTopics.length || error?.code !== "NO_REASSIGNMENT_IN_PROGRESS";
+  return valuesOf(outcomes.filter(isRelevant), toChange);
+}
+
+/** See `Admin.alterReplicationFactor`. */
+export async function alterReplicationFactor(
+  { calls }: MoveContext,
+  change: { readonly topic: string; readonly replicationFactor: number },
+  options: ChangeOptions,
+): Promise<ReplicaChange[]> {
+  const known = Object.keys(change);
+  checkOptionNames(change, { subject: "alterReplicationFactor", known, required: known });
+  checkTypes(change, { topic: "string", replicationFactor: "int32" });
+  const request = { ...change, validateOnly: isValidateOnly(options) };
+  const { partitions } = await calls.change(moveService.alterReplicationFactor, request);
+  return valuesOf(partitions.map(toOutcome), toChange);
+}
+
+/** See `Admin.listMoves`. */
+export async function listMoves(
+  context: MoveContext,
+  filter: MoveFilter,
+): Promise<PartitionMove[]> {
+  checkOptionNames(filter, { subject: "listMoves", known: ["partitions"] });
+  const select = selectorOf(filter);
+  return describeMoves(context, select(await takeSnapshot(context)));
+}
+
+/** See `Admin.waitForMoves`. */
+export async function waitForMoves(
+  context: MoveContext,
+  options: MoveFilter & MoveWaitOptions,
+): Promise<void> {
+  checkWaitOptions(options, ["partitions"]);
+  const select = selectorOf(options);
+  await pollUntilDone(context, options, async () => {
+    const moves = await describeMoves(context, select(await takeSnapshot(context)));
+    return moves.length === 0 ? null : progressOf(moves);
+  });
+}
+
+/** Returns a function that keeps only the moves that match the filter. */
+function selectorOf({ partitions }: MoveFilter): (snapshot: Snapshot) => Snapshot {
+  if (partitions === undefined) return (snapshot) => snapshot;
+  checkArray(partitions, "partitions");
+  const topics = new Set(partitions.filter((each) => typeof each === "string"));
+  const named = partitions.filter((each) => typeof each !== "string").map(toTopicPartition);
+  const names = new Set(named.map(partitionName));
+  const matches = (move: TopicPartition) =>
+    topics.has(move.topic) || names.has(partitionName(move));
+  return (snapshot) => ({ ...snapshot, moves: snapshot.moves.filter(matches) });
+}
+
+function toTarget(move: NewMove): Target {
+  const known = ["topic", "partition", "replicas"];
+  checkOptionNames(move, { subject: "a move", known, required: known });
+  checkArray(move.replicas, "replicas");
+  for (const replica of move.replicas)
+    checkTypes({ replica: replica ?? null }, { replica: "int32" });
+  return { ...toTopicPartition(move), replicas: [...move.replicas] };
+}
+
+function sendTargets(
+  { calls }: MoveContext,
+  targets: readonly Target[],
+  options: MoveOptions,
+): Promise<Outcome<ChangeMessage>[]> {
+  const chunks = { countMax: movesPerRequestMax, nameOf: partitionName };
+  return sendInChunks(targets, chunks, async (partitions) => {
+    const response = await calls.change(moveService.alterMoves, { ...options, partitions });
+    return response.partitions.map(toOutcome);
+  });
+}
+
+function toOutcome(change: ChangeMessage): Outcome<ChangeMessage> {
+  const { topic, partition } = change;
+  return outcomeOf(partitionName(change), change, { topic, partition });
+}
+
+function toChange({ topic, partition, from, to }: ChangeMessage): ReplicaChange {
+  return { topic, partition, from, to };
+}

@@ -1,0 +1,246 @@
+// The types for the methods of `Admin` that move replicas between brokers.
+
+import type { ChangeOptions } from "./change-options.ts";
+import type { TopicPartition } from "./topic.ts";
+
+/** Where a partition's replicas should be, for `movePartitions`. */
+export interface NewMove extends TopicPartition {
+  /** Broker ids. The first one is the preferred leader. */
+  readonly replicas: readonly number[];
+}
+
+/** Options for `movePartitions`. */
+export interface MoveOptions extends ChangeOptions {
+  /** Allows a move to change the number of replicas. Default: false. */
+  readonly allowReplicationFactorChange?: boolean;
+}
+
+/** A partition's replicas before and after a change. Each list starts with the preferred leader. */
+export interface ReplicaChange extends TopicPartition {
+  readonly from: readonly number[];
+  readonly to: readonly number[];
+}
+
+/** A move that is in progress. A result of `listMoves`. */
+export interface PartitionMove extends ReplicaChange, CopyProgress {
+  /** The broker that the new replicas copy from, or null if the partition has no leader. */
+  readonly leader: number | null;
+  /** The brokers that get a new replica. */
+  readonly adding: readonly number[];
+  /** The brokers that delete their replica when the move ends. */
+  readonly removing: readonly number[];
+  /** What stops or slows the move. Empty while it runs at full speed. */
+  readonly waits: readonly MoveWait[];
+}
+
+/** How far copying has come, summed over the new replicas. */
+export interface CopyProgress {
+  /** The bytes that have yet to be copied, or null if a leader has not reported them. */
+  readonly bytesLeft: number | null;
+  /** The bytes that the new replicas will hold, or null if a leader has not reported them. */
+  readonly bytesTotal: number | null;
+  /** The recent copy rate. */
+  readonly bytesPerSecond: number;
+  /** An estimate at the recent rate, or null if there is none. */
+  readonly timeLeftMs: number | null;
+}
+
+/** One reason why a move is not going faster. */
+export interface MoveWait {
+  readonly reason: MoveWaitReason;
+  /** A sentence for a log or terminal, which names the broker concerned. */
+  readonly message: string;
+}
+
+/**
+ * "throttle" and "queued" are normal, and only slow a move. With "throttleBelowInflow", producers
+ * write faster than the throttle allows copying. "inSyncReplicas" means that the copies are
+ * complete, but too few of the replicas that stay are in sync. Later versions may add reasons.
+ */
+export type MoveWaitReason =
+  | "throttle"
+  | "queued"
+  | "throttleBelowInflow"
+  | "brokerDown"
+  | "notConnected"
+  | "diskFull"
+  | "directoryOffline"
+  | "inSyncReplicas"
+  | "noLeader"
+  | "leaderUnreachable";
+
+/** The state of the work that a call waits for. Its bytes include moves that have not started. */
+export interface MoveProgress extends CopyProgress {
+  /** The moves that are running. */
+  readonly moves: readonly PartitionMove[];
+  /** The number of moves that the controller has yet to start. */
+  readonly plannedCount: number;
+  /** What stops or slows the work, as distinct sentences. */
+  readonly waits: readonly string[];
+}
+
+/** Options for the calls that wait. They have no time limit other than `signal`. */
+export interface MoveWaitOptions {
+  /** Called about twice a second while there is work left, and less often in a large cluster. */
+  readonly onProgress?: ((progress: MoveProgress) => void) | undefined;
+  /** Ends the wait, which then rejects with the signal's reason. The work continues. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Selects moves. */
+export interface MoveFilter {
+  /** A topic name means all of its partitions. Default: all moves. */
+  readonly partitions?: readonly (string | TopicPartition)[] | undefined;
+}
+
+/** What balancing or draining would do to the cluster as it is now. */
+export interface BalancePlan {
+  /** The moves, most urgent first. */
+  readonly moves: readonly PlannedMove[];
+  /** The moves that are not listed: there are too many, or you may not describe their topics. */
+  readonly omittedCount: number;
+  /** The bytes that all of the moves copy. */
+  readonly bytes: number;
+  /** What no move can fix, such as too few racks, as sentences. */
+  readonly obstacles: readonly string[];
+  /** The load of each broker before and after all of the moves. */
+  readonly brokers: readonly PlannedBroker[];
+}
+
+/** One move of a `BalancePlan`. */
+export interface PlannedMove extends ReplicaChange {
+  /** The bytes to copy. */
+  readonly bytes: number;
+  /** Why the planner chose the move. */
+  readonly reason: string;
+}
+
+/** The effect of a `BalancePlan` on one broker. */
+export interface PlannedBroker {
+  readonly nodeId: number;
+  readonly before: BrokerLoad;
+  readonly after: BrokerLoad;
+}
+
+/** What one broker holds. */
+export interface BrokerLoad {
+  readonly replicas: number;
+  readonly leaders: number;
+  readonly bytes: number;
+}
+
+/** What starting or ending a broker's maintenance did. */
+export interface LeadershipChange {
+  /** The number of partitions that got another leader. */
+  readonly leadersMoved: number;
+  /** The number that the broker leads now. In maintenance, no other replica can lead them yet. */
+  readonly leadersLeft: number;
+}
+
+/** Options for `decommissionBroker`. */
+export interface DecommissionOptions extends ChangeOptions, MoveWaitOptions {
+  /** With false, the call takes only the steps that are possible now. Default: true. */
+  readonly wait?: boolean;
+}
+
+/** The result of `decommissionBroker`. */
+export interface Decommission {
+  /** The moves that were left when the call began. */
+  readonly plan: BalancePlan;
+  /** The steps that are left, in order. Empty once the broker is unregistered. */
+  readonly stepsLeft: readonly DecommissionStep[];
+}
+
+/** A step of a decommission. "stop" is the operator's, who must stop the broker's process. */
+export type DecommissionStep = "drain" | "removeVoter" | "stop" | "unregister";
+
+/**
+ * The methods of `Admin` that move replicas. The cluster does the work, so it continues without
+ * this client. A method that starts work resolves once the controller has accepted it, and a
+ * `waitFor` method follows it to its end. With `validateOnly`, a method returns what it would do.
+ *
+ * Changes need Alter on the cluster, and the other methods need Describe on the cluster.
+ */
+export interface MoveAdmin {
+  /**
+   * Starts moving partitions to other brokers. They stay available throughout. A partition that is
+   * already moving gets the new target. Rejects with `INVALID_REPLICA_ASSIGNMENT` for an unknown or
+   * unsuitable broker, and with `INVALID_REPLICATION_FACTOR` for a different number of replicas.
+   *
+   * @example await admin.movePartitions([{ topic: "orders", partition: 0, replicas: [2, 3, 4] }]);
+   */
+  movePartitions(moves: readonly NewMove[], options?: MoveOptions): Promise<ReplicaChange[]>;
+  /**
+   * Returns moving partitions to their original replicas. A topic name means those of its
+   * partitions that are moving. Rejects with `NO_REASSIGNMENT_IN_PROGRESS` for a named partition
+   * that is not moving.
+   */
+  cancelMoves(
+    partitions: readonly (string | TopicPartition)[],
+    options?: ChangeOptions,
+  ): Promise<ReplicaChange[]>;
+  /**
+   * Starts the moves that give each partition of a topic this many replicas. The controller chooses
+   * the brokers. Rejects with `INVALID_REPLICATION_FACTOR` if there are too few brokers or racks,
+   * or if the number is below `min.insync.replicas`.
+   */
+  alterReplicationFactor(
+    topic: string,
+    replicationFactor: number,
+    options?: ChangeOptions,
+  ): Promise<ReplicaChange[]>;
+  /**
+   * Lists the running moves with their progress, sorted by partition. A leader that is missing or
+   * unreachable does not fail the call, but appears in the `waits` of its moves.
+   */
+  listMoves(filter?: MoveFilter): Promise<PartitionMove[]>;
+  /** Resolves once none of the partitions is moving, also if their moves were cancelled. */
+  waitForMoves(options?: MoveFilter & MoveWaitOptions): Promise<void>;
+
+  /**
+   * Starts a balancing run, which evens out the brokers' replicas, leaders and disk use, and
+   * returns its plan. The controller plans again as moves end, so later moves may differ.
+   */
+  startBalancing(options?: ChangeOptions): Promise<BalancePlan>;
+  /** Stops a balancing run. The moves that have started continue, unless you cancel them. */
+  stopBalancing(options?: ChangeOptions): Promise<{ readonly wasRunning: boolean }>;
+  /** Resolves once the balancing run has ended or was stopped, and no partition is moving. */
+  waitForBalancing(options?: MoveWaitOptions): Promise<void>;
+
+  /**
+   * Starts moving all replicas off a broker, which may be down, and returns the plan. The broker
+   * gets no new replicas until `cancelDrain` is called. Rejects with `INVALID_REPLICATION_FACTOR`
+   * if too few brokers would remain.
+   */
+  drainBroker(nodeId: number, options?: ChangeOptions): Promise<BalancePlan>;
+  /**
+   * Lets a draining broker hold replicas again. The moves that have started continue, and replicas
+   * return only when the cluster is balanced. Rejects with `INVALID_REQUEST` in maintenance.
+   */
+  cancelDrain(nodeId: number, options?: ChangeOptions): Promise<void>;
+  /** Resolves once a broker is empty. Rejects with `INVALID_REQUEST` unless it is draining. */
+  waitForDrain(nodeId: number, options?: MoveWaitOptions): Promise<void>;
+
+  /**
+   * Hands a broker's leadership to other replicas, for example before a restart. The broker keeps
+   * its data and stays in sync. Rejects with `INVALID_REQUEST` if it is draining.
+   */
+  startMaintenance(nodeId: number, options?: ChangeOptions): Promise<LeadershipChange>;
+  /** Returns leadership to a broker. Rejects with `INVALID_REQUEST` if it is draining. */
+  endMaintenance(nodeId: number, options?: ChangeOptions): Promise<LeadershipChange>;
+  /**
+   * Resolves once a broker leads no partition that has another replica. Rejects with
+   * `INVALID_REQUEST` unless it is in maintenance.
+   */
+  waitForMaintenance(nodeId: number, options?: MoveWaitOptions): Promise<void>;
+
+  /**
+   * Removes a broker for good. It drains the broker, removes it from the controller quorum if it
+   * is a voter, waits until its process has been stopped, and unregisters it. Only the drain
+   * continues without this client. Calling the method again resumes at the first unfinished step.
+   *
+   * Rejects with `INVALID_REQUEST`, before it changes anything, if the quorum would no longer
+   * survive the loss of a controller.
+   */
+  decommissionBroker(nodeId: number, options?: DecommissionOptions): Promise<Decommission>;
+}
