@@ -48,17 +48,23 @@ for (const each of cases.filter(({ name }) => name.includes(wanted))) {
 
 function measure(input: BalanceInput) {
   const steps = planBalance(input);
-  const before = process.threadCpuUsage();
+  const startMs = cpuTimeMs();
   let longestStepMs = 0;
-  for (;;) {
-    const startMs = performance.now();
+  for (let stepStartMs = startMs; ; ) {
     const step = steps.next();
-    longestStepMs = Math.max(longestStepMs, performance.now() - startMs);
+    const nowMs = cpuTimeMs();
+    longestStepMs = Math.max(longestStepMs, nowMs - stepStartMs);
+    stepStartMs = nowMs;
     if (step.done !== true) continue;
-    const { user, system } = process.threadCpuUsage(before);
-    const cpuMs = Math.round((user + system) / 1_000);
+    const cpuMs = Math.round(nowMs - startMs);
     return { moves: step.value.moves.length, cpuMs, longestStepMs: rounded(longestStepMs) };
   }
+}
+
+/** The CPU time of this thread, which other processes disturb much less than the elapsed time. */
+function cpuTimeMs(): number {
+  const { user, system } = process.threadCpuUsage();
+  return (user + system) / 1_000;
 }
 
 function inputOf({ usedBrokers, partitionsPerTopic, drain = [] }: Case): BalanceInput {
