@@ -27,7 +27,7 @@ const missing: Readonly<Record<string, string>> = {
   "Eligible leader replicas (KIP-966)": "",
   "Tiered storage": "",
   "Multiple log directories": "Each node has one data directory",
-  "JMX metrics and client telemetry (KIP-714)": "",
+  "JMX metrics and client telemetry (KIP-714)": "Each node serves Prometheus metrics instead",
 };
 
 /** Returns the table of Kafka features that Sordini has or lacks. It is maintained by hand. */
