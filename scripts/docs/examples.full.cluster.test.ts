@@ -4,11 +4,10 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { startCluster } from "@sordini/testing";
 import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { follow } from "./follow.ts";
 import { readPages, root } from "./pages.ts";
-import { findPorts } from "./ports.ts";
+import { findPorts, startSharedCluster } from "./ports.ts";
 import { walkthroughsOf } from "./walkthrough.ts";
 
 vi.setConfig({ maxConcurrency: 2, testTimeout: 300_000 });
@@ -24,7 +23,7 @@ const quick = walkthroughs
 const sharedPort = await findPorts();
 
 beforeAll(async () => {
-  const cluster = await startCluster({ brokers: 3, port: sharedPort });
+  const cluster = await startSharedCluster(sharedPort);
   return () => cluster.close();
 });
 

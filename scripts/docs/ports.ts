@@ -2,6 +2,7 @@
 
 import { randomInt } from "node:crypto";
 import { createServer } from "node:net";
+import { type Cluster, startCluster } from "@sordini/testing";
 
 /**
  * The client ports of `sordini dev` come first, then the controller, replication and Compose ports,
@@ -35,14 +36,22 @@ function isFree(port: number): Promise<boolean> {
   });
 }
 
+/** Starts the cluster of the pages that assume that `sordini dev` is running. */
+export function startSharedCluster(first: number): Promise<Cluster> {
+  return startCluster({ brokers: 3, port: first, http: { port: httpPortOf(first) } });
+}
+
+function httpPortOf(first: number): number {
+  return first + documented.indexOf(8080);
+}
+
 /** Replaces the documented ports in `text` with consecutive ports that start at `first`. */
 export function withPorts(text: string, first: number): string {
-  const httpPort = first + documented.indexOf(8080);
   return text
     .replaceAll(/(?<=(?:127\.0\.0\.1|localhost):)\d+/g, (port) => {
       const index = documented.indexOf(Number(port));
       if (index < 0) throw new Error(`port ${port} is not listed in scripts/docs/ports.ts`);
       return String(first + index);
     })
-    .replaceAll(/^(npx )?sordini dev\b/gm, `$& --port ${first} --http-port ${httpPort}`);
+    .replaceAll(/^(npx )?sordini dev\b/gm, `$& --port ${first} --http-port ${httpPortOf(first)}`);
 }

@@ -2,10 +2,9 @@
 // including those that need the npm registry, Python or Docker. `npm run compat` also runs it.
 
 import { spawnSync } from "node:child_process";
-import { startCluster } from "@sordini/testing";
 import { follow, needsOf } from "./follow.ts";
 import { readPages } from "./pages.ts";
-import { findPorts } from "./ports.ts";
+import { findPorts, startSharedCluster } from "./ports.ts";
 import { probes, walkthroughsOf } from "./walkthrough.ts";
 
 const all = walkthroughsOf(readPages());
@@ -21,7 +20,7 @@ if (parts.length === 0) {
 }
 
 const sharedPort = await findPorts();
-await using _cluster = await startCluster({ brokers: 3, port: sharedPort });
+await using _cluster = await startSharedCluster(sharedPort);
 for (const { name, steps } of chosen) {
   const unmet = needsOf(steps).filter((need) => {
     return spawnSync("bash", ["-c", probes[need] ?? "false"]).status !== 0;
