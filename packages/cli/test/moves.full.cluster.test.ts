@@ -76,7 +76,7 @@ test("O13: a drain says that it waits for the only replica, and ends later", asy
   await admin.drainBroker(2);
   let last: MoveProgress | undefined;
   const drained = admin.waitForDrain(2, { onProgress: (progress) => (last = progress) });
-  await expect.poll(() => last?.waits.join(), eventually).toMatch(/leader|offline/);
+  await expect.poll(() => last?.waits.join(), eventually).toContain("Start broker 2");
   await broker.start();
   await drained;
   expect(await admin.listOffsets(["orders"], "latest")).toMatchObject([{ offset: 1 }]);

@@ -27,8 +27,8 @@ export function brokerDecommission(context: Context): Command {
     .action(async (nodeId: number, options: MoveCommandOptions, command: Command) => {
       const { dryRun = false, wait, output } = options;
       const howToContinue =
-        `The drain continues. Run \`sordini broker decommission ${nodeId}\` again to finish, or ` +
-        `keep the broker with \`sordini broker drain ${nodeId} --cancel\`.`;
+        `Any moves continue. To finish, run \`sordini broker decommission ${nodeId}\` again. ` +
+        `To keep the broker, run \`sordini broker drain ${nodeId} --cancel\`.`;
       await withAdmin(context, command, async (admin) => {
         const preview = await admin.decommissionBroker(nodeId, { validateOnly: true });
         if (output === "table") {
