@@ -16,6 +16,7 @@ import { metricsPage } from "./docs/metrics-reference.ts";
 import { isForUsers, parsePage, readPage, readPages, root } from "./docs/pages.ts";
 import { sdkPage, testingPage } from "./docs/sdk-reference.ts";
 import { sections } from "./docs/sidebar.ts";
+import { commandsIn } from "./docs/source-advice.ts";
 import { Terminal } from "./docs/terminal.ts";
 import { testCommand, walkthroughsOf } from "./docs/walkthrough.ts";
 
@@ -74,6 +75,27 @@ test("commands, options, scripts and paths that are mentioned in the text exist"
   expect(unknown).toEqual([]);
 });
 
+describe("commands that the shipped sources mention", () => {
+  test("are found in strings and templates, also across a concatenation", () => {
+    const source = [
+      'const advice = "Run `sordini cluster " +',
+      "  `balance --dry-run\\`, or \\`sordini broker drain ${id}\\`.`;",
+      "const banner = `sordini node is serving`;",
+    ].join("\n");
+    const commands = ["sordini cluster balance --dry-run", "sordini broker drain VALUE"];
+    expect(commandsIn(source)).toEqual(commands);
+  });
+
+  test("exist, and so do their options", () => {
+    const mentions = globSync("packages/*/src/**/*.ts", { cwd: root })
+      .map((path) => ({ path, source: read(path) }))
+      .filter(({ source }) => source.includes("`sordini "))
+      .flatMap(({ path, source }) => commandsIn(source).map((command) => ({ path, command })));
+    expect(mentions.map(({ command }) => command)).toContain("sordini broker decommission VALUE");
+    expect(mentions.filter(({ command }) => unknownWordsIn(command).length > 0)).toEqual([]);
+  });
+});
+
 test("source files that the contributor documentation mentions exist", () => {
   const documents = [
     "ARCHITECTURE.md",
@@ -126,6 +148,23 @@ describe("code blocks", () => {
   test("each is a step of a walkthrough; the test command is run by continuous integration", () => {
     expect(walkthroughsOf(pages).length).toBeGreaterThan(0);
     expect(read(".ci/run")).toContain(testCommand);
+  });
+
+  test("a page that continues and is continued runs separately, after the earlier page", () => {
+    const page = (name: string, earlier?: string) => {
+      const comment = earlier === undefined ? "" : `<!-- continues: ${earlier} -->\n`;
+      return parsePage(name, `${comment}~~~sh\n${name}\n~~~\n`);
+    };
+    const walkthroughs = walkthroughsOf([
+      page("a"),
+      page("b", "a"),
+      page("c", "b"),
+      page("d", "a"),
+    ]);
+    expect(walkthroughs.map(({ steps }) => steps.map(({ text }) => text))).toEqual([
+      ["a", "d"],
+      ["a", "b", "c"],
+    ]);
   });
 
   test.each([

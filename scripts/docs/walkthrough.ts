@@ -26,7 +26,7 @@ export interface CommandStep {
 export type Step = FileStep | CommandStep;
 
 export interface Walkthrough {
-  /** The path of its first page. */
+  /** The path of the page that the others continue. */
   readonly name: string;
   readonly steps: readonly Step[];
 }
@@ -45,15 +45,27 @@ export const probes: Readonly<Record<string, string>> = {
  */
 export const testCommand = "npm ci && npm test";
 
-/** Returns a walkthrough for each page that has code, including the pages that continue it. */
+/**
+ * Returns a walkthrough for each page that has code, including the pages that continue it. A page
+ * that both continues and is continued gets its own walkthrough, which repeats the earlier page.
+ */
 export function walkthroughsOf(pages: readonly Page[]): Walkthrough[] {
-  const groups = Map.groupBy(pages, ({ path, continues }) => continues ?? path);
+  const continued = new Set(pages.map(({ continues }) => continues));
+  const groups = Map.groupBy(pages, ({ path, continues }) =>
+    continued.has(path) ? path : (continues ?? path),
+  );
   return [...groups].flatMap(([name, members]) => {
-    const first = members.find(({ path }) => path === name);
-    if (first === undefined) throw new Error(`${name} is missing or itself continues another page`);
-    const steps = [first, ...members.filter((page) => page !== first)].flatMap(stepsOf);
+    const later = members.filter(({ path }) => path !== name);
+    const steps = [...pagesUpTo(name, pages), ...later].flatMap(stepsOf);
     return steps.length === 0 ? [] : [{ name, steps }];
   });
+}
+
+/** Returns the pages that a page continues, in order, followed by the page itself. */
+function pagesUpTo(path: string, pages: readonly Page[]): Page[] {
+  const page = pages.find((each) => each.path === path);
+  if (page === undefined) throw new Error(`a page continues ${path}, which does not exist`);
+  return page.continues === null ? [page] : [...pagesUpTo(page.continues, pages), page];
 }
 
 /** Returns the steps of a page. Throws if a block would not be tested. */
