@@ -154,12 +154,12 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "Use at least 1. A topic's partition count can only grow.",
   ],
   INVALID_REPLICATION_FACTOR: [
-    "The replication factor is below 1, or there are too few brokers.",
-    "Lower it, or start more brokers.",
+    "The replication factor is too low, or too few brokers or racks would be left for it.",
+    "The message says which. Change the factor, or add a broker.",
   ],
   INVALID_REPLICA_ASSIGNMENT: [
-    "A manual assignment has unknown, repeated or missing brokers.",
-    "Correct it, or let the cluster place the replicas.",
+    "An assignment has unknown, repeated, missing or full brokers, or a cancellation is unsafe.",
+    "The message says which. Correct the assignment, or start the replicas that are down.",
   ],
   INVALID_CONFIG: ["A setting or option is unknown, or has an illegal value.", fixProblem],
   NOT_CONTROLLER: [

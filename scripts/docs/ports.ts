@@ -5,12 +5,12 @@ import { createServer } from "node:net";
 import { type Cluster, startCluster } from "@sordini/testing";
 
 /**
- * The client ports of `sordini dev` come first, then the controller, replication and Compose ports,
- * and last those of HTTP, Prometheus and Grafana.
+ * The client ports come first, starting with those of `sordini dev`. The controller, replication
+ * and Compose ports follow, and last those of HTTP, Prometheus and Grafana.
  */
 const documented = [
-  9092, 9093, 9094, 9192, 9193, 9194, 9195, 9196, 9292, 9293, 9294, 29092, 39092, 49092, 8080, 8081,
-  8082, 9090, 3000,
+  9092, 9093, 9094, 9095, 9096, 9097, 9192, 9193, 9194, 9195, 9196, 9292, 9293, 9294, 9295, 9296,
+  9297, 29092, 39092, 49092, 8080, 8081, 8082, 9090, 3000,
 ];
 
 /** This is below the ephemeral range, so the kernel cannot reuse a port while its node restarts. */
