@@ -30,6 +30,8 @@ export interface Scenario<Report> {
   readonly openGenerator?: OpenGenerator | undefined;
   /** Injects the faults. If it rejects, the records are still read back and checked. */
   injectFaults(context: RunContext): Promise<void>;
+  /** Inspects the nodes' files after the records have been read back. It may stop the cluster. */
+  checkFiles?(cluster: Cluster): Promise<void>;
   report(outcome: LoadOutcome, verdict: Verdict): Report;
 }
 
@@ -44,6 +46,7 @@ export interface RunContext {
   readonly load: ClusterLoad;
   readonly nemesis: Nemesis;
   readonly chance: Chance;
+  readonly clock: RunClock;
   /** The directory for files that are kept after the run. */
   readonly directory: string;
 }
@@ -90,6 +93,7 @@ export async function runUnderLoad<Report extends { readonly violations: readonl
   using _interruption = closeOnInterrupt(cluster);
   const outcome = await runScenario(scenario, { cluster, history, view, directory });
   history.close();
+  await scenario.checkFiles?.(cluster);
   const report = scenario.report(outcome, await checkHistoryFile(history.path));
   await cluster.close();
   if (report.violations.length > 0) view.log(`Data and logs are kept in ${dataDirectory}`);
@@ -134,7 +138,7 @@ async function runScenario(scenario: Scenario<unknown>, run: Run): Promise<LoadO
     view: new ClusterView(admin, topic),
     chance,
   });
-  const context = { cluster, client, credentials, topic, load, nemesis, chance, directory };
+  const context = { cluster, client, credentials, topic, load, nemesis, chance, clock, directory };
   const abortError = await errorMessageOf(() => scenario.injectFaults(context));
   // Even after an error, the run heals the cluster and reads all records back.
   const readError = await errorMessageOf(async () => {

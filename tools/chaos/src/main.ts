@@ -7,6 +7,7 @@ import { LiveView } from "./live-view.ts";
 import { UsageError } from "@sordini/sim";
 import { type ChaosCommand, help, parseChaosCommand } from "./options.ts";
 import { describeReport } from "./report.ts";
+import { describeScaleReport, runScale } from "./scale/scale-run.ts";
 import { describeSecurityReport, runSecurity } from "./security/security-run.ts";
 import { describeTimedReport } from "./timed/timed-report.ts";
 import { runTimed } from "./timed/timed-run.ts";
@@ -44,6 +45,8 @@ async function run({ mode, options }: ChaosCommand, view: LiveView) {
       return described(await runGroups(options, view), describeGroupsReport);
     case "transactions":
       return described(await runTransactions(options, view), describeTransactionsReport);
+    case "scale":
+      return described(await runScale(options, view), describeScaleReport);
     case "security":
       return described(await runSecurity(options, view), describeSecurityReport);
     case "upgrade":

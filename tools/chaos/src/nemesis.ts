@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { PartitionDescription } from "@sordini/client";
 import type { Chance } from "@sordini/sim";
-import type { Cluster } from "@sordini/testing";
+import type { Cluster, NodeProcess } from "@sordini/testing";
 import type { ClusterLoad } from "./cluster-load.ts";
 import type { ClusterView } from "./cluster-view.ts";
 import { affectedBy, nodeNames } from "./faults/victims.ts";
@@ -46,6 +46,8 @@ export class Nemesis {
   readonly #parts: NemesisParts;
   /** The nodes that were killed and have not been restarted. */
   readonly #down = new Set<number>();
+  /** The nodes that were stopped for good. */
+  readonly #retired = new Set<number>();
   #acknowledgedAtLastKill = 0;
 
   constructor(parts: NemesisParts) {
@@ -84,9 +86,26 @@ export class Nemesis {
     }
   }
 
+  /** Kills a node, runs `work`, and restarts the node. It does not wait for the ISRs. */
+  async whileDown(nodeId: number, work: () => Promise<void>): Promise<void> {
+    this.#note(`kill -9 ${nodeNames([nodeId])}`);
+    await this.#kill([nodeId]);
+    await work();
+    await this.#start([nodeId]);
+  }
+
+  /** Shuts a node down for good. Throws unless it exits cleanly. */
+  async retire(nodeId: number): Promise<void> {
+    const node = this.#parts.cluster.node(nodeId);
+    this.#note(`stop ${nodeNames([nodeId])}`);
+    this.#retired.add(nodeId);
+    const code = await node.stop();
+    if (code !== 0) throw new Error(`Node ${nodeId} exited with ${code}; see ${node.logFile}`);
+  }
+
   /** Starts every node that is down, and waits until all replicas are in sync. */
   async heal(): Promise<void> {
-    const down = this.#parts.cluster.nodes.filter((node) => !node.isRunning);
+    const down = this.#nodes.filter((node) => !node.isRunning);
     if (down.length > 0) await this.#rejoin(down.map(({ nodeId }) => nodeId));
     await this.#parts.view.untilInSync(rejoinMsMax);
   }
@@ -95,8 +114,8 @@ export class Nemesis {
     target: Target,
     partitions: readonly PartitionDescription[],
   ): Promise<readonly number[]> {
-    const { chance, view, cluster } = this.#parts;
-    const all = cluster.nodes.map(({ nodeId }) => nodeId);
+    const { chance, view } = this.#parts;
+    const all = this.#nodes.map(({ nodeId }) => nodeId);
     switch (target) {
       case "all":
         return all;
@@ -133,23 +152,30 @@ export class Nemesis {
 
   /** Restarts the nodes, and returns the milliseconds until all ISRs are full. */
   async #rejoin(nodeIds: readonly number[]): Promise<number> {
-    const { clock, view, cluster } = this.#parts;
+    const { clock, view } = this.#parts;
     const startedMs = clock.now();
-    this.#note(`start ${nodeNames(nodeIds)}`);
-    await Promise.all(nodeIds.map((nodeId) => cluster.node(nodeId).start()));
-    for (const nodeId of nodeIds) this.#down.delete(nodeId);
+    await this.#start(nodeIds);
     await view.untilInSync(rejoinMsMax);
     return clock.now() - startedMs;
   }
 
+  async #start(nodeIds: readonly number[]): Promise<void> {
+    this.#note(`start ${nodeNames(nodeIds)}`);
+    await Promise.all(nodeIds.map((nodeId) => this.#parts.cluster.node(nodeId).start()));
+    for (const nodeId of nodeIds) this.#down.delete(nodeId);
+  }
+
   /** Throws if a node has exited without being killed by the nemesis. */
   checkAlive(): void {
-    const { nodes } = this.#parts.cluster;
-    const dead = nodes.filter((node) => !node.isRunning && !this.#down.has(node.nodeId));
+    const dead = this.#nodes.filter((node) => !node.isRunning && !this.#down.has(node.nodeId));
     const [first] = dead;
     if (first === undefined) return;
     const subject = nodeNames(dead.map(({ nodeId }) => nodeId));
     throw new Error(`Unexpected exit of ${subject}; see ${first.logFile}`);
+  }
+
+  get #nodes(): readonly NodeProcess[] {
+    return this.#parts.cluster.nodes.filter(({ nodeId }) => !this.#retired.has(nodeId));
   }
 
   #note(what: string): void {

@@ -41,6 +41,11 @@ export interface GroupsOptions extends CommonOptions {
   readonly lineups: readonly (readonly MemberClient[])[];
 }
 
+export interface ScaleOptions extends CommonOptions {
+  /** How often the cluster grows from three brokers to five and shrinks again. */
+  readonly rounds: number;
+}
+
 export interface UpgradeOptions extends CommonOptions {
   /** The git ref of the version that the cluster starts with. */
   readonly from: string;
@@ -51,6 +56,7 @@ const defaultMembers = "kafkajs,kafkajs+confluent-kafka-848+sordini,sordini,conf
 export type ChaosCommand = (
   | { readonly mode: "groups"; readonly options: GroupsOptions }
   | { readonly mode: "upgrade"; readonly options: UpgradeOptions }
+  | { readonly mode: "scale"; readonly options: ScaleOptions }
   | { readonly mode: "security"; readonly options: ChaosOptions }
   | { readonly mode: "kills"; readonly options: ChaosOptions }
   | { readonly mode: "timed"; readonly options: TimedOptions }
@@ -67,6 +73,7 @@ Usage: npm run chaos -- --minutes M [--faults LIST] [options]
        npm run chaos -- --kills N [--target ROLE] [options]
        npm run chaos -- --workload groups [--minutes M] [--members LIST] [options]
        npm run chaos -- --workload transactions [--minutes M] [--faults LIST] [options]
+       npm run chaos -- --workload scale [--rounds N] [options]
        npm run chaos -- --upgrade-from REF [options]
        npm run chaos -- --workload security [--kills N] [--target ROLE] [options]
 
@@ -94,6 +101,10 @@ Consumer group of 6 processes on 12 partitions, with member, coordinator and bro
 Timed run with transactional producers and read_committed readers:
   --workload transactions
   --minutes M       Duration in minutes (default: 5). --faults and --report apply too.
+
+Growing from 3 brokers to 5 and shrinking again, with kills in the middle of moves:
+  --workload scale
+  --rounds N        Number of times to grow and shrink, about a minute each (default: 2)
 
 Rolling upgrade to this checkout:
   --upgrade-from REF  The commit, tag or branch that the cluster starts with
@@ -124,6 +135,7 @@ Examples:
   npm run chaos -- --workload groups --minutes 2 --members sordini,sordini+kafkajs
   npm run chaos -- --workload transactions --minutes 2
   npm run chaos -- --workload transactions --secure
+  npm run chaos -- --workload scale --rounds 1
   npm run chaos -- --upgrade-from HEAD~20
 `;
 
@@ -140,6 +152,10 @@ export function parseChaosCommand(args: readonly string[]): ChaosCommand {
     historyPath: values.history ?? null,
   };
   const flags = { json: values.json ?? false, help: values.help ?? false };
+  if (values.workload === "scale") {
+    return { mode: "scale", options: { ...common, ...scaleOptions(values) }, ...flags };
+  }
+  refuse(values, { names: ["rounds"], reason: "requires --workload scale" });
   if (values.workload === "groups") {
     return { mode: "groups", options: { ...common, ...groupsOptions(values) }, ...flags };
   }
@@ -157,7 +173,7 @@ export function parseChaosCommand(args: readonly string[]): ChaosCommand {
   }
   if (values.workload !== undefined) {
     throw new UsageError(
-      `--workload ${values.workload}: expected groups, transactions or security`,
+      `--workload ${values.workload}: expected groups, transactions, scale or security`,
     );
   }
   if (values["upgrade-from"] !== undefined) {
@@ -189,6 +205,7 @@ function parse(args: readonly string[]) {
         target: { type: "string" },
         workload: { type: "string" },
         members: { type: "string" },
+        rounds: { type: "string" },
         "upgrade-from": { type: "string" },
         client: { type: "string" },
         rate: { type: "string" },
@@ -221,6 +238,12 @@ function killOptions(values: Values): Pick<ChaosOptions, "kills" | "target"> {
   }
   const kills = numberOr(values.kills, { option: "--kills", fallback: 10, ...upTo(1e6) });
   return { kills, target };
+}
+
+function scaleOptions(values: Values): Pick<ScaleOptions, "rounds"> {
+  const names = [...faultOptions, "minutes", "members", "upgrade-from"] as const;
+  refuse(values, { names, reason: "cannot be combined with --workload scale" });
+  return { rounds: numberOr(values.rounds, { option: "--rounds", fallback: 2, ...upTo(20) }) };
 }
 
 function groupsOptions(values: Values): Pick<GroupsOptions, "minutes" | "lineups"> {

@@ -83,12 +83,17 @@ test("--workload transactions takes the options of a timed run", () => {
   });
 });
 
+test("--workload scale grows and shrinks twice by default", () => {
+  expect(parse("--workload scale")).toMatchObject({ mode: "scale", options: { rounds: 2 } });
+  expect(parse("--workload scale --rounds 1")).toMatchObject({ options: { rounds: 1 } });
+});
+
 test("--workload security ends with 20 kills by default", () => {
   expect(parse("--workload security")).toMatchObject({ mode: "security", options: { kills: 20 } });
   expect(parse("--workload security --kills 2")).toMatchObject({ options: { kills: 2 } });
 });
 
-test.each(["", "--minutes 1 ", "--workload groups ", "--workload transactions "])(
+test.each(["", "--minutes 1 ", "--workload groups ", "--workload transactions ", "--workload scale "])(
   "%s--secure selects a secure cluster",
   (line) => expect(parse(`${line}--secure`)).toMatchObject({ options: { secure: true } }),
 );
@@ -111,7 +116,9 @@ test.each([
   ["--minutes 1 --faults kil", '--faults kil: unknown fault "kil"; expected kill, kill-all, pause'],
   ["--minutes 1 --kills 3", "--kills cannot be combined with --minutes"],
   ["--faults kill", "--faults requires --minutes"],
-  ["--workload group", "--workload group: expected groups, transactions or security"],
+  ["--workload group", "--workload group: expected groups, transactions, scale or security"],
+  ["--workload scale --kills 3", "--kills cannot be combined with --workload scale"],
+  ["--rounds 3", "--rounds requires --workload scale"],
   ["--workload security --minutes 1", "--minutes cannot be combined with --workload security"],
   ["--upgrade-from main --secure", "--secure cannot be combined with --upgrade-from"],
   ["--workload transactions --kills 3", "--kills cannot be combined with --workload transactions"],

@@ -1,6 +1,6 @@
 import type { LiveView } from "../live-view.ts";
 import type { TimedOptions } from "../options.ts";
-import { describeRun } from "../report-text.ts";
+import { describeRun, type Row } from "../report-text.ts";
 import { rowsOfTimedReport, type TimedReport } from "../timed/timed-report.ts";
 import { runTimed } from "../timed/timed-run.ts";
 import type { TransactionsVerdict } from "./verdict.ts";
@@ -25,15 +25,22 @@ export async function runTransactions(
 
 /** Formats the report for the terminal. */
 export function describeTransactionsReport(report: TransactionsReport): string {
-  const { committed, aborted, unknown, unknownButVisible, ...found } = report.transactions;
-  const unknowns = `${unknown} unknown (${unknownButVisible} of them visible)`;
   return describeRun(report, [
-    ["transactions", `${committed} committed, ${aborted} aborted, ${unknowns}`],
+    ...rowsOfTransactions(report.transactions),
     ["  successors", String(report.replacedProducers)],
+    ...rowsOfTimedReport(report),
+  ]);
+}
+
+/** Returns the report rows that every run with transactions prints. */
+export function rowsOfTransactions(verdict: TransactionsVerdict): readonly Row[] {
+  const { committed, aborted, unknown, unknownButVisible, ...found } = verdict;
+  const unknowns = `${unknown} unknown (${unknownButVisible} of them visible)`;
+  return [
+    ["transactions", `${committed} committed, ${aborted} aborted, ${unknowns}`],
     ["  lost writes", String(found.lostWrites)],
     ["  aborted reads", String(found.abortedReads)],
     ["  duplicates", String(found.duplicates)],
     ["  torn writes", String(found.tornWrites)],
-    ...rowsOfTimedReport(report),
-  ]);
+  ];
 }
