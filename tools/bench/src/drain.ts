@@ -2,7 +2,7 @@
 
 import "./tune-client.ts";
 import { setTimeout as sleep } from "node:timers/promises";
-import type { Client, Producer } from "@sordini/client";
+import type { Admin, Client } from "@sordini/client";
 import { type BenchCluster, createTopic, withCluster } from "./bench-cluster.ts";
 import { floodProducer } from "./flood.ts";
 import { type Latency, rounded } from "./latency.ts";
@@ -14,44 +14,55 @@ const partitions = 12;
 /** The drained broker has nine replicas, so each of the other three brokers receives three. */
 const movesPerBroker = 3;
 const recordBytes = 1024;
-const defaultThrottle = "8";
-const phaseMsAtScale1 = { warmUp: 5_000, before: 10_000, drain: 16_000 };
+const phaseMsAtScale1 = { warmUp: 3_000, before: 12_000, drain: 15_000 };
 /** Starting a load delays its own first records. */
 const loadStartMs = 300;
 const ratioMax = 1.5;
 
-const help = `Drains one of four brokers while a producer sends 1,000 records per second, and compares
-the producer's p99 with its p99 before the drain. The target is at most ${ratioMax} times.
+const help = `Drains one of four brokers under a steady load, and compares the producer's p99 with
+its p99 before the drain. The target is at most ${ratioMax} times as high.
 
 Usage: npm run bench:drain [-- options]
 
 Options:
-  --throttle MIB  The MiB per second that each broker may copy (default: ${defaultThrottle}). The amount of data
-                  grows with it, and takes about 200 times as many MiB on disk.
+  --rate R        Records per second (default: 200). They must leave CPU time unused.
+  --throttle MIB  The MiB per second that each broker may copy (default: 8). The data grows with
+                  it, and takes about 200 times as many MiB on disk.
+  --warm          Rehearse the drain with little data first, so that its code is compiled
   --scale FACTOR  Multiply the duration of each phase by FACTOR, at most 10 (default: 1)
   -h, --help      Show this text
 `;
 
 interface DrainOptions {
+  readonly recordsPerSecond: number;
   readonly throttleBytesPerSecond: number;
+  readonly isWarm: boolean;
   readonly scale: number;
+}
+
+interface Drain {
+  readonly moves: number;
+  readonly durationMs: number;
 }
 
 interface Measurement {
   readonly before: Latency;
   readonly during: Latency;
-  readonly copiedBytes: number;
-  readonly drainMs: number;
+  readonly drain: Drain;
 }
 
 try {
   const values = parseFlags(process.argv.slice(2), {
-    throttle: { type: "string", default: defaultThrottle },
+    rate: { type: "string", default: "200" },
+    throttle: { type: "string", default: "8" },
+    warm: { type: "boolean", default: false },
     scale: { type: "string" },
     help: { type: "boolean", short: "h" },
   });
   const options = {
-    throttleBytesPerSecond: throttleOf(values.throttle),
+    recordsPerSecond: wholeNumberOf(values, "rate"),
+    throttleBytesPerSecond: wholeNumberOf(values, "throttle") * mebibyte,
+    isWarm: values.warm,
     scale: scaleOf(values.scale, false),
   };
   process.stdout.write(values.help === true ? help : describe(await measure(options), options));
@@ -60,36 +71,46 @@ try {
   process.exit(error instanceof UsageError ? 2 : 1);
 }
 
-function throttleOf(text: string): number {
-  if (/^[1-9]\d{0,2}$/.test(text)) return Number(text) * mebibyte;
-  throw new UsageError(`--throttle ${text}: expected a whole number from 1 to 999`);
+function wholeNumberOf<Name extends string>(values: Record<NoInfer<Name>, string>, name: Name): number {
+  if (/^[1-9]\d{0,3}$/.test(values[name])) return Number(values[name]);
+  throw new UsageError(`--${name} ${values[name]}: expected a whole number from 1 to 9999`);
 }
 
-function measure({ throttleBytesPerSecond, scale }: DrainOptions): Promise<Measurement> {
+function measure(options: DrainOptions): Promise<Measurement> {
+  const { recordsPerSecond, throttleBytesPerSecond, isWarm, scale } = options;
   const run = async ({ cluster, client }: BenchCluster): Promise<Measurement> => {
+    const admin = client.admin();
     const { nodeId } = await cluster.addBroker();
     const shape = { partitions, replicationFactor: 3, durability: "fsync" } as const;
     const topic = { name: await createTopic(client, shape), partitions };
-    const drainSeconds = (phaseMsAtScale1.drain * scale) / 1000;
-    const partitionBytes = (throttleBytesPerSecond * drainSeconds) / movesPerBroker;
-    await fill(client, topic, partitionBytes);
-
     await using producer = client.producer();
-    await produceDuring(producer, topic, () => sleep(phaseMsAtScale1.warmUp * scale));
-    const before = await produceDuring(producer, topic, () => sleep(phaseMsAtScale1.before * scale));
-    let drain = { copiedBytes: 0, drainMs: 0 };
-    const during = await produceDuring(producer, topic, async () => {
-      const admin = client.admin();
-      const startedMs = performance.now();
-      const plan = await admin.drainBroker(nodeId);
-      await admin.waitForDrain(nodeId);
-      const copiedBytes = plan.moves.length * partitionBytes;
-      drain = { copiedBytes, drainMs: performance.now() - startedMs };
-    });
-    return { before, during, ...drain };
+    const underLoad = async <Result>(work: () => Promise<Result>) => {
+      await using load = new SteadyLoad(producer, topic, recordsPerSecond);
+      load.excludeNext(loadStartMs);
+      await sleep(loadStartMs);
+      const result = await work();
+      await load.end();
+      return { latency: load.latency, result };
+    };
+
+    if (isWarm) {
+      await fill(client, topic, mebibyte);
+      await underLoad(() => rehearse(admin, nodeId));
+    }
+    await fill(client, topic, partitionBytesOf(options));
+    await underLoad(() => sleep(phaseMsAtScale1.warmUp * scale));
+    const before = await underLoad(() => sleep(phaseMsAtScale1.before * scale));
+    const during = await underLoad(() => drainBroker(admin, nodeId));
+    return { before: before.latency, during: during.latency, drain: during.result };
   };
   const settings = { "sordini.reassignment.throttled.rate": String(throttleBytesPerSecond) };
   return withCluster(run, { settings });
+}
+
+/** Returns the size at which the throttle makes the drain last at least its planned time. */
+function partitionBytesOf({ throttleBytesPerSecond, scale }: DrainOptions): number {
+  const drainSeconds = (phaseMsAtScale1.drain * scale) / 1000;
+  return Math.ceil((throttleBytesPerSecond * drainSeconds) / movesPerBroker / mebibyte) * mebibyte;
 }
 
 async function fill(client: Client, topic: LoadedTopic, partitionBytes: number): Promise<void> {
@@ -102,28 +123,30 @@ async function fill(client: Client, topic: LoadedTopic, partitionBytes: number):
   }
 }
 
-async function produceDuring(
-  producer: Producer,
-  topic: LoadedTopic,
-  work: () => Promise<unknown>,
-): Promise<Latency> {
-  await using load = new SteadyLoad(producer, topic);
-  load.excludeNext(loadStartMs);
-  await sleep(loadStartMs);
-  await work();
-  await load.end();
-  return load.latency;
+async function drainBroker(admin: Admin, nodeId: number): Promise<Drain> {
+  const startedMs = performance.now();
+  const { moves } = await admin.drainBroker(nodeId);
+  await admin.waitForDrain(nodeId);
+  return { moves: moves.length, durationMs: performance.now() - startedMs };
 }
 
-function describe(measurement: Measurement, { throttleBytesPerSecond }: DrainOptions): string {
-  const { before, during, copiedBytes, drainMs } = measurement;
+/** Drains the broker, and gives it its share of the replicas again. */
+async function rehearse(admin: Admin, nodeId: number): Promise<void> {
+  await drainBroker(admin, nodeId);
+  await admin.cancelDrain(nodeId);
+  await admin.startBalancing();
+  await admin.waitForBalancing();
+}
+
+function describe({ before, during, drain }: Measurement, options: DrainOptions): string {
+  const moves = `${drain.moves} moves of ${partitionBytesOf(options) / mebibyte} MiB`;
+  const throttle = `${options.throttleBytesPerSecond / mebibyte} MiB/s per broker`;
   const ratio = percentileOf(during, 99) / percentileOf(before, 99);
-  const copied = `${rounded(copiedBytes / mebibyte)} MiB in ${rounded(drainMs / 1000)} s`;
-  const verdict = ratio <= ratioMax ? "meets" : "misses";
-  return `drain:  ${copied}, throttled to ${throttleBytesPerSecond / mebibyte} MiB/s per broker
+  const verdict = `${ratio <= ratioMax ? "meets" : "misses"} the target of ${ratioMax}`;
+  return `drain:  ${moves} in ${rounded(drain.durationMs / 1000)} s, throttled to ${throttle}
 before: ${describeLatency(before)}
 during: ${describeLatency(during)}
-The p99 is ${ratio.toFixed(2)} times as high during the drain, which ${verdict} the target of ${ratioMax}.
+The p99 is ${ratio.toFixed(2)} times as high during the drain, which ${verdict}.
 `;
 }
 

@@ -2,7 +2,6 @@ import type { Producer, SordiniError } from "@sordini/client";
 import { Latency } from "./latency.ts";
 import { nowMs, Pacer } from "./pacer.ts";
 
-const periodMs = 1;
 const value = new Uint8Array(100).fill(7);
 
 export interface LoadedTopic {
@@ -12,7 +11,7 @@ export interface LoadedTopic {
   readonly key?: string;
 }
 
-/** Produces 1,000 records per second round-robin to a topic's partitions, until `end` is called. */
+/** Produces records at a fixed rate, round-robin to a topic's partitions, until `end` is called. */
 export class SteadyLoad implements AsyncDisposable {
   /** The time from when each record was due until it was acknowledged. */
   readonly latency = new Latency();
@@ -22,9 +21,9 @@ export class SteadyLoad implements AsyncDisposable {
   #excludedUntilMs = 0;
   #failure: SordiniError | null = null;
 
-  constructor(producer: Producer, topic: LoadedTopic) {
+  constructor(producer: Producer, topic: LoadedTopic, recordsPerSecond = 1000) {
     this.#producer = producer;
-    this.#pacer = new Pacer(periodMs, (dueMs) => {
+    this.#pacer = new Pacer(1000 / recordsPerSecond, (dueMs) => {
       const partition = this.#sent++ % topic.partitions;
       const isExcluded = dueMs < this.#excludedUntilMs;
       // This uses `send`, because `enqueue` rejects records while the topic is unknown or the
