@@ -41,7 +41,7 @@ export function runGroups(options: GroupsOptions, view: LiveView): Promise<Group
     // The history of an aborted run is checked too, because it may explain the failure.
     const readError = await errorMessageOf(async () => {
       history = await group.history();
-      await pipeline(linesOf(history), createWriteStream(join(directory, "group.jsonl")));
+      await saveGroupHistory(history, directory);
     });
     const reason = abortError ?? readError;
     if (reason !== null) throw new Error(reason);
@@ -73,6 +73,11 @@ async function runLineups(
   }
   await parts.load.stop();
   await parts.group.finish();
+}
+
+/** Writes the history to `group.jsonl` in the run's directory. */
+export function saveGroupHistory(history: GroupHistory, directory: string): Promise<void> {
+  return pipeline(linesOf(history), createWriteStream(join(directory, "group.jsonl")));
 }
 
 /** Yields the steps, member events and stored commits as JSON lines in time order. */

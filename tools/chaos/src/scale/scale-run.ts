@@ -8,7 +8,7 @@ import { checkGroup, type GroupVerdict } from "../groups/checkers.ts";
 import { emptyHistory } from "../groups/events.ts";
 import { Group } from "../groups/group.ts";
 import { rowsOfVerdict } from "../groups/groups-report.ts";
-import { groupSettings } from "../groups/groups-run.ts";
+import { groupSettings, saveGroupHistory } from "../groups/groups-run.ts";
 import type { LiveView } from "../live-view.ts";
 import { type LoadOutcome, type RunContext, runUnderLoad, type Scenario } from "../load-run.ts";
 import type { ScaleOptions } from "../options.ts";
@@ -82,6 +82,7 @@ class ScaleScenario implements Scenario<ScaleReport> {
     const readError = await errorMessageOf(async () => {
       this.#violations.push(...(await this.#transactions.close()));
       this.#groupHistory = await group.history();
+      await saveGroupHistory(this.#groupHistory, context.directory);
     });
     const reason = abortError ?? readError;
     if (reason !== null) throw new Error(reason);
