@@ -71,7 +71,10 @@ try {
   process.exit(error instanceof UsageError ? 2 : 1);
 }
 
-function wholeNumberOf<Name extends string>(values: Record<NoInfer<Name>, string>, name: Name): number {
+function wholeNumberOf<Name extends string>(
+  values: Record<NoInfer<Name>, string>,
+  name: Name,
+): number {
   if (/^[1-9]\d{0,3}$/.test(values[name])) return Number(values[name]);
   throw new UsageError(`--${name} ${values[name]}: expected a whole number from 1 to 9999`);
 }

@@ -93,9 +93,14 @@ test("--workload security ends with 20 kills by default", () => {
   expect(parse("--workload security --kills 2")).toMatchObject({ options: { kills: 2 } });
 });
 
-test.each(["", "--minutes 1 ", "--workload groups ", "--workload transactions ", "--workload scale "])(
-  "%s--secure selects a secure cluster",
-  (line) => expect(parse(`${line}--secure`)).toMatchObject({ options: { secure: true } }),
+test.each([
+  "",
+  "--minutes 1 ",
+  "--workload groups ",
+  "--workload transactions ",
+  "--workload scale ",
+])("%s--secure selects a secure cluster", (line) =>
+  expect(parse(`${line}--secure`)).toMatchObject({ options: { secure: true } }),
 );
 
 test("--help names every fault", () => {

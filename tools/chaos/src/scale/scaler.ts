@@ -188,7 +188,9 @@ export class Scaler {
         signal,
         onProgress: ({ moves, plannedCount, waits }) => {
           nemesis.checkAlive();
-          status = [`${moves.length} moves are running, ${plannedCount} planned`, ...waits].join("; ");
+          status = [`${moves.length} moves are running, ${plannedCount} planned`, ...waits].join(
+            "; ",
+          );
           view.show(() => [`      ${status}`]);
         },
       });

@@ -17,7 +17,15 @@ test("brokers may differ by one replica and one leader, but not by two", () => {
 test("a log that is left over, quarantined or missing is a violation", () => {
   const topicId = "A".repeat(22);
   const partitions = [[1], [2], [2], [1]].map((replicas, partition) => {
-    return { partition, replicas, isr: replicas, leader: 1, leaderEpoch: 0, adding: [], removing: [] };
+    return {
+      partition,
+      replicas,
+      isr: replicas,
+      leader: 1,
+      leaderEpoch: 0,
+      adding: [],
+      removing: [],
+    };
   });
   const topics: TopicDescription[] = [{ name: "orders", topicId, partitions }];
   using directory = mkdtempDisposableSync(join(tmpdir(), "sordini-scale-"));
