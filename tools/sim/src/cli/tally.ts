@@ -4,7 +4,7 @@ import type { SeedResult } from "../run/run-seed.ts";
 /** A seed that broke an invariant. */
 export interface Violation {
   readonly seed: number;
-  /** I1 to I57, L1 to L10, the name of a checker, "crash", "hang" or "determinism". */
+  /** I1 to I59, L1 to L13, the name of a checker, "crash", "hang" or "determinism". */
   readonly invariant: string;
   readonly text: string;
 }
@@ -79,6 +79,19 @@ const activities: Readonly<Record<string, string>> = {
   "consume streams denied": "consume streams denied",
   "records delivered to restricted clients": "records delivered to restricted clients",
   "batches of the throttled user accepted": "batches of the throttled user accepted",
+  "moves started": "moves started",
+  "moves redirected": "moves redirected",
+  "moves cancelled": "moves cancelled",
+  "moves completed": "moves completed",
+  "moves completed in internal topics": "moves completed in internal topics",
+  "replication factors changed": "replication factors changed",
+  "replicas moved away and back": "replicas moved away and back",
+  "removed replicas deleted": "Deleting a replica that a reassignment has removed",
+  "brokers added": "brokers added",
+  "drains completed": "drains completed",
+  "dead brokers replaced": "dead brokers replaced",
+  "balancing runs checked": "balancing runs checked",
+  "automatic balancing runs": "Started a balancing run to fill a broker that has few replicas",
 };
 
 const faultPrefix = "fault: ";

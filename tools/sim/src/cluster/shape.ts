@@ -5,6 +5,7 @@ import { defaultRaftOptions, type RaftOptions } from "@sordini/raft";
 import type { Durability, LogConfig, StorageLimits } from "@sordini/storage";
 import type { Chance } from "../chance.ts";
 import type { NetworkConfig } from "../network/network.ts";
+import { drawMoveShape, moveConfigsOf, type MoveShape } from "./move-shape.ts";
 import { instantIo, type IoMs, type SyncMs } from "./sim-disk.ts";
 
 /** The session timeout of consumer group members. */
@@ -18,7 +19,7 @@ export const earlyExpirationMs: Millis = 500;
 export const clockRateMax = 1.5;
 
 /** The cluster configuration and workload that a seed selects. */
-export interface Shape {
+export interface Shape extends MoveShape {
   /** The number of initial voters. */
   readonly controllers: number;
   /** The number of controllers that start as observers and may become voters. */
@@ -215,6 +216,7 @@ function drawValues(chance: Chance): Shape {
     exhaustsEpochs: chance.isHit(0.25),
     delayedCallShare: chance.pick([0, 0.03, 0.15]),
     isSecure: chance.isHit(0.3),
+    ...drawMoveShape(chance),
   };
 }
 
@@ -253,6 +255,7 @@ export function withManyPartitions(shape: Shape): Shape {
     expiresProducers: false,
     transactionalWriters: 0,
     isSecure: false,
+    moveIntervalMs: 0,
   };
   const cleaning = { cleanerBackoffMs: 0 };
   const logs = { storage: {}, segmentBytes: 1 << 20, segmentMs: dayMs, retention: keepsAll };
@@ -317,6 +320,7 @@ export function staticConfigsOf(shape: Shape): ReadonlyMap<string, string> {
     ["message.max.bytes", `${shape.messageBytesMax}`],
     ...groupConfigsOf(shape),
     ...transactionConfigsOf(shape),
+    ...moveConfigsOf(shape),
     ["log.message.timestamp.type", shape.timestampType],
     ["compression.type", shape.compression],
     ["log.message.timestamp.before.max.ms", `${timestampMsMax.before}`],

@@ -69,10 +69,11 @@ export class SimCluster implements ClusterView, Listeners {
   readonly network: Network;
   readonly counts = new Counts();
   readonly clusterId: Uuid;
-  readonly machines: ReadonlyMap<NodeId, SimNode>;
+  readonly machines = new Map<NodeId, SimNode>();
   /** The ids of voters and observers. */
   readonly controllerIds: readonly NodeId[];
-  readonly brokerIds: readonly NodeId[];
+  /** The ids of the initial brokers and of those that were added. */
+  brokerIds: readonly NodeId[];
   /** The newest metadata that any controller has applied. */
   image: Image = emptyImage;
   #imageAt = 0;
@@ -105,7 +106,7 @@ export class SimCluster implements ClusterView, Listeners {
     this.#spares = ids(firstControllerId + shape.controllers, shape.spareControllers);
     this.controllerIds = [...this.#firstVoters, ...this.#spares];
     this.brokerIds = ids(1, shape.brokers);
-    this.machines = this.#createMachines();
+    for (const id of new Set([...this.brokerIds, ...this.controllerIds])) this.#addMachine(id);
     const firstVoters = this.#firstVoters.map((id) => this.node(id).controllerAddress);
     for (const node of this.machines.values()) node.configuredVoters = firstVoters;
     this.#checkers = options.checkers(this);
@@ -213,6 +214,17 @@ export class SimCluster implements ClusterView, Listeners {
     }
   }
 
+  /** Starts a new broker with an empty disk and the lowest free id. */
+  addBroker(): void {
+    let id = 1;
+    while (this.machines.has(id)) id++;
+    this.brokerIds = [...this.brokerIds, id];
+    this.#addMachine(id);
+    this.reconfigure(this.node(id));
+    this.node(id).start();
+    this.counts.add("brokers added");
+  }
+
   /** Configures the node with the current addresses of all controllers, as an operator would. */
   reconfigure(node: SimNode): void {
     node.configuredVoters = this.controllerIds.map((id) => this.node(id).controllerAddress);
@@ -263,7 +275,7 @@ export class SimCluster implements ClusterView, Listeners {
     this.#touched.clear();
   }
 
-  #createMachines(): Map<NodeId, SimNode> {
+  #addMachine(id: NodeId): void {
     const host = {
       world: this.world,
       network: this.network,
@@ -280,15 +292,10 @@ export class SimCluster implements ClusterView, Listeners {
         this.#notifyCheckers((checker) => checker.onMetadataPush?.({ to: node.nodeId, entries })),
       onDied: (node: SimNode, error: unknown) => this.#onDied(node, error),
     };
-    const all = [...new Set([...this.brokerIds, ...this.controllerIds])];
-    return new Map(
-      all.map((id) => {
-        const chance = new Chance(this.world.stream(`disk ${id}`));
-        const controller = this.controllerIds.includes(id);
-        const broker = this.brokerIds.includes(id);
-        return [id, new SimNode(host, id, { controller, broker, chance })];
-      }),
-    );
+    const chance = new Chance(this.world.stream(`disk ${id}`));
+    const controller = this.controllerIds.includes(id);
+    const broker = this.brokerIds.includes(id);
+    this.machines.set(id, new SimNode(host, id, { controller, broker, chance }));
   }
 
   #listener(id: NodeId, listenerRole: ListenerRole, host?: string): SimProcess | undefined {

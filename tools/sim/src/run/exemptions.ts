@@ -1,5 +1,5 @@
 import type { NodeId } from "@sordini/base";
-import { isLive, type PartitionState, replicasOn } from "@sordini/metadata";
+import { isLive, type PartitionState, replicasOn, targetReplicas } from "@sordini/metadata";
 import type { ConvergenceExemptions } from "../checkers/convergence.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import type { Nemesis } from "../faults/nemesis.ts";
@@ -33,6 +33,16 @@ export class Exemptions implements ConvergenceExemptions {
     );
   };
 
+  /** Returns true if the broker will never serve again. */
+  isGone(id: NodeId): boolean {
+    return this.isLockedOut(id) || this.#nemesis.isRetired(id);
+  }
+
+  /** Returns true if the partition's move has no replica to copy from, or lacks one to copy to. */
+  isMoveBlocked(state: PartitionState): boolean {
+    return this.isLost(state) || targetReplicas(state).some((id) => this.isGone(id));
+  }
+
   /** Returns true if the partition cannot be read to its end. */
   readonly isUnavailable = (state: PartitionState): boolean =>
     this.isLost(state) || this.#isTooFew(state);
@@ -57,8 +67,7 @@ export class Exemptions implements ConvergenceExemptions {
 
   /** Returns true if too few replicas remain for the high watermark to advance (KIP-966, B36). */
   #isTooFew({ replicas }: PartitionState): boolean {
-    const isAdmitted = (id: NodeId) => !this.isLockedOut(id) && !this.#nemesis.isRetired(id);
     const { minInsync } = this.#cluster.shape;
-    return replicas.filter(isAdmitted).length < Math.min(minInsync, replicas.length);
+    return replicas.filter((id) => !this.isGone(id)).length < Math.min(minInsync, replicas.length);
   }
 }

@@ -41,6 +41,7 @@ const defaults: ShapeOverrides = {
   expiresProducers: false,
   transactionalWriters: 0,
   isSecure: false,
+  moveIntervalMs: 0,
 };
 
 /** Returns a scenario with the ingredients of `focus`. The seed decides everything else. */

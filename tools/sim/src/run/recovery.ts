@@ -1,6 +1,7 @@
 import type { Millis } from "@sordini/base";
 import type { PartitionState } from "@sordini/metadata";
 import { Chance } from "../chance.ts";
+import { MoveRecovery } from "./move-recovery.ts";
 import { notInSync } from "./not-in-sync.ts";
 import { watchOverload } from "./overload.ts";
 import { deadlines, type Simulation } from "./simulation.ts";
@@ -15,9 +16,11 @@ export class Recovery {
 
   /** Ends the faults, waits for the cluster and its clients to recover, and stops the clients. */
   async run(): Promise<void> {
-    const { world, cluster, nemesis } = this.#simulation;
+    const { world, cluster, nemesis, workloads } = this.#simulation;
     world.note("HEAL");
     nemesis.end();
+    const moves = workloads.operator && new MoveRecovery(this.#simulation, workloads.operator);
+    moves?.begin();
     const healedAtMs = world.nowMs;
     await this.awaitInSync();
     await this.#awaitThrottledProgress(healedAtMs);
@@ -27,14 +30,20 @@ export class Recovery {
       () => "the controllers disagree on the voter set",
     );
     await this.#finishRecurringLoad();
-    this.#simulation.workloads.transactions?.stopChurn();
+    workloads.transactions?.stopChurn();
     await this.#awaitStableGroups();
     await this.#awaitCommits();
+    if (moves !== null) {
+      await moves.awaitBalancer();
+      await this.awaitInSync();
+    }
     const chance = new Chance(world.stream("retirement"));
     const retired = chance.isHit(0.5) ? nemesis.retireSome(chance) : [];
     world.note(`RETIRED ${retired.map(({ nodeId }) => `n${nodeId}`).join(" ")}`);
     await this.awaitInSync();
+    for (const { nodeId } of retired) await moves?.awaitReplacement(nodeId);
     await this.#stopWorkloads();
+    await moves?.finish();
     await this.awaitInSync();
   }
 

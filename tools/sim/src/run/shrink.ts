@@ -111,6 +111,8 @@ type Simplify = (scenario: Scenario) => readonly Scenario[];
 const simplifications: readonly Simplify[] = [
   shorter,
   withoutSecurity,
+  disable("moveIntervalMs"),
+  disable("spareBrokers"),
   fewer("sdks", 0),
   fewer("kafkaRounds", 0),
   fewer("transactionalWriters", 0),
@@ -159,7 +161,7 @@ function fewer(key: Count, least = 1): Simplify {
     });
 }
 
-function disable(key: "raftLoss"): Simplify {
+function disable(key: "raftLoss" | "moveIntervalMs" | "spareBrokers"): Simplify {
   return (scenario) =>
     scenario.shape[key] === 0 ? [] : [{ ...scenario, shape: { ...scenario.shape, [key]: 0 } }];
 }

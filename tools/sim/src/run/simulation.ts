@@ -1,10 +1,12 @@
 import type { Millis, NodeId } from "@sordini/base";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
+import { MoveChecker } from "../checkers/moves/move-checker.ts";
 import { RaftChecker } from "../checkers/raft/raft-checker.ts";
 import { ReplicationChecker } from "../checkers/replication/replication-checker.ts";
 import { SecurityChecker } from "../checkers/security/security-checker.ts";
 import { TickChecker } from "../checkers/tick-checker.ts";
 import { LastStableOffsetChecker } from "../checkers/transactions/last-stable-offsets.ts";
+import { hasMoves } from "../cluster/move-shape.ts";
 import { hasManyPartitions } from "../cluster/shape.ts";
 import { SimCluster } from "../cluster/sim-cluster.ts";
 import { Nemesis } from "../faults/nemesis.ts";
@@ -37,6 +39,10 @@ export const deadlines = {
   operations: { invariant: "L4", msMax: 60_000 },
   groups: { invariant: "L5", msMax: 30_000 },
   transactions: { invariant: "L6", msMax: 40_000 },
+  moves: { invariant: "L7", msMax: 60_000 },
+  removals: { invariant: "L11", msMax: 30_000 },
+  drains: { invariant: "L12", msMax: 120_000 },
+  balancing: { invariant: "L13", msMax: 120_000 },
   voters: { invariant: "L9", msMax: 30_000 },
   throttled: { invariant: "I56", msMax: 60_000 },
   producerExpiry: { invariant: "I30", msMax: 30_000 },
@@ -81,6 +87,7 @@ export class Simulation {
         new RaftChecker(view),
         hasManyPartitions(shape) ? this.#newTickChecker() : this.replication,
         ...(shape.transactionalWriters > 0 ? [new LastStableOffsetChecker()] : []),
+        ...(hasMoves(shape) ? [new MoveChecker(shape)] : []),
         ...(security === null ? [] : [new SecurityChecker(security.history)]),
       ],
       trace: trace !== undefined,

@@ -1,4 +1,5 @@
 import type { ReplicationChecker } from "../checkers/replication/replication-checker.ts";
+import { hasMoves } from "../cluster/move-shape.ts";
 import { hasManyPartitions, rackOf, type Shape } from "../cluster/shape.ts";
 import type { SimCluster } from "../cluster/sim-cluster.ts";
 import { ClusterClient, type PartitionName } from "../workload/cluster-client.ts";
@@ -10,6 +11,7 @@ import { KafkaLoad } from "../workload/kafka/kafka-load.ts";
 import { KeyedLoad } from "../workload/keyed-load.ts";
 import { LoadProducer } from "../workload/load-producer.ts";
 import { LoadReader } from "../workload/load-reader.ts";
+import { MoveOperator } from "../workload/moves/move-operator.ts";
 import { RecordDeletions } from "../workload/record-deletions.ts";
 import type { Recorder } from "../workload/recorder.ts";
 import { RecurringLoad } from "../workload/recurring-load.ts";
@@ -47,7 +49,8 @@ export class Workloads {
   readonly recurring: RecurringLoad | null;
   readonly transactions: TransactionLoad | null;
   readonly security: SecurityLoad | null;
-  /** Every workload except `recurring`, which ends by itself. */
+  readonly operator: MoveOperator | null;
+  /** All but `recurring`, which ends by itself, and `operator`, which ends with the faults. */
   readonly #stoppable: readonly Workload[];
   #isStopped = false;
 
@@ -104,6 +107,7 @@ export class Workloads {
       shape.straggles ? new Stragglers(cluster, { mayFlipBits }) : null,
       shape.kafkaRounds > 0 ? new KafkaLoad(cluster, recorder) : null,
     ].filter((workload) => workload !== null);
+    this.operator = hasMoves(shape) ? new MoveOperator(cluster) : null;
   }
 
   /** True once `stop` has been called. */
@@ -114,6 +118,7 @@ export class Workloads {
   start(): void {
     for (const workload of this.#stoppable) workload.start();
     this.recurring?.start();
+    this.operator?.start();
   }
 
   stop(): void {

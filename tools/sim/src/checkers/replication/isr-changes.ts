@@ -68,7 +68,7 @@ export function checkIsrChange(
   const isOutside = (broker: number, isr: readonly number[]): boolean => !isr.includes(broker);
   const joined = now.isr.filter((member) => isOutside(member, was.isr));
   const left = was.isr.filter((member) => isOutside(member, now.isr));
-  const isReassigned = now.replicas.join() !== was.replicas.join();
+  const isReassigned = now.replicas !== was.replicas;
   if (isReassigned && joined.length + left.length === 0) return;
   const matching = proposals.filter((proposal) => proposes(proposal, { was, now }));
   if (matching.length === 0) {

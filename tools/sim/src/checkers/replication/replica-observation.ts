@@ -21,6 +21,8 @@ export interface ReplicaFacts {
   readonly isr: readonly NodeId[];
   readonly minInSyncReplicas: number;
   readonly proposal: IsrProposal | null;
+  /** The offset below which the replicas may remove tombstones. */
+  readonly removalEnd: Offset;
 }
 
 /** A replica after an event that changed it, and at the previous observation. */
@@ -108,6 +110,7 @@ function isUnchanged(
     (replica.role !== "leader" ||
       (before.isr === replica.isr &&
         before.proposal === replica.proposal &&
+        before.removalEnd === replica.tombstoneBounds.removalEnd &&
         before.minInSyncReplicas === replica.config.minInSyncReplicas))
   );
 }
@@ -128,5 +131,6 @@ function factsOf({ replica, isBusy }: ReplicaView, log: PartitionLog): ReplicaFa
     isr: leader?.isr ?? noReplicas,
     minInSyncReplicas: leader?.config.minInSyncReplicas ?? 0,
     proposal: leader?.proposal ?? null,
+    removalEnd: leader?.tombstoneBounds.removalEnd ?? 0,
   };
 }

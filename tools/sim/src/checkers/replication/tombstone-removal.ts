@@ -1,5 +1,4 @@
 import type { NodeId, Offset } from "@sordini/base";
-import type { Leader } from "@sordini/replication";
 import { InvariantViolation } from "../cluster-view.ts";
 import type { PartitionModel } from "./partition-model.ts";
 import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
@@ -13,17 +12,14 @@ import type { ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 export class TombstoneRemoval implements ReplicaRule {
   /** The furthest that each replica has ever cleaned, in any of its processes. */
   readonly #cleanedEnds = new WeakMap<PartitionModel, Map<NodeId, Offset>>();
-  readonly #checkedEnds = new WeakMap<Leader, Offset>();
 
-  check({ model, nodeId, replica, log, now }: ReplicaObservation): void {
+  check({ model, nodeId, replica, log, now, before }: ReplicaObservation): void {
     if (log.config.compaction === null) return;
     const cleanedEnds = this.#cleanedEnds.get(model) ?? new Map<NodeId, Offset>();
     this.#cleanedEnds.set(model, cleanedEnds);
     cleanedEnds.set(nodeId, Math.max(cleanedEnds.get(nodeId) ?? 0, now.cleanedEnd, now.logStart));
-    if (replica.role !== "leader") return;
-    const { removalEnd } = replica.tombstoneBounds;
-    if (this.#checkedEnds.get(replica) === removalEnd) return;
-    this.#checkedEnds.set(replica, removalEnd);
+    const { removalEnd } = now;
+    if (replica.role !== "leader" || removalEnd === before?.removalEnd) return;
     for (const other of replica.replicas) {
       const cleanedEnd = cleanedEnds.get(other) ?? 0;
       if (cleanedEnd >= removalEnd) continue;

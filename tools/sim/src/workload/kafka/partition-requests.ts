@@ -85,7 +85,8 @@ export class PartitionRequests {
     const { client, brokerId, topic, partition } = this.#options;
     const { cluster } = client;
     const state = partitionOf(cluster.image, { topicId: target.topicId, partition });
-    const isOnlyReplica = state?.replicas.length === 1;
+    // A partition that has lost replicas may have had several when the requests arrived.
+    const isOnlyReplica = state?.replicas.length === 1 && state.removals === undefined;
     const outcomes = all.filter((outcome) => outcome !== null);
     for (const [index, outcome] of outcomes.entries()) {
       if (outcome.error !== "NONE") continue;

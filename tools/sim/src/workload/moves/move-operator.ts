@@ -1,0 +1,152 @@
+import { type NodeId, shuffled } from "@sordini/base";
+import {
+  type AdminCommand,
+  type BrokerMode,
+  brokersOf,
+  partitionOf,
+  partitionsOf,
+  type PartitionState,
+  reassignmentsOf,
+  targetReplicas,
+  topicsOf,
+} from "@sordini/metadata";
+import { moveRates } from "../../cluster/move-shape.ts";
+import type { SimCluster } from "../../cluster/sim-cluster.ts";
+import { ClusterClient } from "../cluster-client.ts";
+import { LoadLoop } from "../load-loop.ts";
+import { setBrokerMode, setClusterConfig, submitMs, throttleKey } from "./commands.ts";
+
+/** How long the operator waits for a replica to leave before it moves the partition back. */
+const returnMsMax = 500;
+
+/**
+ * An operator who keeps moving partitions, adding and draining brokers, and balancing the cluster.
+ * It does not wait for one command to end before it sends the next, so they interfere.
+ */
+export class MoveOperator extends LoadLoop {
+  readonly #cluster: SimCluster;
+  readonly #client: ClusterClient;
+  /** Every broker that the operator has tried to drain. Any such request may still take effect. */
+  readonly #drained = new Set<NodeId>();
+  #pending = 0;
+
+  constructor(cluster: SimCluster) {
+    super();
+    this.#cluster = cluster;
+    this.#client = new ClusterClient(cluster);
+  }
+
+  /** The number of operations that have not ended. */
+  get pending(): number {
+    return this.#pending;
+  }
+
+  protected override async next(): Promise<void> {
+    const { chance, process } = this.#client;
+    await process.sleep(chance.within(0, 2 * this.#cluster.shape.moveIntervalMs));
+    if (this.isStopped) return;
+    const move = () => this.#move(this.#pickPartition());
+    const operation = chance.pick([
+      move,
+      move,
+      move,
+      () => this.#move(this.#pickMoving()),
+      () => this.#moveAwayAndBack(),
+      () => this.#moveAwayAndBack(),
+      () => this.#reassign(this.#pickMoving(), null),
+      () => this.#changeReplicationFactor(),
+      () => this.#changeBrokerMode(),
+      () => this.#addBroker(),
+      () => this.#submit({ kind: "setBalancing", enabled: chance.isHit(0.8) }),
+      () => this.#submit(setClusterConfig(throttleKey, `${chance.pick(moveRates)}`)),
+    ]);
+    this.#pending += 1;
+    void operation().then(() => (this.#pending -= 1));
+  }
+
+  /** Moves the partition to random brokers, and sometimes to one more or one fewer than it has. */
+  async #move(state: PartitionState): Promise<void> {
+    const { chance } = this.#client;
+    const size = targetReplicas(state).length + chance.pick([0, 0, 0, 0, -1, 1]);
+    await this.#reassign(state, this.#shuffledBrokers().slice(0, Math.max(1, size)));
+  }
+
+  /** Removes a replica and adds it again at once, while its old log may still exist (O15). */
+  async #moveAwayAndBack(): Promise<void> {
+    const { chance, process } = this.#client;
+    const state = this.#pickPartition();
+    const before = targetReplicas(state);
+    const leaving = chance.pick(before);
+    const away = before.filter((id) => id !== leaving);
+    const other = this.#shuffledBrokers().find((id) => !before.includes(id));
+    if (other !== undefined && (away.length === 0 || chance.isHit(0.5))) away.push(other);
+    if (away.length === 0) return;
+    void this.#reassign(state, away);
+    const hasLeft = () => !partitionOf(this.#cluster.image, state)?.replicas.includes(leaving);
+    for (let ms = 0; ms < returnMsMax && !hasLeft(); ms += 10) await process.sleep(10);
+    if (hasLeft()) this.#cluster.counts.add("replicas moved away and back");
+    await this.#reassign(state, before);
+  }
+
+  /** Sets the target of a partition. Null cancels its move. */
+  async #reassign(state: PartitionState, replicas: readonly NodeId[] | null): Promise<void> {
+    const topic = this.#cluster.image.topics.get(state.topicId)?.name;
+    if (topic === undefined) return;
+    const partitions = [{ topic, partition: state.partition, replicas }];
+    const options = { allowReplicationFactorChange: true, validateOnly: false };
+    await this.#submit({ kind: "alterReassignments", partitions, ...options });
+  }
+
+  async #changeReplicationFactor(): Promise<void> {
+    const { chance } = this.#client;
+    const { name: topic } = chance.pick(topicsOf(this.#cluster.image));
+    const replicationFactor = chance.pick([1, 2, 3, 3, 4]);
+    await this.#submit({
+      kind: "alterReplicationFactor",
+      topic,
+      replicationFactor,
+      validateOnly: false,
+    });
+  }
+
+  /** Drains a broker only if enough others remain for the topics that the workloads create. */
+  async #changeBrokerMode(): Promise<void> {
+    const { chance } = this.#client;
+    const brokerIds = this.#shuffledBrokers();
+    const brokerId = chance.pick(brokerIds);
+    const remaining = brokerIds.filter((id) => id !== brokerId && !this.#drained.has(id));
+    const modes: BrokerMode[] = ["active", "maintenance"];
+    if (remaining.length >= this.#cluster.shape.replicationFactor)
+      modes.push("draining", "draining");
+    const mode = chance.pick(modes);
+    if (mode === "draining") this.#drained.add(brokerId);
+    await this.#submit(setBrokerMode(brokerId, mode));
+  }
+
+  async #addBroker(): Promise<void> {
+    const { brokerIds, shape } = this.#cluster;
+    if (brokerIds.length < shape.brokers + shape.spareBrokers) this.#cluster.addBroker();
+    else await this.#changeBrokerMode();
+  }
+
+  /** Picks from all topics, including the internal ones. */
+  #pickPartition(): PartitionState {
+    const { chance } = this.#client;
+    return chance.pick(partitionsOf(chance.pick(topicsOf(this.#cluster.image))));
+  }
+
+  #pickMoving(): PartitionState {
+    const moving = reassignmentsOf(this.#cluster.image);
+    return moving.length === 0 ? this.#pickPartition() : this.#client.chance.pick(moving);
+  }
+
+  #shuffledBrokers(): readonly NodeId[] {
+    const brokerIds = brokersOf(this.#cluster.image).map(({ brokerId }) => brokerId);
+    return shuffled(this.#client.chance.rng, brokerIds);
+  }
+
+  async #submit(command: AdminCommand): Promise<void> {
+    this.#cluster.world.note(`OPERATOR ${JSON.stringify(command)}`);
+    await this.#client.submit(command, submitMs);
+  }
+}
