@@ -189,6 +189,8 @@ export class Balancer {
     const scope = this.#scope();
     if (scope === null || premisesOf(monitor.inputFor(scope)) !== premisesOf(input)) return false;
     if (isFailure(await submit({ kind: "setBalancing", enabled: !isRunning }))) return true;
+    // Another run may start before the next step. It has the same premises, but needs its own plan.
+    this.#lastPlan = null;
     if (isRunning) log.info("The balancing run has ended", { obstacles: plan.obstacles });
     else log.info("Started a balancing run to fill a broker that has few replicas");
     return false;

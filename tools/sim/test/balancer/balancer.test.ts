@@ -52,6 +52,16 @@ test("a run survives the death of the controller and of a target", options, asyn
   expect(small.leaderCounts).toEqual(evenLeaders);
 });
 
+test("a run that starts just as another one ends also ends", options, async () => {
+  const small = await BalancedCluster.withBrokers(3);
+  await small.setBalancing(true);
+  await small.until(() => small.isBalancing);
+  await small.until(() => !small.isBalancing);
+  await small.setBalancing(true);
+  await small.pass(1_000);
+  expect(small.isBalancing).toBe(false);
+});
+
 test.each(["run", "drain"])("a cancelled %s starts no further moves", options, async (kind) => {
   const small = await grownCluster();
   await (kind === "run" ? small.setBalancing(true) : small.setMode(3, "draining"));
