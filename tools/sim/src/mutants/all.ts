@@ -193,6 +193,19 @@ import txnStaleMemberCommits from "./planted/txn-stale-member-commits.ts";
 import txnSdkDoesNotRewind from "./planted/txn-sdk-does-not-rewind.ts";
 import txnSdkReadsAborted from "./planted/txn-sdk-reads-aborted.ts";
 import txnSdkReportsRefusalAsCommit from "./planted/txn-sdk-reports-refusal-as-commit.ts";
+import moveCompletesBeforeCopy from "./planted/move-completes-before-copy.ts";
+import moveCompletesBelowMinIsr from "./planted/move-completes-below-min-isr.ts";
+import moveShrinksToLaggingReplicas from "./planted/move-shrinks-to-lagging-replicas.ts";
+import moveCancelDropsLastLeader from "./planted/move-cancel-drops-last-leader.ts";
+import moveNewReplicaJoinsEarly from "./planted/move-new-replica-joins-early.ts";
+import moveRemovalKeepsLeaderEpoch from "./planted/move-removal-keeps-leader-epoch.ts";
+import moveLogDroppedWhenMoveStarts from "./planted/move-log-dropped-when-move-starts.ts";
+import moveRestartDeletesNewLog from "./planted/move-restart-deletes-new-log.ts";
+import moveReturningReplicaKeepsLog from "./planted/move-returning-replica-keeps-log.ts";
+import moveMissedRemovalKeepsDisk from "./planted/move-missed-removal-keeps-disk.ts";
+import moveThrottleNeverResumes from "./planted/move-throttle-never-resumes.ts";
+import moveDrainNeverStarts from "./planted/move-drain-never-starts.ts";
+import moveRunIgnoresLeaders from "./planted/move-run-ignores-leaders.ts";
 
 /** All planted bugs, grouped by area: Raft, controller, replication, broker, storage and SDK. */
 export const mutants: readonly Mutant[] = [
@@ -390,4 +403,17 @@ export const mutants: readonly Mutant[] = [
   secQuotaDebtForgotten,
   secReconnectEscapesQuota,
   secDenialNotAudited,
+  moveCompletesBeforeCopy,
+  moveCompletesBelowMinIsr,
+  moveShrinksToLaggingReplicas,
+  moveCancelDropsLastLeader,
+  moveNewReplicaJoinsEarly,
+  moveRemovalKeepsLeaderEpoch,
+  moveLogDroppedWhenMoveStarts,
+  moveRestartDeletesNewLog,
+  moveReturningReplicaKeepsLog,
+  moveMissedRemovalKeepsDisk,
+  moveThrottleNeverResumes,
+  moveDrainNeverStarts,
+  moveRunIgnoresLeaders,
 ];

@@ -1,0 +1,29 @@
+import type { Mutant } from "../mutant.ts";
+
+export default {
+  name: "move-cancel-drops-last-leader",
+  what:
+    "A cancellation drops the new replicas although the partition depends on them " +
+    "(KAFKA-14424).",
+  focus: {
+    shape: {
+      controllers: 1,
+      spareControllers: 0,
+      brokers: 5,
+      producers: 1,
+      readers: 1,
+      moveIntervalMs: 50,
+      minInsync: 3,
+    },
+    faults: ["kill"],
+    intervalMs: 100,
+  },
+  breaks: ["I58"],
+  edits: [
+    {
+      file: "packages/metadata/src/plan/moves.ts",
+      fragment: "if (hasLeader && restored.isr.length >= needed) return restored;",
+      replacement: "if (restored.isr.length > 0) return restored;",
+    },
+  ],
+} satisfies Mutant;
