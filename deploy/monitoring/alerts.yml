@@ -40,7 +40,7 @@ groups:
             {{ $value }} partitions of {{ $labels.job }} have no leader.
           runbook: docs/operations/monitoring.md#sordinipartitionsoffline
 
-      # Without a quorum, no leader and no ISR changes, so the other partition alerts stay silent.
+      # Without a quorum, leaders and ISRs cannot change, so no other partition alert fires.
       - alert: SordiniPartitionsStalled
         expr: sum by (job) (sordini_broker_stalled_partitions{job=~"sordini.*"}) > 0
         for: 1m

@@ -20,6 +20,9 @@ export function wholeNumber(
   };
 }
 
+/** Parses the id of a broker or controller. */
+export const parseNodeId = wholeNumber(0, 2 ** 31 - 1);
+
 const unitsMs = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 } as const;
 
 /** Parses a duration such as `500ms`, `30s`, `5m` or `1h`. A bare number means seconds. */

@@ -1,6 +1,6 @@
 import { type Command, Option } from "commander";
 import type { ConfigChange, ConfigResource } from "@sordini/client";
-import { wholeNumber } from "./arguments.ts";
+import { parseNodeId } from "./arguments.ts";
 import { withAdmin } from "./command.ts";
 import type { Context } from "./context.ts";
 import { write } from "./output/byte-sink.ts";
@@ -14,7 +14,7 @@ export interface ResourceOptions {
 }
 
 export function withResourceOptions(command: Command): Command {
-  const broker = new Option("--broker <id>", "Use one broker's settings").argParser(wholeNumber(0));
+  const broker = new Option("--broker <id>", "Use one broker's settings").argParser(parseNodeId);
   return command
     .option("--topic <name>", "Use a topic's settings (default: the cluster-wide settings)")
     .addOption(new Option("--group <id>", "Use a consumer group's settings").conflicts("topic"))

@@ -5,7 +5,7 @@ import { withCliAdvice } from "./security-advice.ts";
 // A user's mistake is reported as one line that says how to fix it. Stack traces are only useful
 // for bugs, so they require --debug.
 
-/** `checkFailed` means that a check was made, and that the answer is no. */
+/** `checkFailed` means that a check such as `cluster health` ran and found a problem. */
 export const exitCodes = { ok: 0, error: 1, usage: 2, checkFailed: 3 } as const;
 
 /** An error that the user can fix. The message says what is wrong and what to do. */

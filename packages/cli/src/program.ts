@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { Command } from "commander";
 import { withDebug } from "./command.ts";
+import { brokerCanStop } from "./commands/broker-can-stop.ts";
 import { brokerDecommission } from "./commands/broker-decommission.ts";
 import { brokerDrain } from "./commands/broker-drain.ts";
 import { brokerMaintenance } from "./commands/broker-maintenance.ts";
@@ -13,7 +14,6 @@ import { aclList } from "./commands/acl-list.ts";
 import { aclSuggest } from "./commands/acl-suggest.ts";
 import { clusterBalance } from "./commands/cluster-balance.ts";
 import { clusterEvents } from "./commands/cluster-events.ts";
-import { brokerCanStop } from "./commands/broker-can-stop.ts";
 import { clusterHealth } from "./commands/cluster-health.ts";
 import { clusterInfo } from "./commands/cluster-info.ts";
 import { clusterFinalize } from "./commands/cluster-finalize.ts";
@@ -161,7 +161,7 @@ function operations(context: Context): Command[] {
       clusterUnregister(context),
       clusterFinalize(context),
     ]),
-    noun("broker", "Take brokers out of service, for a while or for good.", [
+    noun("broker", "Take brokers out of service, temporarily or permanently.", [
       brokerCanStop(context),
       brokerMaintenance(context),
       brokerDrain(context),

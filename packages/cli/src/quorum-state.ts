@@ -2,8 +2,6 @@ import { findMissingVoter, findReplacedVoters } from "@sordini/base/health";
 import type { ClusterDescription, QuorumDescription } from "@sordini/client";
 import type { Context } from "./context.ts";
 
-export { isDown } from "@sordini/base/health";
-
 /** Returns a warning for each voter whose node has returned with a new disk, as an observer. */
 export function replacedVoters(quorum: QuorumDescription): string[] {
   return findReplacedVoters(quorum).map(({ problem, fix }) => `${problem} (${fix})`);

@@ -1,11 +1,11 @@
 import type { Command } from "commander";
 import type { QuorumVoter } from "@sordini/client";
-import { wholeNumber } from "./arguments.ts";
+import { parseNodeId } from "./arguments.ts";
 
 /** Adds the node argument and the `--directory` option, which together identify a voter. */
 export function withVoter(command: Command, directoryHelp: string): Command {
   return command
-    .argument("<node>", "The controller's node id", wholeNumber(0))
+    .argument("<node>", "The controller's node id", parseNodeId)
     .option("--directory <id>", directoryHelp);
 }
 

@@ -94,6 +94,9 @@ test("a move survives Ctrl-C, says why it is slow, and can be cancelled", async 
 
   expect((await status())[0]?.bytesLeft).toBeGreaterThan(0);
   expect(await succeeds("topic describe orders")).toMatch(/ADDING +REMOVING\n.*\n.* 2 +1\n/);
+  // O10: the copying replica neither raises the replication factor nor counts as out of sync.
+  expect(await succeeds("topic list")).toMatch(/\norders +4 +1 +moving /);
+  expect(await succeeds("cluster wait")).toContain("all replicas in sync");
   expect(await succeeds("partition cancel --all")).toContain("cancelled 1 move\n");
   expect(await succeeds("partition status")).toBe("no partition is moving\n");
   expect(await replicas()).toEqual(["2", "1", "1", "1"]);

@@ -82,7 +82,7 @@ test("O13: a drain says that it waits for the only replica, and ends later", asy
   expect(await admin.listOffsets(["orders"], "latest")).toMatchObject([{ offset: 1 }]);
 
   await admin.cancelDrain(2);
-  await expect(admin.waitForDrain(2)).rejects.toThrow("Broker 2 is not draining, but active");
+  await expect(admin.waitForDrain(2)).rejects.toThrow("Broker 2 is active, not draining");
 });
 
 test("replicas that `cluster unregister` left behind are replaced by balancing", async () => {

@@ -44,13 +44,14 @@ export const partitionsPerRequestMax = 5_000;
 export const changesPerRequestMax = 500;
 /** Moves per request, which is 300 kB with the longest topic names. */
 export const movesPerRequestMax = 1_000;
-/** How soon a wait for moves checks again: at first, usually, and in a slow or large cluster. */
+/** A wait for moves polls at this interval at first, and doubles it up to the default. */
 export const movePollMsMin = 25;
-export const movePollMsUsual = 500;
+export const movePollMsDefault = 500;
+/** The longest interval, for a cluster that responds slowly. */
 export const movePollMsMax = 5_000;
 /** The number of groups that one admin call processes concurrently. */
 export const concurrentGroupsMax = 16;
-/** How long a health check or a summary waits for one broker, which may be frozen. */
+/** How long a health check or a summary waits for one broker, which may be unresponsive. */
 export const surveyCallMs = 2_000;
 /** How long a summary retries a leader or coordinator. This is enough for a failover. */
 export const surveyRetryMs = 1_500;

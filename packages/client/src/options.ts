@@ -220,6 +220,11 @@ export function checkTypes(
   }
 }
 
+/** Throws unless `nodeId` is a 32-bit integer. Unlike an option, it must not be absent. */
+export function checkNodeId(nodeId: number, name = "nodeId"): void {
+  checkTypes({ [name]: nodeId ?? null }, { [name]: "int32" });
+}
+
 /** Throws unless `names` is an array of strings. */
 export function checkNames(names: readonly unknown[], subject: string): void {
   checkArray(names, subject);

@@ -3,7 +3,7 @@ import { codec, path, request, response, unary } from "./method-parts.ts";
 
 const operations = sordini.operations.v1;
 
-/** It exceeds the number of nodes that a cluster can have. */
+/** The limit on each list in a request. It exceeds the number of nodes that a cluster can have. */
 const listLengthMax = 2_000;
 
 /** Lists the recent events of the whole cluster (docs/adr/0052). */

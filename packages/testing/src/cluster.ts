@@ -116,7 +116,7 @@ export class Cluster implements ClientSettings, AsyncDisposable {
   readonly #factory: NodeFactory;
   readonly #security: ClusterSecurity | null;
   readonly #release: () => void;
-  /** Settles when the last call of `addBroker` has. Brokers are added one at a time. */
+  /** Resolves once the latest `addBroker` call has settled. Brokers are added one at a time. */
   #adding: Promise<unknown> = Promise.resolve();
   #isClosed = false;
 

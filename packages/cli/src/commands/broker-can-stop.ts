@@ -1,7 +1,7 @@
 import { setTimeout } from "node:timers/promises";
 import { type Command, Option } from "commander";
 import type { Admin, StopCheck } from "@sordini/client";
-import { duration, wholeNumber } from "../arguments.ts";
+import { duration, parseNodeId } from "../arguments.ts";
 import { clusterCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { Exit, exitCodes, oneLine } from "../errors.ts";
@@ -28,7 +28,7 @@ export function brokerCanStop(context: Context): Command {
       "min.insync.replicas, if the quorum would lose its majority, or if that is unknown.",
     examples: ["sordini broker can-stop 2", "sordini broker can-stop 2 --wait && kill $PID"],
   })
-    .argument("<node>", "The id of a broker or controller", wholeNumber(0, 2 ** 31 - 1))
+    .argument("<node>", "The id of a broker or controller", parseNodeId)
     .option("--wait", "Wait until the node can stop, unless an obstacle is unavoidable")
     .addOption(
       new Option("--wait-timeout <time>", "How long --wait may take (default: 10m)")
@@ -63,9 +63,10 @@ async function checkUntilDecided(
     const [first] = blocking;
     if (first === undefined) return { ...check, canStop: true };
     if (!wait || deadline.aborted || blocking.some((each) => each.unavoidable)) return check;
-    if (first.message !== lastReported)
+    if (first.message !== lastReported) {
       stderr.write(`sordini: waiting: ${oneLine(first.message)}\n`);
-    lastReported = first.message;
+      lastReported = first.message;
+    }
     await setTimeout(pauseMs);
   }
 }

@@ -1,8 +1,14 @@
 import type { Command } from "commander";
 import type { Decommission, DecommissionStep } from "@sordini/client";
+import { parseNodeId } from "../arguments.ts";
 import { withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
-import { brokerId, moveCommand, type MoveCommandOptions, withProgress } from "../moves/command.ts";
+import {
+  dryRunNote,
+  moveCommand,
+  type MoveCommandOptions,
+  withProgress,
+} from "../moves/command.ts";
 import { formatPlan } from "../moves/tables.ts";
 import { write } from "../output/byte-sink.ts";
 import { printObject } from "../output/listing.ts";
@@ -23,7 +29,7 @@ export function brokerDecommission(context: Context): Command {
       "process, and unregisters it. Run the command again to resume after an interruption.",
     examples: ["sordini broker decommission 4 --dry-run", "sordini broker decommission 4"],
   })
-    .argument("<broker>", "The broker's id", brokerId)
+    .argument("<broker>", "The broker's id", parseNodeId)
     .action(async (nodeId: number, options: MoveCommandOptions, command: Command) => {
       const { dryRun = false, wait, output } = options;
       const howToContinue =
@@ -36,8 +42,7 @@ export function brokerDecommission(context: Context): Command {
           await write(context.stdout, plan + stateOf(nodeId, preview));
         }
         if (dryRun) {
-          const text = () => "This was a dry run. Nothing was changed.\n";
-          return printObject(context, output, { object: preview, text });
+          return printObject(context, output, { object: preview, text: () => `${dryRunNote}\n` });
         }
         const result = await withProgress(context, howToContinue, (waitOptions) =>
           admin.decommissionBroker(nodeId, { ...waitOptions, wait }),

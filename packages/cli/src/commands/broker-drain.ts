@@ -1,14 +1,9 @@
 import type { Command } from "commander";
 import type { Admin } from "@sordini/client";
+import { parseNodeId } from "../arguments.ts";
 import { withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
-import {
-  brokerId,
-  follow,
-  moveCommand,
-  type MoveCommandOptions,
-  type Work,
-} from "../moves/command.ts";
+import { follow, moveCommand, type MoveCommandOptions, type Work } from "../moves/command.ts";
 import { printPlan } from "../moves/tables.ts";
 import { printObject } from "../output/listing.ts";
 
@@ -29,7 +24,7 @@ export function brokerDrain(context: Context): Command {
       "sordini broker drain 4 --cancel",
     ],
   })
-    .argument("<broker>", "The broker's id", brokerId)
+    .argument("<broker>", "The broker's id", parseNodeId)
     .option("--cancel", "Let the broker hold replicas again; moves that have started continue")
     .action(async (nodeId: number, options: Options, command: Command) => {
       const validateOnly = options.dryRun === true;

@@ -1,14 +1,9 @@
 import type { Command } from "commander";
 import type { Admin, LeadershipChange } from "@sordini/client";
+import { parseNodeId } from "../arguments.ts";
 import { withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
-import {
-  brokerId,
-  follow,
-  moveCommand,
-  type MoveCommandOptions,
-  type Work,
-} from "../moves/command.ts";
+import { follow, moveCommand, type MoveCommandOptions, type Work } from "../moves/command.ts";
 import { counted } from "../output/amounts.ts";
 import { printObject } from "../output/listing.ts";
 
@@ -25,7 +20,7 @@ export function brokerMaintenance(context: Context): Command {
       "until you run this command with --off.",
     examples: ["sordini broker maintenance 2", "sordini broker maintenance 2 --off"],
   })
-    .argument("<broker>", "The broker's id", brokerId)
+    .argument("<broker>", "The broker's id", parseNodeId)
     .option("--off", "End the maintenance, so that the broker leads partitions again")
     .action(async (nodeId: number, options: Options, command: Command) => {
       const validateOnly = options.dryRun === true;

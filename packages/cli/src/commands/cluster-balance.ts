@@ -44,8 +44,9 @@ function balancingRun(admin: Admin): Work {
     async wait(options) {
       await admin.waitForBalancing(options);
       const { moves, omittedCount, obstacles } = await admin.startBalancing({ validateOnly: true });
-      if (moves.length + omittedCount > 0) {
-        const left = counted(moves.length + omittedCount, "move");
+      const moveCount = moves.length + omittedCount;
+      if (moveCount > 0) {
+        const left = counted(moveCount, "move");
         throw new UserError(`balancing was stopped with ${left} left. Run the command again.`);
       }
       return obstacles.length === 0 ? "the cluster is balanced" : "no move can improve the balance";

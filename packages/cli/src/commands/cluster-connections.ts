@@ -1,6 +1,6 @@
 import type { Command } from "commander";
 import type { ConnectionDescription } from "@sordini/client";
-import { collected, wholeNumber } from "../arguments.ts";
+import { collected, parseNodeId } from "../arguments.ts";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { throwFailed } from "../output/items.ts";
@@ -31,7 +31,7 @@ export function clusterConnections(context: Context): Command {
     summary: "List who is connected to the brokers, and who has used plaintext recently.",
     examples: ["sordini cluster connections", "sordini cluster connections --plaintext"],
   })
-    .option("--broker <id>", "Show only this broker; repeatable", collected(wholeNumber(0)))
+    .option("--broker <id>", "Show only this broker; repeatable", collected(parseNodeId))
     .option("--plaintext", "Show only the clients and nodes that do not use TLS")
     .addOption(outputOption())
     .action(async ({ broker, plaintext, output }: Options, command: Command) => {

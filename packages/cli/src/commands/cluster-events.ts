@@ -1,11 +1,11 @@
 import type { Command } from "commander";
 import type { Admin, EventFilter, EventListing } from "@sordini/client";
-import { collected, pastTime, wholeNumber } from "../arguments.ts";
+import { collected, parseNodeId, pastTime } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { write } from "../output/byte-sink.ts";
 import { eventsHeader, formatEvents } from "../output/events.ts";
-import { type OutputFormat, outputOption } from "../output/listing.ts";
+import { type OutputFormat, outputOption, printWarnings } from "../output/listing.ts";
 import { watch } from "../watch.ts";
 
 interface Options {
@@ -35,11 +35,7 @@ export function clusterEvents(context: Context): Command {
     .option("--since <time>", since, pastTime(context.now))
     .option("--topic <name>", "Show only the events of this topic")
     .option("--group <id>", "Show only the events of this group")
-    .option(
-      "--node <id>",
-      "Show only what this node recorded; repeatable",
-      collected(wholeNumber(0)),
-    )
+    .option("--node <id>", "Show only what this node recorded; repeatable", collected(parseNodeId))
     .option("--type <type>", type, collected(String))
     .option("-f, --follow", "Keep printing new events until you press Ctrl-C")
     .addOption(outputOption())
@@ -63,9 +59,7 @@ function eventPrinter(context: Context, admin: Admin, options: Options): () => P
     const listing = await admin.listEvents({ ...filter, after: previous?.cursor });
     const header = format === "table" && previous === undefined ? `${eventsHeader}\n` : "";
     await write(context.stdout, header + formatEvents(listing.events, format));
-    for (const warning of warningsOf(listing, previous)) {
-      context.stderr.write(`sordini: ${warning}\n`);
-    }
+    printWarnings(context, warningsOf(listing, previous));
     previous = listing;
   };
 }

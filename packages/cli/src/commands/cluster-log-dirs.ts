@@ -1,6 +1,6 @@
 import type { Command } from "commander";
 import type { LogDirDescription } from "@sordini/client";
-import { collected, wholeNumber } from "../arguments.ts";
+import { collected, parseNodeId } from "../arguments.ts";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { throwFailed } from "../output/items.ts";
@@ -45,7 +45,7 @@ export function clusterLogDirs(context: Context): Command {
     summary: "Show the brokers' log directories and the size of their replicas.",
     examples: ["sordini cluster log-dirs", "sordini cluster log-dirs --topic flights --replicas"],
   })
-    .option("--broker <id>", "Show only this broker; repeatable", collected(wholeNumber(0)))
+    .option("--broker <id>", "Show only this broker; repeatable", collected(parseNodeId))
     .option("--topic <name>", "Count only this topic; repeatable", collected(String))
     .option("--replicas", "Print one row per replica")
     .addOption(outputOption())

@@ -1,6 +1,6 @@
 import type { Command } from "commander";
 import type { Admin, BrokerDescription, TopicPartition } from "@sordini/client";
-import { wholeNumber } from "../arguments.ts";
+import { parseNodeId } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
@@ -25,7 +25,7 @@ export function clusterUnregister(context: Context): Command {
       "If it has a partition's only in-sync replica, shows what is at risk and requires --yes.",
     examples: ["sordini cluster unregister 2", "sordini cluster unregister 2 --yes"],
   })
-    .argument("<broker>", "The broker's id", wholeNumber(0))
+    .argument("<broker>", "The broker's id", parseNodeId)
     .option("--yes", "Accept the loss of records that only this broker has")
     .action(async (broker: number, options: { readonly yes?: boolean }, command: Command) => {
       await withAdmin(context, command, async (admin) => {

@@ -1,5 +1,6 @@
 import { setTimeout } from "node:timers/promises";
 import type { Command } from "commander";
+import { isDown } from "@sordini/base/health";
 import type { Admin, PartitionDescription, SordiniError, TopicDescription } from "@sordini/client";
 import { wholeNumber } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
@@ -7,7 +8,7 @@ import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
-import { isDown, missingVoter, replacedVoters } from "../quorum-state.ts";
+import { missingVoter, replacedVoters } from "../quorum-state.ts";
 
 interface Options {
   readonly brokers?: number;
@@ -77,7 +78,7 @@ async function checkReadiness(
   if (topics === null) return notYet("topics are being deleted");
   const behind = partitionsWhere(
     topics,
-    (each) => each.leader === null || expectedReplicas(each).some((id) => !each.isr.includes(id)),
+    (each) => each.leader === null || originalReplicas(each).some((id) => !each.isr.includes(id)),
   );
   if (behind.length > 0) {
     return notYet(`${counted(behind.length, "partition")} not in sync, such as ${behind[0]}`);
@@ -112,14 +113,14 @@ async function offlineReplicas(
     const online = logDirs.flatMap((each) => (each.online ? each.replicas : []));
     const served = new Set(online.map(({ topic, partition }) => `${topic}-${partition}`));
     const missing = partitionsWhere(topics, (each) =>
-      expectedReplicas(each).includes(nodeId),
+      originalReplicas(each).includes(nodeId),
     ).filter((name) => !served.has(name));
     return missing.map((name) => `${name} on broker ${nodeId}`);
   });
 }
 
 /** A replica that a move is still copying does not count as missing. */
-function expectedReplicas({ replicas, adding }: PartitionDescription): readonly number[] {
+function originalReplicas({ replicas, adding }: PartitionDescription): readonly number[] {
   return replicas.filter((id) => !adding.includes(id));
 }
 

@@ -55,15 +55,13 @@ export function groupList(context: Context): Command {
         const filter = { states: state, types: type };
         if (names === true) {
           const listed = await admin.listGroups(filter);
-          return printNames(
-            context,
-            listed.map(({ group }) => group),
-          );
+          const groupIds = listed.map(({ group }) => group);
+          return printNames(context, groupIds);
         }
         const { groups, complete, warnings } = await admin.summarizeGroups(filter);
         await printListing(context, output, { items: groups, columns });
         printWarnings(context, warnings);
-        // A script must not take a partial list for the whole one.
+        // The exit code tells a script that the list is incomplete.
         if (!complete && watch !== true) throw new Exit(exitCodes.error);
       });
     });

@@ -3,7 +3,7 @@ import type { Admin } from "@sordini/client";
 import { type TopicsOrPartitions, topicsOrPartitions } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
-import { conclude } from "../moves/command.ts";
+import { conclude, dryRunOption } from "../moves/command.ts";
 import { changeColumns } from "../moves/tables.ts";
 import { counted } from "../output/amounts.ts";
 import { printEach } from "../output/items.ts";
@@ -25,11 +25,12 @@ export function partitionCancel(context: Context): Command {
   })
     .argument("[partitions...]", "TOPIC:0,1,2, or TOPIC for all of its moves", topicsOrPartitions)
     .option("--all", "Cancel every move in the cluster")
-    .option("--dry-run", "Show what would happen without changing anything")
+    .addOption(dryRunOption())
     .addOption(outputOption())
     .action(async (named: TopicsOrPartitions, options: Options, command: Command) => {
       const { all = false, dryRun = false, output } = options;
-      if (all === named.length > 0) command.error("error: give either partitions or --all");
+      const hasNames = named.length > 0;
+      if (all === hasNames) command.error("error: specify either partitions or --all");
       await withAdmin(context, command, async (admin) => {
         const partitions = all ? await movingTopics(admin) : named;
         const cancelled = await printEach(
@@ -42,7 +43,7 @@ export function partitionCancel(context: Context): Command {
     });
 }
 
-/** Naming topics instead of partitions means that a move that ends meanwhile is not an error. */
+/** Returns topics instead of partitions, so that a move that ends in between is not an error. */
 async function movingTopics(admin: Admin): Promise<readonly string[]> {
   return [...new Set((await admin.listMoves()).map(({ topic }) => topic))];
 }

@@ -24,14 +24,14 @@ const columns: readonly Column<PartitionMove>[] = [
   { title: "LEFT", value: ({ bytesLeft }) => ifKnown(bytesLeft, inBytes), align: "right" },
   { title: "RATE", value: rateOf, align: "right" },
   { title: "TIME-LEFT", value: ({ timeLeftMs }) => ifKnown(timeLeftMs, inTime), align: "right" },
-  { title: "WAITING", value: ({ waits }) => [...new Set(waits.map((w) => w.reason))].join(",") },
+  { title: "WAITING", value: waitReasonsOf },
 ];
 
 /** `sordini partition status` */
 export function partitionStatus(context: Context): Command {
   const wait = new Option("--wait", "Show a progress bar until the moves have ended");
   return watchableCommand("status", {
-    summary: "Show the running moves: how much is left to copy, how fast, and why one waits.",
+    summary: "Show the running moves: the bytes left, the copy rate, and any reason for waiting.",
     examples: ["sordini partition status --watch", "sordini partition status flights --wait"],
   })
     .argument("[partitions...]", "TOPIC:0,1,2 or TOPIC (default: all moves)", topicsOrPartitions)
@@ -57,6 +57,10 @@ function describe(moves: readonly PartitionMove[], stdout: Terminal): string {
   const table = formatTable(columns, moves, stdout);
   const waits = new Set(moves.flatMap((move) => move.waits.map(({ message }) => oneLine(message))));
   return waits.size === 0 ? table : `${table}\n${[...waits].join("\n")}\n`;
+}
+
+function waitReasonsOf({ waits }: PartitionMove): string {
+  return [...new Set(waits.map(({ reason }) => reason))].join(",");
 }
 
 function ifKnown(value: number | null, format: (value: number) => string): string | null {

@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Command } from "commander";
+import { isDown } from "@sordini/base/health";
 import type { Admin, QuorumDescription } from "@sordini/client";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { write } from "../output/byte-sink.ts";
-import { isDown } from "../quorum-state.ts";
 import { changeLine, type VoterOptions, withVoter } from "../quorum-voters.ts";
 
 interface Options extends VoterOptions {

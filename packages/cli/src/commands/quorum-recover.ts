@@ -1,6 +1,6 @@
 import { type Command, Option } from "commander";
 import type { ExaminedDirectory, RecoveryMoves, RecoveryPlan } from "@sordini/server";
-import { collected, wholeNumber } from "../arguments.ts";
+import { collected, parseNodeId } from "../arguments.ts";
 import { describedCommand } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
@@ -41,7 +41,7 @@ export function quorumRecover(context: Context): Command {
   })
     .argument("<directory...>", "The log.dirs or metadata.log.dir of every surviving controller")
     .option("--yes", "Apply the recovery")
-    .option("--node <id>", "The node id, if the directory does not record it", wholeNumber(0))
+    .option("--node <id>", "The node id, if the directory does not record it", parseNodeId)
     .option("--rebuild-topics", "Recreate topics that are on disk but missing from the metadata")
     .addOption(
       new Option("--name <topicid=name>", "Name a recreated topic; repeatable").argParser(

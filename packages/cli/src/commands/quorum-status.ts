@@ -1,10 +1,11 @@
 import type { Command } from "commander";
+import { isDown } from "@sordini/base/health";
 import type { QuorumDescription, QuorumReplica } from "@sordini/client";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
 import { type Column, formatTable } from "../output/table.ts";
-import { isDown, missingVoter, replacedVoters, warnWithoutController } from "../quorum-state.ts";
+import { missingVoter, replacedVoters, warnWithoutController } from "../quorum-state.ts";
 
 interface Row extends QuorumReplica {
   readonly role: "leader" | "follower" | "observer";

@@ -42,10 +42,12 @@ export function topicAlter(context: Context): Command {
     )
     .action(async (name: string, options: Options, command: Command) => {
       const { partitions, replicationFactor, dryRun = false, output } = options;
-      const kindCount =
-        [partitions, replicationFactor].filter((each) => each !== undefined).length +
-        Math.min(1, configChanges(name, options).length);
-      if (kindCount === 0) {
+      const requestCount = [
+        configChanges(name, options).length > 0,
+        partitions !== undefined,
+        replicationFactor !== undefined,
+      ].filter(Boolean).length;
+      if (requestCount === 0) {
         command.error(
           "error: nothing to change. Use --partitions, --replication-factor, --config or " +
             "--reset-config.",
@@ -53,7 +55,7 @@ export function topicAlter(context: Context): Command {
       }
       await withAdmin(context, command, async (admin) => {
         // Validate all changes first, so that a failure does not leave some of them applied.
-        if (kindCount > 1 && !dryRun) await alter(admin, name, { ...options, dryRun: true });
+        if (requestCount > 1 && !dryRun) await alter(admin, name, { ...options, dryRun: true });
         const moves = await alter(admin, name, options);
         if (output !== "table") {
           await printObject(context, output, { object: { name, moves }, text: () => "" });
@@ -67,7 +69,7 @@ export function topicAlter(context: Context): Command {
     });
 }
 
-/** Returns the moves that a new replication factor needs. */
+/** Sends each requested change, and returns the moves that a new replication factor needs. */
 async function alter(admin: Admin, name: string, options: Options): Promise<ReplicaChange[]> {
   const { partitions, replicationFactor, dryRun = false } = options;
   const check = { validateOnly: dryRun };

@@ -7,7 +7,7 @@ export const howToContinueMoves =
   "The moves continue. Watch them with `sordini partition status --watch`, or undo them with " +
   "`sordini partition cancel`.";
 
-/** Returns the work of moves that have been started. Its wait fails if one misses its target. */
+/** Returns the `Work` for moves that have started. Its wait fails if one misses its target. */
 export function movesTo(admin: Admin, changes: readonly ReplicaChange[], done: string): Work {
   return {
     howToContinue: howToContinueMoves,
@@ -27,7 +27,8 @@ async function checkArrived(admin: Admin, changes: readonly ReplicaChange[]): Pr
     const { replicas = [], removing = [] } = partitionsOf.get(topic)?.[partition] ?? {};
     // The balancer may already have begun another move, or changed the preferred leader.
     const hasArrived = to.every((id) => replicas.includes(id));
-    return !hasArrived || (replicas.length > to.length && removing.length === 0);
+    const keptOldReplicas = replicas.length > to.length && removing.length === 0;
+    return !hasArrived || keptOldReplicas;
   });
   const [first] = missed;
   if (first === undefined) return;

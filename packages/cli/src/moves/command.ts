@@ -1,6 +1,5 @@
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import type { MoveWaitOptions } from "@sordini/client";
-import { wholeNumber } from "../arguments.ts";
 import { adminCommand } from "../command.ts";
 import type { Context } from "../context.ts";
 import { type OutputFormat, outputOption } from "../output/listing.ts";
@@ -18,13 +17,18 @@ export interface MoveCommandOptions {
 /** Creates a command that starts work in the cluster and, by default, follows it to its end. */
 export function moveCommand(name: string, about: Parameters<typeof adminCommand>[1]): Command {
   return adminCommand(name, about)
-    .option("--dry-run", "Show what would happen without changing anything")
+    .addOption(dryRunOption())
     .option("--no-wait", "Return once the work has started")
     .addOption(outputOption());
 }
 
-/** Parses the id of a broker. */
-export const brokerId = wholeNumber(0, 2 ** 31 - 1);
+/** Creates the `--dry-run` option of a command that moves replicas. */
+export function dryRunOption(): Option {
+  return new Option("--dry-run", "Show what would happen without changing anything");
+}
+
+/** The last line of a dry run. */
+export const dryRunNote = "This was a dry run. Nothing was changed.";
 
 /** Work that has started in the cluster, and that continues without the command. */
 export interface Work {
@@ -40,7 +44,7 @@ export async function follow(
   { dryRun = false, wait, output }: MoveCommandOptions,
   work: Work,
 ): Promise<void> {
-  if (dryRun) return conclude(context, output, "This was a dry run. Nothing was changed.");
+  if (dryRun) return conclude(context, output, dryRunNote);
   if (!wait) return void context.stderr.write(`${work.howToContinue}\n`);
   await conclude(context, output, await withProgress(context, work.howToContinue, work.wait));
 }

@@ -7,8 +7,8 @@ import { ProgressLine } from "../output/progress-line.ts";
 const barWidth = 12;
 /** The interval between progress lines when stderr is not a terminal. */
 const plainLineMs = 5_000;
-/** Nothing is printed until it has lasted this long, so that quick moves are silent. */
-const silenceMs = 1_000;
+/** Progress lines and reasons for waiting appear after this delay, so quick moves print none. */
+const printDelayMs = 1_000;
 /** A reason for waiting is printed again only if it has been absent for this long. */
 const repeatWaitMs = 30_000;
 
@@ -24,12 +24,12 @@ export class ProgressDisplay {
   /** The reasons that were printed, and when each was last reported. */
   readonly #printedMs = new Map<string, number>();
   #nextLineMs: number;
-  /** The largest total so far. Finished moves drop out of the reported one. */
+  /** The largest total so far. The reported total shrinks, because it excludes finished moves. */
   #bytesTotal = 0;
 
   constructor(context: Pick<Context, "stderr" | "now">) {
     this.#context = context;
-    this.#nextLineMs = context.now() + silenceMs;
+    this.#nextLineMs = context.now() + printDelayMs;
     this.#bar = new ProgressLine(context.stderr, { quiet: false });
   }
 
@@ -61,7 +61,7 @@ export class ProgressDisplay {
     }
     for (const [wait, sinceMs] of this.#waitsSinceMs) {
       if (!this.#printedMs.has(wait)) {
-        if (nowMs - sinceMs < silenceMs) continue;
+        if (nowMs - sinceMs < printDelayMs) continue;
         this.clear();
         this.#context.stderr.write(`sordini: ${oneLine(wait)}\n`);
       }

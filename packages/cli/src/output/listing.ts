@@ -2,6 +2,7 @@ import { Option } from "commander";
 import type { Context } from "../context.ts";
 import { oneLine } from "../errors.ts";
 import { write } from "./byte-sink.ts";
+import { withoutControls } from "./printable.ts";
 import { type Column, formatTable } from "./table.ts";
 
 export type OutputFormat = "table" | "json" | "jsonl";
@@ -23,7 +24,7 @@ export function printNames(
   { stdout }: Pick<Context, "stdout">,
   names: readonly string[],
 ): Promise<void> {
-  return write(stdout, names.map((name) => `${name.replaceAll(/\p{Cc}/gu, "?")}\n`).join(""));
+  return write(stdout, names.map((name) => `${withoutControls(name)}\n`).join(""));
 }
 
 /** Explains the gaps in a listing on stderr, where it does not disturb scripts. */

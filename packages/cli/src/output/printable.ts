@@ -1,3 +1,8 @@
+/** Replaces each control character with "?", so that the text keeps its width in a table. */
+export function withoutControls(text: string): string {
+  return text.replaceAll(/\p{Cc}/gu, "?");
+}
+
 /**
  * Escapes the characters with which a client's name could control a terminal, break a line or
  * reverse the direction of text. The escapes are also valid inside a JSON string.

@@ -1,5 +1,6 @@
 import { styleText } from "node:util";
 import type { Terminal } from "../context.ts";
+import { withoutControls } from "./printable.ts";
 
 /** One column of a table over items of type `T`. */
 export interface Column<T> {
@@ -36,7 +37,7 @@ export function formatTable<T>(
 function cell(value: string | number | null): string {
   if (value === null || value === "") return "-";
   // Config values are arbitrary, so keep control characters away from the terminal.
-  return String(value).replaceAll(/\p{Cc}/gu, "?");
+  return withoutControls(String(value));
 }
 
 function displayLength(text: string): number {

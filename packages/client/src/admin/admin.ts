@@ -56,7 +56,7 @@ import type { NewUser, UserDescription } from "../types/user-admin.ts";
 import type { OnWaiting } from "../types/waiting.ts";
 import type { StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
-import { checkArray, checkNames, checkTypes, checkOptionNames } from "../options.ts";
+import { checkArray, checkNames, checkNodeId, checkTypes, checkOptionNames } from "../options.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import { checkAcl, createAcls, deleteAcls, describeAcls } from "./acls.ts";
 import type { AdminCalls } from "./calls.ts";
@@ -231,7 +231,7 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
   }
 
   async unregisterBroker(nodeId: number): Promise<void> {
-    checkTypes({ nodeId: nodeId ?? null }, { nodeId: "int32" });
+    checkNodeId(nodeId);
     const request = { brokerId: nodeId, timeoutMs: this.#timeoutMs };
     await this.#call(adminService.unregisterBroker, request);
   }
@@ -244,7 +244,7 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
 
   async describeCluster(): Promise<ClusterDescription> {
     const cluster = toCluster(await this.#call(adminService.describeCluster, {}, readOnlyCall));
-    // An admin must outlive its bootstrap broker, which may be the one that it decommissions.
+    // The client needs the other addresses, because its bootstrap broker may be decommissioned.
     this.#context.brokers.setBrokers(cluster.brokers.filter(({ host }) => host !== ""));
     return cluster;
   }

@@ -31,7 +31,7 @@ export async function measureBacklogs(
 ): Promise<(position: Position) => Backlog> {
   const distinct = [...new Map(positions.map((each) => [keyOf(each), each])).values()];
   await context.metadata.include(distinct);
-  const measured = await askLeaders(context, distinct);
+  const measured = await requestBacklogs(context, distinct);
   const results = new Map(distinct.map((each, index) => [keyOf(each), measured[index]]));
   // During a rolling upgrade, an older leader can still report its offsets.
   const atOlderLeaders = distinct.filter((_, index) => isUnsupported(measured[index]));
@@ -42,11 +42,14 @@ export async function measureBacklogs(
   return (position) => toBacklog(position, results.get(keyOf(position)) as Measured);
 }
 
-function askLeaders(context: LeadersContext, positions: readonly Position[]): Promise<Measured[]> {
+function requestBacklogs(
+  context: LeadersContext,
+  positions: readonly Position[],
+): Promise<Measured[]> {
   return callLeaders(context, positions, {
     async send(address, routed) {
       const requested = routed.map(({ query: { partition, offset }, topicId, leaderEpoch }) => {
-        // An offset beyond the end needs no read.
+        // Without a commit, an offset beyond the end gets the bounds and needs no log read.
         return { topicId, partition, leaderEpoch, offset: offset ?? Number.MAX_SAFE_INTEGER };
       });
       const request = { positions: requested, timeoutMs: backlogLookupMs };

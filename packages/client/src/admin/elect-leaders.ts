@@ -9,7 +9,7 @@ import type { AdminCalls } from "./calls.ts";
 
 export type ElectionOptions = NonNullable<Parameters<Admin["electLeaders"]>[0]>;
 
-/** Implements `Admin.electLeaders`. A long list of partitions is sent in several requests. */
+/** See `Admin.electLeaders`. A long list of partitions is sent in several requests. */
 export async function electLeaders(
   calls: AdminCalls,
   options: ElectionOptions,

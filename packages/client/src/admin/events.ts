@@ -1,12 +1,19 @@
 import { eventService, type ReceivedResponseOf } from "@sordini/rpc";
 import { errorOf, SordiniError } from "../errors.ts";
-import { checkArray, checkNames, checkOptionNames, checkTypes, formatValue } from "../options.ts";
+import {
+  checkArray,
+  checkNames,
+  checkNodeId,
+  checkOptionNames,
+  checkTypes,
+  formatValue,
+} from "../options.ts";
 import type { ClusterEvent, EventFilter, EventListing } from "../types/event-admin.ts";
 import type { AdminCalls } from "./calls.ts";
 
 type Response = ReceivedResponseOf<typeof eventService.listEvents>;
 
-/** Reads pages until no node has more, and merges them by time. */
+/** See `Admin.listEvents`. It reads pages until no node has more, and merges them by time. */
 export async function listEvents(calls: AdminCalls, filter: EventFilter): Promise<EventListing> {
   checkFilter(filter);
   const { sinceMs = 0, topic = "", group = "", types = [], nodeIds = [], after = [] } = filter;
@@ -52,7 +59,7 @@ function checkFilter(filter: EventFilter): void {
   checkNames(types, "event types");
   checkArray(after, "positions of the cursor");
   checkArray(nodeIds, "nodes");
-  for (const nodeId of nodeIds) checkTypes({ nodeId }, { nodeId: "int32" });
+  for (const nodeId of nodeIds) checkNodeId(nodeId);
 }
 
 function toEvent(event: Response["events"][number]): ClusterEvent {

@@ -9,6 +9,8 @@ import { type Backlog, measureBacklogs } from "./backlogs.ts";
 import { commitAgeOf, type StoredOffset } from "./group-lag.ts";
 import { type CoordinatedGroups, listGroupsByCoordinator } from "./groups.ts";
 import { settled } from "./items.ts";
+import { maxOf, sumOf } from "./totals.ts";
+import { Warnings } from "./warnings.ts";
 
 type Progress = ReceivedResponseOf<typeof lagService.describeGroupProgress>["groups"][number];
 
@@ -20,13 +22,14 @@ export interface GroupSurvey {
   readonly backlogOf: (commit: StoredOffset) => Backlog;
 }
 
+/** A group with its member count and committed offsets, or the errors that hide them. */
 export interface SurveyedGroup {
   readonly listing: GroupListing;
   readonly members: number | SordiniError;
   readonly commits: readonly StoredOffset[] | SordiniError;
 }
 
-/** See `HealthAdmin.summarizeGroups`. */
+/** See `Admin.summarizeGroups`. */
 export async function summarizeGroups(
   context: LeadersContext,
   filter: GroupFilter,
@@ -35,13 +38,13 @@ export async function summarizeGroups(
   const warnings = new Warnings();
   warnings.add("Some groups may be missing", listError);
   const summaries = groups.map(({ listing, members, commits }) => {
-    const known = warnings.valueOr(commits, lagUnknown) ?? [];
+    const known = warnings.valueOrNull(commits, lagUnknown) ?? [];
     const backlogs = known.map(backlogOf);
     for (const { error } of backlogs) warnings.add(lagUnknown, error);
     const committedAtMs = known.reduce((latest, each) => Math.max(latest, each.committedAtMs), 0);
     return {
       ...listing,
-      members: warnings.valueOr(members, "The members of some groups are unknown"),
+      members: warnings.valueOrNull(members, "The members of some groups are unknown"),
       ...totalLag(backlogs),
       commitAgeMs: commitAgeOf(context, committedAtMs),
     };
@@ -53,10 +56,10 @@ const lagUnknown = "The lag of some groups is unknown";
 
 /** Reads the members, the offsets and the backlogs of all groups in a few requests per broker. */
 export async function surveyGroups(
-  patient: LeadersContext,
+  callerContext: LeadersContext,
   filter: GroupFilter,
 ): Promise<GroupSurvey> {
-  const context = { ...patient, retryMs: surveyRetryMs };
+  const context = { ...callerContext, retryMs: surveyRetryMs };
   const { lists, error } = await listGroupsByCoordinator(context, filter);
   const described = lists.map((list) => describeAll(context, list));
   const groups = (await Promise.all(described))
@@ -73,7 +76,7 @@ async function describeAll(
   { coordinator, groups: listings }: CoordinatedGroups,
 ): Promise<SurveyedGroup[]> {
   if (listings.length === 0) return [];
-  // After one failure the coordinator is not asked again, or a frozen one would cost minutes.
+  // The first failure ends the requests, because an unresponsive coordinator would cost minutes.
   let failure: SordiniError | null = null;
   return inChunks(listings, concurrentGroupsMax, async (chunk) => {
     if (failure === null) {
@@ -102,47 +105,11 @@ function toSurveyed(listing: GroupListing, { description, committed }: Progress)
   };
 }
 
-/** Adds up the lag of partitions. A total is unknown if any part is, since it would be too low. */
+/** Adds up the lag of a group's partitions. A group without committed offsets has no known lag. */
 export function totalLag(backlogs: readonly Backlog[]): LagSummary {
+  if (backlogs.length === 0) return { lag: null, lagMs: null };
   return {
-    lag: combine(
-      backlogs.map(({ lag }) => lag),
-      (a, b) => a + b,
-    ),
-    lagMs: combine(
-      backlogs.map(({ lagMs }) => lagMs),
-      (a, b) => Math.max(a, b),
-    ),
+    lag: sumOf(backlogs.map(({ lag }) => lag)),
+    lagMs: maxOf(backlogs.map(({ lagMs }) => lagMs)),
   };
-}
-
-/** Reduces the values to one. Returns null if there are none, or if any of them is null. */
-export function combine(
-  values: readonly (number | null)[],
-  reduce: (a: number, b: number) => number,
-): number | null {
-  const known = values.filter((value) => value !== null);
-  return known.length === 0 || known.length < values.length ? null : known.reduce(reduce);
-}
-
-/** Collects the reasons for missing values, and keeps only the first error of each kind. */
-export class Warnings {
-  readonly #sentences = new Map<string, string>();
-
-  get sentences(): string[] {
-    return [...this.#sentences.values()];
-  }
-
-  add(consequence: string, error: SordiniError | null): void {
-    const key = `${consequence} ${error?.code}`;
-    if (error === null || this.#sentences.has(key)) return;
-    this.#sentences.set(key, `${consequence}: ${error.message}`);
-  }
-
-  /** Returns the value, or null if it is an error, which is then recorded. */
-  valueOr<T>(value: T | SordiniError, consequence: string): T | null {
-    if (!(value instanceof SordiniError)) return value;
-    this.add(consequence, value);
-    return null;
-  }
 }

@@ -54,6 +54,7 @@ export async function listGroupsByCoordinator(
   filter: GroupFilter,
 ): Promise<{ readonly lists: CoordinatedGroups[]; readonly error: SordiniError | null }> {
   const isWanted = matcherOf(filter);
+  // A caller that shortens the retries must not wait long for a single request either.
   const ms = context.retryMs === undefined ? coordinatorCallMs : surveyCallMs;
   const listed = await callLeaders(context, await internalPartitions(context, offsetsTopic), {
     send: async (coordinator, routed) => {

@@ -1,11 +1,11 @@
 import { assessHealth, assessStop, type ClusterFacts } from "@sordini/base/health";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { SordiniError } from "../errors.ts";
-import { checkOptionNames, checkTypes } from "../options.ts";
+import { checkNodeId, checkOptionNames, checkTypes } from "../options.ts";
 import type { ClusterHealth, HealthOptions, StopCheck } from "../types/health-admin.ts";
 import { Inspector } from "./inspector.ts";
 
-/** See `HealthAdmin.checkHealth`. */
+/** See `Admin.checkHealth`. */
 export async function checkHealth(
   context: LeadersContext,
   options: HealthOptions,
@@ -15,9 +15,9 @@ export async function checkHealth(
   return assessHealth(await new Inspector(context).inspect(null), options);
 }
 
-/** See `HealthAdmin.checkStop`. */
+/** See `Admin.checkStop`. */
 export async function checkStop(context: LeadersContext, nodeId: number): Promise<StopCheck> {
-  checkTypes({ nodeId: nodeId ?? null }, { nodeId: "int32" });
+  checkNodeId(nodeId);
   const inspector = new Inspector(context);
   const facts = await inspector.inspect(nodeId);
   // A missing permission or an old cluster is an error, because waiting would not help.

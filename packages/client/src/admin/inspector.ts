@@ -12,24 +12,24 @@ import { ConnectionError, type SordiniError, TimeoutError } from "../errors.ts";
 import { attemptTimeoutMsMax, inspectionCallMs, surveyCallMs } from "../limits.ts";
 import type { Address } from "../runtime/address.ts";
 import { type Outcome, settled } from "./items.ts";
-import { settledReplicas, toQuorum } from "./translate.ts";
+import { originalReplicas, toQuorum } from "./translate.ts";
 
 type Metadata = ReceivedResponseOf<typeof clientService.getMetadata>;
 type Inspection = ReceivedResponseOf<typeof inspectionService.inspectCluster>;
 type Report = ReceivedResponseOf<typeof inspectionService.inspectBroker>;
 type Node = Address & { readonly nodeId: number };
 
-/** How many more brokers are asked if the first cannot confirm its metadata. */
-const secondOpinionsMax = 2;
+/** How many more brokers are tried if the first cannot confirm that its metadata is current. */
+const fallbackBrokersMax = 2;
 
 /**
  * Collects the facts for one health check. It contacts every broker directly and at most once per
- * method, so dead and frozen nodes cost a few seconds in total, however many there are.
+ * method, so dead and unresponsive nodes cost a few seconds in total, however many there are.
  */
 export class Inspector {
   readonly #context: LeadersContext;
   readonly #reports = new Map<number, Promise<Outcome<Report>>>();
-  /** Why no broker allowed an inspection, if the facts come from the public metadata. */
+  /** The error with which the brokers refused an inspection, such as a missing permission. */
   refusal: SordiniError | null = null;
 
   constructor(context: LeadersContext) {
@@ -43,7 +43,7 @@ export class Inspector {
     // The brokers are probed first, so that the metadata is the most recent of the facts.
     const inspection = await this.#inspectAtAny(await this.#rank(known.value.brokers), brokerId);
     if (inspection.error === null) return this.#fromInspection(inspection.value);
-    if (!isSilence(inspection.error)) this.refusal = inspection.error;
+    if (!isUnreachable(inspection.error)) this.refusal = inspection.error;
     const visible = await this.#getMetadata({ allTopics: true });
     if (visible.error !== null) return withoutMetadata(visible.error);
     return this.#fromMetadata(visible.value, inspection.error);
@@ -61,7 +61,7 @@ export class Inspector {
     const reports = await Promise.all(nodes.map((node) => this.#reportOf(node)));
     const rankOf = (report: Outcome<Report>): number | null => {
       if (report.error === null) return report.value.hasSession ? 0 : 1;
-      return isSilence(report.error) ? null : 2;
+      return isUnreachable(report.error) ? null : 2;
     };
     const ranks = reports.map(rankOf);
     return [0, 1, 2].flatMap((rank) => nodes.filter((_, index) => ranks[index] === rank));
@@ -79,13 +79,12 @@ export class Inspector {
     const isCurrent = (each: Outcome<Inspection>) => each.error === null && each.value.isCurrent;
     const outcome = await inspectAt(first);
     if (isCurrent(outcome)) return outcome;
-    // That broker may be cut off from the controllers. If the best one has no session, none has.
+    // That broker may have lost its connection to the controllers, so others are tried. That is
+    // pointless if it has no session, because the brokers that have one are ranked first.
     const report = await this.#reportOf(first);
     if (outcome.error === null && report.error === null && !report.value.hasSession) return outcome;
-    const all = [
-      outcome,
-      ...(await Promise.all(others.slice(0, secondOpinionsMax).map(inspectAt))),
-    ];
+    const fallbacks = await Promise.all(others.slice(0, fallbackBrokersMax).map(inspectAt));
+    const all = [outcome, ...fallbacks];
     return all.find(isCurrent) ?? all.find(({ error }) => error === null) ?? outcome;
   }
 
@@ -98,10 +97,17 @@ export class Inspector {
   }
 
   async #probe(node: Node): Promise<BrokerProbe> {
-    if (node.host === "") return { kind: "refused", reason: "It lacks this client's listener" };
+    if (node.host === "")
+      return {
+        kind: "refused",
+        reason: "The broker does not have the listener that this client uses",
+      };
     const report = await this.#reportOf(node);
     if (report.error !== null) {
-      return { kind: isSilence(report.error) ? "silent" : "refused", reason: report.error.message };
+      return {
+        kind: isUnreachable(report.error) ? "silent" : "refused",
+        reason: report.error.message,
+      };
     }
     const { directories, offlineReplicas, hangingTransactions } = report.value;
     return {
@@ -109,8 +115,8 @@ export class Inspector {
       directories: directories.map(({ path, state, totalBytes, usableBytes }) => {
         return { path, state: state as DirectoryFacts["state"], totalBytes, usableBytes };
       }),
-      offlineReplicas: offlineReplicas ?? nothing,
-      hangingTransactions: hangingTransactions ?? nothing,
+      offlineReplicas: offlineReplicas ?? emptySample,
+      hangingTransactions: hangingTransactions ?? emptySample,
     };
   }
 
@@ -146,25 +152,25 @@ export class Inspector {
   }
 }
 
-const nothing: Sample = { count: 0, examples: [] };
+const emptySample: Sample = { count: 0, examples: [] };
 
 function toGroups({ name, partitions }: Metadata["topics"][number]): PartitionGroup[] {
   return partitions.map((each) => ({
     count: 1,
     examples: [`${name}-${each.partition}`],
     hasLeader: each.leaderId >= 0,
-    replicas: settledReplicas(each),
+    replicas: originalReplicas(each),
     isr: each.isr,
     minIsr: null,
   }));
 }
 
-/** Only an outage is a finding. Other errors, such as a failed login, are the caller's. */
+/** Reports an outage as a fact. It throws other errors, such as a failed login, to the caller. */
 function withoutMetadata(error: SordiniError): ClusterFacts {
-  if (!isSilence(error)) throw error;
+  if (!isUnreachable(error)) throw error;
   return { source: { kind: "none", reason: error.message }, brokers: [], partitions: [] };
 }
 
-function isSilence(error: SordiniError): boolean {
+function isUnreachable(error: SordiniError): boolean {
   return error instanceof ConnectionError || error instanceof TimeoutError;
 }

@@ -4,13 +4,15 @@ import { partitionName } from "../cluster/topic-partitions.ts";
 import { surveyCallMs } from "../limits.ts";
 import type { LagSummary, TopicSummaries, TopicSummary } from "../types/health-admin.ts";
 import { describeLogDirs } from "./describe-log-dirs.ts";
-import { combine, surveyGroups, totalLag, Warnings } from "./group-survey.ts";
-import { settledReplicas, toListing } from "./translate.ts";
+import { surveyGroups, totalLag } from "./group-survey.ts";
+import { maxOf, sumOf } from "./totals.ts";
+import { originalReplicas, toListing } from "./translate.ts";
+import { Warnings } from "./warnings.ts";
 
 type Metadata = ReceivedResponseOf<typeof clientService.getMetadata>;
 type Topic = Metadata["topics"][number];
 
-/** See `HealthAdmin.summarizeTopics`. */
+/** See `Admin.summarizeTopics`. */
 export async function summarizeTopics(context: LeadersContext): Promise<TopicSummaries> {
   const { brokers, wait } = context;
   const options = { attemptMs: surveyCallMs, onFailed: wait?.failed.bind(wait) };
@@ -36,7 +38,7 @@ const noController = "The states may be out of date: there is no active controll
 
 function stateOf({ partitions }: Topic) {
   const online = partitions.filter(({ leaderId }) => leaderId >= 0);
-  const underReplicated = online.filter((each) => each.isr.length < settledReplicas(each).length);
+  const underReplicated = online.filter((each) => each.isr.length < originalReplicas(each).length);
   const moving = partitions.filter(({ adding, removing }) => adding.length + removing.length > 0);
   let state: TopicSummary["state"] = "online";
   if (online.length < partitions.length) state = "offline";
@@ -60,21 +62,17 @@ async function sizesOfTopics(
   const described = await Promise.all(
     live.map((each) => describeLogDirs(brokers, each, surveyCallMs)),
   );
+  const replicas = described.flatMap(({ logDirs }) => logDirs).flatMap((each) => each.replicas);
   const largest = new Map<string, number>();
-  for (const replica of described.flatMap(({ logDirs }) =>
-    logDirs.flatMap((each) => each.replicas),
-  )) {
+  for (const replica of replicas) {
     const name = partitionName(replica);
     largest.set(name, Math.max(largest.get(name) ?? 0, replica.sizeBytes));
   }
-  const sizes = new Map(
-    metadata.topics.map(({ name: topic, partitions }) => {
-      const parts = partitions.map(
-        ({ partition }) => largest.get(partitionName({ topic, partition })) ?? null,
-      );
-      return [topic, combine(parts, (a, b) => a + b)];
-    }),
-  );
+  const sizes = new Map<string, number | null>();
+  for (const { name: topic, partitions } of metadata.topics) {
+    const names = partitions.map(({ partition }) => partitionName({ topic, partition }));
+    sizes.set(topic, sumOf(names.map((name) => largest.get(name) ?? null)));
+  }
   if ([...sizes.values()].includes(null)) {
     for (const { error } of described) warnings.add("The size of some topics is unknown", error);
   }
@@ -89,25 +87,16 @@ async function lagsOfTopics(
   const { groups, listError, backlogOf } = await surveyGroups(context, {});
   const incomplete = "The lag does not include every group";
   warnings.add(incomplete, listError);
-  const lags = groups.flatMap(({ commits }) => {
-    const byTopic = Map.groupBy(warnings.valueOr(commits, incomplete) ?? [], ({ topic }) => topic);
-    return Array.from(byTopic, ([topic, ofTopic]) => {
+  const lags = new Map<string, LagSummary>();
+  for (const group of groups) {
+    const commits = warnings.valueOrNull(group.commits, incomplete) ?? [];
+    for (const [topic, ofTopic] of Map.groupBy(commits, (commit) => commit.topic)) {
       const backlogs = ofTopic.map(backlogOf);
       for (const { error } of backlogs) warnings.add("The lag of some topics is unknown", error);
-      return { topic, ...totalLag(backlogs) };
-    });
-  });
-  const largest = (values: readonly (number | null)[]) => combine(values, (a, b) => Math.max(a, b));
-  return new Map(
-    Array.from(
-      Map.groupBy(lags, ({ topic }) => topic),
-      ([topic, ofGroups]) => [
-        topic,
-        {
-          lag: largest(ofGroups.map(({ lag }) => lag)),
-          lagMs: largest(ofGroups.map(({ lagMs }) => lagMs)),
-        },
-      ],
-    ),
-  );
+      const { lag, lagMs } = totalLag(backlogs);
+      const largest = lags.get(topic) ?? { lag: 0, lagMs: 0 };
+      lags.set(topic, { lag: maxOf([largest.lag, lag]), lagMs: maxOf([largest.lagMs, lagMs]) });
+    }
+  }
+  return lags;
 }

@@ -141,7 +141,7 @@ export function toCluster(cluster: Cluster): ClusterDescription {
 }
 
 /** Returns the replicas that should be in sync. A move's new replicas need not be (KIP-352). */
-export function settledReplicas({
+export function originalReplicas({
   replicas,
   adding,
 }: Metadata["topics"][number]["partitions"][number]): number[] {

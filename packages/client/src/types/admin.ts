@@ -76,9 +76,9 @@ export interface PartitionDescription {
   readonly replicas: readonly number[];
   /** The broker ids of the in-sync replicas. */
   readonly isr: readonly number[];
-  /** Those of `replicas` that a running move is adding. They are not expected to be in sync. */
+  /** The `replicas` that a running move is adding. They are not expected to be in sync. */
   readonly adding: readonly number[];
-  /** Those of `replicas` that a running move will remove. */
+  /** The `replicas` that a running move will remove. */
   readonly removing: readonly number[];
 }
 
@@ -161,7 +161,7 @@ export interface BrokerDescription {
 }
 
 /**
- * What an operator has decided about a broker, whether or not it is running. In "maintenance" it
+ * The mode that an operator has set for a broker, which need not be running. In "maintenance" it
  * gives up leadership, and while "draining" it also gives up its replicas.
  */
 export type BrokerMode = "active" | "maintenance" | "draining";

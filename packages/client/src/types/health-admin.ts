@@ -117,8 +117,8 @@ export interface GroupSummaries {
 }
 
 /**
- * The methods of `Admin` that show the state of a cluster. They are meant for a cluster in an
- * outage too: they wait only a few seconds for each broker, and report what they could not learn.
+ * The methods of `Admin` that show the state of a cluster. They also work during an outage: they
+ * wait only a few seconds for each broker, and report what they could not find out.
  */
 export interface HealthAdmin {
   /**

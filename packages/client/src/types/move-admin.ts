@@ -33,7 +33,7 @@ export interface PartitionMove extends ReplicaChange, CopyProgress {
   readonly waits: readonly MoveWait[];
 }
 
-/** How far copying has come, summed over the new replicas. */
+/** The progress of copying, summed over the new replicas. */
 export interface CopyProgress {
   /** The bytes that have yet to be copied, or null if a leader has not reported them. */
   readonly bytesLeft: number | null;
@@ -133,7 +133,7 @@ export interface BrokerLoad {
 export interface LeadershipChange {
   /** The number of partitions that got another leader. */
   readonly leadersMoved: number;
-  /** The number that the broker leads now. In maintenance, no other replica can lead them yet. */
+  /** The number that the broker leads now. In maintenance, these have no other eligible leader. */
   readonly leadersLeft: number;
 }
 
@@ -151,7 +151,7 @@ export interface Decommission {
   readonly stepsLeft: readonly DecommissionStep[];
 }
 
-/** A step of a decommission. "stop" is the operator's, who must stop the broker's process. */
+/** A step of a decommission. In "stop", it waits for you to stop the broker's process. */
 export type DecommissionStep = "drain" | "removeVoter" | "stop" | "unregister";
 
 /**
@@ -194,7 +194,7 @@ export interface MoveAdmin {
    * unreachable does not fail the call, but appears in the `waits` of its moves.
    */
   listMoves(filter?: MoveFilter): Promise<PartitionMove[]>;
-  /** Resolves once none of the partitions is moving, also if their moves were cancelled. */
+  /** Resolves once none of the partitions is moving, even if their moves were cancelled. */
   waitForMoves(options?: MoveFilter & MoveWaitOptions): Promise<void>;
 
   /**
@@ -215,7 +215,8 @@ export interface MoveAdmin {
   drainBroker(nodeId: number, options?: ChangeOptions): Promise<BalancePlan>;
   /**
    * Lets a draining broker hold replicas again. The moves that have started continue, and replicas
-   * return only when the cluster is balanced. Rejects with `INVALID_REQUEST` in maintenance.
+   * return only when the cluster is balanced. Rejects with `INVALID_REQUEST` if the broker is in
+   * maintenance.
    */
   cancelDrain(nodeId: number, options?: ChangeOptions): Promise<void>;
   /** Resolves once a broker is empty. Rejects with `INVALID_REQUEST` unless it is draining. */

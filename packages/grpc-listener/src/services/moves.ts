@@ -43,6 +43,7 @@ function changingHandlers(broker: BrokerApi, contextOf: ContextOf) {
       const context = contextOf(origin, timeoutMs);
       const mode = brokerModes.find((each) => each === given);
       if (mode === undefined) {
+        // As in other requests, a missing permission takes precedence over invalid input.
         orThrow(broker.checkPermission(context.caller, "alter", clusterResource) ?? {});
         throw invalidRequest(`A broker's mode must be one of ${brokerModes.join(", ")}`);
       }

@@ -4,6 +4,7 @@ import type { eventPeerService, ReceivedResponseOf, sordini } from "@sordini/rpc
 type PageMessage = ReceivedResponseOf<typeof eventPeerService.readEvents>;
 type EventMessage = PageMessage["events"][number];
 
+/** Converts an event for a response. An absent name becomes "", and an absent id becomes -1. */
 export function toEventMessage(
   event: RecordedEvent,
 ): sordini.operations.v1.RecordedEvent.$Properties {

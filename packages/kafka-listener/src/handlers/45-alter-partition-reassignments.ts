@@ -1,6 +1,6 @@
 import { isFailure } from "@sordini/base";
 import { apis } from "@sordini/wire";
-import { outcomeOf } from "../translate/outcome.ts";
+import { outcomeOf, resultAt } from "../translate/outcome.ts";
 import { withTimeout } from "../translate/timeouts.ts";
 import { handler } from "./handler.ts";
 
@@ -20,12 +20,13 @@ export const alterPartitionReassignments = handler({
       { kind: "alterReassignments", partitions, allowReplicationFactorChange, validateOnly: false },
       withTimeout(context, timeoutMs),
     );
-    let next = 0;
+    const results = isFailure(reply) ? reply : reply.results;
+    let index = 0;
     const responses = topics.map(({ name, partitions }) => ({
       name,
       partitions: partitions.map(({ partitionIndex }) => ({
         partitionIndex,
-        ...outcomeOf(isFailure(reply) ? reply : (reply.results[next++] as object)),
+        ...outcomeOf(resultAt(results, index++)),
       })),
     }));
     if (isFailure(reply)) return { ...outcomeOf(reply), responses };

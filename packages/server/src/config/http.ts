@@ -1,4 +1,4 @@
-import type { Endpoint } from "@sordini/base";
+import { type Endpoint, formatEndpoint } from "@sordini/base";
 import { parseList, parseListeners } from "@sordini/configs";
 import type { GivenSettings } from "./given-settings.ts";
 
@@ -38,8 +38,8 @@ export function isHttps({ scheme }: HttpEndpoint): boolean {
 }
 
 /** Formats an endpoint as a URL without a path. */
-export function urlOf({ scheme, host, port }: HttpEndpoint): string {
-  return `${scheme}://${host.includes(":") ? `[${host}]` : host}:${port}`;
+export function urlOf(endpoint: HttpEndpoint): string {
+  return `${endpoint.scheme}://${formatEndpoint(endpoint)}`;
 }
 
 /** As in `listeners`, an empty host means all interfaces. */

@@ -57,7 +57,7 @@ export class ConnectionRegistry implements ConnectionTable {
     };
   }
 
-  /** The caller may pause between two connections. */
+  /** Returns a live view of the open connections, which may be iterated over several ticks. */
   openConnections(): Iterable<RegisteredConnection> {
     return this.#open;
   }

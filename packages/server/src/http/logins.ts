@@ -59,6 +59,7 @@ export class Logins {
     this.#scheduler = new FairScheduler({ timers, concurrency: loginsMax });
   }
 
+  /** Checks the credentials, unless the connection already has a valid login with them. */
   async logIn(connection: AcceptedConnection, credentials: Credentials): Promise<LoginResult> {
     const { mechanism, message } = credentials;
     const digest = createHash("sha256").update(mechanism).update(message).digest("base64");

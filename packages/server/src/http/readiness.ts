@@ -9,7 +9,7 @@ export interface ReadinessOptions {
   readonly log: LogSink;
 }
 
-/** How far one start of the node has come. It never goes back. */
+/** The progress of the node since its latest start. It only advances. */
 type Progress =
   | { readonly kind: "joining" }
   | { readonly kind: "catchingUp"; readonly deadlineMs: Millis }
@@ -20,7 +20,7 @@ type Progress =
  * soon as this one is ready, so a broker is ready only once its replicas are in sync. It then stays
  * ready, because the failure of other nodes must not take this one out of service too.
  *
- * The state advances only when a probe asks, so the node does no work for it in between.
+ * The state advances only when a probe arrives, so the node does no work for it in between.
  */
 export class Readiness {
   readonly #options: ReadinessOptions;

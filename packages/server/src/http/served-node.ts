@@ -8,6 +8,14 @@ export interface NodeMetadata {
   readonly isCaughtUp: boolean;
 }
 
+/** Prometheus text in slices. Neither method waits for another node. */
+export interface MetricsSource {
+  /** This node's own series, for `/metrics`. */
+  node(): AsyncIterable<string>;
+  /** kafka_exporter's series for the whole cluster, for `/metrics/cluster`. */
+  cluster(): AsyncIterable<string>;
+}
+
 /** What the HTTP listener needs from a node whose roles have started. */
 export interface ServedNode {
   readonly nodeId: NodeId;
@@ -18,11 +26,7 @@ export interface ServedNode {
     readonly isFenced: boolean;
     readonly offlineDirectories: readonly string[];
   } | null;
-  /** The Prometheus text of `/metrics` and of `/metrics/cluster`, in slices. */
-  readonly metrics: {
-    node(): AsyncIterable<string>;
-    cluster(): AsyncIterable<string>;
-  } | null;
+  readonly metrics: MetricsSource | null;
   readonly audit: AuditSink;
 }
 

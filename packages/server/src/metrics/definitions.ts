@@ -89,13 +89,15 @@ const freshness = {
 
 const replication = {
   kafka_server_replicamanager_partitioncount: gauge("The number of replicas on this broker."),
-  kafka_server_replicamanager_leadercount: gauge("The number of partitions that it leads."),
+  kafka_server_replicamanager_leadercount: gauge(
+    "The number of partitions that this broker leads.",
+  ),
   kafka_server_replicamanager_underreplicatedpartitions: gauge(
-    "The number of partitions that it leads and that have an out-of-sync replica. A replica " +
-      "that a move adds does not count.",
+    "The number of partitions that this broker leads and that have an out-of-sync replica. " +
+      "A replica that a move adds does not count.",
   ),
   kafka_server_replicamanager_underminisrpartitioncount: gauge(
-    "The number of partitions that it leads and that have fewer in-sync replicas than " +
+    "The number of partitions that this broker leads and that have fewer in-sync replicas than " +
       "min.insync.replicas.",
   ),
   kafka_server_replicamanager_isrshrinks_total: counter(
@@ -105,10 +107,10 @@ const replication = {
     "How often a replica has joined the ISR of a partition that this broker leads.",
   ),
   kafka_server_replicamanager_reassigningpartitions: gauge(
-    "The number of partitions that it leads and that are being moved.",
+    "The number of partitions that this broker leads and that are being moved.",
   ),
   sordini_reassignment_remaining_bytes: gauge(
-    "The bytes that the moves of the partitions that it leads still have to copy.",
+    "The bytes that moves still have to copy from this broker, as the leader.",
   ),
   kafka_cluster_partition_underminisr: gauge(
     "1 if the partition has fewer in-sync replicas than min.insync.replicas, and otherwise 0.",
@@ -124,7 +126,7 @@ const replication = {
     "1 if this broker has a session with the active controller, and otherwise 0.",
   ),
   sordini_broker_stalled_partitions: gauge(
-    "The number of its partitions that cannot commit records, because it has lost the " +
+    "The number of partitions that cannot commit records because this broker has lost the " +
       "connection to their leader or, as the leader, to an in-sync follower. The active " +
       "controller ends this state within seconds, so it lasts only if there is none.",
   ),
@@ -270,7 +272,7 @@ export const metricSections: readonly MetricSection[] = [
   },
   {
     title: "Missing values",
-    reportedBy: "Every broker reports this.",
+    reportedBy: "Every broker reports these.",
     isClusterWide: true,
     metrics: freshness,
   },

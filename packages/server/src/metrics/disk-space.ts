@@ -10,7 +10,7 @@ export class DiskSpaceReader {
   readonly directory: string;
   readonly #files: Files;
   readonly #timers: Timers;
-  /** It resolves after the time limit at the latest, but is set until the disk has responded. */
+  /** The call in flight. It resolves by the time limit, but is kept until the disk responds. */
   #reading: Promise<DiskSpace | null> | null = null;
 
   constructor(directory: string, { files, timers }: { files: Files; timers: Timers }) {

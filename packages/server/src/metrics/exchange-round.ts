@@ -27,13 +27,14 @@ export interface Brokers {
   ): Promise<readonly (Backlog | null)[] | null>;
 }
 
+/** A group's lag in one partition, with the age of its oldest unread record. */
 export interface Lag {
   readonly records: number;
   /** Null if the leader could not determine it. */
   readonly ageMs: Millis | null;
 }
 
-/** What one round has learned. Whatever a broker did not report is absent. */
+/** The results of one round. Values that a broker did not report are absent. */
 export interface Collected {
   /** The report of each coordinator. */
   readonly reports: ReadonlyMap<NodeId, GroupReport>;

@@ -8,6 +8,7 @@ import type { ServerConfig } from "../config/server-config.ts";
 import type { ListenerContext } from "../connections/listener-context.ts";
 import type { ListenerTls } from "../connections/listener-tls.ts";
 import { NodeFiles } from "../files-node.ts";
+import type { MetricsSource } from "../http/served-node.ts";
 import type { NodeDirectories } from "../node-directories.ts";
 import { systemClock, systemTimers } from "../ports/time.ts";
 import { BrokerMetrics, type MeasuredBroker } from "./broker-metrics.ts";
@@ -19,14 +20,6 @@ import { partitionLines } from "./partition-lines.ts";
 import { processMetricsText } from "./process-metrics.ts";
 import { Recorder } from "./recorder.ts";
 import { inSlices, type Lines } from "./text.ts";
-
-/** Prometheus text in slices. Neither method waits for another node. */
-export interface MetricsSource {
-  /** This node's own series, for `/metrics`. */
-  node(): AsyncIterable<string>;
-  /** kafka_exporter's series for the whole cluster, for `/metrics/cluster`. */
-  cluster(): AsyncIterable<string>;
-}
 
 export interface NodeMetricsOptions {
   readonly config: ServerConfig;

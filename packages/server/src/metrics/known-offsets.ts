@@ -12,7 +12,7 @@ export interface KnownOffsetsOptions {
 
 /**
  * The offsets that one scrape can report without waiting: this broker's current ones, and those
- * that it has collected from the others. It remembers the brokers whose values it lacked.
+ * that it has collected from the others. It records the brokers whose values are missing.
  */
 export class KnownOffsets {
   readonly #options: KnownOffsetsOptions;
@@ -22,7 +22,7 @@ export class KnownOffsets {
     this.#options = options;
   }
 
-  /** The number of brokers from which an earlier call lacked a value. */
+  /** The number of brokers whose values were missing in the lookups so far. */
   get missingBrokerCount(): number {
     return this.#missing.size;
   }
@@ -40,21 +40,23 @@ export class KnownOffsets {
     return reports;
   }
 
+  /** Returns null if the leader has not reported the offsets. */
   offsetsOf(ref: PartitionRef): PartitionOffsets | null {
     const { local, collected } = this.#options;
-    return local.offsetsOf(ref) ?? collected.offsets.get(ref) ?? this.#lack(ref);
+    return local.offsetsOf(ref) ?? collected.offsets.get(ref) ?? this.#recordMissing(ref);
   }
 
+  /** Only a collection round finds the age, so it can be older than the number of records. */
   lagOf(groupId: string, ref: PartitionRef, committed: Offset): Lag | null {
     const { local, collected } = this.#options;
     const earlier = collected.lags.get(groupId)?.get(ref);
     const current = local.offsetsOf(ref);
-    if (current === null) return earlier ?? this.#lack(ref);
+    if (current === null) return earlier ?? this.#recordMissing(ref);
     const records = lagBehind(current, committed);
     return { records, ageMs: records === 0 ? 0 : (earlier?.ageMs ?? null) };
   }
 
-  #lack(ref: PartitionRef): null {
+  #recordMissing(ref: PartitionRef): null {
     const leader = partitionOf(this.#options.image, ref)?.leader ?? -1;
     if (leader !== -1) this.#missing.add(leader);
     return null;

@@ -4,9 +4,9 @@
 export const roundPauseMsMin = 1_000;
 /** Without a scrape, the next round starts after this pause. */
 export const roundPauseMsMax = 10_000;
-/** The rounds continue for this long after a scrape. Prometheus forgets a series after as long. */
+/** The rounds continue for this long after a scrape, which matches Prometheus's lookback delta. */
 export const scrapeIntervalMsMax = 5 * 60_000;
-/** The values of a round are not reported once it started longer ago than this. */
+/** The values of a round expire this long after its start. */
 export const collectedAgeMsMax = 30_000;
 /** How long a leader may read its logs in one round, to find the ages of records. */
 export const ageSearchMsMax = 3_000;

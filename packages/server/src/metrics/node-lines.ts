@@ -4,7 +4,7 @@ import type { ServerConfig } from "../config/server-config.ts";
 import type { ConnectionRegistry } from "../connections/connection-registry.ts";
 import { family, type Labels, labelsOf, type Lines } from "./text.ts";
 
-/** The state that a node has whatever its roles are. */
+/** The state that every node has, regardless of its roles. */
 export interface NodeState {
   readonly config: Pick<ServerConfig, "nodeId" | "isBroker" | "isController">;
   readonly clusterId: Uuid;
@@ -16,6 +16,7 @@ export interface NodeState {
   readonly failedLogins: ReadonlyMap<string, number>;
 }
 
+/** Writes the metrics that every node has. */
 export function* nodeLines(node: NodeState): Lines {
   const { nodeId, isBroker, isController } = node.config;
   const roles = [isBroker ? ["broker"] : [], isController ? ["controller"] : []].flat().join(",");

@@ -34,6 +34,7 @@ export function* partitionRowsOf(
   return rows;
 }
 
+/** Writes the offsets, the leader and the replica counts of each partition. */
 export function* partitionLines(rows: readonly PartitionRow[]): Lines {
   const prefix = "kafka_topic_partition";
   yield* family(`${prefix}_current_offset`, rows, ({ offsets }) => offsets?.highWatermark ?? null);

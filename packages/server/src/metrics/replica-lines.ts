@@ -16,6 +16,7 @@ export interface ReplicaRows {
   };
 }
 
+/** Visits each replica of this broker once, and collects what all of its metrics need. */
 export function* replicaRowsOf(
   statistics: Pick<BrokerStatistics, "replicas" | "offsetsOf">,
 ): Steps<ReplicaRows> {
@@ -37,6 +38,7 @@ export function* replicaRowsOf(
   return rows;
 }
 
+/** Writes the metrics of this broker's replicas. */
 export function* replicaLines({ logs, leaders, totals }: ReplicaRows): Lines {
   const manager = "kafka_server_replicamanager";
   yield* single(`${manager}_partitioncount`, logs.length);

@@ -3,8 +3,8 @@ import { statisticsStepsPerTickMax } from "@sordini/broker";
 import { yieldToEventLoop } from "@sordini/storage";
 import { type LabelOf, type MetricName, metrics } from "./definitions.ts";
 
-// This module writes Prometheus's text format. A metrics library builds all series of a scrape in
-// one event-loop tick, which takes longer than a failover if there are thousands of partitions.
+// This module writes Prometheus's text format. A metrics library would build all series of a scrape
+// in one event-loop tick, which stalls a node that has thousands of partitions.
 
 /**
  * Lines of text, each computed when it is needed. Work that writes no line yields undefined, so

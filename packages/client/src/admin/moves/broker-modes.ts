@@ -1,6 +1,6 @@
 import { moveService } from "@sordini/rpc";
 import { SordiniError } from "../../errors.ts";
-import { checkTypes } from "../../options.ts";
+import { checkNodeId } from "../../options.ts";
 import type { BrokerDescription, BrokerMode } from "../../types/admin.ts";
 import type { LeadershipChange } from "../../types/move-admin.ts";
 import { brokerIn } from "../translate.ts";
@@ -21,6 +21,7 @@ const descriptions: Readonly<Record<BrokerMode, string>> = {
   draining: "draining",
 };
 
+/** Sets a broker's mode. Throws INVALID_REQUEST unless its current mode is one of `from`. */
 export async function changeMode(
   context: MoveContext,
   { nodeId, from, to, validateOnly }: ModeChange,
@@ -43,13 +44,13 @@ export async function changeMode(
 
 /** Returns a registered broker, or throws BROKER_ID_NOT_REGISTERED. */
 export function brokerOf({ cluster }: Snapshot, nodeId: number): BrokerDescription {
-  checkTypes({ nodeId: nodeId ?? null }, { nodeId: "int32" });
+  checkNodeId(nodeId);
   return brokerIn(cluster, nodeId);
 }
 
 /** Throws if the broker is in another mode, in which a wait for `expected` would never end. */
 export function checkMode({ nodeId, mode }: BrokerDescription, expected: BrokerMode): void {
   if (mode === expected) return;
-  const message = `Broker ${nodeId} is not ${descriptions[expected]}, but ${descriptions[mode]}`;
+  const message = `Broker ${nodeId} is ${descriptions[mode]}, not ${descriptions[expected]}`;
   throw new SordiniError("INVALID_REQUEST", message);
 }

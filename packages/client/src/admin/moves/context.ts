@@ -3,7 +3,7 @@ import type { Runtime } from "../../runtime/runtime.ts";
 import type { Admin } from "../../types/admin.ts";
 import type { AdminCalls } from "../calls.ts";
 
-/** What the calls that move replicas are built on. */
+/** The dependencies of the calls that move replicas. */
 export interface MoveContext {
   readonly runtime: Runtime;
   readonly brokers: Pick<Brokers, "callAtLeader" | "requestTimeoutMs">;

@@ -16,8 +16,8 @@ import { checkWaitOptions, pollUntilDone } from "./poll.ts";
 import { waitingFor } from "./progress.ts";
 import { takeSnapshot } from "./snapshot.ts";
 
-// A decommission keeps no state of its own. Each step follows from what the cluster looks like,
-// which is what lets another process resume it.
+// A decommission keeps no state of its own. It derives each step from the state of the cluster, so
+// another process can resume it.
 
 /** See `Admin.decommissionBroker`. */
 export async function decommissionBroker(
@@ -58,9 +58,9 @@ async function advance(context: MoveContext, nodeId: number): Promise<MoveProgre
   const draining = await drainProgress(context, snapshot, broker);
   if (draining !== null) return draining;
   const voter = await findRemovableVoter(context, nodeId);
-  if (voter !== undefined) await unlessAlready("VOTER_NOT_FOUND", admin.removeQuorumVoter(voter));
+  if (voter !== undefined) await ignoreError("VOTER_NOT_FOUND", admin.removeQuorumVoter(voter));
   if (!broker.fenced) return waitingForStop(broker);
-  await unlessAlready("BROKER_ID_NOT_REGISTERED", admin.unregisterBroker(nodeId));
+  await ignoreError("BROKER_ID_NOT_REGISTERED", admin.unregisterBroker(nodeId));
   return null;
 }
 
@@ -71,8 +71,8 @@ function waitingForStop({ nodeId, host }: BrokerDescription): MoveProgress {
   );
 }
 
-/** A change is repeated after a lost connection, and then finds that it has taken effect. */
-async function unlessAlready(code: SordiniError["code"], change: Promise<unknown>): Promise<void> {
+/** A change that is retried after a lost connection fails with `code` if it had taken effect. */
+async function ignoreError(code: SordiniError["code"], change: Promise<unknown>): Promise<void> {
   try {
     await change;
   } catch (error) {
@@ -93,8 +93,8 @@ async function findRemovableVoter(
 }
 
 /**
- * Returns why a voter must stay, or null. Removing one that is down makes nothing worse. One that
- * is up must stay unless the rest of the quorum can then still lose another.
+ * Returns why a voter must stay, or null. A voter that is down can always be removed. One that is
+ * up can be removed only if the remaining quorum would survive the loss of another voter.
  */
 function checkVoterRemoval({ voters }: QuorumDescription, voter: QuorumReplica): string | null {
   if (isDown(voter)) return null;

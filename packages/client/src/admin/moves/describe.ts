@@ -8,7 +8,7 @@ import type { MoveContext } from "./context.ts";
 import { copyProgressOf } from "./progress.ts";
 import type { ListedMove, Snapshot } from "./snapshot.ts";
 
-// The metadata says which partitions move where, and only their leaders know how far they are.
+// The metadata says which partitions move where, and only their leaders know the progress.
 
 type ReportedMove = ReceivedResponseOf<typeof moveService.describeMoves>["moves"][number];
 

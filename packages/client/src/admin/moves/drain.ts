@@ -19,7 +19,7 @@ export async function drainBroker(
   const validateOnly = isValidateOnly(options);
   const change = { nodeId, from: ["active", "maintenance", "draining"], to: "draining" } as const;
   await changeMode(context, { ...change, validateOnly: true });
-  // The plan comes before the change, or it would lack the moves that start at once.
+  // A plan that was made after the change would lack the moves that start immediately.
   const plan = await planBalance(context, { drain: [nodeId] });
   if (!validateOnly) await changeMode(context, { ...change, validateOnly });
   return plan;

@@ -1,7 +1,7 @@
 import { moveService, type ReceivedResponseOf } from "@sordini/rpc";
 import { partitionName, toTopicPartition } from "../../cluster/topic-partitions.ts";
 import { movesPerRequestMax } from "../../limits.ts";
-import { checkArray, checkOptionNames, checkTypes } from "../../options.ts";
+import { checkArray, checkNodeId, checkOptionNames, checkTypes } from "../../options.ts";
 import type { ChangeOptions } from "../../types/change-options.ts";
 import type {
   MoveFilter,
@@ -111,8 +111,7 @@ function toTarget(move: NewMove): Target {
   const known = ["topic", "partition", "replicas"];
   checkOptionNames(move, { subject: "a move", known, required: known });
   checkArray(move.replicas, "replicas");
-  for (const replica of move.replicas)
-    checkTypes({ replica: replica ?? null }, { replica: "int32" });
+  for (const replica of move.replicas) checkNodeId(replica, "replica");
   return { ...toTopicPartition(move), replicas: [...move.replicas] };
 }
 

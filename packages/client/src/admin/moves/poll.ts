@@ -1,11 +1,11 @@
-import { movePollMsMax, movePollMsMin, movePollMsUsual } from "../../limits.ts";
+import { movePollMsMax, movePollMsMin, movePollMsDefault } from "../../limits.ts";
 import { checkOptionNames, checkTypes } from "../../options.ts";
 import type { MoveProgress, MoveWaitOptions } from "../../types/move-admin.ts";
 import { abortable, pause } from "../../waiting.ts";
 import type { MoveContext } from "./context.ts";
 
-/** The pause after a check is this many times as long as the check, to spare a large cluster. */
-const pausePerCheck = 4;
+/** A pause lasts at least this many times as long as a check, to limit the load on the cluster. */
+const pauseToCheckRatio = 4;
 
 /** Validates the options of a call that waits. `others` names its further options. */
 export function checkWaitOptions(options: MoveWaitOptions, others: readonly string[] = []): void {
@@ -21,13 +21,14 @@ export async function pollUntilDone(
 ): Promise<void> {
   const { clock } = runtime;
   // The interval starts short, because a small partition moves within milliseconds.
-  for (let pauseMs = movePollMsMin; ; pauseMs = Math.min(2 * pauseMs, movePollMsUsual)) {
+  for (let pauseMs = movePollMsMin; ; pauseMs = Math.min(2 * pauseMs, movePollMsDefault)) {
     signal?.throwIfAborted();
     const startMs = clock.monotonicMs();
     const progress = await abortable(check(), signal);
     if (progress === null) return;
-    const sparingMs = Math.min(pausePerCheck * (clock.monotonicMs() - startMs), movePollMsMax);
+    const checkMs = clock.monotonicMs() - startMs;
+    const backoffMs = Math.min(pauseToCheckRatio * checkMs, movePollMsMax);
     onProgress?.(progress);
-    await pause(runtime, Math.max(pauseMs, sparingMs), signal);
+    await pause(runtime, Math.max(pauseMs, backoffMs), signal);
   }
 }

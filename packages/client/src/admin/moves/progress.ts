@@ -5,10 +5,11 @@ import type {
   MoveWait,
   PartitionMove,
 } from "../../types/move-admin.ts";
+import { sumOf } from "../totals.ts";
 
 type Amounts = Omit<CopyProgress, "timeLeftMs">;
 
-/** Sums up copies. There is no estimate while one of them is unknown or cannot finish. */
+/** Adds up the progress of copies. It estimates no time while one is unknown or cannot finish. */
 export function copyProgressOf(
   copies: readonly Amounts[],
   waits: readonly MoveWait[],
@@ -40,9 +41,4 @@ export function progressOf(moves: readonly PartitionMove[], plan?: BalancePlan):
 /** Returns the progress of work that copies nothing. */
 export function waitingFor(reason: string): MoveProgress {
   return { ...progressOf([]), waits: [reason] };
-}
-
-function sumOf(values: readonly (number | null)[]): number | null {
-  const known = values.filter((value) => value !== null);
-  return known.length < values.length ? null : known.reduce((sum, value) => sum + value, 0);
 }

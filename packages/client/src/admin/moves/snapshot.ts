@@ -11,6 +11,7 @@ export interface Snapshot {
   readonly cluster: ClusterDescription;
 }
 
+/** Reads the moves, and then the brokers. */
 export async function takeSnapshot({ calls, admin }: MoveContext): Promise<Snapshot> {
   // The order matters: ListMoves makes the broker catch up with the controller first.
   const { moves, isBalancing } = await calls.read(moveService.listMoves, {});
