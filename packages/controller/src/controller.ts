@@ -1,19 +1,4 @@
-import {
-  bounded,
-  type Clock,
-  type ControllerAddress,
-  type DirectoryId,
-  type Endpoint,
-  type EventLog,
-  failure,
-  isFailure,
-  isSameEndpoint,
-  type LogSink,
-  type Millis,
-  type NodeId,
-  type Rng,
-  type Timers,
-} from "@sordini/base";
+import { bounded, type Clock, type ClusterEvent, type ControllerAddress, type DirectoryId, type Endpoint, type EventLog, failure, isFailure, isSameEndpoint, type LogSink, type Millis, type NodeId, type Rng, type Timers } from "@sordini/base";
 import {
   type Command,
   type CommandOrigin,
@@ -105,6 +90,7 @@ export class Controller {
   readonly #peerLevels = new PeerLevels();
   readonly #metadata: MetadataState;
   #active: ActiveController | null = null;
+  #uncleanElectionCount = 0;
 
   constructor(options: ControllerOptions) {
     this.#options = options;
@@ -178,7 +164,7 @@ export class Controller {
 
   /** How often this process has elected a partition leader from outside the ISR. */
   get uncleanElectionCount(): number {
-    return this.#metadata.uncleanElectionCount;
+    return this.#uncleanElectionCount;
   }
 
   /** This node's id and directory id. */
@@ -371,7 +357,7 @@ export class Controller {
   }
 
   #apply(entries: readonly Entry[]): void {
-    this.#metadata.apply(entries, { isActive: this.isActive });
+    this.#metadata.apply(entries);
     this.#active?.sessions.pump();
     this.#active?.initialUsers.onCommitted();
     this.#active?.updateBalancer();
@@ -384,6 +370,7 @@ export class Controller {
       node: this.#node,
       metadata: this.#metadata,
       peerLevels: this.#peerLevels,
+      events: { record: (event) => this.#recordEvent(event) },
     });
     this.#active = active;
     active.initializeNewCluster();
@@ -393,6 +380,11 @@ export class Controller {
     this.#waiting.releaseAll((registration, sink) => active.sessions.open(registration, sink));
     active.scheduleRebalance();
     active.updateBalancer();
+  }
+
+  #recordEvent(event: ClusterEvent): void {
+    if (event.type === "leader.unclean") this.#uncleanElectionCount += 1;
+    this.#options.events.record(event);
   }
 
   #follow(leader: Peer | null): void {

@@ -12,7 +12,6 @@ import {
 import type { Entry } from "@sordini/raft";
 import { applyEntry } from "./contradiction.ts";
 import { snapshotParts } from "./limits.ts";
-import { countUncleanElections } from "./unclean-elections.ts";
 
 /** The metadata image that results from the committed Raft entries applied on this controller. */
 export class MetadataState {
@@ -20,7 +19,6 @@ export class MetadataState {
   readonly supportedLevel: number;
   #image: Image = emptyImage;
   #applied: Offset = 0;
-  #uncleanElectionCount = 0;
 
   constructor(supportedLevel: number) {
     this.supportedLevel = supportedLevel;
@@ -35,19 +33,12 @@ export class MetadataState {
     return this.#applied;
   }
 
-  /** The unclean elections that were committed while this controller was the active one. */
-  get uncleanElectionCount(): number {
-    return this.#uncleanElectionCount;
-  }
-
   /** Applies committed entries. Throws if one is malformed, too new, or inconsistent. */
-  apply(entries: readonly Entry[], { isActive } = { isActive: false }): void {
+  apply(entries: readonly Entry[]): void {
     for (const { index, body } of entries) {
       this.#applied = index;
       if (body.kind !== "records") continue;
-      const records = decodeRecords(body.payload);
-      if (isActive) this.#uncleanElectionCount += countUncleanElections(this.#image, records);
-      this.#image = applyEntry(this.#image, { index, records });
+      this.#image = applyEntry(this.#image, { index, records: decodeRecords(body.payload) });
       this.#checkLevel();
     }
   }
