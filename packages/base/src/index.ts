@@ -1,6 +1,7 @@
 export * from "./assert.ts";
 export * from "./budget.ts";
 export * from "./bytes.ts";
+export * from "./counted.ts";
 export * from "./crc32c.ts";
 export * from "./endpoints.ts";
 export * from "./epoch-history.ts";

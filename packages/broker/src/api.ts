@@ -179,7 +179,7 @@ export interface DirectoryDescription {
   readonly path: string;
   /** False if its disk has failed or is full. */
   readonly isOnline: boolean;
-  /** Which of the two it is, or null. */
+  /** Why the directory is offline, or null if it is online. */
   readonly outage: Outage | null;
   /** The size of its file system; null if the disk has failed or does not respond. */
   readonly space: DiskSpace | null;

@@ -77,7 +77,7 @@ export class ActiveController {
     this.#options = options;
     const image = () => metadata.image;
     const monitor = new ClusterMonitor({ image, defaults: options.planDefaults, clock });
-    const submit = (async (command, origin = {}) => this.submit(command, origin)) as SubmitCommand;
+    const submit = (async (command) => this.submit(command, {})) as SubmitCommand;
     this.#monitor = monitor;
     this.#balancer = new Balancer({ monitor, submit, clock, timers, log });
     this.dryRuns = new DryRuns(monitor, timers);
@@ -134,7 +134,7 @@ export class ActiveController {
     });
   }
 
-  /** Shows the committed metadata to the balancer, at the start of the term and after a commit. */
+  /** Notifies the balancer of new metadata. Call it when the term starts and after each commit. */
   updateBalancer(): void {
     this.#monitor.onCommitted();
     this.#balancer.onCommitted();

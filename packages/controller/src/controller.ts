@@ -1,4 +1,20 @@
-import { bounded, type Clock, type ClusterEvent, type ControllerAddress, type DirectoryId, type Endpoint, type EventLog, failure, isFailure, isSameEndpoint, type LogSink, type Millis, type NodeId, type Rng, type Timers } from "@sordini/base";
+import {
+  bounded,
+  type Clock,
+  type ClusterEvent,
+  type ControllerAddress,
+  type DirectoryId,
+  type Endpoint,
+  type EventLog,
+  failure,
+  isFailure,
+  isSameEndpoint,
+  type LogSink,
+  type Millis,
+  type NodeId,
+  type Rng,
+  type Timers,
+} from "@sordini/base";
 import {
   type Command,
   type CommandOrigin,

@@ -1,4 +1,4 @@
-import { type ClusterEvent, type Millis, quoted } from "@sordini/base";
+import { type ClusterEvent, counted, type Millis, quoted } from "@sordini/base";
 import type { ConsumerGroup } from "./consumer/group.ts";
 import { type CoordinatorState, stateOf } from "./state.ts";
 
@@ -65,7 +65,7 @@ export function rebalancedEvent(
   if (stored === undefined || groupState !== "Stable") {
     return { type, group, message: `Group ${quoted(group)} has no members left` };
   }
-  const members = stored.members.size === 1 ? "1 member" : `${stored.members.size} members`;
+  const members = counted(stored.members.size, "member");
   const round =
     stored.type === "consumer" ? `epoch ${stored.epoch}` : `generation ${stored.generation}`;
   const took = `after a rebalance of ${Math.round(durationMs)} ms`;

@@ -118,6 +118,7 @@ export interface FenceBroker {
   readonly reason?: FencingReason | undefined;
 }
 
+/** Why the controller fences a broker. `events/brokers.ts` has a sentence for each reason. */
 export type FencingReason =
   | "silent"
   | "disconnected"

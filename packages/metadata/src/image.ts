@@ -29,6 +29,7 @@ export interface Image {
   readonly acls: AclIndex;
   readonly quotas: Quotas;
   readonly scram: ScramImage;
+  /** True while a balancing run is in progress. */
   readonly balancing: boolean;
   /** The highest broker epoch assigned so far, or 0 if no broker has registered. */
   readonly lastBrokerEpoch: BrokerEpoch;

@@ -1,3 +1,4 @@
+import { type Failure, failure } from "@sordini/base";
 import type { Image } from "./image.ts";
 import type { MetadataRecord, RecordKind } from "./records.ts";
 
@@ -101,7 +102,14 @@ export function checkRecordLevel(kind: RecordKind, image: Image): string | null 
   );
 }
 
-/** Returns why the finalized level does not allow the balancer to work, or null if it does. */
-export function checkBalancerLevel(image: Image): string | null {
-  return checkRecordLevel("balancingSet", image);
+/** Returns UNSUPPORTED_VERSION until the cluster has finalized `reassignmentLevel`. */
+export function checkReassignmentLevel(image: Image): Failure | null {
+  const finalized = metadataVersionOf(image);
+  if (finalized >= reassignmentLevel) return null;
+  return failure(
+    "UNSUPPORTED_VERSION",
+    `Moving replicas or changing a broker's mode needs metadata.version ${reassignmentLevel}, ` +
+      `and the cluster has finalized ${finalized}: upgrade every node, then run ` +
+      "`sordini cluster finalize`",
+  );
 }

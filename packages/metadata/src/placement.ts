@@ -1,4 +1,5 @@
 import { assert, type NodeId, type Rng, shuffled } from "@sordini/base";
+import { cheapest, type Costs } from "./cheapest.ts";
 
 // Replica placement. For each replica, the brokers are ranked by a list of criteria in order of
 // priority, and ties are broken at random. Kafka instead assigns racks and brokers round-robin,
@@ -39,7 +40,7 @@ export function placeReplicas(
     while (chosen.length < replicationFactor) {
       const costs = chosen.length === 0 ? leaderCosts(load) : followerCosts(load, chosen);
       const left = candidates.filter((broker) => !chosen.includes(broker));
-      chosen.push(cheapest(left, costs));
+      chosen.push(cheapest(left, costs) as PlacementBroker);
     }
     load.add(chosen);
     return chosen.map((broker) => broker.brokerId);
@@ -70,7 +71,7 @@ export class ReplicaResizer {
   /**
    * Returns the new replicas, in which the remaining ones keep their order. To grow, it uses the
    * criteria of `placeReplicas`. To shrink, it keeps the leader, then in-sync replicas, then
-   * different racks, and relieves the fullest brokers. Enough brokers must exist.
+   * different racks, then the brokers with the fewest replicas. Enough brokers must exist.
    */
   resize(current: ReplicaSet, replicationFactor: number): readonly NodeId[] {
     const { replicas, isr, leader } = current;
@@ -110,7 +111,7 @@ export class ReplicaResizer {
       rank(broker),
       chosen.filter((other) => other.rack === broker.rack).length,
       this.#replicaCounts.get(broker.brokerId) ?? 0,
-    ]);
+    ]) as PlacementBroker;
   }
 
   #addLoad({ brokerId }: PlacementBroker, change: number): void {
@@ -140,35 +141,16 @@ class Load {
   }
 }
 
-/** Costs are compared in order, and lower is better. A fixed-size tuple is cheap to allocate. */
-type Costs = (broker: PlacementBroker) => readonly [number, number, number];
+type CostsOf = (broker: PlacementBroker) => Costs;
 
-function leaderCosts(load: Load): Costs {
+function leaderCosts(load: Load): CostsOf {
   return (broker) => [broker.live ? 0 : 1, load.leadersOn(broker), load.replicasOn(broker)];
 }
 
-function followerCosts(load: Load, chosen: readonly PlacementBroker[]): Costs {
+function followerCosts(load: Load, chosen: readonly PlacementBroker[]): CostsOf {
   return (broker) => [
     broker.live ? 0 : 1,
     chosen.filter((other) => other.rack === broker.rack).length,
     load.replicasOn(broker),
   ];
-}
-
-function cheapest(brokers: readonly PlacementBroker[], costs: Costs): PlacementBroker {
-  const [first, ...others] = brokers;
-  let best = first as PlacementBroker;
-  let least = costs(best);
-  for (const broker of others) {
-    const cost = costs(broker);
-    if (!isLess(cost, least)) continue;
-    best = broker;
-    least = cost;
-  }
-  return best;
-}
-
-function isLess(a: ReturnType<Costs>, b: ReturnType<Costs>): boolean {
-  if (a[0] !== b[0]) return a[0] < b[0];
-  return a[1] === b[1] ? a[2] < b[2] : a[1] < b[1];
 }

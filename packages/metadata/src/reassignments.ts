@@ -3,7 +3,7 @@ import { type Image, partitionsIn } from "./image.ts";
 import type { PartitionState } from "./records.ts";
 
 // While a partition moves, `replicas` lists both the old and the new brokers, so its length is not
-// a replication factor. These functions answer the questions that `replicas` answers otherwise.
+// a replication factor. Use these functions instead of reading `replicas` directly.
 
 type Assigned = Pick<PartitionState, "replicas" | "reassignment">;
 
@@ -18,9 +18,19 @@ export function originalReplicas({ replicas, reassignment }: Assigned): readonly
   return reassignment?.original ?? replicas;
 }
 
-/** A replica that a move is still copying does not count as missing (KIP-352). */
+/** Returns true if the ISR is too small. Replicas that a move adds are not expected (KIP-352). */
 export function isUnderReplicated(state: Assigned & Pick<PartitionState, "isr">): boolean {
   return state.isr.length < originalReplicas(state).length;
+}
+
+/** Returns true if the balancer is moving the partition. An operator's move has no reason. */
+export function isMovedByBalancer({ reassignment }: Assigned): boolean {
+  return reassignment?.reason !== undefined;
+}
+
+/** Returns true if two lists have the same brokers in the same order. */
+export function isSameReplicaList(a: readonly NodeId[], b: readonly NodeId[]): boolean {
+  return a.length === b.length && a.every((brokerId, index) => brokerId === b[index]);
 }
 
 /** Returns the partitions that are moving, sorted by topic id and partition. */

@@ -69,6 +69,7 @@ export const brokerModes = ["active", "maintenance", "draining"] as const;
  */
 export type BrokerMode = (typeof brokerModes)[number];
 
+/** Sets the mode of a registered broker. */
 export interface BrokerModeSet {
   readonly kind: "brokerModeSet";
   readonly v: 1;

@@ -60,6 +60,7 @@ export function nextLeaderEpoch(
   return before.leaderEpoch + (leader === before.leader && keepsReplicas ? 0 : 1);
 }
 
+/** Returns the topic that a record refers to. An unknown id fails an assertion. */
 export function topicWithId(image: Image, topicId: TopicId): TopicImage {
   const topic = image.topics.get(topicId);
   assert(topic !== undefined, `topic id ${topicId} is unknown`);

@@ -40,10 +40,10 @@ class WatchedWorld extends World {
     return this.#lines;
   }
 
-  move(replicas: number[] | null): readonly string[] {
+  move(replicas: number[] | null, balancer: { reason?: string } = {}): readonly string[] {
     return this.eventsOf({
       kind: "alterReassignments",
-      partitions: [{ topic: "orders", partition: 0, replicas }],
+      partitions: [{ topic: "orders", partition: 0, replicas, ...balancer }],
       allowReplicationFactorChange: true,
       validateOnly: false,
     });
@@ -113,9 +113,8 @@ test("a move is reported when it starts, is redirected, is cancelled and complet
   const world = newWorld();
   world.origin = alice;
   const manual = [...world.move([1, 3]), ...world.move([3]), ...world.move(null)];
-  world.origin = { reasonForMove: () => "broker 1 is draining" };
-  const automatic = world.move([3, 2]);
   world.origin = {};
+  const automatic = world.move([3, 2], { reason: "broker 1 is draining" });
   await expectEvents(
     [...manual, ...automatic, ...world.play("alter 1 orders-0 isr=1,2,3")],
     "moves",

@@ -4,7 +4,7 @@ interface EventTypeRow {
   readonly level: "info" | "warn";
   /** How many events of this type and one cause are listed each minute. The rest is summarized. */
   readonly listedMax: number;
-  /** Completes the first words of a summary, "40 more". */
+  /** The words that follow the count in a summary, as in "40 more topics were created". */
   readonly plural: string;
 }
 
@@ -46,6 +46,7 @@ export const eventTypes = {
 
 export type EventType = keyof typeof eventTypes;
 
+/** Returns true if this version knows the type. A newer node may send others. */
 export function isEventType(text: string): text is EventType {
   return Object.hasOwn(eventTypes, text);
 }

@@ -8,7 +8,7 @@ import {
 } from "./event.ts";
 
 /** A summary counts events separately for this many topics or groups. */
-export const subjectsPerSummaryMax = 100;
+const subjectsPerSummaryMax = 100;
 /** The sentence of a summary names this many of them. */
 const subjectsNamedMax = 3;
 

@@ -1,7 +1,8 @@
+import { counted } from "../counted.ts";
 import type { NodeId } from "../types.ts";
 import type { ClusterFacts, PartitionGroup, QuorumFacts, Sample } from "./facts.ts";
 import { isDown, isLagging, majorityOf } from "./voters.ts";
-import { counted, listed, merged, nodes, sampleOf, sentence } from "./wording.ts";
+import { listed, merged, nodes, sampleOf, sentence } from "./wording.ts";
 
 /** A reason not to stop a node now. */
 export interface StopObstacle extends Sample {
@@ -48,10 +49,10 @@ function checkQuorum({ brokers }: ClusterFacts, quorum: QuorumFacts, stopped: No
 }
 
 /** What stopping the broker would do to some partitions. */
-interface Harm {
+interface Impact {
   readonly group: PartitionGroup;
   readonly code: "partitions-offline" | "partitions-under-min-isr";
-  /** The other replicas that are not in sync. If there are none, the harm is unavoidable. */
+  /** The other replicas that are not in sync. If there are none, the impact is unavoidable. */
   readonly awaited: readonly NodeId[];
 }
 
@@ -65,23 +66,23 @@ function checkReplicas({ brokers, partitions }: ClusterFacts, stopped: NodeId): 
     ),
   );
   // A replica that is still catching up counts too: the partition may be waiting for it.
-  const harms = partitions
+  const impacts = partitions
     .filter(({ replicas, isr }) => replicas.includes(stopped) || isr.includes(stopped))
-    .flatMap((group): Harm[] => {
+    .flatMap((group): Impact[] => {
       const remaining = group.isr.filter((nodeId) => working.has(nodeId));
       if (remaining.length >= (group.minIsr ?? 1)) return [];
       const code = remaining.length === 0 ? "partitions-offline" : "partitions-under-min-isr";
       const awaited = group.replicas.filter((id) => id !== stopped && !remaining.includes(id));
       return [{ group, code, awaited }];
     });
-  const alike = Map.groupBy(harms, ({ code, awaited }) => `${code} ${awaited.length === 0}`);
-  return [...alike.keys()].sort().map((key) => toObstacle(alike.get(key) as Harm[]));
+  const alike = Map.groupBy(impacts, ({ code, awaited }) => `${code} ${awaited.length === 0}`);
+  return [...alike.keys()].sort().map((key) => toObstacle(alike.get(key) as Impact[]));
 }
 
-function toObstacle(harms: readonly Harm[]): StopObstacle {
-  const { code } = harms[0] as Harm;
-  const sample = merged(harms.map(({ group }) => group));
-  const awaited = harms.flatMap((harm) => harm.awaited);
+function toObstacle(impacts: readonly Impact[]): StopObstacle {
+  const { code } = impacts[0] as Impact;
+  const sample = merged(impacts.map(({ group }) => group));
+  const awaited = impacts.flatMap((impact) => impact.awaited);
   const unavoidable = awaited.length === 0;
   const state = code === "partitions-offline" ? "offline" : "below min.insync.replicas";
   const effect = `${counted(sample.count, "partition")} would be ${state}: ${listed(sample)}.`;

@@ -15,7 +15,7 @@ export type MetadataSource =
   | { readonly kind: "current"; readonly quorum: QuorumFacts }
   /** The broker could not confirm that. Without a quorum, no active controller responded to it. */
   | { readonly kind: "stale"; readonly quorum: QuorumFacts | null }
-  /** No broker allowed an inspection, so there is only the metadata that the caller gets anyway. */
+  /** No broker allowed an inspection, so the facts come from an ordinary Metadata response. */
   | { readonly kind: "public"; readonly reason: string; readonly hasController: boolean }
   /** No broker provided any metadata. */
   | { readonly kind: "none"; readonly reason: string };
@@ -51,7 +51,7 @@ export type BrokerProbe =
   | { readonly kind: "refused"; readonly reason: string }
   | { readonly kind: "silent"; readonly reason: string };
 
-/** What only a broker itself knows. */
+/** The state of one broker's disks and logs, which is not in the metadata. */
 export interface BrokerReport {
   readonly directories: readonly DirectoryFacts[];
   /** The replicas whose log is corrupt or could not be opened. */
@@ -69,7 +69,7 @@ export interface DirectoryFacts {
   readonly usableBytes: number;
 }
 
-/** A number of things, and a few of those that the caller may know about. */
+/** A count of items, with the names of a few that the caller is allowed to see. */
 export interface Sample {
   readonly count: number;
   readonly examples: readonly string[];

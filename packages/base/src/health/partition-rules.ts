@@ -1,7 +1,8 @@
+import { counted } from "../counted.ts";
 import type { NodeId } from "../types.ts";
 import type { ClusterFacts, PartitionGroup } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
-import { counted, listed, merged, nodes, verb } from "./wording.ts";
+import { listed, merged, nodes, verb } from "./wording.ts";
 
 /** Checks leaders and ISRs. A partition is counted only under the worst of its three states. */
 export function checkPartitions({ partitions }: ClusterFacts): Finding[] {

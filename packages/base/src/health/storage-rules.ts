@@ -1,7 +1,8 @@
+import { counted } from "../counted.ts";
 import type { NodeId } from "../types.ts";
 import type { BrokerReport, DirectoryFacts, Sample } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
-import { counted, listed, merged, sampleOf } from "./wording.ts";
+import { listed, merged, sampleOf } from "./wording.ts";
 
 /** A broker's report, together with its id. */
 export type NodeReport = BrokerReport & { readonly nodeId: NodeId };

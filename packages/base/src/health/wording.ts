@@ -12,13 +12,9 @@ export function merged(samples: readonly Sample[]): Sample {
   };
 }
 
+/** Counts the items, and keeps the first few as examples. */
 export function sampleOf(items: readonly (string | NodeId)[]): Sample {
   return { count: items.length, examples: items.slice(0, examplesMax).map(String) };
-}
-
-/** Formats `1 partition` or `2 partitions`. */
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /** Formats `a, b and 3 more`. */

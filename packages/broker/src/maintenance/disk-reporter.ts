@@ -7,7 +7,7 @@ import {
   type Timer,
   type Timers,
 } from "@sordini/base";
-import { checkBalancerLevel, type DiskReport, type Image } from "@sordini/metadata";
+import { checkReassignmentLevel, type DiskReport, type Image } from "@sordini/metadata";
 import type { DirectoryDescription } from "../api.ts";
 import type { ControllerClient } from "../controller/controller-client.ts";
 
@@ -67,17 +67,17 @@ export class DiskReporter {
   /** Returns the number of logs in the report. The next report replaces one that fails. */
   async #report(): Promise<number> {
     const { nodeId, brokerEpoch, view, client, log } = this.#options;
-    // Below the balancer's metadata.version, the controller may be too old to know the call.
-    if (checkBalancerLevel(view.image) !== null) return 0;
+    // Until the upgrade has been finalized, the controller may be too old to know this call.
+    if (checkReassignmentLevel(view.image) !== null) return 0;
     const usage = summarize(await this.#options.describeDirectories());
     if (usage === null || this.#isStopped) return 0;
-    const reply = await client.reportDiskUsage({
+    const refusal = await client.reportDiskUsage({
       brokerId: nodeId,
       brokerEpoch: brokerEpoch(),
       ...usage,
     });
-    if (reply !== null) {
-      log.debug("Failed to report the disk usage", { reason: reply.message });
+    if (refusal !== null) {
+      log.debug("Failed to report the disk usage", { reason: refusal.message });
     }
     return usage.logs.length;
   }

@@ -16,6 +16,7 @@ export class MoveRates {
     return this.#inflow?.bytesPerSecond(this.#clock.monotonicMs()) ?? 0;
   }
 
+  /** The rate at which the leader pushes to a replica that is being added. */
   sentTo(followerId: NodeId): number {
     return this.#sent?.get(followerId)?.bytesPerSecond(this.#clock.monotonicMs()) ?? 0;
   }

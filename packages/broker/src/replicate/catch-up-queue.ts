@@ -53,7 +53,7 @@ export class CatchUpQueue {
     return this.#members.has(followers);
   }
 
-  /** Returns whether the partition is being copied or waits its turn, or null for neither. */
+  /** Returns whether the partition is being copied or is queued, or null for neither. */
   statusOf(followers: Followers): "copying" | "queued" | null {
     if (!this.#members.has(followers)) return null;
     return this.#current() === followers ? "copying" : "queued";

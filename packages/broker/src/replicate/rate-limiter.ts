@@ -9,7 +9,7 @@ export interface RateLimiterOptions {
   readonly bytesPerSecond: () => number;
 }
 
-/** A rate that several replication streams share. Streams that have to wait take turns. */
+/** A rate that several replication streams share. Waiting streams are woken in order. */
 export class RateLimiter {
   readonly #options: RateLimiterOptions;
   readonly #bucket = new TokenBucket(1, { burstMs: catchUpBurstMs });
@@ -28,7 +28,7 @@ export class RateLimiter {
     return false;
   }
 
-  /** Pays for bytes that were admitted. Any excess delays the next caller. */
+  /** Charges the bytes that were admitted. Any excess delays the next caller. */
   take(bytes: number): void {
     this.#bucket.take(bytes, this.#options.clock.monotonicMs());
   }
@@ -47,7 +47,7 @@ export class RateLimiter {
     return this.#bucket.debtMs(nowMs);
   }
 
-  /** A long wait is divided, because the rate may be raised in the meantime. */
+  /** A long wait is split into short ones, because the rate may be raised in the meantime. */
   #startTimer(): void {
     if (this.#timer !== null || this.#waiters.size === 0) return;
     const delayMs = Math.min(Math.max(1, this.#debtMs()), slowRetryMs);

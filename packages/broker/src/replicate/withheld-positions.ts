@@ -18,15 +18,15 @@ export interface WithheldPositionsOptions {
 export class WithheldPositions {
   readonly #options: WithheldPositionsOptions;
   /** The bytes that each replica has received and that are not charged yet, oldest first. */
-  readonly #unpaidBytes = new Map<FollowerReplica, number>();
-  readonly #wake = (): void => this.#pay();
+  readonly #unchargedBytes = new Map<FollowerReplica, number>();
+  readonly #wake = (): void => this.#charge();
 
   constructor(options: WithheldPositionsOptions) {
     this.#options = options;
   }
 
   has(replica: FollowerReplica): boolean {
-    return this.#unpaidBytes.has(replica);
+    return this.#unchargedBytes.has(replica);
   }
 
   /**
@@ -36,32 +36,32 @@ export class WithheldPositions {
   onAppended(replica: FollowerReplica, push: ReplicaPush): void {
     const { nodeId: followerId, throttle, release } = this.#options;
     const isBehind = replica.logEnd < push.highWatermark;
-    const unpaidBytes = this.#unpaidBytes.get(replica) ?? 0;
+    const unchargedBytes = this.#unchargedBytes.get(replica) ?? 0;
     if (isBehind && throttle.limits("follower", { ref: replica.ref, followerId })) {
-      this.#unpaidBytes.set(replica, unpaidBytes + pushSizeBytes(push));
-      this.#pay();
-    } else if (unpaidBytes > 0) {
-      throttle.receiving.take(unpaidBytes + pushSizeBytes(push));
-      this.#unpaidBytes.delete(replica);
+      this.#unchargedBytes.set(replica, unchargedBytes + pushSizeBytes(push));
+      this.#charge();
+    } else if (unchargedBytes > 0) {
+      throttle.receiving.take(unchargedBytes + pushSizeBytes(push));
+      this.#unchargedBytes.delete(replica);
       release(replica);
     }
   }
 
   delete(replica: FollowerReplica): void {
-    this.#unpaidBytes.delete(replica);
+    this.#unchargedBytes.delete(replica);
   }
 
   clear(): void {
-    this.#unpaidBytes.clear();
+    this.#unchargedBytes.clear();
     this.#options.throttle.receiving.cancel(this.#wake);
   }
 
-  #pay(): void {
+  #charge(): void {
     const { throttle, release } = this.#options;
-    for (const [replica, bytes] of this.#unpaidBytes) {
+    for (const [replica, bytes] of this.#unchargedBytes) {
       if (!throttle.receiving.admits(this.#wake)) return;
       throttle.receiving.take(bytes);
-      this.#unpaidBytes.delete(replica);
+      this.#unchargedBytes.delete(replica);
       release(replica);
     }
   }

@@ -118,7 +118,7 @@ async function describeSettledQuorum(core: BrokerCore): Promise<QuorumDescriptio
     const elapsedMs = clock.monotonicMs() - startMs;
     const quorum = await client.describeQuorum(controllerShortTimeoutMs);
     if (isFailure<QuorumDescription>(quorum)) return null;
-    // This ends at the latest when the elapsed time reaches the limit of silence.
+    // No voter can be in doubt once `elapsedMs` has reached `controllerSilentMsMax`.
     const isInDoubt = quorum.voters.some(
       ({ lastContactMs }) => lastContactMs > elapsedMs && lastContactMs <= controllerSilentMsMax,
     );

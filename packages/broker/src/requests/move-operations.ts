@@ -1,4 +1,4 @@
-import { clusterResource, reassignmentsOf, topicResource } from "@sordini/metadata";
+import { clusterResource, reassignmentCount, topicResource } from "@sordini/metadata";
 import type { MoveProgress } from "../replicate/move-progress.ts";
 import { operation } from "./operation.ts";
 
@@ -17,6 +17,6 @@ export const describeMoves = operation<Record<string, never>, MoveListing>({
     const amend = ({ moves }: MoveListing) => ({ moves: moves.filter(isVisible) });
     return permissions.check("describe", clusterResource) ?? { request, amend };
   },
-  cost: (_, { view }) => reassignmentsOf(view.image).length,
+  cost: (_, { view }) => reassignmentCount(view.image),
   handle: (_, { core }) => ({ moves: core.moves.describe() }),
 });

@@ -43,6 +43,7 @@ export interface BacklogQuery extends PartitionRef {
   readonly offset: Offset;
 }
 
+/** An offset beyond every log, whose backlog is empty and so needs no disk read. */
 export const endOfLog: Offset = Number.MAX_SAFE_INTEGER;
 
 /**
@@ -119,7 +120,7 @@ export class BrokerStatistics {
   }
 }
 
-/** All brokers share one caller, so together they get no more disk reads than one client. */
+/** All scrapes share one caller, so together they get no more disk reads than one client. */
 const metricsCaller: Call["caller"] = {
   address: "metrics",
   listener: "",

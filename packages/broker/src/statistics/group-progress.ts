@@ -9,6 +9,10 @@ import {
 import { type Image, topicByName, type TopicImage } from "@sordini/metadata";
 import { groupReportCostMax } from "../limits.ts";
 
+/** The cost of a group in a report, in addition to 1 for each partition. */
+const costPerGroup = 10;
+const usualIdLengthMax = 256;
+
 /** The groups of one coordinator. */
 export interface GroupReport {
   readonly groups: readonly GroupProgress[];
@@ -83,9 +87,6 @@ function costOf(groupId: string, topics: readonly ConsumedTopic[]): number {
   const partitionCount = topics.reduce((sum, { topic }) => sum + topic.partitions.size, 0);
   return (costPerGroup + partitionCount) * Math.ceil((groupId.length + 1) / usualIdLengthMax);
 }
-
-const costPerGroup = 10;
-const usualIdLengthMax = 256;
 
 function memberCountOf(state: CoordinatorState, groupId: string): number {
   return (consumerGroupOf(state.image, groupId) ?? membershipOf(state, groupId)).members.size;

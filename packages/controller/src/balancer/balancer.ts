@@ -10,7 +10,7 @@ import {
   type BalanceInput,
   type BalancePlan,
   type BalanceScope,
-  checkBalancerLevel,
+  checkReassignmentLevel,
   type DiskReport,
   type Image,
   isBalancing,
@@ -18,7 +18,7 @@ import {
 } from "@sordini/metadata";
 import { balancerDelayMs, diskReportsWaitMs, replanIntervalMs } from "../limits.ts";
 import { runAcrossTicks } from "../raft-node/run-steps.ts";
-import { type ClusterMonitor, premisesOf } from "./cluster-monitor.ts";
+import { type ClusterMonitor, assumptionsOf } from "./cluster-monitor.ts";
 import { MoveWindow, type SubmitCommand } from "./move-window.ts";
 
 export interface BalancerOptions {
@@ -31,7 +31,7 @@ export interface BalancerOptions {
 
 /** What the balancer remembers of its last plan, to decide when it needs the next one. */
 interface LastPlan {
-  readonly premises: string;
+  readonly assumptions: string;
   readonly topics: Image["topics"];
   readonly madeMs: Millis;
   readonly obstacles: readonly string[];
@@ -88,7 +88,7 @@ export class Balancer {
     const { image, settings, hasReplicasToDrain } = this.#options.monitor;
     if (this.#isStopped) return null;
     if (isBalancing(image)) return "balance";
-    if (settings.isAuto && checkBalancerLevel(image) === null) return "repair";
+    if (settings.isAuto && checkReassignmentLevel(image) === null) return "repair";
     return this.#window.hasStarted || hasReplicasToDrain ? "drain" : null;
   }
 
@@ -102,7 +102,7 @@ export class Balancer {
     if (this.#isStopped || atMs >= (this.#alarm?.atMs ?? Number.POSITIVE_INFINITY)) return;
     const { clock, timers } = this.#options;
     this.#alarm?.timer.cancel();
-    const delayMs = Math.min(Math.max(0, atMs - clock.monotonicMs()), timerMsMax);
+    const delayMs = Math.max(0, atMs - clock.monotonicMs());
     this.#alarm = { atMs, timer: timers.after(delayMs, () => void this.#onAlarm()) };
   }
 
@@ -118,7 +118,7 @@ export class Balancer {
     this.#stepAt(Math.min(this.#options.monitor.nextChangeMs, this.#nextPlanMs(last)));
   }
 
-  /** Either plans or starts moves. Planning takes time, so the next step checks the premises. */
+  /** Either plans or starts moves. A plan takes time, so the next step checks its assumptions. */
   async #step(): Promise<void> {
     const { monitor, clock } = this.#options;
     await this.#window.settle();
@@ -130,7 +130,10 @@ export class Balancer {
     }
     const input = monitor.inputFor(scope);
     const last = this.#lastPlan;
-    if (last?.premises !== premisesOf(input) || this.#nextPlanMs(last) <= clock.monotonicMs()) {
+    if (
+      last?.assumptions !== assumptionsOf(input) ||
+      this.#nextPlanMs(last) <= clock.monotonicMs()
+    ) {
       await this.#plan(input);
       this.#isStepWanted = true;
       return;
@@ -140,7 +143,7 @@ export class Balancer {
     this.#isStepWanted ||= this.#window.hasQueued && !isFull;
   }
 
-  /** Returns when the next plan is due, if the premises of the last one continue to hold. */
+  /** Returns when the next plan is due, if the assumptions of the last one continue to hold. */
   #nextPlanMs({ topics, madeMs, hasMoved, needsRetry }: LastPlan): Millis {
     if (this.#window.hasQueued) return Number.POSITIVE_INFINITY;
     if (hasMoved && !this.#window.hasStarted) return madeMs;
@@ -155,7 +158,7 @@ export class Balancer {
     this.#logPlan(input.scope, plan);
     this.#window.enqueue(plan.moves);
     const last: LastPlan = {
-      premises: premisesOf(input),
+      assumptions: assumptionsOf(input),
       topics: input.image.topics,
       madeMs: clock.monotonicMs(),
       obstacles: plan.obstacles,
@@ -187,7 +190,8 @@ export class Balancer {
       if (moves.length === 0) return false;
     }
     const scope = this.#scope();
-    if (scope === null || premisesOf(monitor.inputFor(scope)) !== premisesOf(input)) return false;
+    if (scope === null || assumptionsOf(monitor.inputFor(scope)) !== assumptionsOf(input))
+      return false;
     if (isFailure(await submit({ kind: "setBalancing", enabled: !isRunning }))) return true;
     // Another run may start before the next step. It has the same premises, but needs its own plan.
     this.#lastPlan = null;
@@ -208,9 +212,6 @@ export class Balancer {
     log.info("The balancer has planned moves", fields);
   }
 }
-
-/** Node fires a timer at once if its delay does not fit into 32 bits. */
-const timerMsMax = 2 ** 31 - 1;
 
 /**
  * Returns true if an available broker has less than half of its share of the replicas, as a new one

@@ -2,8 +2,8 @@ import type { Clock, Millis, NodeId } from "@sordini/base";
 import { type BrokerImage, isLive } from "@sordini/metadata";
 
 /**
- * Knows for how long each broker has been down. A new active controller starts counting from zero,
- * so a failover can delay the verdict that a broker is lost, but never hasten it.
+ * Tracks how long each broker has been down. A new active controller starts counting from zero,
+ * so after a failover a broker may count as lost later than configured, but never earlier.
  */
 export class BrokerOutages {
   readonly #clock: Clock;

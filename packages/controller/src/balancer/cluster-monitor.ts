@@ -41,7 +41,7 @@ export class ClusterMonitor {
     return this.#options.image();
   }
 
-  /** A live view of the latest reports. That of a broker that is down still tells its sizes. */
+  /** A live view of the latest reports. A broker that is down keeps its last one. */
   get disks(): DiskUsages {
     return this.#disks;
   }
@@ -66,7 +66,7 @@ export class ClusterMonitor {
     return this.#draining.some((brokerId) => this.image.replicasByBroker.has(brokerId));
   }
 
-  /** Called at the start of the term and after each commit. It works only if a broker changed. */
+  /** Called at the start of the term and after each commit. Only broker changes matter to it. */
   onCommitted(): void {
     const { image } = this;
     if (image.brokers === this.#brokers) return;
@@ -102,8 +102,8 @@ export class ClusterMonitor {
   }
 }
 
-/** Returns the premises of a plan. When they change, its remaining moves must not start. */
-export function premisesOf(input: BalanceInput): string {
+/** Encodes what a plan assumes. When that changes, its remaining moves must not start. */
+export function assumptionsOf(input: BalanceInput): string {
   const { image, scope, diskPercentMax, lost, unreachable } = input;
   const brokers = brokersOf(image).map((broker) => {
     const { brokerId: id, rack } = broker;

@@ -1,6 +1,6 @@
 import { type Failure, failure, type Timers } from "@sordini/base";
 import {
-  checkBalancerLevel,
+  checkReassignmentLevel,
   type PlanBalance,
   type PlanBalanceReply,
   planBalance,
@@ -9,7 +9,7 @@ import { dryRunsMax, plannedMovesListedMax } from "../limits.ts";
 import { runAcrossTicks } from "../raft-node/run-steps.ts";
 import type { ClusterMonitor } from "./cluster-monitor.ts";
 
-/** Plans for operators. A plan holds a copy of every assignment, so only one runs at a time. */
+/** Runs the dry runs of operators one at a time, because each copies every assignment. */
 export class DryRuns {
   readonly #monitor: ClusterMonitor;
   readonly #timers: Timers;
@@ -36,8 +36,8 @@ export class DryRuns {
 
   async #plan({ drain }: PlanBalance): Promise<PlanBalanceReply | Failure> {
     const input = this.#monitor.inputFor(drain.length > 0 ? "drain" : "balance");
-    const unsupported = checkBalancerLevel(input.image);
-    if (unsupported !== null) return failure("UNSUPPORTED_VERSION", unsupported);
+    const unsupported = checkReassignmentLevel(input.image);
+    if (unsupported !== null) return unsupported;
     const unknown = drain.find((brokerId) => !input.image.brokers.has(brokerId));
     if (unknown !== undefined) {
       return failure("BROKER_ID_NOT_REGISTERED", `Broker ${unknown} is not registered`);

@@ -1,9 +1,10 @@
 import { isFailure, type LogSink } from "@sordini/base";
 import {
   type AdminCommand,
-  type CommandOrigin,
   type Image,
   isLive,
+  isMovedByBalancer,
+  isSameReplicaList,
   type PartitionState,
   type PlannedMove,
   reassignmentsOf,
@@ -17,10 +18,7 @@ import {
 } from "@sordini/metadata";
 import { movesPerCommandMax } from "../limits.ts";
 
-export type SubmitCommand = <C extends AdminCommand>(
-  command: C,
-  origin?: CommandOrigin,
-) => Promise<ReplyTo<C> | Redirect>;
+export type SubmitCommand = <C extends AdminCommand>(command: C) => Promise<ReplyTo<C> | Redirect>;
 
 export interface MoveWindowOptions {
   /** The committed metadata. */
@@ -41,7 +39,7 @@ export class MoveWindow {
   constructor(options: MoveWindowOptions) {
     this.#options = options;
     const image = options.image();
-    for (const { topicId, partition } of reassignmentsOf(image).filter(isOwnMove)) {
+    for (const { topicId, partition } of reassignmentsOf(image).filter(isMovedByBalancer)) {
       this.#track({ topic: (image.topics.get(topicId) as TopicImage).name, partition });
     }
   }
@@ -65,7 +63,7 @@ export class MoveWindow {
     const partitions: TopicPartition[] = [];
     for (const [key, started] of this.#started) {
       const state = this.#stateOf(started);
-      if (state !== undefined && isOwnMove(state)) continue;
+      if (state !== undefined && isMovedByBalancer(state)) continue;
       this.#started.delete(key);
       if (state === undefined || state.reassignment !== undefined) continue;
       if (state.leader !== state.replicas[0]) partitions.push(started);
@@ -84,12 +82,7 @@ export class MoveWindow {
     if (partitions.length === 0) return { startedCount: 0, isFull };
     const { submit, log } = this.#options;
     const options = { allowReplicationFactorChange: false, validateOnly: false };
-    const reasonForMove = (topic: string, partition: number) =>
-      partitions.find((move) => move.topic === topic && move.partition === partition)?.reason;
-    const reply = await submit(
-      { kind: "alterReassignments", partitions, ...options },
-      { reasonForMove },
-    );
+    const reply = await submit({ kind: "alterReassignments", partitions, ...options });
     const results = isFailure(reply) ? partitions.map(() => reply) : reply.results;
     const accepted = partitions.filter((_, index) => !isFailure(results[index] as object));
     for (const move of accepted) this.#track(move);
@@ -138,13 +131,8 @@ export class MoveWindow {
   }
 }
 
-/** Only the balancer's own moves have a reason. */
-function isOwnMove({ reassignment }: PartitionState): boolean {
-  return reassignment?.reason !== undefined;
-}
-
 /** Returns true if the partition is still as the plan found it, and no operator is moving it. */
 function mayChange(state: PartitionState, from: PlannedMove["from"]): boolean {
-  if (state.reassignment !== undefined && !isOwnMove(state)) return false;
-  return targetReplicas(state).join() === from.join();
+  if (state.reassignment !== undefined && !isMovedByBalancer(state)) return false;
+  return isSameReplicaList(targetReplicas(state), from);
 }

@@ -13,6 +13,7 @@ export interface BalancerSettings {
   readonly unreachableAfterMs: Millis;
 }
 
+/** Reads the settings from the metadata, or else from the controller's configuration. */
 export function balancerSettingsOf(image: Image, defaults: ConfigDefaults): BalancerSettings {
   const lostAfterMs = serverConfigValue(image, "sordini.balancer.dead.broker.timeout.ms", defaults);
   return {

@@ -77,7 +77,9 @@ export class RaftEventLog {
     if (role === "follower" && leader !== null && leader !== this.#lastLeader) {
       this.#lastLeader = leader;
       log.info(roleMessages[role], { term, leader });
-    } else log.debug(roleMessages[role], { term, leader, reason });
+    } else {
+      log.debug(roleMessages[role], { term, leader, reason });
+    }
   }
 
   #onElected({ term }: EventOf<"leaderReady">): void {

@@ -138,8 +138,9 @@ export function subscribe(
   const changed = fieldsOf(member).filter((field) => member[field] !== before[field]);
   if (changed.length > 0) writeMember(draft, memberId, member);
   const needsAssignment = changed.some((field) => !informationalFields.has(field));
-  if (needsAssignment)
+  if (needsAssignment) {
     draft.reportMember(memberId, before === blankMember ? "joined" : "resubscribed");
+  }
   return needsAssignment;
 }
 

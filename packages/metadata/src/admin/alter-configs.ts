@@ -131,8 +131,9 @@ function* planAlterConfigs(
     for (const pair of [...pairs, ...resets]) setConfig(draft, resource, pair);
     return { resource };
   });
-  if (draft.image !== image)
+  if (draft.image !== image) {
     yield* draft.addPartitions(completeUnblockedMoves(draft.image, context));
+  }
   return draft.plan({ kind: "alterConfigs", results }, { validateOnly });
 }
 

@@ -12,9 +12,10 @@ import {
 import type { AuditedChange } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import { type Image, topicByName } from "../image.ts";
+import { checkReassignmentLevel } from "../metadata-version.ts";
 import { checkBrokers } from "../plan/assignments.ts";
 import type { Plan, PlanContext } from "../plan/draft.ts";
-import { type AssignmentChange, checkMovesSupported, MoveBatch } from "../plan/move-batch.ts";
+import { type AssignmentChange, MoveBatch } from "../plan/move-batch.ts";
 import { cancelMove, startMove } from "../plan/moves.ts";
 import { targetReplicas } from "../reassignments.ts";
 import type { PartitionState } from "../records.ts";
@@ -82,7 +83,7 @@ function* planAlterReassignments(
   command: AlterReassignments,
   context: PlanContext,
 ): Steps<Plan<AlterReassignmentsReply> | Failure> {
-  const unsupported = checkMovesSupported(image);
+  const unsupported = checkReassignmentLevel(image);
   if (unsupported !== null) return unsupported;
   if (command.partitions.length > entriesPerRequestMax) {
     const message = `A request can reassign at most ${entriesPerRequestMax} partitions`;

@@ -8,10 +8,11 @@ import {
   type TopicImage,
 } from "../image.ts";
 import { reassignmentsMax } from "../limits.ts";
+import { checkReassignmentLevel } from "../metadata-version.ts";
 import { ReplicaResizer } from "../placement.ts";
 import { checkBrokerCount, placementBrokers } from "../plan/assignments.ts";
 import type { Plan, PlanContext } from "../plan/draft.ts";
-import { checkMovesSupported, MoveBatch } from "../plan/move-batch.ts";
+import { MoveBatch } from "../plan/move-batch.ts";
 import { minInSyncReplicas, startMove } from "../plan/moves.ts";
 import { targetReplicas } from "../reassignments.ts";
 import { boolean, int32, text } from "../shapes.ts";
@@ -63,7 +64,7 @@ function* planAlterReplicationFactor(
   const topic = topicByName(image, command.topic);
   if (topic === undefined) return unknownTopicName(command.topic);
   const refused =
-    checkMovesSupported(image) ?? checkFactor(image, { topic, replicationFactor }, context);
+    checkReassignmentLevel(image) ?? checkFactor(image, { topic, replicationFactor }, context);
   if (refused !== null) return refused;
   const resizer = new ReplicaResizer(placementBrokers(image), {
     replicaCountOf: (brokerId) => replicaCountOf(image, brokerId),

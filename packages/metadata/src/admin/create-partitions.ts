@@ -1,4 +1,5 @@
 import {
+  counted,
   entriesPerRequestMax,
   type Failure,
   failure,
@@ -7,7 +8,6 @@ import {
   type Steps,
 } from "@sordini/base";
 import { topicResource } from "../authorization.ts";
-import { counted } from "../counted.ts";
 import { type Image, topicByName } from "../image.ts";
 import {
   assignByPlacement,

@@ -1,8 +1,8 @@
-import { type Failure, failure } from "@sordini/base";
+import type { Failure } from "@sordini/base";
 import { auditedCluster } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
 import { type Image, isBalancing } from "../image.ts";
-import { checkBalancerLevel } from "../metadata-version.ts";
+import { checkReassignmentLevel } from "../metadata-version.ts";
 import { Draft, type Plan } from "../plan/draft.ts";
 import { boolean } from "../shapes.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
@@ -36,8 +36,8 @@ function planSetBalancing(
   image: Image,
   { enabled }: SetBalancing,
 ): Plan<SetBalancingReply> | Failure {
-  const unsupported = checkBalancerLevel(image);
-  if (unsupported !== null) return failure("UNSUPPORTED_VERSION", unsupported);
+  const unsupported = checkReassignmentLevel(image);
+  if (unsupported !== null) return unsupported;
   const draft = new Draft(image);
   const wasEnabled = isBalancing(image);
   if (enabled !== wasEnabled) draft.add({ kind: "balancingSet", v: 1, enabled });

@@ -1,10 +1,9 @@
-import { type Failure, failure, type NodeId, type Steps } from "@sordini/base";
+import { counted, type Failure, failure, type NodeId, type Steps } from "@sordini/base";
 import { clusterResource } from "../authorization.ts";
 import type { Progress } from "../broker-commands.ts";
-import { counted } from "../counted.ts";
 import { brokerModeOf, brokersOf, type Image, leadershipsOf, replicasOn } from "../image.ts";
 import { changesPerPlanMax } from "../limits.ts";
-import { checkRecordLevel } from "../metadata-version.ts";
+import { checkReassignmentLevel } from "../metadata-version.ts";
 import { placementBrokers } from "../plan/assignments.ts";
 import { notRegistered } from "../plan/brokers.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
@@ -26,7 +25,7 @@ export interface SetBrokerModeReply extends Progress {
   readonly kind: "setBrokerMode";
   /** The partitions whose leader changed. */
   readonly leadersMoved: number;
-  /** The partitions that the broker leads now. Unless it is active, no other replica can. */
+  /** The partitions that the broker still leads. If it is not active, they have no successor. */
   readonly leadershipsLeft: number;
 }
 
@@ -47,8 +46,8 @@ function* planSetBrokerMode(
   { brokerId, mode, validateOnly }: SetBrokerMode,
   context: PlanContext,
 ): Steps<Plan<SetBrokerModeReply> | Failure> {
-  const unsupported = checkRecordLevel("brokerModeSet", image);
-  if (unsupported !== null) return failure("UNSUPPORTED_VERSION", unsupported);
+  const unsupported = checkReassignmentLevel(image);
+  if (unsupported !== null) return unsupported;
   if (!image.brokers.has(brokerId)) return notRegistered(brokerId);
   const draft = new Draft(image);
   if (brokerModeOf(image, brokerId) !== mode) {

@@ -10,7 +10,11 @@ import {
 // The rules that keep a lower goal from undoing a higher one.
 
 /** Counts the partition's replicas in a rack, other than `source` and those that are leaving. */
-export function rackMates({ replicas }: Partition, source: Broker, rack: string | null): number {
+export function otherReplicasInRack(
+  { replicas }: Partition,
+  source: Broker,
+  rack: string | null,
+): number {
   let count = 0;
   for (const broker of replicas) {
     if (broker.rack === rack && broker !== source && !broker.isLeaving) count += 1;
@@ -21,7 +25,10 @@ export function rackMates({ replicas }: Partition, source: Broker, rack: string 
 /** Returns true if the replicas are spread over racks at least as well after the move. */
 export function keepsRacks({ partition, source, target }: ReplicaMove): boolean {
   if (source.rack === target.rack) return true;
-  return rackMates(partition, source, target.rack) <= rackMates(partition, source, source.rack);
+  return (
+    otherReplicasInRack(partition, source, target.rack) <=
+    otherReplicasInRack(partition, source, source.rack)
+  );
 }
 
 /** Returns true if the topic's replicas are spread at least as evenly after the move. */
@@ -29,7 +36,7 @@ export function keepsTopicEven({ partition: { topic }, source, target }: Replica
   return replicasOf(topic, source) > replicasOf(topic, target);
 }
 
-/** Returns true if the broker can take these bytes at all, as the controller will check again. */
+/** Returns true if the bytes fit on the disk. `TargetSpace` checks again when a move starts. */
 export function hasSpace({ disk, bytes }: Broker, addedBytes: number): boolean {
   if (disk === undefined) return true;
   return disk.otherBytes + bytes + addedBytes <= disk.capacityBytes - reservedBytes(disk);

@@ -21,7 +21,7 @@ export interface Broker {
 export interface Topic {
   readonly name: string;
   readonly partitions: Partition[];
-  /** Null if it has one partition. A cluster may have so many such topics that maps are slow. */
+  /** The replicas on each broker. A topic with one partition has null, to save a map for each. */
   readonly replicaCounts: Map<Broker, number> | null;
 }
 
@@ -53,7 +53,7 @@ export class Layout {
   /** The brokers that may receive replicas and leaderships, sorted by id. */
   readonly available: readonly Broker[];
   /** The available brokers by rack. Brokers without a rack count as one rack. */
-  readonly racks = new Map<string | null, Broker[]>();
+  readonly racks: ReadonlyMap<string | null, readonly Broker[]>;
   readonly topics: Topic[] = [];
   readonly partitions: Partition[] = [];
   /** The partitions in the order of their first change, which is the order of the goals. */
@@ -66,11 +66,10 @@ export class Layout {
     this.input = input;
     const registered = brokersOf(input.image).map(({ brokerId }) => this.#brokerOf(brokerId));
     this.available = registered.filter(isAvailable);
-    for (const broker of this.available) {
-      this.racks.set(broker.rack, [...(this.racks.get(broker.rack) ?? []), broker]);
-    }
+    this.racks = Map.groupBy(this.available, ({ rack }) => rack);
   }
 
+  /** Builds the layout from which a plan starts. */
   static *of(input: BalanceInput): Steps<Layout> {
     const layout = new Layout(input);
     for (const topic of input.image.topics.values()) yield* layout.#addTopic(topic);
@@ -169,6 +168,7 @@ function count(partition: Partition, broker: Broker, change: 1 | -1): void {
   if (leaderOf(partition) === broker) broker.leaderCount += change;
 }
 
+/** Returns true if the broker may receive replicas and leaderships. */
 export function isAvailable({ status }: Broker): boolean {
   return status === "available";
 }

@@ -150,6 +150,6 @@ function unevenPair(brokers: readonly Broker[]): Omit<ReplicaMove, "partition"> 
 function leaderReason(source: Broker, target: Broker): string {
   return (
     `Broker ${target.brokerId} leads fewer partitions than broker ${source.brokerId} ` +
-    `(${target.leaderCount} against ${source.leaderCount})`
+    `(${target.leaderCount} versus ${source.leaderCount})`
   );
 }

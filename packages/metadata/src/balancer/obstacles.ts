@@ -1,10 +1,9 @@
-import type { NodeId, Steps } from "@sordini/base";
-import { counted } from "../counted.ts";
+import { counted, type NodeId, type Steps } from "@sordini/base";
 import { isLive } from "../image.ts";
-import { targetReplicas } from "../reassignments.ts";
+import { isMovedByBalancer, targetReplicas } from "../reassignments.ts";
 import { DiskLimits, usedPercent } from "./constraints.ts";
 import type { Broker, Layout, Partition } from "./layout.ts";
-import { inBetterRacks, sharesRack } from "./safety-goals.ts";
+import { brokersInBetterRacks, sharesRack } from "./safety-goals.ts";
 
 /** A longer list would not help an operator. */
 const obstaclesMax = 50;
@@ -50,7 +49,7 @@ function checkEvacuation({ available }: Layout, { state, replicas }: Partition):
   if (stuck === undefined) return null;
   const problem = `cannot leave broker ${stuck.brokerId}`;
   if (state.leader === -1) return `${problem}: ${describeOffline(state.isr)}`;
-  if (state.reassignment !== undefined && state.reassignment.reason === undefined) {
+  if (state.reassignment !== undefined && !isMovedByBalancer(state)) {
     return `${problem} during a move that an operator started. Wait for that move or cancel it.`;
   }
   if (available.some((broker) => !replicas.includes(broker))) {
@@ -91,7 +90,8 @@ function checkLostRack({ input }: Layout, partition: Partition): string | null {
 
 function checkSharedRack(layout: Layout, partition: Partition): string | null {
   if (!partition.isMovable || !sharesRack(partition)) return null;
-  const couldImprove = (source: Broker) => inBetterRacks({ partition, source }, layout).length > 0;
+  const couldImprove = (source: Broker) =>
+    brokersInBetterRacks({ partition, source }, layout).length > 0;
   if (!partition.replicas.some(couldImprove)) return null;
   return "cannot be spread over more racks: the brokers in the other racks are too full.";
 }
@@ -101,7 +101,7 @@ function describeFullDisks(layout: Layout): string[] {
   const most = Math.max(...layout.available.map(({ replicaCount }) => replicaCount));
   return layout.available.flatMap((broker) => {
     const percent = Math.round(usedPercent(broker));
-    const disk = `The disk of broker ${broker.brokerId} will be ${percent} % full`;
+    const disk = `The disk of broker ${broker.brokerId} will be ${percent}% full`;
     if (limits.isOverfull(broker)) return `${disk}, and no other broker can take its replicas.`;
     if (most - broker.replicaCount < 2 || limits.accepts(broker, 0)) return [];
     return `${disk}, so it cannot take its share of the replicas.`;

@@ -1,5 +1,5 @@
 import type { NodeId, Steps } from "@sordini/base";
-import { targetReplicas } from "../reassignments.ts";
+import { isSameReplicaList, targetReplicas } from "../reassignments.ts";
 import { isAvailable, Layout, type Partition } from "./layout.ts";
 import { exchangeReplicas, reorderReplicas } from "./leader-goals.ts";
 import { awaitedBrokers, findObstacles } from "./obstacles.ts";
@@ -19,7 +19,7 @@ export function* planBalance(input: BalanceInput): Steps<BalancePlan> {
   const before = yield* loadsOf(layout, ({ state }) => state.leader);
   const isPostponed = awaitedBrokers(layout).length > 0;
   const scope = isPostponed ? "drain" : input.scope;
-  yield* pursue(layout, goalsOf[scope]);
+  yield* applyGoals(layout, goalsOf[scope]);
   // A narrower plan still chooses the leaders of the partitions that it moves anyway.
   if (scope !== "balance") yield* reorderReplicas(layout, layout.changed);
   const after = yield* loadsOf(layout, (partition) =>
@@ -65,7 +65,7 @@ const goalsOf: Readonly<Record<BalanceScope, readonly Goal[]>> = {
 };
 
 /** Repeats the goals until none moves a replica, because one goal can make way for another. */
-function* pursue(layout: Layout, goals: readonly Goal[]): Steps<void> {
+function* applyGoals(layout: Layout, goals: readonly Goal[]): Steps<void> {
   let idleCount = 0;
   for (let index = 0; idleCount < goals.length; index = (index + 1) % goals.length) {
     const { moveCount } = layout;
@@ -101,7 +101,7 @@ function* movesOf(layout: Layout): Steps<PlannedMove[]> {
     if (layout.shouldYield(replicas.length)) yield;
     const from = targetReplicas(state);
     const to = replicas.map(({ brokerId }) => brokerId);
-    if (reason === null || to.every((brokerId, index) => brokerId === from[index])) continue;
+    if (reason === null || isSameReplicaList(from, to)) continue;
     const copies = to.filter((brokerId) => !state.replicas.includes(brokerId)).length;
     const { partition } = state;
     moves.push({ topic: topic.name, partition, from, to, bytes: copies * bytes, reason });

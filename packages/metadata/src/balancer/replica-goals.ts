@@ -85,7 +85,7 @@ function* evenOut(layout: Layout, limits: DiskLimits, set: ReplicaSet): Steps<vo
     }
     const reason =
       `Broker ${target.brokerId} has fewer ${set.name} than broker ${source.brokerId} ` +
-      `(${to.count} against ${from.count})`;
+      `(${to.count} versus ${from.count})`;
     layout.move({ partition, source, target }, reason);
     to.movable.push(partition);
     shares.pop();
@@ -134,8 +134,9 @@ function insertSorted(shares: Share[], share: Share): void {
 function emptiestFor(from: Share, shares: readonly Share[], limits: DiskLimits): Share | undefined {
   for (const share of shares) {
     if (from.count - share.count < 2) break;
-    if (from.rejectedBy?.has(share.broker) !== true && limits.accepts(share.broker, 0))
+    if (from.rejectedBy?.has(share.broker) !== true && limits.accepts(share.broker, 0)) {
       return share;
+    }
   }
   return undefined;
 }

@@ -1,5 +1,7 @@
 import type { Steps } from "@sordini/base";
-import { DiskLimits, hasSpace, rackMates, usedPercent } from "./constraints.ts";
+import { cheapest } from "../cheapest.ts";
+import { isMovedByBalancer } from "../reassignments.ts";
+import { DiskLimits, hasSpace, otherReplicasInRack, usedPercent } from "./constraints.ts";
 import {
   type Broker,
   isAvailable,
@@ -57,9 +59,9 @@ export function* redirectMoves(layout: Layout): Steps<void> {
   }
 }
 
-/** Only the balancer's own moves have a reason. It never changes the move of an operator. */
+/** The balancer never changes an operator's move. */
 function isRedirectable({ state }: Partition): boolean {
-  return state.reassignment?.reason !== undefined && state.leader !== -1;
+  return isMovedByBalancer(state) && state.leader !== -1;
 }
 
 /** Moves replicas that share a rack to racks that have fewer replicas of their partition. */
@@ -71,7 +73,7 @@ export function* spreadOverRacks(layout: Layout): Steps<void> {
     if (!partition.isMovable || !sharesRack(partition)) continue;
     // Followers move first, so that the leader can stay.
     for (const source of partition.replicas.toReversed()) {
-      const candidates = inBetterRacks({ partition, source }, layout);
+      const candidates = brokersInBetterRacks({ partition, source }, layout);
       if (candidates.length === 0) continue;
       const target = chooseTarget({ partition, source }, candidates, limits);
       const reason = `Broker ${source.brokerId} shares its rack with another replica`;
@@ -83,7 +85,9 @@ export function* spreadOverRacks(layout: Layout): Steps<void> {
 
 /** Returns true if two of the partition's replicas are in one rack. */
 export function sharesRack(partition: Partition): boolean {
-  return partition.replicas.some((broker) => rackMates(partition, broker, broker.rack) > 0);
+  return partition.replicas.some(
+    (broker) => otherReplicasInRack(partition, broker, broker.rack) > 0,
+  );
 }
 
 interface Replica {
@@ -92,12 +96,12 @@ interface Replica {
 }
 
 /** Returns the brokers on which the replica would share its rack with fewer other replicas. */
-export function inBetterRacks({ partition, source }: Replica, { racks }: Layout): Broker[] {
+export function brokersInBetterRacks({ partition, source }: Replica, { racks }: Layout): Broker[] {
   const better: Broker[] = [];
-  const mates = rackMates(partition, source, source.rack);
-  if (mates === 0 || !isAvailable(source)) return better;
+  const sharingCount = otherReplicasInRack(partition, source, source.rack);
+  if (sharingCount === 0 || !isAvailable(source)) return better;
   for (const [rack, brokers] of racks) {
-    if (rackMates(partition, source, rack) >= mates) continue;
+    if (otherReplicasInRack(partition, source, rack) >= sharingCount) continue;
     better.push(...brokers.filter((broker) => !partition.replicas.includes(broker)));
   }
   return better;
@@ -110,7 +114,7 @@ export function* relieveDisks(layout: Layout): Steps<void> {
   const targets = layout.available.filter(({ disk }) => disk !== undefined);
   for (const source of layout.available.filter((broker) => limits.isOverfull(broker))) {
     const percent = Math.round(usedPercent(source));
-    const reason = `The disk of broker ${source.brokerId} is ${percent} % full`;
+    const reason = `The disk of broker ${source.brokerId} is ${percent}% full`;
     const held = yield* movableOn(layout, source);
     for (const partition of held.sort((a, b) => b.bytes - a.bytes)) {
       if (partition.bytes === 0 || !limits.isOverfull(source)) break;
@@ -139,29 +143,13 @@ function chooseTarget(
   limits: DiskLimits,
 ): Broker | undefined {
   const { topic, state, replicas, bytes } = partition;
-  let best: Broker | undefined;
-  let lowest: readonly number[] = [];
-  for (const broker of candidates) {
-    if (replicas.includes(broker) || !hasSpace(broker, bytes)) continue;
-    const costs = [
-      rackMates(partition, source, broker.rack),
-      limits.accepts(broker, bytes) ? 0 : 1,
-      // A broker that a move in progress would remove still has the data.
-      state.replicas.includes(broker.brokerId) ? 0 : 1,
-      replicasOf(topic, broker),
-      broker.replicaCount,
-    ];
-    if (best !== undefined && !isLower(costs, lowest)) continue;
-    best = broker;
-    lowest = costs;
-  }
-  return best;
-}
-
-/** Compares two lists of costs, in which earlier costs take priority. */
-function isLower(a: readonly number[], b: readonly number[]): boolean {
-  for (let index = 0; index < a.length; index++) {
-    if (a[index] !== b[index]) return (a[index] as number) < (b[index] as number);
-  }
-  return false;
+  const eligible = candidates.filter((each) => !replicas.includes(each) && hasSpace(each, bytes));
+  return cheapest(eligible, (broker) => [
+    otherReplicasInRack(partition, source, broker.rack),
+    limits.accepts(broker, bytes) ? 0 : 1,
+    // A broker that a move in progress would remove still has the data.
+    state.replicas.includes(broker.brokerId) ? 0 : 1,
+    replicasOf(topic, broker),
+    broker.replicaCount,
+  ]);
 }

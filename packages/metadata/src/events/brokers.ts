@@ -1,7 +1,7 @@
 import { type ClusterEvent, type EventType, quoted } from "@sordini/base";
 import type { FencingReason } from "../broker-commands.ts";
 import type { BrokerDelta } from "../delta.ts";
-import { byWhom, type CommittedChange } from "./committed-change.ts";
+import { byPrincipal, type CommittedChange } from "./committed-change.ts";
 
 const fencingCauses: Readonly<Record<FencingReason, string>> = {
   silent: "it sent no heartbeat within broker.session.timeout.ms",
@@ -17,7 +17,7 @@ export function describeBroker(delta: BrokerDelta, change: CommittedChange): Clu
   const event = (type: EventType, predicate: string): ClusterEvent[] => [
     { type, broker, message: `Broker ${broker} ${predicate}` },
   ];
-  if (after === null) return event("broker.unregistered", `was unregistered${byWhom(change)}`);
+  if (after === null) return event("broker.unregistered", `was unregistered${byPrincipal(change)}`);
   if (before?.brokerEpoch !== after.brokerEpoch) {
     const occasion = before === null ? "for the first time" : "after a restart";
     const rack = after.rack === null ? "" : `, in rack ${quoted(after.rack)}`;
@@ -35,7 +35,7 @@ export function describeBroker(delta: BrokerDelta, change: CommittedChange): Clu
   }
   const [from = "active", to = "active"] = [before.mode, after.mode];
   if (from === to) return [];
-  return event("broker.mode", `was switched from mode ${from} to ${to}${byWhom(change)}`);
+  return event("broker.mode", `was switched from mode ${from} to ${to}${byPrincipal(change)}`);
 }
 
 function fencingCauseOf({ command }: CommittedChange): string {

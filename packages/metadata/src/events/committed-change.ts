@@ -3,12 +3,10 @@ import type { Command } from "../commands.ts";
 import type { Image } from "../image.ts";
 import type { MetadataRecord, PartitionState } from "../records.ts";
 
-/** Who submitted a command, and why. It is empty for the controller's routine work. */
+/** The client that submitted a command. It is empty for the controller's own commands. */
 export interface CommandOrigin {
   /** The principal of the client whose request a broker has forwarded. */
   readonly principal?: string | undefined;
-  /** Returns the balancer's reason for moving a partition. */
-  readonly reasonForMove?: (topic: string, partition: number) => string | undefined;
 }
 
 /** A command whose records have committed, with the images before and after them. */
@@ -21,13 +19,13 @@ export interface CommittedChange {
 }
 
 /** A change to a partition that existed before. */
-export interface PartitionChange {
+export interface PartitionTransition {
   readonly topic: string;
   readonly before: PartitionState;
   readonly after: PartitionState;
 }
 
 /** Returns the words that end a sentence about a client's request, or "" if there was no client. */
-export function byWhom({ origin: { principal } }: CommittedChange): string {
+export function byPrincipal({ origin: { principal } }: CommittedChange): string {
   return principal === undefined ? "" : ` by ${quoted(principal)}`;
 }

@@ -1,11 +1,10 @@
-import { type ClusterEvent, quoted } from "@sordini/base";
+import { type ClusterEvent, counted, quoted } from "@sordini/base";
 import { deltaOfRecords } from "../apply.ts";
-import { counted } from "../counted.ts";
 import type { ConfigDelta, TopicDelta } from "../delta.ts";
 import { configResourceKey } from "../image.ts";
 import type { ConfigResource } from "../records.ts";
 import { describeBroker } from "./brokers.ts";
-import { byWhom, type CommittedChange } from "./committed-change.ts";
+import { byPrincipal, type CommittedChange } from "./committed-change.ts";
 import { describePartition } from "./partitions.ts";
 
 /**
@@ -25,7 +24,7 @@ export function describeChange(change: CommittedChange): ClusterEvent[] {
 
 function describeTopic(delta: TopicDelta, change: CommittedChange): ClusterEvent[] {
   const { name: topic, partitions } = delta;
-  const by = byWhom(change);
+  const by = byPrincipal(change);
   if (delta.change === "deleted") {
     return [{ type: "topic.deleted", topic, message: `Topic ${topic} was deleted${by}` }];
   }
@@ -56,7 +55,7 @@ function describeConfigs(deltas: readonly ConfigDelta[], change: CommittedChange
     const { owner, ...fields } = ownerOf((configs[0] as ConfigDelta).resource);
     const verb = change.command.kind === "createTopics" ? "set" : "changed";
     const values = configs.map(describeValue).join(", ");
-    const message = `The settings of ${owner} were ${verb}${byWhom(change)}: ${values}`;
+    const message = `The settings of ${owner} were ${verb}${byPrincipal(change)}: ${values}`;
     return { type: "config.changed", ...fields, message };
   });
 }

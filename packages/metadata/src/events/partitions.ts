@@ -1,6 +1,6 @@
 import type { ClusterEvent, EventType, NodeId } from "@sordini/base";
-import type { CommittedChange, PartitionChange } from "./committed-change.ts";
-import { describeMove, listOf } from "./moves.ts";
+import type { CommittedChange, PartitionTransition } from "./committed-change.ts";
+import { describeMove, formatBrokerIds } from "./moves.ts";
 
 interface Effect {
   readonly type: EventType;
@@ -9,7 +9,10 @@ interface Effect {
 }
 
 /** Returns the events for a change to a partition. A new leader's event also gives the new ISR. */
-export function describePartition(delta: PartitionChange, change: CommittedChange): ClusterEvent[] {
+export function describePartition(
+  delta: PartitionTransition,
+  change: CommittedChange,
+): ClusterEvent[] {
   const { topic, after } = delta;
   const { partition } = after;
   const move = describeMove(delta, change);
@@ -19,13 +22,13 @@ export function describePartition(delta: PartitionChange, change: CommittedChang
   if (effect === null) return moves;
   const { type, predicate, broker } = effect;
   const cause = move === null ? causeOf(delta, change) : "its replicas were reassigned";
-  const isr = `the ISR is ${listOf(after.isr)}`;
+  const isr = `the ISR is ${formatBrokerIds(after.isr)}`;
   const message = `Partition ${topic}-${partition} ${predicate} because ${cause}; ${isr}`;
   return [...moves, { type, topic, partition, broker, cause, message }];
 }
 
 function leaderEffectOf(
-  { before, after }: PartitionChange,
+  { before, after }: PartitionTransition,
   { command }: CommittedChange,
 ): Effect | null {
   const { leader: broker } = after;
@@ -45,7 +48,7 @@ function leaderEffectOf(
   return { type: "leader.changed", predicate, broker };
 }
 
-function isrEffectOf({ before, after }: PartitionChange): Effect | null {
+function isrEffectOf({ before, after }: PartitionTransition): Effect | null {
   const [removed] = without(before.isr, after.isr);
   if (removed !== undefined) {
     return { type: "isr.shrunk", predicate: "lost an in-sync replica", broker: removed };
@@ -55,7 +58,7 @@ function isrEffectOf({ before, after }: PartitionChange): Effect | null {
   return { type: "isr.expanded", predicate: "gained an in-sync replica", broker: added };
 }
 
-function causeOf(delta: PartitionChange, { command, origin }: CommittedChange): string {
+function causeOf(delta: PartitionTransition, { command, origin }: CommittedChange): string {
   switch (command.kind) {
     case "registerBroker":
     case "fenceBroker":
@@ -82,7 +85,7 @@ function causeOf(delta: PartitionChange, { command, origin }: CommittedChange): 
 }
 
 /** A replica proposes its own removal only if its log is corrupt. A leader proposes the rest. */
-function causeOfProposal({ before, after }: PartitionChange, sender: NodeId): string {
+function causeOfProposal({ before, after }: PartitionTransition, sender: NodeId): string {
   const removed = without(before.isr, after.isr);
   if (removed.includes(sender)) return `the log on broker ${sender} is corrupt`;
   if (removed.length > 0) return `${nameBrokers(removed)} fell behind the leader`;

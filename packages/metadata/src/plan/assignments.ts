@@ -1,5 +1,4 @@
-import { bounded, type Failure, failure, type NodeId } from "@sordini/base";
-import { counted } from "../counted.ts";
+import { bounded, counted, type Failure, failure, type NodeId } from "@sordini/base";
 import { brokerModeOf, brokersOf, type Image, isLive } from "../image.ts";
 import { type PlacementBroker, placeReplicas } from "../placement.ts";
 import type { PartitionRecord } from "../records.ts";

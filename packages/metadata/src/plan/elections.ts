@@ -42,6 +42,7 @@ export function leaderAfterHandover(
   return successor !== -1 && brokerModeOf(image, successor) === "active" ? successor : state.leader;
 }
 
+/** Returns the topic's `unclean.leader.election.enable`. */
 export function uncleanAllowed(
   image: Image,
   { topicId }: PartitionState,

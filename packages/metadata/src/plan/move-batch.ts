@@ -2,8 +2,7 @@ import { type Failure, failure, type NodeId, type Steps } from "@sordini/base";
 import { TargetSpace } from "../disk-usage.ts";
 import type { Image } from "../image.ts";
 import { reassignmentsMax } from "../limits.ts";
-import { checkRecordLevel } from "../metadata-version.ts";
-import { reassignmentCount, targetReplicas } from "../reassignments.ts";
+import { isSameReplicaList, reassignmentCount, targetReplicas } from "../reassignments.ts";
 import type { PartitionState, PartitionUpdate } from "../records.ts";
 import { Draft, type Plan, type PlanContext } from "./draft.ts";
 import { completeMove } from "./moves.ts";
@@ -17,12 +16,6 @@ export interface AssignmentChange {
   readonly after: readonly NodeId[];
   /** False if the partition already has the replicas `after`, so there is nothing to wait for. */
   readonly isMoving: boolean;
-}
-
-/** Returns UNSUPPORTED_VERSION until every node of the cluster understands reassignments. */
-export function checkMovesSupported(image: Image): Failure | null {
-  const problem = checkRecordLevel("partitionReassigned", image);
-  return problem === null ? null : failure("UNSUPPORTED_VERSION", problem);
 }
 
 /** Collects the reassignments of one command. Each partition may be added only once. */
@@ -62,6 +55,7 @@ export class MoveBatch {
     return { before: targetReplicas(state), after: targetReplicas(next), isMoving };
   }
 
+  /** Returns the plan that writes the changes that were added. */
   *plan<R>(reply: R, options: { readonly validateOnly: boolean }): Steps<Plan<R>> {
     const draft = new Draft(this.#image);
     yield* draft.addPartitions(this.#records);
@@ -71,7 +65,7 @@ export class MoveBatch {
 
 function haveSameAssignment(a: PartitionState, b: PartitionState): boolean {
   return (
-    a.replicas.join() === b.replicas.join() &&
+    isSameReplicaList(a.replicas, b.replicas) &&
     a.reassignment?.removing.length === b.reassignment?.removing.length
   );
 }

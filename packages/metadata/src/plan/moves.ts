@@ -88,6 +88,7 @@ export function cancelMove(
   );
 }
 
+/** Returns the topic's `min.insync.replicas`, which may exceed its replication factor. */
 export function minInSyncReplicas(
   image: Image,
   { topicId }: Pick<PartitionState, "topicId">,

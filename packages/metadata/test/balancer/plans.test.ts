@@ -23,7 +23,7 @@ describe("the goals", () => {
       "Broker 1 has been down for too long",
       "Broker 3 is no longer registered",
       "Broker 2 is being drained",
-      "Broker 6 leads fewer partitions than broker 4 (1 against 3)",
+      "Broker 6 leads fewer partitions than broker 4 (1 versus 3)",
     ]);
   });
 
@@ -41,7 +41,7 @@ describe("the goals", () => {
       { scope: "repair" },
     );
     expect(moves).toMatchObject([
-      { topic: "t1", to: [2], bytes: 35 * gibibyte, reason: "The disk of broker 1 is 85 % full" },
+      { topic: "t1", to: [2], bytes: 35 * gibibyte, reason: "The disk of broker 1 is 85% full" },
     ]);
   });
 
@@ -141,7 +141,7 @@ describe("obstacles", () => {
     {
       brokers: brokers(2, { capacity: 100 }),
       topics: [[{ ...on(1), size: 90 }]],
-      obstacle: "The disk of broker 1 will be 90 % full, and no other broker can take its replicas",
+      obstacle: "The disk of broker 1 will be 90% full, and no other broker can take its replicas",
     },
   ])("$obstacle", ({ obstacle, ...cluster }) => {
     expect(planFor(cluster).obstacles).toContainEqual(expect.stringContaining(obstacle));
