@@ -114,12 +114,13 @@ export class MoveWindow {
     return { partitions, isFull: false };
   }
 
-  /** A move whose leader or target is down takes no slot, or it could block all other moves. */
+  /** A move that waits for a broker that is down takes no slot, or it could block all others. */
   #isCopying(partition: TopicPartition): boolean {
     const state = this.#stateOf(partition);
     if (state?.reassignment === undefined || state.leader === -1) return false;
     const { brokers } = this.#options.image();
-    return state.reassignment.adding.some((brokerId) => isLive(brokers.get(brokerId)));
+    const behind = state.reassignment.adding.filter((brokerId) => !state.isr.includes(brokerId));
+    return behind.some((brokerId) => isLive(brokers.get(brokerId)));
   }
 
   #track({ topic, partition }: TopicPartition): void {

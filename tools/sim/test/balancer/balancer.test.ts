@@ -108,6 +108,14 @@ test(
   },
 );
 
+test("moves that wait for a dead replica do not hold up the others", options, async () => {
+  const small = await grownCluster();
+  for (const brokerId of [2, 3]) await small.kill(brokerId);
+  await small.setMode(1, "draining");
+  await small.until(() => small.partitions.every(({ isr }) => isr.length === 2));
+  expect(small.moving.length).toBe(10);
+});
+
 test("a drain leaves an operator's move alone, even if it is stuck", options, async () => {
   const small = await grownCluster();
   await small.configure("dead.broker.timeout.ms", 1_000);
