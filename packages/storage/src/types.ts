@@ -66,6 +66,7 @@ export interface RecordSet {
   /**
    * True for old batches that a follower copies to catch up. Nothing will read them soon, so they
    * leave memory once they are written and do not evict other logs' batches from the tail cache.
+   * They are synced even with `page-cache` durability, because a move deletes their older copies.
    */
   readonly isCold?: boolean;
 }

@@ -305,7 +305,7 @@ export class FollowerReplica implements Role, ReadableReplica {
 
   #append(push: ReplicaPush, baseOffset: Offset, ends: readonly Offset[]): void {
     const { recordSets, highWatermark } = push;
-    const isCold = (ends.at(-1) ?? baseOffset) < highWatermark;
+    const isCold = (ends.at(-1) ?? baseOffset) <= highWatermark;
     for (const [i, bytes] of recordSets.entries()) {
       const base = ends[i - 1] ?? baseOffset;
       this.#log.append({ bytes, baseOffset: base, nextOffset: ends[i] as Offset, isCold });

@@ -50,6 +50,7 @@ export class QueuedAppend<Log extends CommittedLog = CommittedLog> implements Ap
   /**
    * True if the append starts a leader epoch or skips offsets. It is then synced even in page-cache
    * mode, because no CRC covers epochs and base offsets, so recovery would not trust the segment.
+   * It is also true for a cold append.
    */
   requiresSync = false;
   /** See `RecordSet.isCold`. */

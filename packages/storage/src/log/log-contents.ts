@@ -92,8 +92,8 @@ export class LogContents implements TailedLog {
       nextOffset,
       prefixCrc,
     });
-    queued.requiresSync = requiresSync;
     queued.isCold = recordSet.isCold === true;
+    queued.requiresSync = requiresSync || queued.isCold;
     segment.reserve({ bytes, baseOffset });
     this.logEnd = nextOffset;
     this.#shared.tail.add(queued);
