@@ -13,17 +13,9 @@ import type { Leader } from "./types.ts";
 // almost caught up. Otherwise, under steady load, that follower would always be just behind the
 // high watermark and could never join.
 
-/**
- * Returns the number of replicas without those that a reassignment is adding. Counting them would
- * put a partition below its minimum ISR for as long as they are being copied.
- */
-export function replicationFactorOf(leader: Leader): number {
-  return leader.replicas.length - leader.adding.length;
-}
-
 /** Returns `min.insync.replicas`, capped at the replication factor (KIP-966). */
 export function effectiveMinIsr(leader: Leader): number {
-  return Math.min(leader.config.minInSyncReplicas, replicationFactorOf(leader));
+  return Math.min(leader.config.minInSyncReplicas, leader.replicationFactor);
 }
 
 /** Checks the committed ISR only, because a proposed member may still be rejected. */

@@ -2,7 +2,7 @@ export * from "./aborted-batches.ts";
 export type { OffsetSpan } from "./aborted-index.ts";
 export * from "./push.ts";
 export * from "./follower.ts";
-export { effectiveMinIsr, replicationFactorOf } from "./high-watermark.ts";
+export { effectiveMinIsr } from "./high-watermark.ts";
 export * from "./isr.ts";
 export * from "./leader.ts";
 export * from "./limits.ts";

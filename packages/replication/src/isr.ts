@@ -163,6 +163,7 @@ export function assignmentCommitted(
   leader.isr = sorted(assignment.isr);
   leader.replicas = assignment.replicas;
   leader.adding = assignment.adding ?? [];
+  leader.replicationFactor = assignment.replicationFactor ?? assignment.replicas.length;
   leader.followers = assignment.replicas
     .filter((nodeId) => nodeId !== leader.nodeId)
     .map(

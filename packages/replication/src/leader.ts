@@ -33,6 +33,7 @@ export function newLeader(
     partitionEpoch: assignment.partitionEpoch,
     replicas: assignment.replicas,
     adding: assignment.adding ?? [],
+    replicationFactor: assignment.replicationFactor ?? assignment.replicas.length,
     isr: sorted(assignment.isr),
     proposal: null,
     uncertainMembers: [],

@@ -38,6 +38,8 @@ export interface PartitionAssignment {
   readonly isr: readonly NodeId[];
   /** The members of `replicas` that a running reassignment adds. Absent if there is none. */
   readonly adding?: readonly NodeId[];
+  /** The number of replicas before a running reassignment. It defaults to that of `replicas`. */
+  readonly replicationFactor?: number;
 }
 
 /** A broker's registration, which decides whether it may join an ISR (I18; KIP-841, KIP-903). */
@@ -82,6 +84,11 @@ export interface Leader {
   replicas: readonly NodeId[];
   /** The members of `replicas` that a running reassignment adds. */
   adding: readonly NodeId[];
+  /**
+   * The number of replicas before any running reassignment. Counting the new ones would put the
+   * partition below its minimum ISR for as long as they are being copied.
+   */
+  replicationFactor: number;
   /** The committed ISR from the metadata log, sorted. It always contains this node. */
   isr: readonly NodeId[];
   /** The ISR proposal in flight. There is at most one. */

@@ -1,5 +1,5 @@
 import { unreachable } from "@sordini/base";
-import type { PartitionState } from "@sordini/metadata";
+import { originalReplicas, type PartitionState } from "@sordini/metadata";
 import type { PartitionAssignment, RoleChange } from "@sordini/replication";
 import type { PartitionFailure } from "../api.ts";
 import { FollowerReplica, type FollowerHost, followerReplicaOf } from "./follower-replica.ts";
@@ -50,6 +50,13 @@ export function switchRole(
 /** Translates a partition's metadata for `@sordini/replication`. */
 export function assignmentOf(state: PartitionState): PartitionAssignment {
   const { leader, leaderEpoch, partitionEpoch, replicas, isr } = state;
-  const adding = state.reassignment?.adding ?? [];
-  return { leader: leader < 0 ? null : leader, leaderEpoch, partitionEpoch, replicas, isr, adding };
+  return {
+    leader: leader < 0 ? null : leader,
+    leaderEpoch,
+    partitionEpoch,
+    replicas,
+    isr,
+    adding: state.reassignment?.adding ?? [],
+    replicationFactor: originalReplicas(state).length,
+  };
 }

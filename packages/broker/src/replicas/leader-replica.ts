@@ -30,7 +30,6 @@ import {
   type ProposalOutcome,
   reconfigureLeader,
   type ReplicationConfig,
-  replicationFactorOf,
   waitTimedOut,
 } from "@sordini/replication";
 import {
@@ -283,7 +282,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
     // In Kafka, an acks=1 record of a partition with one replica is readable once it is
     // acknowledged, and clients rely on that. In Sordini it becomes readable when it is durable, so
     // the response waits until then.
-    const waitsForCommit = pending.acks === 1 && replicationFactorOf(this.#state) === 1;
+    const waitsForCommit = pending.acks === 1 && this.#state.replicationFactor === 1;
     this.#waiters.add(waitsForCommit ? { ...pending, acks: -1 } : pending, timeoutMs);
     this.#waiters.onWritten(this.#log.writtenEnd, this.logStart);
     this.#waiters.onCommitted(this.highWatermark, this.logStart);

@@ -1,5 +1,4 @@
 import { offsetsTopic, transactionStateTopic } from "@sordini/broker";
-import { replicationFactorOf } from "@sordini/replication";
 import { InvariantViolation } from "../cluster-view.ts";
 import type { ReplicaFacts, ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
 
@@ -13,7 +12,7 @@ export class CoordinatorAppends implements ReplicaRule {
     if (replica.role !== "leader" || before?.role !== "leader") return;
     if (now.logEnd <= before.logEnd || now.leaderEpoch !== before.leaderEpoch) return;
     const isUnderMinIsr = ({ isr, minInSyncReplicas }: ReplicaFacts) =>
-      isr.length < Math.min(minInSyncReplicas, replicationFactorOf(replica));
+      isr.length < Math.min(minInSyncReplicas, replica.replicationFactor);
     const isInternal = [offsetsTopic, transactionStateTopic].some((it) =>
       model.name.startsWith(it),
     );

@@ -1,5 +1,5 @@
 import type { NodeId, Offset } from "@sordini/base";
-import { type Leader, progressOf, replicationFactorOf } from "@sordini/replication";
+import { type Leader, progressOf } from "@sordini/replication";
 import { InvariantViolation } from "../cluster-view.ts";
 import type { PartitionModel, RunningReplica } from "./partition-model.ts";
 import type { ReplicaFacts, ReplicaObservation, ReplicaRule } from "./replica-observation.ts";
@@ -52,7 +52,7 @@ export class ReplicationQuorum implements ReplicaRule {
     }
     const size = Math.max(now.isr.length, earlier.isr.length);
     const min = Math.min(now.minInSyncReplicas, earlier.minInSyncReplicas);
-    if (size >= Math.min(min, replicationFactorOf(leader))) return;
+    if (size >= Math.min(min, leader.replicationFactor)) return;
     const text = `${model.name}: ${nodeId} commits up to ${highWatermark} with ${size} in sync`;
     throw new InvariantViolation("I17", `${text}, but min.insync.replicas is ${min}`);
   }

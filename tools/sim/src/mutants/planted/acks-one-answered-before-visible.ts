@@ -7,7 +7,7 @@ export default {
   edits: [
     {
       file: "packages/broker/src/replicas/leader-replica.ts",
-      fragment: "replicationFactorOf(this.#state) === 1;",
+      fragment: "this.#state.replicationFactor === 1;",
       replacement: "false;",
     },
   ],
