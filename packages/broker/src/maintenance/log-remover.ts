@@ -1,5 +1,10 @@
 import type { Epoch, LogSink, NodeId } from "@sordini/base";
-import { partitionOf, type PartitionState, removalEpochOf } from "@sordini/metadata";
+import {
+  partitionOf,
+  type PartitionState,
+  recoveryEpochGap,
+  removalEpochOf,
+} from "@sordini/metadata";
 import { asStorageError, type LogId } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
@@ -75,6 +80,16 @@ export class LogRemover {
     if (!isJoining || state.isr.includes(nodeId)) return false;
     const found = logs.find(state);
     return found?.online === true && this.#wasRemovedAfter(state, found.epochs.lastEpoch);
+  }
+
+  /**
+   * Returns true if a log that is missing may have been deleted for a move that a quorum recovery
+   * has forgotten. The metadata then lists this broker as in sync again. If it led with an empty
+   * log, the other replicas would truncate theirs, which may be the only copies.
+   */
+  mayHaveDeleted({ replicas, isr, partitionEpoch }: PartitionState): boolean {
+    const predatesRecovery = partitionEpoch >= recoveryEpochGap;
+    return predatesRecovery && replicas.length > 1 && isr.includes(this.#options.nodeId);
   }
 
   /** A log with a later epoch belongs to a history that the metadata does not know. */

@@ -25,8 +25,6 @@ import {
 import {
   applyAssignment,
   type BrokerStatus,
-  type IsrProposal,
-  type ProposalOutcome,
   type ReplicationConfig,
   type RoleChange,
 } from "@sordini/replication";
@@ -37,12 +35,13 @@ import type { ReplicationSenders } from "../replicate/senders.ts";
 import { partitionUpdatesPerTickMax, slowRetryMs } from "../limits.ts";
 import type { MetadataChange } from "../controller/metadata-feed.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
-import { logOutageError } from "../replicas/log-outage.ts";
+import { forgottenMoveError, logOutageError } from "../replicas/log-outage.ts";
 import { followerReplicaOf } from "../replicas/follower-replica.ts";
 import type { LeaderWaits } from "../replicas/leader-waits.ts";
 import { leaderReplicaOf } from "../replicas/leader-replica.ts";
 import { Partition } from "../replicas/partition.ts";
 import type { PartitionTable } from "../replicas/partition-table.ts";
+import { IsrResignations } from "./isr-resignations.ts";
 import { LogRemover } from "./log-remover.ts";
 import { logConfigOf, type ReplicaLogs } from "./replica-logs.ts";
 import { assignmentOf, type ReplicaHosts, switchRole } from "../replicas/change-role.ts";
@@ -81,6 +80,7 @@ export class PartitionManager {
   readonly #brokers = new Map<NodeId, BrokerStatus>();
   readonly #configs: TopicConfigCache;
   readonly #remover: LogRemover;
+  readonly #resignations: IsrResignations;
   readonly #scheduler: FairScheduler<Update>;
   readonly #queued = {
     role: new PartitionSet(),
@@ -96,6 +96,7 @@ export class PartitionManager {
     const { nodeId: brokerId, staticConfigs, timers } = options;
     this.#configs = new TopicConfigCache({ brokerId, staticConfigs });
     this.#remover = new LogRemover(options);
+    this.#resignations = new IsrResignations(options);
     this.#scheduler = new FairScheduler({ timers, costPerTick: partitionUpdatesPerTickMax });
   }
 
@@ -119,6 +120,7 @@ export class PartitionManager {
   /** Abandons queued work and retries, because the log directories are about to be closed. */
   stop(): void {
     this.#stopped = true;
+    this.#resignations.stop();
   }
 
   /** Called when the image includes everything that was committed at the start of the session. */
@@ -391,6 +393,7 @@ export class PartitionManager {
       this.#assign(partition, this.#options.view.image);
       return;
     }
+    if (this.#remover.mayHaveDeleted(state)) return this.#refuseEmptyLog(partition, state);
     const isNew = state.partitionEpoch === 0 && state.leaderEpoch === 0;
     const marking = isNew || !state.isr.includes(nodeId) ? null : logs.markMissing(partition.ref);
     if (marking !== null) {
@@ -430,7 +433,7 @@ export class PartitionManager {
     }
     if (isMember || partition.attachedEpoch === leaderEpoch) {
       this.#recordLogError(partition);
-      this.#leaveIsr(partition, state);
+      this.#resignations.resign(partition, state);
       return;
     }
     log.warn("Replacing a corrupt replica with a copy from the leader", fields);
@@ -442,27 +445,14 @@ export class PartitionManager {
     });
   }
 
-  #leaveIsr(partition: Partition, { leaderEpoch, partitionEpoch, isr }: PartitionState): void {
-    if (partition.leaveProposedEpoch === partitionEpoch) return;
-    partition.leaveProposedEpoch = partitionEpoch;
-    const { log, nodeId } = this.#options;
-    log.warn("Removing a corrupt replica from the ISR", { partition: partition.name });
-    const remaining = isr.filter((member) => member !== nodeId);
-    const members = remaining.map((member) => ({ nodeId: member, brokerEpoch: -1 }));
-    this.#proposeUntilChanged(partition, { leaderEpoch, partitionEpoch, isr: members });
-  }
-
-  /** Repeats the proposal until the metadata has a new partition epoch, whatever the response. */
-  #proposeUntilChanged(partition: Partition, proposal: IsrProposal): void {
-    const { partitions, view, isr, timers } = this.#options;
-    const { ref } = partition;
-    if (this.#stopped || partitions.get(ref) !== partition) return;
-    if (partitionOf(view.image, ref)?.partitionEpoch !== proposal.partitionEpoch) return;
-    const onProposalEnded = (outcome: ProposalOutcome) => {
-      leaderReplicaOf(partition)?.onProposalEnded(outcome);
-    };
-    isr.propose({ ref, onProposalEnded }, proposal);
-    timers.after(slowRetryMs, () => this.#proposeUntilChanged(partition, proposal));
+  /** Keeps a replica without a log from leading. It gets a new log once it has left the ISR. */
+  #refuseEmptyLog(partition: Partition, state: PartitionState): void {
+    const { log, nodeId, waits } = this.#options;
+    partition.logError = forgottenMoveError({ name: partition.name, nodeId });
+    waits.onReplicaChanged(partition.ref);
+    if (state.isr.length > 1) return this.#resignations.resign(partition, state);
+    const fields = { partition: partition.name, message: partition.logError.message };
+    log.error("The last in-sync replica has no log after a quorum recovery", fields);
   }
 
   #openLater(partition: Partition, error: Failure): void {

@@ -31,6 +31,22 @@ function adviceFor(nodeId: NodeId, { kind }: LogOutage, state: PartitionState | 
   return `${others}. Stop broker ${nodeId} and run \`sordini log repair\` to salvage the log.`;
 }
 
+/** Returns the client error for an in-sync replica that has no log after a quorum recovery. */
+export function forgottenMoveError({
+  name,
+  nodeId,
+}: {
+  readonly name: string;
+  readonly nodeId: NodeId;
+}): Failure {
+  return failure(
+    "KAFKA_STORAGE_ERROR",
+    `${name} is offline on broker ${nodeId}: its log is missing, probably because a quorum ` +
+      "recovery has lost a move. If no other replica takes over, stop the brokers that the " +
+      "partition had left, and run `sordini cluster elect-leaders --unclean`.",
+  );
+}
+
 /** Returns the error for a write to a leader whose log is offline. */
 export function logOfflineError({
   name,

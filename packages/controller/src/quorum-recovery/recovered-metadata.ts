@@ -7,9 +7,10 @@ import {
   isInternalTopic,
   type MetadataRecord,
   NewerRecordError,
+  recoveryEpochGap,
   replayAll,
 } from "@sordini/metadata";
-import { recoveryEpochGap, recoveryProducerIdGap } from "../limits.ts";
+import { recoveryProducerIdGap } from "../limits.ts";
 import type { SalvagedState } from "./salvaged-state.ts";
 
 /** The metadata salvaged from a controller's directory. */

@@ -7,10 +7,9 @@ import {
   readMetadata,
   type ReadMetadata,
   recoveredRecords,
-  recoveryEpochGap,
   writeRecovered,
 } from "@sordini/controller";
-import { checkTopicName, NewerRecordError, topicByName } from "@sordini/metadata";
+import { checkTopicName, NewerRecordError, recoveryEpochGap, topicByName } from "@sordini/metadata";
 import { FileError, KeyValueStoreError } from "@sordini/storage";
 import { NodeFiles } from "../files-node.ts";
 import { LevelStoreLocation } from "../level-store.ts";

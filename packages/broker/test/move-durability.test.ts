@@ -1,0 +1,89 @@
+import type { NodeId } from "@sordini/base";
+import { type Image, imageToRecords, recoveryEpochGap } from "@sordini/metadata";
+import { describe, expect, test } from "vitest";
+import { TestCluster } from "./cluster.ts";
+import { Mover } from "./moving-cluster.ts";
+import { ScriptedController } from "./scripted-controller.ts";
+
+describe("a quorum recovery that forgets a move", () => {
+  /** Moves a partition from brokers 1 and 2 to `target`, and then loses the end of that move. */
+  async function forgetMove(target: readonly NodeId[]) {
+    const cluster = await TestCluster.start([1, 2, 3]);
+    const mover = new Mover(cluster);
+    const ref = await cluster.topic("flights", { replicas: [1, 2] });
+    await cluster.at(1).produce(ref, ["a"]);
+    mover.start(ref, target);
+    const salvaged = cluster.controller.image;
+    await mover.finish(ref);
+    expect(mover.filesOn(1, ref)).toEqual([]);
+    for (const id of [1, 2, 3]) cluster.kill(id);
+    return { cluster, mover, ref, controller: recoverFrom(cluster, salvaged) };
+  }
+
+  function recoverFrom({ network }: TestCluster, image: Image): ScriptedController {
+    const controller = new ScriptedController();
+    controller.commit(
+      imageToRecords(image).map((record) => {
+        if (record.kind !== "partition") return record;
+        const leaderEpoch = record.leaderEpoch + recoveryEpochGap;
+        return { ...record, leaderEpoch, partitionEpoch: record.partitionEpoch + recoveryEpochGap };
+      }),
+    );
+    for (const id of network.controllers.keys()) network.controllers.set(id, controller);
+    return controller;
+  }
+
+  test("does not let the replica that has deleted its log erase the others", async () => {
+    const { cluster, mover, ref, controller } = await forgetMove([2, 3]);
+    for (const id of [3, 2, 1]) await cluster.startBroker(id);
+    await cluster.time.advance(500);
+    expect([2, 3].map((id) => mover.logOn(id, ref)?.logEnd)).toEqual([1, 1]);
+    expect(await cluster.at(1).produce(ref, ["b"])).toMatchObject({
+      error: "KAFKA_STORAGE_ERROR",
+      message: expect.stringContaining("elect-leaders --unclean"),
+    });
+
+    cluster.kill(1);
+    controller.fence(1);
+    const partitions = [{ topic: "flights", partition: 0 }];
+    controller.run({ kind: "electLeaders", election: "unclean", partitions });
+    await cluster.time.advance(500);
+    expect(await cluster.at(2).read(ref)).toEqual(["a"]);
+  });
+
+  test("repeats the move if a replica with the log is the last in the ISR", async () => {
+    const { cluster, mover, ref } = await forgetMove([2, 3]);
+    for (const id of [1, 3, 2]) await cluster.startBroker(id);
+    await cluster.time.advance(500);
+    expect(await cluster.at(2).read(ref)).toEqual(["a"]);
+    expect(mover.filesOn(1, ref)).toEqual([]);
+  });
+});
+
+test("with page-cache durability, a power loss after a move spares the old records", async () => {
+  const cluster = await TestCluster.start([1, 2]);
+  const mover = new Mover(cluster);
+  const configs = { "sordini.durability": "page-cache" };
+  const { topicId } = await cluster.topic("flights", { partitions: 4, replicas: [1], configs });
+  const refs = [0, 1, 2, 3].map((partition) => ({ topicId, partition }));
+  for (const ref of refs) await mover.fill(ref, 192);
+  for (const ref of refs) await mover.move(ref, [2]);
+  cluster.losePower(2);
+  await cluster.startBroker(2);
+  await cluster.time.advance(50);
+  expect(refs.map((ref) => mover.logOn(2, ref)?.logEnd)).toEqual([6, 6, 6, 6]);
+});
+
+test("a replica that only an earlier target wanted does not raise the minimum ISR", async () => {
+  const cluster = await TestCluster.start([1, 2, 3]);
+  const mover = new Mover(cluster);
+  const configs = { "min.insync.replicas": "2" };
+  const ref = await cluster.topic("flights", { replicas: [1], configs });
+  cluster.killAndFence(3);
+  mover.start(ref, [2, 3]);
+  await cluster.time.until(() => cluster.state(ref).isr.includes(2));
+  mover.start(ref, [3]);
+  cluster.killAndFence(2);
+  await cluster.time.advance(50);
+  expect(await cluster.at(1).produce(ref, ["a"])).not.toHaveProperty("error");
+});
