@@ -78,13 +78,19 @@ class ScaleScenario implements Scenario<ScaleReport> {
     const where = { bootstrap: cluster.bootstrap, credentials, topic, partitions: this.partitions };
     await using group = new Group(client, { ...where, group: "chaos" });
     const abortError = await errorMessageOf(() => this.#runRounds(context, group));
-    // The histories of an aborted run are checked too, because they may explain the failure.
+    // An aborted run is completed and checked too, because its histories may explain the failure.
+    const finishError = await errorMessageOf(async () => {
+      await context.nemesis.heal();
+      await context.load.stop();
+      await group.finish();
+      await this.#transactions.finish();
+    });
     const readError = await errorMessageOf(async () => {
       this.#violations.push(...(await this.#transactions.close()));
       this.#groupHistory = await group.history();
       await saveGroupHistory(this.#groupHistory, context.directory);
     });
-    const reason = abortError ?? readError;
+    const reason = abortError ?? finishError ?? readError;
     if (reason !== null) throw new Error(reason);
   }
 
@@ -114,7 +120,7 @@ class ScaleScenario implements Scenario<ScaleReport> {
   }
 
   async #runRounds(context: RunContext, group: Group): Promise<void> {
-    const { client, cluster, load } = context;
+    const { client, cluster } = context;
     const transactions = this.#transactions;
     await transactions.start({ ...context, bootstrap: cluster.bootstrap, admin: client.admin() });
     group.add("sordini");
@@ -126,9 +132,6 @@ class ScaleScenario implements Scenario<ScaleReport> {
       this.#record(await scaler.grow());
       this.#record(await scaler.shrink());
     }
-    await load.stop();
-    await group.finish();
-    await transactions.finish();
   }
 
   #record(resize: Resize): void {

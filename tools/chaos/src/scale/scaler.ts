@@ -59,12 +59,12 @@ export class Scaler {
       const { moves } = await this.#admin.startBalancing();
       view.log(`Added brokers ${this.#added.join(" and ")}; balancing takes ${moves.length} moves`);
       const kill = await this.#killDuringMove();
-      await this.#follow("balancing has ended", (wait) => this.#admin.waitForBalancing(wait));
+      await this.#untilBalancingEnds();
       return kill;
     });
   }
 
-  /** Decommissions the brokers that `grow` added. Throws if a step or a check fails. */
+  /** Decommissions the brokers that `grow` added, and balances. Throws like `grow`. */
   shrink(): Promise<Resize> {
     const leaving = this.#added.splice(0);
     return this.#resize(async () => {
@@ -77,6 +77,10 @@ export class Scaler {
       }
       await this.#untilDisksMatch();
       for (const nodeId of leaving) await this.#remove(nodeId);
+      // A drain gives no leaders to a broker that is down, so the kill can leave them uneven.
+      const { moves } = await this.#admin.startBalancing();
+      this.#parts.view.log(`Removed them; balancing takes ${moves.length} moves`);
+      await this.#untilBalancingEnds();
       return kill;
     });
   }
@@ -150,6 +154,10 @@ export class Scaler {
     await this.#parts.nemesis.retire(nodeId);
     const what = `broker ${nodeId} is unregistered`;
     await this.#follow(what, (wait) => this.#admin.decommissionBroker(nodeId, wait));
+  }
+
+  #untilBalancingEnds(): Promise<void> {
+    return this.#follow("balancing has ended", (wait) => this.#admin.waitForBalancing(wait));
   }
 
   #untilDisksMatch(): Promise<void> {
