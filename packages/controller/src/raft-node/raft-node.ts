@@ -65,7 +65,7 @@ export interface StateMachine {
   /** Encodes the current state in steps. Entries applied between the steps are not included. */
   snapshot(): Steps<Uint8Array>;
   /** This node is the leader and has applied all entries of earlier terms (B24). */
-  onLeading(term: Term): void;
+  onLeading(): void;
   /** This node is not the leader. `leader` is null while the leader is unknown. */
   onFollowing(leader: Peer | null, term: Term): void;
 }
@@ -129,7 +129,7 @@ export class RaftNode {
   #gated: { readonly after: number; readonly send: Transmission }[] = [];
   #proposals: Proposal[] = [];
   /** The state machine's `onLeading` is called once this entry has been applied. */
-  #leadFrom: { readonly term: Term; readonly index: Index } | null = null;
+  #leadFrom: Index | null = null;
   #outgoing: { readonly id: LogId; readonly file: Uint8Array } | null = null;
 
   constructor(options: RaftNodeOptions) {
@@ -309,7 +309,7 @@ export class RaftNode {
     const { machine } = this.#options;
     for (const event of events) {
       this.#eventLog.write(event);
-      if (event.kind === "leaderReady") this.#leadFrom = { term: event.term, index: event.index };
+      if (event.kind === "leaderReady") this.#leadFrom = event.index;
       if (event.kind !== "role") continue;
       if (event.role === "leader") continue;
       this.#leadFrom = null;
@@ -377,11 +377,10 @@ export class RaftNode {
 
   #apply(range: IndexRange): void {
     this.#applyEntries(this.entries.range(range));
-    const lead = this.#leadFrom;
-    if (lead === null || this.#applied < lead.index) return;
+    if (this.#leadFrom === null || this.#applied < this.#leadFrom) return;
     this.#leadFrom = null;
     this.#isCaughtUp = true;
-    this.#options.machine.onLeading(lead.term);
+    this.#options.machine.onLeading();
   }
 
   #applyEntries(entries: readonly Entry[]): void {
