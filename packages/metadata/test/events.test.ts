@@ -121,6 +121,17 @@ test("a move is reported when it starts, is redirected, is cancelled and complet
   );
 });
 
+test("a move back to the original replicas is not reported as a cancelled move to them", () => {
+  const world = newWorld();
+  world.play("brokers 4", "config topic:orders min.insync.replicas=2");
+  world.move([3, 4]);
+  world.play("alter 1 orders-0 isr=1,3");
+  world.move([1, 2]);
+  expect(world.play("alter 1 orders-0 isr=1,2,3")).toEqual([
+    "move.cancelled: Partition orders-0 is back on its original replicas [1, 2]",
+  ]);
+});
+
 test("a broker's mode explains the leader changes that follow", async () => {
   const world = newWorld();
   world.origin = alice;

@@ -27,6 +27,13 @@ export function describeMove(
   }
   if (before.reassignment === undefined && !hasNewTarget) return null;
   if (isSameReplicaList(original, target)) {
+    if (!hasNewTarget) {
+      const replicas = formatBrokerIds(original);
+      return event(
+        "move.cancelled",
+        `Partition ${name} is back on its original replicas ${replicas}`,
+      );
+    }
     const abandoned = formatBrokerIds(targetReplicas(before));
     return event("move.cancelled", `The move of ${name} to ${abandoned} was cancelled${why}`);
   }
