@@ -7,8 +7,8 @@ export default {
   edits: [
     {
       file: "packages/controller/src/raft-node/raft-node.ts",
-      fragment: "if (lead === null || this.#applied < lead.index) return;",
-      replacement: "if (lead === null) return;",
+      fragment: "if (this.#leadFrom === null || this.#applied < this.#leadFrom) return;",
+      replacement: "if (this.#leadFrom === null) return;",
     },
   ],
 } satisfies Mutant;
