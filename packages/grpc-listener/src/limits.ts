@@ -72,5 +72,7 @@ export const sessionIntervalMsMin = 1;
 export const sessionIntervalMsMax = 86_400_000;
 /** The Raft messages that are queued for a peer that does not read. Later ones are dropped. */
 export const raftQueuedMessagesMax = 256;
+/** The size of one forwarded command. */
+export const forwardedBytesMax = 8 << 20;
 /** JSON values in one forwarded command. The largest valid command has about 300,000. */
 export const forwardedValuesMax = 400_000;

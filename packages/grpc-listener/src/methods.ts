@@ -13,7 +13,12 @@ import {
   transactionService,
   userService,
 } from "@sordini/rpc";
-import { consumeMessageBytesMax, controlMessageBytesMax, publicMessageBytesMax } from "./limits.ts";
+import {
+  consumeMessageBytesMax,
+  controlMessageBytesMax,
+  forwardedBytesMax,
+  publicMessageBytesMax,
+} from "./limits.ts";
 
 /** Who may call a method. "anyone" includes connections that have not logged in. */
 export type Audience = "anyone" | "clients" | "peers";
@@ -56,7 +61,7 @@ const publicMethods = new Set<Method>([
 const messageLimits = new Map<Method, number>([
   [clientService.produce, messageBytesMax],
   [clientService.consume, consumeMessageBytesMax],
-  [controllerService.forward, consumeMessageBytesMax],
+  [controllerService.forward, forwardedBytesMax],
   [transactionPeerService.exchange, consumeMessageBytesMax],
   [raftService.deliver, messageBytesMax],
 ]);

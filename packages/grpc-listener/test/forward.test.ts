@@ -223,6 +223,19 @@ test("a request that cannot be encoded is a bug, so it rejects", async () => {
   await expect(forward(command, {})).rejects.toThrow(TypeError);
 });
 
+test("a command that repeats a long name is refused before it is encoded", async () => {
+  // Its JSON would be longer than a string can be.
+  const change = { resource: { type: "topic", name: "x".repeat(32_000) }, key: "k", value: null };
+  const changes = Array(20_000).fill(change);
+  const command: Command = { kind: "alterConfigs", changes, validateOnly: false };
+  const { response, received } = await forward(command, {});
+  expect(response).toMatchObject({
+    error: "INVALID_REQUEST",
+    message: expect.stringMatching(/too large/),
+  });
+  expect(received).toBeUndefined();
+});
+
 const deletion = (names: unknown) => JSON.stringify({ kind: "deleteTopics", names, topicIds: [] });
 
 test.each([

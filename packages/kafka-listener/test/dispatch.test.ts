@@ -38,6 +38,24 @@ test.each([
   ["OffsetFetch", apis.offsetFetch, 7, { topics: [{ name, partitionIndexes: indexes }] }],
   ["TxnOffsetCommit", apis.txnOffsetCommit, 3, { topics: [{ name, partitions }] }],
   ["OffsetDelete", apis.offsetDelete, 0, { groupId: "g", topics: [{ name, partitions }] }],
+  [
+    "ElectLeaders",
+    apis.electLeaders,
+    2,
+    { topicPartitions: [{ topic: name, partitions: indexes }] },
+  ],
+  [
+    "AlterReplicaLogDirs",
+    apis.alterReplicaLogDirs,
+    2,
+    { dirs: [{ topics: [{ name, partitions: indexes }] }] },
+  ],
+  [
+    "AlterPartitionReassignments",
+    apis.alterPartitionReassignments,
+    1,
+    { topics: [{ name, partitions }] },
+  ],
 ])("many partitions of a huge topic name are refused: %s", async (...row) => {
   const [, api, apiVersion, request] = row;
   const header = { apiVersion, correlationId: 1, clientId: "" };

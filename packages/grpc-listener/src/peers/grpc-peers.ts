@@ -4,6 +4,7 @@ import {
   errorName,
   failure,
   type Failure,
+  isFailure,
   type Millis,
   type Uuid,
 } from "@sordini/base";
@@ -96,10 +97,12 @@ async function send(
     const block = await call(target, controllerService.allocateProducerIds, command);
     return { kind: command.kind, firstProducerId: block.firstProducerId, count: block.count };
   }
+  const encoded = encodeCommand(command);
+  if (isFailure<Uint8Array>(encoded)) return { ...encoded, controllerId: -1 };
   const { reply } = await call(target, controllerService.forward, {
     clusterId,
     caller,
-    command: encodeCommand(command),
+    command: encoded,
     timeoutMs: Math.max(1, Math.ceil(target.timeoutMs)),
   });
   return decodeReply(reply, command) ?? malformedReply;

@@ -6,14 +6,21 @@ import {
   type PlanBalanceReply,
   type QuorumVoters,
 } from "@sordini/metadata";
-import { forwardedValuesMax } from "../limits.ts";
+import { forwardedBytesMax, forwardedValuesMax } from "../limits.ts";
 
 // The JSON encoding of the commands and replies of the Forward call (docs/adr/0034). It is the same
 // for every command, so a new command needs no code here.
 
 export type ForwardedReply = CommandReply | QuorumVoters | PlanBalanceReply;
 
-export function encodeCommand(command: ForwardedCommand): Uint8Array {
+/**
+ * Returns INVALID_REQUEST if the command's text alone is more than a controller accepts. A command
+ * can repeat a name that its request sent once, so its JSON could otherwise take gigabytes.
+ */
+export function encodeCommand(command: ForwardedCommand): Uint8Array | Failure {
+  if (textLengthOf(command) > forwardedBytesMax) {
+    return failure("INVALID_REQUEST", "The command is too large; send several requests");
+  }
   return Buffer.from(JSON.stringify(command));
 }
 
@@ -43,6 +50,13 @@ export function decodeReply(bytes: Uint8Array, { kind }: ForwardedCommand): Forw
   const isQuorumChange = kind === "addVoter" || kind === "removeVoter";
   const matches = isQuorumChange ? "voters" in reply : "kind" in reply && reply.kind === kind;
   return matches ? (reply as ForwardedReply) : null;
+}
+
+/** Returns the total length of the strings in a value. */
+function textLengthOf(value: unknown): number {
+  if (typeof value === "string") return value.length;
+  if (typeof value !== "object" || value === null) return 0;
+  return Object.values(value).reduce<number>((sum, each) => sum + textLengthOf(each), 0);
 }
 
 /** Parsing millions of tiny values would stall the controller, so they are counted first. */

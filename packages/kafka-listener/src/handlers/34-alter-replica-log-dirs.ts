@@ -1,5 +1,6 @@
 import { apis } from "@sordini/wire";
 import { outcomeOf, resultAt } from "../translate/outcome.ts";
+import { checkTopicNameLengths } from "../translate/topic-names.ts";
 import { handler } from "./handler.ts";
 
 /**
@@ -11,6 +12,7 @@ export const alterReplicaLogDirs = handler({
   versions: [1, 2],
   operations: ["alterReplicaLogDirs"],
   async handle({ dirs }, context) {
+    checkTopicNameLengths(dirs.flatMap(({ topics }) => topics));
     const replicas = dirs.flatMap(({ path, topics }) =>
       topics.flatMap(({ name: topic, partitions }) =>
         partitions.map((partition) => ({ topic, partition, path })),

@@ -4,6 +4,7 @@ import { apis, type RequestOf } from "@sordini/wire";
 import { denialOf } from "../translate/denials.ts";
 import { outcomeOf } from "../translate/outcome.ts";
 import { withTimeout } from "../translate/timeouts.ts";
+import { checkTopicNameLengths } from "../translate/topic-names.ts";
 import { handler } from "./handler.ts";
 
 type Request = RequestOf<typeof apis.electLeaders>;
@@ -18,6 +19,9 @@ export const electLeaders = handler({
   versions: [0, 2],
   operations: ["electLeaders"],
   async handle({ electionType, topicPartitions, timeoutMs }, context) {
+    checkTopicNameLengths(
+      (topicPartitions ?? []).map(({ topic, partitions }) => ({ name: topic, partitions })),
+    );
     const partitions = partitionsOf(topicPartitions);
     const election = elections[electionType];
     const reply =

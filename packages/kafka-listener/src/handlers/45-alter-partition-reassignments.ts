@@ -2,6 +2,7 @@ import { isFailure } from "@sordini/base";
 import { apis } from "@sordini/wire";
 import { outcomeOf, resultAt } from "../translate/outcome.ts";
 import { withTimeout } from "../translate/timeouts.ts";
+import { checkTopicNameLengths } from "../translate/topic-names.ts";
 import { handler } from "./handler.ts";
 
 /**
@@ -13,6 +14,7 @@ export const alterPartitionReassignments = handler({
   versions: [0, 1],
   operations: ["alterReassignments"],
   async handle({ topics, allowReplicationFactorChange, timeoutMs }, context) {
+    checkTopicNameLengths(topics);
     const partitions = topics.flatMap(({ name: topic, partitions }) =>
       partitions.map(({ partitionIndex: partition, replicas }) => ({ topic, partition, replicas })),
     );

@@ -22,13 +22,14 @@ export const listPartitionReassignments = handler({
       }));
       return { ...outcomeOf(moves), topics: repeated };
     }
-    const wanted = new Set(
-      topics?.flatMap(({ name, partitionIndexes }) =>
-        partitionIndexes.map((partition) => `${name}:${partition}`),
-      ),
-    );
+    const wanted = new Map<string, Set<number>>();
+    for (const { name, partitionIndexes } of topics ?? []) {
+      const partitions = wanted.get(name) ?? new Set();
+      wanted.set(name, partitions);
+      for (const partition of partitionIndexes) partitions.add(partition);
+    }
     const listed = moves.filter(
-      ({ topic, partition }) => topics === null || wanted.has(`${topic}:${partition}`),
+      ({ topic, partition }) => topics === null || wanted.get(topic)?.has(partition),
     );
     const byTopic = [...Map.groupBy(listed, ({ topic }) => topic)];
     return {

@@ -1,7 +1,8 @@
 import { errorCode } from "@sordini/base";
+import { moveService } from "@sordini/rpc";
 import { apis } from "@sordini/wire";
 import { beforeAll, expect, test } from "vitest";
-import { GuardedCluster } from "./guarded-cluster.ts";
+import { errorsIn, GuardedCluster } from "./guarded-cluster.ts";
 
 // These tests send Kafka's reassignment requests while a move is running. Broker 3 is stopped, so a
 // move to it cannot complete.
@@ -40,6 +41,24 @@ test("a move is listed for callers who may describe its topic, and can be cancel
   expect(await reassign(0, null)).toBe(0);
   expect(await list()).toEqual([]);
   expect(await reassign(0, null)).toBe(errorCode("NO_REASSIGNMENT_IN_PROGRESS"));
+});
+
+test("many partitions of a huge topic name do not stall a listing", async () => {
+  const partitionIndexes = Array.from({ length: 10_000 }, (_, index) => index);
+  expect(await list([{ name: "x".repeat(32_000), partitionIndexes }])).toEqual([]);
+});
+
+test("the progress of a move is described only to callers who may describe its topic", async () => {
+  const describeMoves = () => cluster.grpc(moveService.describeMoves, {});
+  expect(await reassign(0, [3])).toBe(0);
+  await cluster.pass(500);
+  expect(await describeMoves()).toMatchObject({ moves: [{ topic: name, partition: 0 }] });
+  cluster.allows = ({ resource }) => resource.type === "cluster";
+  expect(await describeMoves()).toMatchObject({ moves: [] });
+  cluster.allows = ({ resource }) => resource.type === "topic";
+  expect(errorsIn(await describeMoves())).toEqual(["CLUSTER_AUTHORIZATION_FAILED"]);
+  cluster.allows = () => true;
+  expect(await reassign(0, null)).toBe(0);
 });
 
 test("a partition that has moved away has no replica in the broker's log directory", async () => {
