@@ -165,6 +165,11 @@ describe("assessStop", () => {
       ["partitions-under-min-isr"],
     ],
     [
+      "a broker with a failed disk that is still in the ISR",
+      withBroker3(reporting({ directories: [{ ...disk, state: "failed" }] })),
+      ["partitions-under-min-isr"],
+    ],
+    [
       "a dead node that the quorum has not missed yet",
       { ...withBroker3({ probe: silent }), partitions: [] },
       ["quorum"],

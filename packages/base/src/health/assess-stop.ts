@@ -1,6 +1,6 @@
 import { counted } from "../counted.ts";
 import type { NodeId } from "../types.ts";
-import type { ClusterFacts, PartitionGroup, QuorumFacts, Sample } from "./facts.ts";
+import type { BrokerFacts, ClusterFacts, PartitionGroup, QuorumFacts, Sample } from "./facts.ts";
 import { isDown, isLagging, majorityOf } from "./voters.ts";
 import { listed, merged, nodes, sampleOf, sentence } from "./wording.ts";
 
@@ -61,9 +61,7 @@ function checkReplicas({ brokers, partitions }: ClusterFacts, stopped: NodeId): 
   // The controller has already moved everything that it can off a broker that is down.
   if (broker === undefined || (broker.isFenced && broker.probe.kind === "silent")) return [];
   const working = new Set(
-    brokers.flatMap(({ nodeId, isFenced, probe }) =>
-      nodeId === stopped || isFenced || probe.kind === "silent" ? [] : nodeId,
-    ),
+    brokers.flatMap((each) => (each.nodeId !== stopped && isWorking(each) ? each.nodeId : [])),
   );
   // A replica that is still catching up counts too: the partition may be waiting for it.
   const impacts = partitions
@@ -77,6 +75,12 @@ function checkReplicas({ brokers, partitions }: ClusterFacts, stopped: NodeId): 
     });
   const alike = Map.groupBy(impacts, ({ code, awaited }) => `${code} ${awaited.length === 0}`);
   return [...alike.keys()].sort().map((key) => toObstacle(alike.get(key) as Impact[]));
+}
+
+/** A broker stays in the ISRs for a moment after it has died or lost its disk. */
+function isWorking({ isFenced, probe }: BrokerFacts): boolean {
+  if (isFenced || probe.kind === "silent") return false;
+  return probe.kind === "refused" || probe.directories.every(({ state }) => state === "online");
 }
 
 function toObstacle(impacts: readonly Impact[]): StopObstacle {
