@@ -3,7 +3,7 @@ import type { GroupProgress, GroupReport, TopicProgress } from "@sordini/broker"
 import type { Image } from "@sordini/metadata";
 import type { Lag } from "./exchange-round.ts";
 import type { KnownOffsets } from "./known-offsets.ts";
-import { family, type Labels, labelsOf, type Lines, single } from "./text.ts";
+import { family, type Labels, labelsOf, type Lines, single, withLabels } from "./text.ts";
 
 export interface GroupContext {
   readonly image: Image;
@@ -11,9 +11,13 @@ export interface GroupContext {
 }
 
 interface Rows {
-  readonly groups: (GroupProgress & { readonly labels: Labels<"consumergroup"> })[];
+  readonly groups: GroupRow[];
   readonly topics: TopicRow[];
   readonly partitions: PartitionRow[];
+}
+
+interface GroupRow extends GroupProgress {
+  readonly labels: Labels<"consumergroup">;
 }
 
 interface TopicRow {
@@ -59,8 +63,9 @@ function* rowsOf(reports: readonly GroupReport[], context: GroupContext): Steps<
       const { groupId } = group;
       if (seen.has(groupId)) continue;
       seen.add(groupId);
-      rows.groups.push({ ...group, labels: labelsOf({ consumergroup: groupId }) });
-      for (const topic of group.topics) yield* addTopic(rows, { groupId, ...topic }, context);
+      const row = { ...group, labels: labelsOf({ consumergroup: groupId }) };
+      rows.groups.push(row);
+      for (const topic of group.topics) yield* addTopic(rows, { group: row, ...topic }, context);
     }
   }
   return rows;
@@ -68,26 +73,27 @@ function* rowsOf(reports: readonly GroupReport[], context: GroupContext): Steps<
 
 function* addTopic(
   rows: Rows,
-  { groupId: consumergroup, topicId, offsets }: TopicProgress & { readonly groupId: string },
+  { group, topicId, offsets }: TopicProgress & { readonly group: GroupRow },
   { image, known }: GroupContext,
 ): Steps<void> {
   const topic = image.topics.get(topicId)?.name;
   if (topic === undefined) return; // The topic was deleted after the report.
+  const topicLabels = withLabels(group.labels, { topic });
   let offsetSum = 0;
   let lagSum: number | null = 0;
   for (const [partition, offset] of offsets.entries()) {
     yield;
-    const labels = labelsOf({ consumergroup, topic, partition });
+    const labels = withLabels(topicLabels, { partition });
     if (offset === -1) {
       rows.partitions.push({ labels, offset, lag: withoutCommit });
       continue;
     }
-    const lag = known.lagOf(consumergroup, { topicId, partition }, offset);
+    const lag = known.lagOf(group.groupId, { topicId, partition }, offset);
     rows.partitions.push({ labels, offset, lag });
     offsetSum += offset;
     lagSum = lagSum === null || lag === null ? null : lagSum + lag.records;
   }
-  rows.topics.push({ labels: labelsOf({ consumergroup, topic }), offsetSum, lagSum });
+  rows.topics.push({ labels: topicLabels, offsetSum, lagSum });
 }
 
 function toSeconds(durationMs: number | null): number | null {

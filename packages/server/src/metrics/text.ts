@@ -2,6 +2,7 @@ import type { Timers } from "@sordini/base";
 import { statisticsStepsPerTickMax } from "@sordini/broker";
 import { yieldToEventLoop } from "@sordini/storage";
 import { type LabelOf, type MetricName, metrics } from "./definitions.ts";
+import { sliceLengthMax } from "./limits.ts";
 
 // This module writes Prometheus's text format. A metrics library would build all series of a scrape
 // in one event-loop tick, which stalls a node that has thousands of partitions.
@@ -27,6 +28,14 @@ export function labelsOf<Name extends string>(
     pairs += `${pairs === "" ? "" : ","}${name}="${escape(String(values[name]))}"`;
   }
   return (pairs === "" ? "" : `{${pairs}}`) as Labels<Name>;
+}
+
+/** Appends labels to others that are not empty. Those are neither escaped nor copied again. */
+export function withLabels<Name extends string, Added extends string>(
+  labels: Labels<Name>,
+  added: Readonly<Record<Added, string | number>>,
+): Labels<Name | Added> {
+  return `${labels.slice(0, -1)},${labelsOf(added).slice(1)}` as Labels<Name | Added>;
 }
 
 /** Writes a metric with one series for each row. */
@@ -62,9 +71,10 @@ export async function* inSlices(
   for (const line of lines) {
     slice += line ?? "";
     count += 1;
-    if (count % statisticsStepsPerTickMax !== 0) continue;
+    if (count < statisticsStepsPerTickMax && slice.length < sliceLengthMax) continue;
     if (slice !== "") yield slice;
     slice = "";
+    count = 0;
     await yieldToEventLoop(timers);
   }
   if (slice !== "") yield slice;

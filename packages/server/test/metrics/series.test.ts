@@ -3,7 +3,7 @@ import { deltaBetween, emptyImage, type Image } from "@sordini/metadata";
 import type { Files } from "@sordini/storage";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { DiskSpaceReader } from "../../src/metrics/disk-space.ts";
-import { diskSpaceWaitMsMax } from "../../src/metrics/limits.ts";
+import { diskSpaceWaitMsMax, sliceLengthMax } from "../../src/metrics/limits.ts";
 import { inSlices, labelsOf } from "../../src/metrics/text.ts";
 import { systemTimers } from "../../src/ports/time.ts";
 import { imageOf, reportOf, ScriptedBroker } from "./scripted-broker.ts";
@@ -44,6 +44,16 @@ test.each(["node", "cluster"] as const)(
     expect(Math.max(...ticks.map((tick) => tick.lines))).toBe(statisticsStepsPerTickMax);
   },
 );
+
+test("a very long group id does not make the slices of a scrape large", async () => {
+  const count = 100;
+  using broker = new ScriptedBroker(imageOf({ orders: Array.from({ length: count }, () => ({})) }));
+  broker.reports.set(1, reportOf('"'.repeat(10_000), Array<number>(count).fill(0)));
+  const slices = await Array.fromAsync(inSlices(broker.lines("node"), { soon: queueMicrotask }));
+  expect(Math.max(...slices.map(({ length }) => length))).toBeLessThan(2 * sliceLengthMax);
+  const labels = `consumergroup="${'\\"'.repeat(10_000)}",topic="orders",partition="99"`;
+  expect(slices.join("").includes(`kafka_consumergroup_lag{${labels}} 100\n`)).toBe(true);
+});
 
 test("O10: a replica that a move adds does not count as under-replicated", () => {
   const reassignment = { adding: [4], removing: [3], original: [1, 2, 3] };
