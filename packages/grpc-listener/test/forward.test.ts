@@ -225,8 +225,9 @@ test("a request that cannot be encoded is a bug, so it rejects", async () => {
 
 test("a command that repeats a long name is refused before it is encoded", async () => {
   // Its JSON would be longer than a string can be.
-  const change = { resource: { type: "topic", name: "x".repeat(32_000) }, key: "k", value: null };
-  const changes = Array(20_000).fill(change);
+  const resource = { type: "topic", name: "x".repeat(32_000) } as const;
+  const change = { resource, key: "k", value: null };
+  const changes = Array.from({ length: 20_000 }, () => change);
   const command: Command = { kind: "alterConfigs", changes, validateOnly: false };
   const { response, received } = await forward(command, {});
   expect(response).toMatchObject({

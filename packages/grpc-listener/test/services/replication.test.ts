@@ -7,7 +7,7 @@ import { serving } from "../serving.ts";
 const clusterId = "A".repeat(22);
 const hello = { clusterId, followerId: 2, brokerEpoch: 5, leaderId: 1, directoryIds: [clusterId] };
 
-test("O11: the leader learns that a follower's directory is full, failed or usable again", async () => {
+test("O11: the leader learns that a follower's directory is full or has failed", async () => {
   const updates: ReplicationUpdate[] = [];
   const acceptReplication = () => ({
     onUpdate: (update: ReplicationUpdate) => void updates.push(update),

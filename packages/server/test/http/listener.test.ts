@@ -301,6 +301,9 @@ describe("settings", () => {
     [{ "sordini.http.listeners": "https://127.0.0.1:0" }, "Set ssl.keystore.location"],
     [{ "sordini.http.authentication": "certificate" }, "has no https entry"],
     [{ "sordini.http.authentication": "bearer" }, "or change sordini.http.authentication"],
+    [{ "sordini.http.listeners": "http://localhost:99999" }, "sordini.http.listeners"],
+    [{ "sordini.http.authentication": "Basic" }, "sordini.http.authentication"],
+    [{ "sordini.http.ready.timeout.ms": "-1" }, "sordini.http.ready.timeout.ms"],
     [{ "sordini.http.allowed.hosts": "a:8080" }, "host names without a port"],
   ])("%j stops the start", async (settings, message) => {
     await expect(listen(settings)).rejects.toThrow(message);

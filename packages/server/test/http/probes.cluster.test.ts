@@ -43,6 +43,8 @@ test("probes and logins work on a broker and on a controller-only node", async (
   onTestFinished(() => agent.destroy());
   const scrape = () => get(`${controller.httpUrl}/metrics`, { agent, auth: "prometheus:secret" });
   expect(await scrape()).toContain("kafka_controller_kafkacontroller_activecontrollercount");
+  await admin.deleteAcls([{ principal }]);
+  await expect.poll(scrape).toMatch(/^403 /);
   await admin.deleteUser("prometheus");
   await expect.poll(scrape).toMatch(/^401 /);
 

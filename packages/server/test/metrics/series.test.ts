@@ -49,7 +49,8 @@ test("a very long group id does not make the slices of a scrape large", async ()
   const count = 100;
   using broker = new ScriptedBroker(imageOf({ orders: Array.from({ length: count }, () => ({})) }));
   broker.reports.set(1, reportOf('"'.repeat(10_000), Array<number>(count).fill(0)));
-  const slices = await Array.fromAsync(inSlices(broker.lines("node"), { soon: queueMicrotask }));
+  const slices: string[] = [];
+  for await (const slice of inSlices(broker.lines("node"), systemTimers)) slices.push(slice);
   expect(Math.max(...slices.map(({ length }) => length))).toBeLessThan(2 * sliceLengthMax);
   const labels = `consumergroup="${'\\"'.repeat(10_000)}",topic="orders",partition="99"`;
   expect(slices.join("").includes(`kafka_consumergroup_lag{${labels}} 100\n`)).toBe(true);
