@@ -154,7 +154,7 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "Use at least 1. A topic's partition count can only grow.",
   ],
   INVALID_REPLICATION_FACTOR: [
-    "The replication factor is too low, or too few brokers or racks would be left for it.",
+    "The replication factor is too low, or too few brokers would be left for it.",
     "The message says which. Change the factor, or add a broker.",
   ],
   INVALID_REPLICA_ASSIGNMENT: [

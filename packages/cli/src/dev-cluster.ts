@@ -1,12 +1,26 @@
-import { existsSync, readdirSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { UserError } from "./errors.ts";
 
-/** Returns the number of nodes of the cluster in this directory, or 0 if there is none. */
-export function nodesIn(directory: string): number {
-  if (!existsSync(directory)) return 0;
-  return readdirSync(directory).filter((name) => /^node-\d+$/.test(name)).length;
+/** The size of a cluster. Its first brokers are also its controllers. */
+export interface ClusterSize {
+  readonly brokers: number;
+  readonly controllers: number;
+}
+
+/** Returns the size of the cluster in this directory, which is 0 if there is none. */
+export function sizeIn(directory: string): ClusterSize {
+  const names = existsSync(directory) ? readdirSync(directory) : [];
+  const nodes = names.filter((name) => /^node-\d+$/.test(name));
+  const added = nodes.filter((name) => isOnlyBroker(join(directory, name, "server.properties")));
+  return { brokers: nodes.length, controllers: nodes.length - added.length };
+}
+
+function isOnlyBroker(configFile: string): boolean {
+  return (
+    existsSync(configFile) && /^process\.roles=broker$/m.test(readFileSync(configFile, "utf8"))
+  );
 }
 
 /** Returns whether the cluster in this directory was started with `--secure`. */

@@ -5,34 +5,17 @@ import { EventEmitter } from "node:events";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
-import { freePorts } from "@sordini/testing";
 import kafkajs from "kafkajs";
 import { afterAll, expect, onTestFinished, test } from "vitest";
 import { serverNodeFlags } from "@sordini/server/node-flags";
-import { checkPortsFree, chooseHttpPorts, defaultPorts } from "../src/dev-cluster.ts";
+import { chooseHttpPorts, defaultPorts } from "../src/dev-cluster.ts";
 import { run } from "../src/run.ts";
 import { binary, Sordini, sordini } from "./support/binary.ts";
 import { contextOf } from "./support/console.ts";
+import { freePortRow, served } from "./support/dev.ts";
 
 const data = mkdtempSync(join(tmpdir(), "sordini-cli-"));
 afterAll(() => rmSync(data, { recursive: true, force: true }));
-
-/** Returns the first of `count` consecutive free ports. */
-async function freePortRow(count: number): Promise<number> {
-  for (;;) {
-    const [first = 0] = await freePorts(1);
-    const isFree = await checkPortsFree(first, count).then(
-      () => true,
-      () => false,
-    );
-    if (isFree) return first;
-  }
-}
-
-async function served(dev: Sordini): Promise<string> {
-  await expect.poll(() => dev.stdout + dev.stderr, { timeout: 60_000 }).toContain("Ctrl-C stops");
-  return /^bootstrap {2}(.*)$/m.exec(dev.stdout)?.[1] ?? "";
-}
 
 test("a taken HTTP port stops the cluster only if the user has chosen it", async () => {
   // The port is taken either by this server or by another program.
@@ -190,12 +173,12 @@ function devIn(directory: string, port: number): string[] {
   return ["dev", "--brokers", "1", "--data", directory, "--port", String(port)];
 }
 
-test("rejects a different broker count for existing data, and a port in use", async () => {
+test("rejects a lower broker count for existing data, and a port in use", async () => {
   const directory = mkdtempSync(join(data, "size-"));
   for (const node of ["node-1", "node-2", "node-3"]) mkdirSync(join(directory, node));
-  const size = await sordini(["dev", "--data", directory, "--brokers", "5"]);
+  const size = await sordini(["dev", "--data", directory, "--brokers", "2"]);
   expect(size).toMatchObject({ exitCode: 1, stdout: "" });
-  expect(size.stderr).toContain("holds a cluster of 3 brokers, not 5. Omit --brokers");
+  expect(size.stderr).toContain("holds a cluster of 3 brokers, not 2. Omit --brokers");
 
   const taken = createServer();
   await new Promise<void>((resolve) => taken.listen(0, "127.0.0.1", resolve));

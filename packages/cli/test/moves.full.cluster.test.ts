@@ -94,7 +94,8 @@ test("replicas that `cluster unregister` left behind are replaced by balancing",
   await gone.stop();
   await expect
     .poll(async () => (await runAt(cluster.bootstrap, "cluster unregister 2")).stderr, eventually)
-    .toContain("1 replica is still assigned to broker 2");
+    .toContain("leaves 1 replica assigned to broker 2");
+  await runAt(cluster.bootstrap, "cluster unregister 2 --yes");
   expect(await runAt(cluster.bootstrap, "cluster balance")).toMatchObject({ exitCode: 0 });
   const [orders] = await admin.describeTopics(["orders"]);
   expect(orders?.partitions[0]?.isr).toEqual([1, 3]);

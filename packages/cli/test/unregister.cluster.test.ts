@@ -52,7 +52,7 @@ test("a broker that lost its disk can be unregistered and then rejoins empty", a
     );
   const done = await run("cluster", "unregister", "2", "--yes");
   expect(done.stdout).toContain("unregistered broker 2");
-  expect(done.stderr).toContain("warning: 4 replicas are still assigned to broker 2.");
+  expect(done.stderr).toContain("leaves 4 replicas assigned to broker 2");
   expect(done.exitCode).toBe(0);
   await starting;
   await expect.poll(() => leaders("alone"), { timeout: 30_000 }).not.toContain(null);

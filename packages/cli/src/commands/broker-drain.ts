@@ -33,7 +33,8 @@ export function brokerDrain(context: Context): Command {
           await admin.cancelDrain(nodeId, { validateOnly });
           const line = validateOnly
             ? `would cancel the drain of broker ${nodeId}\n`
-            : `broker ${nodeId} is not draining; \`sordini cluster balance\` moves replicas back\n`;
+            : `broker ${nodeId} accepts replicas again; \`sordini partition cancel --all\` ` +
+              "cancels the running moves, and `sordini cluster balance` moves replicas back\n";
           const object = { nodeId, mode: "active" };
           return printObject(context, options.output, { object, text: () => line });
         }

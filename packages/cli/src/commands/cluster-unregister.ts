@@ -22,25 +22,25 @@ export function clusterUnregister(context: Context): Command {
       "Unregister a broker that has lost its disk, so that it can rejoin empty.\n" +
       "Its replicas stay assigned to it. To remove a broker for good, use `sordini broker " +
       "decommission`.\n" +
-      "If it has a partition's only in-sync replica, shows what is at risk and requires --yes.",
+      "If the broker has replicas, shows what is at risk and requires --yes.",
     examples: ["sordini cluster unregister 2", "sordini cluster unregister 2 --yes"],
   })
     .argument("<broker>", "The broker's id", parseNodeId)
-    .option("--yes", "Accept the loss of records that only this broker has")
+    .option("--yes", "Leave its replicas behind, and lose any records that only it has")
     .action(async (broker: number, options: { readonly yes?: boolean }, command: Command) => {
       await withAdmin(context, command, async (admin) => {
         const { brokers } = await admin.describeCluster();
         const { partitions: replicaCount } = stoppedBroker(brokers, broker);
         const atRisk = await findAtRisk(admin, broker, brokers);
+        if (replicaCount > 0) context.stderr.write(leftBehind(broker, replicaCount));
         if (atRisk.length > 0) await write(context.stdout, description(broker, atRisk));
-        if (atRisk.length > 0 && options.yes !== true) {
+        if (replicaCount + atRisk.length > 0 && options.yes !== true) {
           await write(context.stdout, "\nNothing was changed. Run again with --yes to proceed.\n");
           return;
         }
         await electSuccessors(admin, atRisk);
         await admin.unregisterBroker(broker);
         await write(context.stdout, `unregistered broker ${broker}\n`);
-        if (replicaCount > 0) context.stderr.write(leftBehind(broker, replicaCount));
       });
     });
 }
@@ -53,10 +53,11 @@ function stoppedBroker(brokers: readonly BrokerDescription[], broker: number): B
 }
 
 function leftBehind(broker: number, replicaCount: number): string {
-  const replicas = counted(replicaCount, "replica is", "replicas are");
   return (
-    `sordini: warning: ${replicas} still assigned to broker ${broker}. Start a broker with that ` +
-    "id, or run `sordini cluster balance` to use the other brokers instead.\n"
+    `sordini: warning: unregistering leaves ${counted(replicaCount, "replica")} assigned to ` +
+    `broker ${broker}, until a broker with that id starts or you run ` +
+    "`sordini cluster balance`. To move the replicas first, use " +
+    `\`sordini broker decommission ${broker}\` instead.\n`
   );
 }
 

@@ -7,9 +7,10 @@ import type { Context } from "../context.ts";
 import {
   checkPortsFree,
   chooseHttpPorts,
+  type ClusterSize,
   defaultPorts,
   isSecureIn,
-  nodesIn,
+  sizeIn,
 } from "../dev-cluster.ts";
 import { plainInstructions, secureInstructions, writeClientFiles } from "../dev-clients.ts";
 import { UserError } from "../errors.ts";
@@ -42,13 +43,14 @@ export function dev(context: Context): Command {
     examples: [
       "sordini dev",
       "sordini dev --data ./my-cluster",
+      "sordini dev --data ./my-cluster --brokers 4",
       "sordini dev --brokers 1 --port 9192",
       "sordini dev --secure",
     ],
   })
     .option(
       "--brokers <count>",
-      "The number of brokers (default: 3, or the number in --data)",
+      "The number of brokers (default: 3, or the number in --data, which it can raise)",
       wholeNumber(1, brokersMax),
     )
     .option(
@@ -70,19 +72,20 @@ export function dev(context: Context): Command {
     .option("--log", "Print the brokers' logs in a readable format")
     .action(async (options: Options) => {
       const startMs = performance.now();
-      const brokers = brokersFor(options);
+      const size = sizeFor(options);
+      const { brokers } = size;
       checkStaysSecure(options);
       if (options.port + brokers - 1 > 65_535) {
         throw new UserError(`--port ${options.port} is too high for ${counted(brokers, "broker")}`);
       }
       // Created outside `interruptible`, so that a second Ctrl-C still kills the brokers.
-      await using cluster = await createCluster(brokers, options, context);
+      await using cluster = await createCluster(size, options, context);
       // The ports are checked after the directory is locked. If another `sordini dev` is using
       // both, the error about the directory is the clearer one.
       await checkPortsFree(options.port, brokers);
       if (options.secure) writeClientFiles(cluster);
       await interruptible(context, async (stop) => {
-        await Promise.race([startNodes(cluster, stop), whenAborted(stop)]);
+        await Promise.race([startNodes(cluster, brokers, stop), whenAborted(stop)]);
         if (!stop.aborted) {
           await write(context.stdout, welcome(cluster, { options, startMs }));
           await Promise.race([watch(cluster, context, stop), whenAborted(stop)]);
@@ -93,13 +96,17 @@ export function dev(context: Context): Command {
     });
 }
 
-/** Returns the broker count, which must match an existing cluster in `--data`. */
-function brokersFor({ brokers, data }: Options): number {
-  const existing = data === undefined ? 0 : nodesIn(data);
-  if (existing === 0) return brokers ?? brokersDefault;
-  if (brokers === undefined || brokers === existing) return existing;
+/** Returns the cluster's size. A cluster in `--data` keeps its controllers, and can only grow. */
+function sizeFor({ brokers, data }: Options): ClusterSize {
+  const existing = data === undefined ? null : sizeIn(data);
+  if (existing === null || existing.brokers === 0) {
+    const count = brokers ?? brokersDefault;
+    return { brokers: count, controllers: count };
+  }
+  if (brokers === undefined) return existing;
+  if (brokers >= existing.brokers) return { ...existing, brokers };
   throw new UserError(
-    `${data} holds a cluster of ${counted(existing, "broker")}, not ${brokers}. ` +
+    `${data} holds a cluster of ${counted(existing.brokers, "broker")}, not ${brokers}. ` +
       "Omit --brokers or choose another --data.",
   );
 }
@@ -111,7 +118,7 @@ function checkStaysSecure({ data, secure }: Options): void {
 }
 
 async function createCluster(
-  brokers: number,
+  { brokers, controllers }: ClusterSize,
   options: Options,
   { stderr }: Context,
 ): Promise<Cluster> {
@@ -120,14 +127,14 @@ async function createCluster(
   const testing = await import("@sordini/testing");
   try {
     return await testing.createCluster({
-      brokers,
+      brokers: controllers,
       port,
       http,
       secure: secure === true,
       settings: {
         // Together with the default replication factor, this keeps an acknowledged record safe
         // even if the leader is lost while its followers are out of sync.
-        "min.insync.replicas": String(Math.min(2, brokers)),
+        "min.insync.replicas": String(Math.min(2, controllers)),
         "sordini.balancer.mode": "auto",
       },
       ...(data === undefined ? {} : { dataDirectory: data }),
@@ -141,10 +148,11 @@ async function createCluster(
   }
 }
 
-/** Throws UserError when a node does not start. */
-async function startNodes(cluster: Cluster, stop: AbortSignal): Promise<void> {
+/** Starts the controllers, and then the other brokers. Throws UserError if one does not start. */
+async function startNodes(cluster: Cluster, brokers: number, stop: AbortSignal): Promise<void> {
   try {
     await Promise.all(cluster.nodes.map((node) => node.start()));
+    while (cluster.nodes.length < brokers && !stop.aborted) await cluster.addBroker();
   } catch (error) {
     if (stop.aborted) return; // Ctrl-C also reaches the nodes, so their exit is expected.
     throw new UserError(startFailure((error as Error).message), { cause: error });

@@ -33,12 +33,16 @@ export function partitionCancel(context: Context): Command {
       if (all === hasNames) command.error("error: specify either partitions or --all");
       await withAdmin(context, command, async (admin) => {
         const partitions = all ? await movingTopics(admin) : named;
+        if (partitions.length === 0 && output === "table") {
+          return conclude(context, output, "no partition is moving");
+        }
         const cancelled = await printEach(
           admin.cancelMoves(partitions, { validateOnly: dryRun }),
           (items) => printListing(context, output, { items, columns: changeColumns }),
         );
         const count = counted(cancelled.length, "move");
         await conclude(context, output, `${dryRun ? "would cancel" : "cancelled"} ${count}`);
+        if (cancelled.length > 0) await warnOfRestarts(context, admin);
       });
     });
 }
@@ -46,4 +50,23 @@ export function partitionCancel(context: Context): Command {
 /** Returns topics instead of partitions, so that a move that ends in between is not an error. */
 async function movingTopics(admin: Admin): Promise<readonly string[]> {
   return [...new Set((await admin.listMoves()).map(({ topic }) => topic))];
+}
+
+/** Without a warning, a move that the controller starts again would look like a failed cancel. */
+async function warnOfRestarts({ stderr }: Context, admin: Admin): Promise<void> {
+  const [{ wasRunning }, { brokers }] = await Promise.all([
+    admin.stopBalancing({ validateOnly: true }),
+    admin.describeCluster(),
+  ]);
+  const warn = (work: string, command: string) =>
+    stderr.write(
+      `sordini: warning: ${work} starts its moves again. Stop it with ` +
+        `\`${command}\`, and then cancel them.\n`,
+    );
+  if (wasRunning) warn("the balancing run", "sordini cluster balance --cancel");
+  for (const { nodeId, mode, partitions } of brokers) {
+    if (mode === "draining" && partitions > 0) {
+      warn(`the drain of broker ${nodeId}`, `sordini broker drain ${nodeId} --cancel`);
+    }
+  }
 }

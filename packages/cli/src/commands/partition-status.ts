@@ -40,6 +40,9 @@ export function partitionStatus(context: Context): Command {
     .action(async (named: TopicsOrPartitions, { wait, output }: Options, command: Command) => {
       const filter = named.length === 0 ? {} : { partitions: named };
       await withAdmin(context, command, async (admin) => {
+        // This fails for a mistyped topic, which would otherwise look as if its moves had ended.
+        const topics = new Set(named.map((each) => (typeof each === "string" ? each : each.topic)));
+        if (topics.size > 0) await admin.describeTopics([...topics]);
         if (wait === true) {
           await withProgress(context, howToContinueMoves, (options) =>
             admin.waitForMoves({ ...filter, ...options }),

@@ -5,7 +5,7 @@ import type { Work } from "./command.ts";
 
 export const howToContinueMoves =
   "The moves continue. Watch them with `sordini partition status --watch`, or undo them with " +
-  "`sordini partition cancel`.";
+  "`sordini partition cancel TOPIC`.";
 
 /** Returns the `Work` for moves that have started. Its wait fails if one misses its target. */
 export function movesTo(admin: Admin, changes: readonly ReplicaChange[], done: string): Work {

@@ -14,11 +14,11 @@ const broker = (nodeId: number, fenced: boolean) => ({
   leaders: 0,
 });
 
-/** Unregisters broker 2, which has the only in-sync replica of orders-0. */
-async function unregister(others: readonly number[]) {
+/** Unregisters broker 2, which by default has the only in-sync replica of orders-0. */
+async function unregister(others: readonly number[], { isr = [2], flags = ["--yes"] } = {}) {
   const done: string[] = [];
   const partitions = [
-    { partition: 0, leader: null, leaderEpoch: 3, replicas: [2, ...others], isr: [2] },
+    { partition: 0, leader: null, leaderEpoch: 3, replicas: [2, ...others], isr },
   ].map((partition) => ({ ...partition, adding: [], removing: [] }));
   const admin: Partial<Admin> = {
     listTopics: async () => [
@@ -40,7 +40,7 @@ async function unregister(others: readonly number[]) {
     unregisterBroker: async (nodeId) => void done.push(`unregister ${nodeId}`),
   };
   const client = new FakeClient({ admin });
-  return { ...(await runIn({ client }, ["cluster", "unregister", "2", "--yes"])), done };
+  return { ...(await runIn({ client }, ["cluster", "unregister", "2", ...flags])), done };
 }
 
 test("elects a live replica before the broker can return with an empty disk", async () => {
@@ -58,4 +58,11 @@ test("fails while the only other replica is offline", async () => {
 
 test("unregisters the broker if the partition has no other replica", async () => {
   expect((await unregister([])).done).toEqual(["unregister 2"]);
+});
+
+test("warns about replicas left behind, and changes nothing without --yes", async () => {
+  const { done, stdout, stderr } = await unregister([1], { isr: [1], flags: [] });
+  expect(stderr).toContain("leaves 1 replica assigned to broker 2");
+  expect(stdout).toContain("Nothing was changed.");
+  expect(done).toEqual([]);
 });

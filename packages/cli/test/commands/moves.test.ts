@@ -59,6 +59,33 @@ test("a move that another operator cancels is not reported as a success", async 
   expect([exitCode, stderr]).toEqual([1, expect.stringContaining("1 move was cancelled")]);
 });
 
+test("partition cancel warns that a balancing run or a drain starts its moves again", async () => {
+  const broker = { host: "localhost", port: 9092, rack: null, fenced: false, leaders: 0 };
+  const brokers = [
+    { ...broker, nodeId: 1, mode: "draining", partitions: 1 },
+    { ...broker, nodeId: 2, mode: "draining", partitions: 0 },
+    { ...broker, nodeId: 3, mode: "active", partitions: 1 },
+  ] as const;
+  const cluster = { clusterId: "id", controllerId: 1, metadataVersion: 5, offlinePartitions: 0 };
+  const stopBalancing = vi.fn<Admin["stopBalancing"]>(async () => ({ wasRunning: true }));
+  const { stderr } = await run("partition cancel orders:0", {
+    cancelMoves: async () => [change],
+    describeCluster: async () => ({ ...cluster, brokers }),
+    stopBalancing,
+  });
+  expect(stderr.match(/`.*`/g)).toEqual([
+    "`sordini cluster balance --cancel`",
+    "`sordini broker drain 1 --cancel`",
+  ]);
+  expect(stopBalancing.mock.calls).toEqual([[{ validateOnly: true }]]);
+});
+
+test("waiting for the moves of a mistyped topic fails", async () => {
+  const describeTopics = () => Promise.reject(new Error("not found"));
+  const { stderr, exitCode } = await run("partition status ordres:0 --wait", { describeTopics });
+  expect([exitCode, stderr]).toEqual([1, expect.stringContaining("not found")]);
+});
+
 test("topic alter changes no setting if the replication factor is refused", async () => {
   const alterConfigs = vi.fn<Admin["alterConfigs"]>(async () => {});
   const alterReplicationFactor = () => Promise.reject(new Error("too few brokers"));

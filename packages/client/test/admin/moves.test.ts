@@ -2,6 +2,7 @@ import { type Method, moveService } from "@sordini/rpc";
 import { describe, expect, test } from "vitest";
 import type { MoveContext } from "../../src/admin/moves/context.ts";
 import { moveAdmin } from "../../src/admin/moves/move-admin.ts";
+import { OverallRate } from "../../src/admin/moves/overall-rate.ts";
 import { ConnectionError, type MoveProgress } from "../../src/index.ts";
 import { systemRuntime } from "../../src/runtime/system-runtime.ts";
 
@@ -94,6 +95,19 @@ describe("waitForMoves", () => {
     const partitions = ["payments", { topic: "orders", partition: 1 }];
     await expect(adminOf({}).waitForMoves({ partitions })).resolves.toBeUndefined();
   });
+});
+
+test("the rate of a wait includes the moves that have ended since the last report", () => {
+  const rate = new OverallRate();
+  const rest = { moves: [], plannedCount: 0, waits: [], bytesTotal: 9_000, bytesPerSecond: 100 };
+  const report = (atMs: number, bytesLeft: number, timeLeftMs: number | null = 10 * bytesLeft) => {
+    const corrected = rate.correct({ ...rest, bytesLeft, timeLeftMs }, atMs);
+    return [corrected.bytesPerSecond, corrected.timeLeftMs];
+  };
+  expect(report(0, 9_000)).toEqual([100, 90_000]);
+  expect(report(2_000, 7_000)).toEqual([1_000, 7_000]);
+  expect(report(3_000, 7_000, null)).toEqual([100, null]);
+  expect(report(12_000, 7_000)).toEqual([100, 70_000]);
 });
 
 describe("the decommission of voter 1", () => {

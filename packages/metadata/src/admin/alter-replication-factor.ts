@@ -104,18 +104,7 @@ function checkFactor(
     );
   }
   if (factors.every((each) => each >= replicationFactor)) return null;
-  return checkBrokerCount(image, replicationFactor) ?? checkRackCount(image, replicationFactor);
-}
-
-/** In a cluster that spans racks, a replica in an occupied rack does not survive more failures. */
-function checkRackCount(image: Image, replicationFactor: number): Failure | null {
-  const racks = new Set(placementBrokers(image).map(({ rack }) => rack));
-  if (racks.has(null) || racks.size === 1 || racks.size >= replicationFactor) return null;
-  return invalid(
-    `Replication factor ${replicationFactor} needs ${replicationFactor} racks, but the cluster ` +
-      `has ${racks.size}. To let replicas share a rack, choose their brokers with ` +
-      "`sordini partition move`",
-  );
+  return checkBrokerCount(image, replicationFactor);
 }
 
 function invalid(message: string): Failure {

@@ -3,6 +3,7 @@ import { checkOptionNames, checkTypes } from "../../options.ts";
 import type { MoveProgress, MoveWaitOptions } from "../../types/move-admin.ts";
 import { abortable, pause } from "../../waiting.ts";
 import type { MoveContext } from "./context.ts";
+import { OverallRate } from "./overall-rate.ts";
 
 /** A pause lasts at least this many times as long as a check, to limit the load on the cluster. */
 const pauseToCheckRatio = 4;
@@ -20,6 +21,7 @@ export async function pollUntilDone(
   check: () => Promise<MoveProgress | null>,
 ): Promise<void> {
   const { clock } = runtime;
+  const rate = new OverallRate();
   // The interval starts short, because a small partition moves within milliseconds.
   for (let pauseMs = movePollMsMin; ; pauseMs = Math.min(2 * pauseMs, movePollMsDefault)) {
     signal?.throwIfAborted();
@@ -28,7 +30,7 @@ export async function pollUntilDone(
     if (progress === null) return;
     const checkMs = clock.monotonicMs() - startMs;
     const backoffMs = Math.min(pauseToCheckRatio * checkMs, movePollMsMax);
-    onProgress?.(progress);
+    onProgress?.(rate.correct(progress, startMs));
     await pause(runtime, Math.max(pauseMs, backoffMs), signal);
   }
 }
