@@ -22,8 +22,9 @@ function audited(): string[] {
 const newTopic = (topic: string) => ({ name: topic, numPartitions: 1, replicationFactor: 1 });
 
 test("every operation is audited, unless it reads or is part of producing or consuming", () => {
-  const reads = /^(describe|list|fetch|find|count|check)/;
-  // TopicCreator records the topics that autoCreateTopics creates.
+  const reads = /^(describe|list|fetch|find|count|check|plan)/;
+  // TopicCreator records the topics that autoCreateTopics creates. alterReplicaLogDirs never
+  // changes anything, because a broker has one log directory.
   const others = Object.entries(operations)
     .filter(([operation, { audit }]) => audit === undefined && !reads.test(operation))
     .map(([operation]) => operation);
@@ -31,6 +32,7 @@ test("every operation is audited, unless it reads or is part of producing or con
     [
       "addOffsetsToTransaction",
       "addPartitionsToTransaction",
+      "alterReplicaLogDirs",
       "autoCreateTopics",
       "consumerHeartbeat",
       "endTransaction",

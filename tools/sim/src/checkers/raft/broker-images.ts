@@ -74,5 +74,5 @@ function comparePartitions(nodeId: NodeId, before: TopicImage, after: TopicImage
 /** Returns the image behind a broker's metadata view. */
 export function imageOf({ metadata }: Broker): Image {
   assert("image" in metadata, "a broker's metadata view holds an image");
-  return metadata.image as Image;
+  return metadata.image;
 }
