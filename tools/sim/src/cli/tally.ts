@@ -86,6 +86,7 @@ const activities: Readonly<Record<string, string>> = {
   "moves completed in internal topics": "moves completed in internal topics",
   "replication factors changed": "replication factors changed",
   "replicas moved away and back": "replicas moved away and back",
+  "half-done moves interrupted": "half-done moves interrupted",
   "removed replicas deleted": "Deleting a replica that a reassignment has removed",
   "brokers added": "brokers added",
   "drains completed": "drains completed",

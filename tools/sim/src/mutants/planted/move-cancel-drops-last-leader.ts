@@ -16,7 +16,7 @@ export default {
       minInsync: 3,
     },
     faults: ["kill"],
-    intervalMs: 100,
+    intervalMs: 300,
   },
   breaks: ["I58"],
   edits: [

@@ -12,7 +12,7 @@ export default {
       readers: 1,
       moveIntervalMs: 50,
       moveBytesPerSecond: 1_000,
-      thinkMs: 20,
+      thinkMs: 80,
     },
     faults: ["reset"],
     intervalMs: 1_000,

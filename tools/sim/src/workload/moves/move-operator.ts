@@ -16,8 +16,9 @@ import { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
 import { setBrokerMode, setClusterConfig, submitMs, throttleKey } from "./commands.ts";
 
-/** How long the operator waits for a replica to leave before it moves the partition back. */
-const returnMsMax = 500;
+/** How long the operator watches a move for the moment at which it interferes. */
+const watchMsMax = 1_000;
+const pollMs = 5;
 
 /**
  * An operator who keeps moving partitions, adding and draining brokers, and balancing the cluster.
@@ -54,6 +55,7 @@ export class MoveOperator extends LoadLoop {
       () => this.#moveAwayAndBack(),
       () => this.#moveAwayAndBack(),
       () => this.#reassign(this.#pickMoving(), null),
+      () => this.#interruptHalfDoneMove(),
       () => this.#changeReplicationFactor(),
       () => this.#changeBrokerMode(),
       () => this.#addBroker(),
@@ -73,7 +75,7 @@ export class MoveOperator extends LoadLoop {
 
   /** Removes a replica and adds it again at once, while its old log may still exist (O15). */
   async #moveAwayAndBack(): Promise<void> {
-    const { chance, process } = this.#client;
+    const { chance } = this.#client;
     const state = this.#pickPartition();
     const before = targetReplicas(state);
     const leaving = chance.pick(before);
@@ -82,10 +84,28 @@ export class MoveOperator extends LoadLoop {
     if (other !== undefined && (away.length === 0 || chance.isHit(0.5))) away.push(other);
     if (away.length === 0) return;
     void this.#reassign(state, away);
-    const hasLeft = () => !partitionOf(this.#cluster.image, state)?.replicas.includes(leaving);
-    for (let ms = 0; ms < returnMsMax && !hasLeft(); ms += 10) await process.sleep(10);
-    if (hasLeft()) this.#cluster.counts.add("replicas moved away and back");
+    const hasLeft = () => partitionOf(this.#cluster.image, state)?.replicas.includes(leaving) === false;
+    if (await this.#watchFor(hasLeft)) this.#cluster.counts.add("replicas moved away and back");
     await this.#reassign(state, before);
+  }
+
+  /** Cancels or redirects a move whose partition may already depend on a new replica (O3, O7). */
+  async #interruptHalfDoneMove(): Promise<void> {
+    const find = () => reassignmentsOf(this.#cluster.image).find(hasNewReplicaInSync);
+    await this.#watchFor(() => find() !== undefined);
+    const state = find();
+    if (state === undefined) return;
+    this.#cluster.counts.add("half-done moves interrupted");
+    await (this.#client.chance.isHit(0.7) ? this.#reassign(state, null) : this.#move(state));
+  }
+
+  /** Waits a short time for a condition, and returns whether it holds. */
+  async #watchFor(condition: () => boolean): Promise<boolean> {
+    for (let waitedMs = 0; waitedMs < watchMsMax && !this.isStopped; waitedMs += pollMs) {
+      if (condition()) return true;
+      await this.#client.process.sleep(pollMs);
+    }
+    return false;
   }
 
   /** Sets the target of a partition. Null cancels its move. */
@@ -149,4 +169,8 @@ export class MoveOperator extends LoadLoop {
     this.#cluster.world.note(`OPERATOR ${JSON.stringify(command)}`);
     await this.#client.submit(command, submitMs);
   }
+}
+
+function hasNewReplicaInSync({ reassignment, isr }: PartitionState): boolean {
+  return reassignment?.adding.some((id) => isr.includes(id)) === true;
 }
