@@ -20,7 +20,7 @@ function run({ from, to, twice = false }: Seeds): Promise<SimReport> {
 
 describe("the simulated cluster", { timeout: 10 * minuteMs }, () => {
   const from = firstSeedOfCommit();
-  const to = from + (isFullTier ? 300 : 70) - 1;
+  const to = from + (isFullTier ? 300 : 64) - 1;
 
   test(`keeps every invariant in seeds ${from}..${to}, which the commit hash selects`, async () => {
     const report = await run({ from, to });

@@ -84,7 +84,8 @@ export class MoveOperator extends LoadLoop {
     if (other !== undefined && (away.length === 0 || chance.isHit(0.5))) away.push(other);
     if (away.length === 0) return;
     void this.#reassign(state, away);
-    const hasLeft = () => partitionOf(this.#cluster.image, state)?.replicas.includes(leaving) === false;
+    const hasLeft = () =>
+      partitionOf(this.#cluster.image, state)?.replicas.includes(leaving) === false;
     if (await this.#watchFor(hasLeft)) this.#cluster.counts.add("replicas moved away and back");
     await this.#reassign(state, before);
   }
