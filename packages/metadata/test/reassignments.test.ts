@@ -82,6 +82,14 @@ describe("a move", () => {
     },
   );
 
+  test("elects a replica that it is still copying only at an operator's request", () => {
+    const cluster = new Cluster("create t assign=0:0 unclean.leader.election.enable=true");
+    cluster.do("move t-0 to=1", "fence 0");
+    expect(cluster.partition()).toMatchObject({ replicas: [1, 0], isr: [0], leader: -1 });
+    cluster.do("elect unclean t-0");
+    expect(cluster.partition()).toMatchObject({ replicas: [1], isr: [1], leader: 1 });
+  });
+
   test("O7: is replaced by a new target, and a cancellation restores the first assignment", () => {
     const cluster = new Cluster("create t assign=0:1,0", "move t-0 to=2,3", "move t-0 to=3,4");
     const reassignment = { adding: [3, 4], removing: [0, 1], original: [1, 0] };

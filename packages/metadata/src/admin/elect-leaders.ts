@@ -148,14 +148,17 @@ const unavailability: Readonly<Record<BrokerMode, string>> = {
   draining: "being drained",
 };
 
-/** An explicit unclean election overrides unclean.leader.election.enable (KIP-460). */
+/**
+ * An explicit unclean election overrides unclean.leader.election.enable (KIP-460). As a last
+ * resort, it elects a replica that a move is still adding.
+ */
 function electAny(image: Image, state: PartitionState): Leadership | Failure {
   const { replicas, isr, leader } = state;
   if (leader !== -1)
     return failure("ELECTION_NOT_NEEDED", `Broker ${leader} is already the leader`);
   const clean = electClean(image, state);
   if (clean !== -1) return { leader: clean, isr };
-  const unclean = electUnclean(image, state);
+  const unclean = electUnclean(image, state) ?? electUnclean(image, { replicas });
   if (unclean !== null) return unclean;
   const message = `None of the replicas is available: ${replicas.join(", ")}`;
   return failure("ELIGIBLE_LEADERS_NOT_AVAILABLE", message);

@@ -21,14 +21,14 @@ export function electClean(
 
 /**
  * Elects a replica outside the ISR and makes it the only member. Returns null if none may lead. A
- * replica that a move is adding comes last, because its log may still be empty.
+ * replica that a move is adding is no candidate. Its log may still be empty, so a restart of the
+ * original replicas would erase the partition.
  */
 export function electUnclean(
   image: Image,
   state: Pick<PartitionState, "replicas" | "reassignment">,
 ): Leadership | null {
-  const leader =
-    bestCandidate(image, originalReplicas(state)) ?? bestCandidate(image, state.replicas);
+  const leader = bestCandidate(image, originalReplicas(state));
   return leader === undefined ? null : { leader, isr: [leader] };
 }
 
