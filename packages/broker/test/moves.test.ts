@@ -1,5 +1,10 @@
 import { isFailure } from "@sordini/base";
-import { imageToRecords, type MetadataRecord } from "@sordini/metadata";
+import {
+  imageToRecords,
+  type MetadataRecord,
+  type PartitionState,
+  recoveryEpochGap,
+} from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import { offsetsTopic } from "../src/index.ts";
 import { callFrom } from "./client.ts";
@@ -144,6 +149,39 @@ describe("a replica that leaves and returns", () => {
   });
 
   test("O15: a broker that was down does not bring back a deleted key", async () => {
+    const { topic, mover } = await deleteKeyWithoutBroker2();
+    const { cluster, ref } = topic;
+    mover.start(ref, [2]);
+    await cluster.startBroker(2);
+    await mover.finish(ref);
+    expect((await topic.contents(2)).join()).not.toContain("gone");
+  });
+
+  test.each<[string, (state: PartitionState) => Partial<PartitionState>]>([
+    [
+      "later removals have displaced its own",
+      ({ leaderEpoch }) => ({
+        removals: Array.from({ length: 16 }, (_, i) => ({ brokerId: 10 + i, leaderEpoch })),
+      }),
+    ],
+    ["a quorum recovery", ({ leaderEpoch }) => ({ leaderEpoch: leaderEpoch + recoveryEpochGap })],
+  ])("O15: it quarantines its old log after %s", async (_, change) => {
+    const { topic, mover } = await deleteKeyWithoutBroker2();
+    const { cluster, ref } = topic;
+    mover.start(ref, [2]);
+    cluster.kill(1);
+    const records = imageToRecords(cluster.controller.image).map((record) =>
+      record.kind === "partition" ? { ...record, ...change(record) } : record,
+    );
+    restartControllerFrom(cluster, records);
+    for (const id of [2, 1]) await cluster.startBroker(id);
+    await cluster.time.until(() => mover.logOn(2, ref)?.logEnd === 4);
+    expect((await topic.contents(2)).join()).not.toContain("gone");
+    expect(mover.filesOn(2, ref)).toContainEqual(expect.stringContaining("-stray/"));
+  });
+
+  /** Removes broker 2 while it is down, and then deletes a key that its log still has. */
+  async function deleteKeyWithoutBroker2() {
     const topic = await TransactionalTopic.start([1, 2], compacted);
     const { cluster, ref } = topic;
     const mover = new Mover(cluster);
@@ -153,11 +191,8 @@ describe("a replica that leaves and returns", () => {
     for (const record of ["gone", "other=1", "other=2"]) await topic.write(null, record);
     await cluster.time.advance(3_000);
     expect((await topic.contents(1)).join()).not.toContain("gone");
-    mover.start(ref, [2]);
-    await cluster.startBroker(2);
-    await mover.finish(ref);
-    expect((await topic.contents(2)).join()).not.toContain("gone");
-  });
+    return { topic, mover };
+  }
 });
 
 describe("internal topics", () => {

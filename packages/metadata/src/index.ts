@@ -43,7 +43,11 @@ export * from "./quotas/index.ts";
 export * from "./reassignments.ts";
 export * from "./records.ts";
 export * from "./replay.ts";
-export { removalEpochOf } from "./replica-removals.ts";
+export {
+  possibleRemovalEpochOf,
+  provenRemovalEpochOf,
+  removalEpochOf,
+} from "./replica-removals.ts";
 export * from "./scram.ts";
 export * from "./session.ts";
 export * from "./snapshot.ts";

@@ -1,4 +1,5 @@
 import type { Epoch, NodeId } from "@sordini/base";
+import { recoveryEpochGap } from "./limits.ts";
 import type { PartitionState, ReplicaRemoval } from "./records.ts";
 
 // A partition remembers which brokers it has left. This is the proof that a broker needs in order
@@ -10,6 +11,27 @@ const removalsKeptMax = 16;
 /** Returns the leader epoch that began with the broker's latest removal, or -1 if there is none. */
 export function removalEpochOf({ removals }: PartitionState, brokerId: NodeId): Epoch {
   return removals?.find((removal) => removal.brokerId === brokerId)?.leaderEpoch ?? -1;
+}
+
+/**
+ * Like `removalEpochOf`, but returns -1 for a removal that predates a quorum recovery. The lost
+ * metadata may have moved the partition back to that broker, which could now have the only copy.
+ */
+export function provenRemovalEpochOf(state: PartitionState, brokerId: NodeId): Epoch {
+  const epoch = removalEpochOf(state, brokerId);
+  return state.leaderEpoch - epoch < recoveryEpochGap ? epoch : -1;
+}
+
+/**
+ * Like `removalEpochOf`, but assumes that a broker that is being added had a removal, if the
+ * partition may have forgotten some. A forgotten removal is no later than the oldest kept one.
+ */
+export function possibleRemovalEpochOf(state: PartitionState, brokerId: NodeId): Epoch {
+  const { removals = [], reassignment } = state;
+  const mayBeForgotten =
+    removals.length >= removalsKeptMax && reassignment?.adding.includes(brokerId);
+  const oldest = mayBeForgotten ? removals[0] : undefined;
+  return Math.max(removalEpochOf(state, brokerId), oldest?.leaderEpoch ?? -1);
 }
 
 /** Returns the removals of a partition after a change of its replicas, oldest first. */

@@ -2,8 +2,9 @@ import type { Epoch, LogSink, NodeId } from "@sordini/base";
 import {
   partitionOf,
   type PartitionState,
+  possibleRemovalEpochOf,
+  provenRemovalEpochOf,
   recoveryEpochGap,
-  removalEpochOf,
 } from "@sordini/metadata";
 import { asStorageError, type LogId } from "@sordini/storage";
 import type { ClusterView } from "../controller/cluster-view.ts";
@@ -79,7 +80,7 @@ export class LogRemover {
     const isJoining = state.reassignment?.adding.includes(nodeId) === true;
     if (!isJoining || state.isr.includes(nodeId)) return false;
     const found = logs.find(state);
-    return found?.online === true && this.#wasRemovedAfter(state, found.epochs.lastEpoch);
+    return found?.online === true && found.epochs.lastEpoch < possibleRemovalEpochOf(state, nodeId);
   }
 
   /**
@@ -94,7 +95,7 @@ export class LogRemover {
 
   /** A log with a later epoch belongs to a history that the metadata does not know. */
   #wasRemovedAfter(state: PartitionState, lastEpoch: Epoch): boolean {
-    return lastEpoch < removalEpochOf(state, this.#options.nodeId);
+    return lastEpoch < provenRemovalEpochOf(state, this.#options.nodeId);
   }
 
   #endOf(id: LogId): LogEnd {

@@ -18,7 +18,7 @@ import {
   partitionOf,
   type PartitionRef,
   type PartitionState,
-  removalEpochOf,
+  possibleRemovalEpochOf,
   replicasOn,
   type TopicDelta,
 } from "@sordini/metadata";
@@ -233,7 +233,7 @@ export class PartitionManager {
   #missedRemoval(partition: Partition, state: PartitionState): boolean {
     const { nodeId } = this.#options;
     const knownEpoch = partition.removalEpoch;
-    partition.removalEpoch = removalEpochOf(state, nodeId);
+    partition.removalEpoch = possibleRemovalEpochOf(state, nodeId);
     return partition.removalEpoch > knownEpoch && !state.isr.includes(nodeId);
   }
 
@@ -272,7 +272,7 @@ export class PartitionManager {
       const topicName = image.topics.get(topicId)?.name ?? topicId;
       const config = this.#configs.of(image, topicName);
       partition = new Partition({ ref, topicName }, config, hosts.partition);
-      partition.removalEpoch = removalEpochOf(state, nodeId);
+      partition.removalEpoch = possibleRemovalEpochOf(state, nodeId);
       partitions.add(partition);
       if (this.#remover.isLeftOver(state)) this.#removeLog(partition);
     }

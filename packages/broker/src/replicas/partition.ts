@@ -73,7 +73,7 @@ export class Partition implements ReplicaView {
   attachedEpoch = -1;
   /** The partition epoch in which this replica proposed to leave the ISR, or -1. */
   leaveProposedEpoch = -1;
-  /** The leader epoch of this broker's latest known removal from the partition, or -1. */
+  /** The leader epoch of this broker's latest possible removal from the partition, or -1. */
   removalEpoch = -1;
   /** The monotonic time at which a follower may retry a failed load of the producer state. */
   #nextLoadMs = 0;

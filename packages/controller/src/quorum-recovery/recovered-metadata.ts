@@ -70,23 +70,14 @@ export function recoveredRecords(
   const lastBrokerEpoch = Math.max(image.lastBrokerEpoch, found.brokerEpoch) + recoveryEpochGap;
   const nextProducerId = image.nextProducerId + recoveryProducerIdGap;
   return [
-    ...imageToRecords(image).map(withEpochGap).map(withoutRemovals),
+    ...imageToRecords(image).map(withEpochGap),
     ...found.topics.flatMap((topic) => topicRecords(topic, lastBrokerEpoch)),
     { kind: "brokerEpochGiven", v: 1, lastBrokerEpoch },
     { kind: "producerIdsGiven", v: 1, nextProducerId },
   ];
 }
 
-/**
- * The lost metadata may have moved a partition back to a broker that it had left. That broker could
- * now have the only copy, so it must not find a reason to delete it (docs/adr/0050).
- */
-function withoutRemovals(record: MetadataRecord): MetadataRecord {
-  if (record.kind !== "partition") return record;
-  const { removals: _, ...rest } = record;
-  return rest;
-}
-
+/** The epochs in `removals` stay as they are, which shows that they predate the recovery. */
 function withEpochGap(record: MetadataRecord): MetadataRecord {
   if (record.kind !== "partition") return record;
   const { leaderEpoch, partitionEpoch } = record;

@@ -5,6 +5,9 @@ import {
   emptyImage,
   encodeRecords,
   NewerRecordError,
+  partitionOf,
+  possibleRemovalEpochOf,
+  provenRemovalEpochOf,
 } from "@sordini/metadata";
 import { MemoryKeyValueStoreLocation } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
@@ -97,7 +100,7 @@ test("stops reading at corruption and reports how far the log once reached", asy
   expect(salvaged.problems.join()).toMatch(/raft-state-0 is missing.*entry 2 of 3: it is missing/);
 });
 
-test("a recovery discards the removals, so that no broker deletes the only copy", () => {
+test("after a recovery, a removal is remembered but no longer allows a deletion", () => {
   const leadership = { isr: [2], leader: 2, leaderEpoch: 4, partitionEpoch: 4 };
   const removals = [{ brokerId: 1, leaderEpoch: 4 }];
   const { image } = applyBatch(emptyImage, [
@@ -105,8 +108,11 @@ test("a recovery discards the removals, so that no broker deletes the only copy"
     { kind: "partition", v: 1, topicId, partition: 0, replicas: [2], ...leadership, removals },
   ]);
   const after = applyBatch(emptyImage, recoveredRecords(image, { brokerEpoch: 0, topics: [] }));
-  expect(image.topics.get(topicId)?.partitions.get(0)).toMatchObject({ removals });
-  expect(after.image.topics.get(topicId)?.partitions.get(0)).not.toHaveProperty("removals");
+  const states = [image, after.image].flatMap(
+    (each) => partitionOf(each, { topicId, partition: 0 }) ?? [],
+  );
+  expect(states.map((state) => possibleRemovalEpochOf(state, 1))).toEqual([4, 4]);
+  expect(states.map((state) => provenRemovalEpochOf(state, 1))).toEqual([4, -1]);
 });
 
 test("a recovered directory can vote, and all epochs skip a gap", async () => {

@@ -26,8 +26,8 @@ export default {
     },
     {
       file: "packages/broker/src/maintenance/log-remover.ts",
-      fragment: "this.#wasRemovedAfter(state, found.epochs.lastEpoch)",
-      replacement: "this.#wasRemovedAfter(state, -1)",
+      fragment: "found.epochs.lastEpoch < possibleRemovalEpochOf(",
+      replacement: "-1 < possibleRemovalEpochOf(",
     },
   ],
 } satisfies Mutant;
