@@ -144,6 +144,10 @@ export const shutdownNoControllerMsMax = 1_500;
 export const topicCreationsMax = 100;
 /** An admin command counts as this many pending entries, plus one per item that it names. */
 export const commandCost = 20;
+/** How many requests of one operation may query other nodes at a time, one per connection. */
+export const queriesRunningMax = 8;
+/** Such a request counts as this many entries, so that 1,000 of one operation can be queued. */
+export const queryCost = trackedEntriesMax / 1_000;
 
 // Maintenance
 

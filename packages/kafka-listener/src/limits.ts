@@ -31,8 +31,8 @@ export const requestsPerConnectionMax = 64;
 export const drainingConnectionsMax = 1_000;
 /** The partitions in one page of DescribeTopicPartitions. */
 export const describedPartitionsMax = 2_000;
-/** The partitions that one request may list under topic names that are too long to be valid. */
-export const overlongNamePartitionsMax = 64;
+/** The partitions or configs that one request may list under names too long for a topic. */
+export const overlongNameEntriesMax = 64;
 
 /** The fetch sessions that one connection may use at a time. Clients use one. */
 export const fetchSessionsPerConnectionMax = 8;

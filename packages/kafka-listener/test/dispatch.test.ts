@@ -3,7 +3,7 @@ import { type Api, apis, encodeRequest } from "@sordini/wire";
 import { expect, test } from "vitest";
 import { ClosingError } from "../src/connections/closing-error.ts";
 import { dispatch } from "../src/dispatch.ts";
-import { overlongNamePartitionsMax } from "../src/limits.ts";
+import { overlongNameEntriesMax } from "../src/limits.ts";
 
 test("a response that cannot be encoded closes only its connection", async () => {
   const groups = [
@@ -22,7 +22,7 @@ test("a response that cannot be encoded closes only its connection", async () =>
 });
 
 const name = "x".repeat(32_000);
-const indexes = Array.from({ length: overlongNamePartitionsMax + 1 }, (_, index) => index);
+const indexes = Array.from({ length: overlongNameEntriesMax + 1 }, (_, index) => index);
 const partitions = indexes.map(() => ({}));
 
 test.each([
@@ -56,7 +56,13 @@ test.each([
     1,
     { topics: [{ name, partitions }] },
   ],
-])("many partitions of a huge topic name are refused: %s", async (...row) => {
+  [
+    "IncrementalAlterConfigs",
+    apis.incrementalAlterConfigs,
+    1,
+    { resources: [{ resourceName: name, configs: partitions }] },
+  ],
+])("many entries under a huge name are refused: %s", async (...row) => {
   const [, api, apiVersion, request] = row;
   const header = { apiVersion, correlationId: 1, clientId: "" };
   const frame = Buffer.concat(encodeRequest(api as Api, header, request as never)).subarray(4);

@@ -26,7 +26,7 @@ export const planBalance = operation<PlanBalanceRequest, PlanBalanceReply>({
     };
     return permissions.check("describe", clusterResource) ?? { request, amend };
   },
-  cost: "command",
+  cost: "query",
   handle({ drain = [] }, { core, context }) {
     if (drain.length > registeredBrokersMax) {
       const message = `A request can name at most ${registeredBrokersMax} brokers`;

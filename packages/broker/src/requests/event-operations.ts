@@ -34,6 +34,7 @@ export const listEvents = operation<ListEventsRequest, CollectedEvents>({
         nodes,
       }),
     },
+  cost: "query",
   async handle(request, { core }) {
     const types = resolveTypes(request.types);
     if (isFailure<ReadonlySet<EventType>>(types)) return types;

@@ -36,8 +36,9 @@ export interface Operation<Request, Response> {
    * The size of the request or of its response, in entries such as partitions. A large request
    * waits for admission and runs in time slices. Omit it if the work is small, or if the component
    * behind the handler has its own budget. "command" admits the request as an admin command.
+   * "query" is for a read that is expensive for other nodes. Only a few of them run at a time.
    */
-  readonly cost?: ((request: Request, core: BrokerCore) => number) | "command";
+  readonly cost?: ((request: Request, core: BrokerCore) => number) | "command" | "query";
   /** The entries for the audit log, if an administrator can change something with the request. */
   readonly audit?: AuditDescription<Request, Response> | undefined;
   /** Needed only if the partitions of a request are counted, or if it waits on purpose. */

@@ -19,6 +19,7 @@ import {
   type Pause,
   runInTimeSlices,
 } from "../admission/large-requests.ts";
+import { queriesRunningMax, queryCost } from "../limits.ts";
 import { RequestTimer } from "../quotas/request-timer.ts";
 import { aclsNotLoaded, type Authorizer, Permissions } from "./authorizer.ts";
 import { recordChanges, reportingCancellation } from "./audit.ts";
@@ -216,12 +217,28 @@ export class RequestPipeline {
   #admit({ cost }: Row, next: Invoke): Invoke {
     if (cost === undefined) return next;
     if (cost === "command") return this.#admitCommand(next);
+    if (cost === "query") return this.#admitQuery(next);
     return (invocation) => {
       const { request, core, context, onSlice } = invocation;
       const sized = { caller: context.caller.address, entries: cost(request, core), onSlice };
       return runInTimeSlices(this.#largeRequests, sized, ({ pause, releaseSlot }) =>
         next({ ...invocation, pause, releaseSlot }),
       );
+    };
+  }
+
+  /**
+   * A query takes a controller's time, and a stream on the connection that also carries heartbeats
+   * and ISR changes. Each operation has its own queue, so that the events can still be read while
+   * dry runs wait for an active controller.
+   */
+  #admitQuery(next: Invoke): Invoke {
+    const limits = createLargeRequestLimits(this.#core, queriesRunningMax);
+    return (invocation) => {
+      const { context, onSlice } = invocation;
+      const { caller, timeoutMs } = context;
+      const sized = { caller: caller.address, entries: queryCost, withinMs: timeoutMs, onSlice };
+      return runInTimeSlices(limits, sized, ({ pause }) => next({ ...invocation, pause }));
     };
   }
 

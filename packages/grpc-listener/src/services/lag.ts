@@ -1,4 +1,4 @@
-import { isFailure } from "@sordini/base";
+import { isFailure, quoted } from "@sordini/base";
 import {
   type Backlog,
   type BrokerApi,
@@ -7,6 +7,7 @@ import {
   mapInSlices,
   type RequestContext,
 } from "@sordini/broker";
+import { groupResource } from "@sordini/metadata";
 import {
   EncodedMessage,
   type Handlers,
@@ -15,7 +16,7 @@ import {
   sordini,
 } from "@sordini/rpc";
 import { entriesPerStepMax } from "../limits.ts";
-import { orThrow } from "../translate/refuse.ts";
+import { invalidRequest, orThrow } from "../translate/refuse.ts";
 import { failureFields } from "../translate/results.ts";
 import { fetchOffsets } from "./group.ts";
 import { describeGroup } from "./group-admin.ts";
@@ -31,6 +32,7 @@ export function lagHandlers(broker: BrokerApi, listener: string): Handlers<typeo
       describeBacklogs(broker, request, contextOf(origin, request.timeoutMs)),
     async describeGroupProgress({ groupIds }, origin) {
       const context = contextOf(origin, internalTimeoutMs);
+      refuseRepeats(broker, groupIds, context);
       const groups = groupIds.map(async (groupId) => {
         const [description, committed] = await Promise.all([
           describeGroup(broker, groupId, context),
@@ -41,6 +43,15 @@ export function lagHandlers(broker: BrokerApi, listener: string): Handlers<typeo
       return { groups: await Promise.all(groups) };
     },
   };
+}
+
+/** Throws if a group is named twice, because the response would repeat all of its offsets. */
+function refuseRepeats(broker: BrokerApi, groupIds: readonly string[], context: RequestContext) {
+  const repeated = groupIds.find((groupId, index) => groupIds.indexOf(groupId) !== index);
+  if (repeated === undefined) return;
+  // As in other requests, a missing permission takes precedence over invalid input.
+  orThrow(broker.checkPermission(context.caller, "describe", groupResource(repeated)) ?? {});
+  throw invalidRequest(`The request names the group ${quoted(repeated)} more than once`);
 }
 
 async function describeBacklogs(

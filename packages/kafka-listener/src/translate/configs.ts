@@ -8,6 +8,7 @@ import {
 } from "@sordini/metadata";
 import { type CallerContext, denialOf } from "./denials.ts";
 import { outcomeOf } from "./outcome.ts";
+import { checkNameRepeats } from "./topic-names.ts";
 
 /** A config resource as Kafka's protocol encodes it. */
 export interface NumberedResource {
@@ -91,6 +92,10 @@ export async function alterConfigs(
   context: RequestContext & CallerContext & { readonly broker: Pick<BrokerApi, "alterConfigs"> },
 ) {
   const { resources, validateOnly, replacesAll } = alteration;
+  checkNameRepeats(
+    resources.map(({ resourceName, configs }) => ({ name: resourceName, count: configs.length })),
+    "configs",
+  );
   const copies = Map.groupBy(resources, (each) => keyOf(toResource(each)));
   const refusals = resources.map((each) => {
     const isRepeated = copies.get(keyOf(toResource(each)))?.length !== 1;

@@ -1,6 +1,6 @@
 import { MalformedError } from "@sordini/base";
 import { topicNameLengthMax } from "@sordini/metadata";
-import { overlongNamePartitionsMax } from "../limits.ts";
+import { overlongNameEntriesMax } from "../limits.ts";
 
 /** A topic of a request, with the partitions that the request lists for it. */
 export interface ListedTopic {
@@ -8,19 +8,29 @@ export interface ListedTopic {
   readonly partitions: readonly unknown[];
 }
 
-/**
- * Throws MalformedError if a request lists many partitions under names that are too long for a
- * topic. A request sends each name once, but handlers process it once for each partition, so a
- * small request could otherwise cost gigabytes of memory and minutes of work.
- */
+/** Applies `checkNameRepeats` to the partitions of topics. */
 export function checkTopicNameLengths(topics: readonly ListedTopic[]): void {
-  let count = 0;
-  for (const { name, partitions } of topics) {
-    if (name.length > topicNameLengthMax) count += partitions.length;
+  if (topics.every(({ name }) => name.length <= topicNameLengthMax)) return;
+  const names = topics.map(({ name, partitions }) => ({ name, count: partitions.length }));
+  checkNameRepeats(names, "partitions");
+}
+
+/**
+ * Throws MalformedError if a request lists many entries under names that are too long for a topic.
+ * A request sends each name once, but handlers process it once for each entry, so a small request
+ * could otherwise cost gigabytes of memory and minutes of work.
+ */
+export function checkNameRepeats(
+  names: readonly { readonly name: string; readonly count: number }[],
+  entries: "partitions" | "configs",
+): void {
+  let total = 0;
+  for (const { name, count } of names) {
+    if (name.length > topicNameLengthMax) total += count;
   }
-  if (count <= overlongNamePartitionsMax) return;
+  if (total <= overlongNameEntriesMax) return;
   throw new MalformedError(
-    `The request lists ${count} partitions of topics whose names have more than ` +
-      `${topicNameLengthMax} characters; no such topic can exist`,
+    `The request lists ${total} ${entries} under names of more than ${topicNameLengthMax} ` +
+      `characters, but at most ${overlongNameEntriesMax} are allowed`,
   );
 }
