@@ -1,5 +1,12 @@
 import type { NodeId } from "@sordini/base";
-import { type Image, imageToRecords, recoveryEpochGap } from "@sordini/metadata";
+import {
+  type Image,
+  imageToRecords,
+  type MetadataRecord,
+  type PartitionRef,
+  type PartitionState,
+  recoveryEpochGap,
+} from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
 import { TestCluster } from "./cluster.ts";
 import { Mover } from "./moving-cluster.ts";
@@ -20,17 +27,15 @@ describe("a quorum recovery that forgets a move", () => {
     return { cluster, mover, ref, controller: recoverFrom(cluster, salvaged) };
   }
 
-  function recoverFrom({ network }: TestCluster, image: Image): ScriptedController {
-    const controller = new ScriptedController();
-    controller.commit(
-      imageToRecords(image).map((record) => {
-        if (record.kind !== "partition") return record;
-        const leaderEpoch = record.leaderEpoch + recoveryEpochGap;
-        return { ...record, leaderEpoch, partitionEpoch: record.partitionEpoch + recoveryEpochGap };
-      }),
-    );
-    for (const id of network.controllers.keys()) network.controllers.set(id, controller);
-    return controller;
+  function recoverFrom(cluster: TestCluster, image: Image): ScriptedController {
+    const records = imageToRecords(image).map((record) => {
+      if (record.kind !== "partition") return record;
+      const leaderEpoch = record.leaderEpoch + recoveryEpochGap;
+      return { ...record, leaderEpoch, partitionEpoch: record.partitionEpoch + recoveryEpochGap };
+    });
+    const lastBrokerEpoch = image.lastBrokerEpoch + recoveryEpochGap;
+    const jump = { kind: "brokerEpochGiven", v: 1, lastBrokerEpoch } as const;
+    return restartController(cluster, [...records, jump]);
   }
 
   test("does not let the replica that has deleted its log erase the others", async () => {
@@ -87,3 +92,72 @@ test("a replica that only an earlier target wanted does not raise the minimum IS
   await cluster.time.advance(50);
   expect(await cluster.at(1).produce(ref, ["a"])).not.toHaveProperty("error");
 });
+
+test("a new target does not empty a replica that is about to rejoin the ISR", async () => {
+  const cluster = await TestCluster.start([1, 2, 3]);
+  const { controller, time } = cluster;
+  const mover = new Mover(cluster);
+  const ref = await cluster.topic("flights", { replicas: [1] });
+  // The partition leaves so many brokers that it may have forgotten a removal of broker 2.
+  const formerReplicas = Array.from({ length: 16 }, (_, index) => 10 + index);
+  commitChange(cluster, ref, { replicas: [1, ...formerReplicas] });
+  commitChange(cluster, ref, { replicas: [1], leaderEpoch: 1 });
+  await time.advance(50);
+  await mover.fill(ref, 512);
+  mover.setRate(256);
+  cluster.killAndFence(3);
+  mover.start(ref, [2, 3]);
+  await time.until(() => cluster.state(ref).isr.includes(2), 60_000);
+  mover.start(ref, [3]);
+  await time.advance(50);
+
+  // The leader proposes broker 2 again before that broker learns of the new target.
+  controller.pauseMetadata(2);
+  controller.alterPartitions = "hold";
+  commitChange(cluster, ref, { isr: [1] });
+  mover.start(ref, [2, 3]);
+  const { partitionEpoch } = cluster.state(ref);
+  const proposal = () =>
+    controller.proposals.find(({ changes }) => changes[0]?.partitionEpoch === partitionEpoch);
+  await time.until(() => proposal() !== undefined, 60_000);
+  cluster.kill(1);
+  controller.resumeMetadata();
+  await time.advance(50);
+  controller.run(proposal()!);
+  controller.fence(1);
+  await time.advance(50);
+  expect(await cluster.at(2).read(ref)).toHaveLength(16);
+});
+
+test("a partition's high epochs are not mistaken for a quorum recovery", async () => {
+  const cluster = await TestCluster.start([1, 2]);
+  const { controller } = cluster;
+  const ref = await cluster.topic("flights", { replicas: [1, 2] });
+  for (const id of [2, 1]) cluster.killAndFence(id);
+  const epochs = { leaderEpoch: recoveryEpochGap, partitionEpoch: recoveryEpochGap };
+  const records = imageToRecords(controller.image).map((record) =>
+    record.kind === "partition" ? { ...record, ...epochs } : record,
+  );
+  const restarted = restartController(cluster, records);
+  // The operator accepts the loss of broker 1's disk.
+  restarted.run({ kind: "unregisterBroker", brokerId: 1 });
+  cluster.disks.delete(1);
+  await cluster.startBroker(1);
+  await cluster.time.advance(50);
+  expect(await cluster.at(1).produce(ref, ["a"])).not.toHaveProperty("error");
+});
+
+function commitChange(cluster: TestCluster, ref: PartitionRef, change: Partial<PartitionState>) {
+  const { removals: _, ...state } = cluster.state(ref);
+  const partitionEpoch = state.partitionEpoch + 1;
+  cluster.controller.commit([
+    { kind: "partitionReassigned", v: 1, ...state, ...change, partitionEpoch },
+  ]);
+}
+
+function restartController({ network }: TestCluster, records: readonly MetadataRecord[]) {
+  const controller = new ScriptedController();
+  controller.commit(records);
+  for (const id of network.controllers.keys()) network.controllers.set(id, controller);
+  return controller;
+}

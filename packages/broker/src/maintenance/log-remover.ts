@@ -88,9 +88,11 @@ export class LogRemover {
    * has forgotten. The metadata then lists this broker as in sync again. If it led with an empty
    * log, the other replicas would truncate theirs, which may be the only copies.
    */
-  mayHaveDeleted({ replicas, isr, partitionEpoch }: PartitionState): boolean {
-    const predatesRecovery = partitionEpoch >= recoveryEpochGap;
-    return predatesRecovery && replicas.length > 1 && isr.includes(this.#options.nodeId);
+  mayHaveDeleted({ replicas, isr, leaderEpoch }: PartitionState): boolean {
+    const { nodeId, view } = this.#options;
+    // A recovery advances both epochs. Without one, that takes thousands of elections and restarts.
+    const predatesRecovery = Math.min(leaderEpoch, view.image.lastBrokerEpoch) >= recoveryEpochGap;
+    return predatesRecovery && replicas.length > 1 && isr.includes(nodeId);
   }
 
   /** A log with a later epoch belongs to a history that the metadata does not know. */

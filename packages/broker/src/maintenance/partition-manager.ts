@@ -228,13 +228,14 @@ export class PartitionManager {
 
   /**
    * One image can hold both the removal of a replica and its return. The replica then starts again
-   * with an empty log, unless an unclean election has put it into the ISR.
+   * with an empty log, unless an unclean election has put it into the ISR. This never happens
+   * within one leader epoch, in which the leader would still count on the old log.
    */
   #missedRemoval(partition: Partition, state: PartitionState): boolean {
     const { nodeId } = this.#options;
-    const knownEpoch = partition.removalEpoch;
-    partition.removalEpoch = possibleRemovalEpochOf(state, nodeId);
-    return partition.removalEpoch > knownEpoch && !state.isr.includes(nodeId);
+    const { assignedEpoch } = partition;
+    partition.assignedEpoch = state.leaderEpoch;
+    return possibleRemovalEpochOf(state, nodeId) > assignedEpoch && !state.isr.includes(nodeId);
   }
 
   #applyConfigs(deltas: readonly ConfigDelta[]): void {
@@ -264,7 +265,7 @@ export class PartitionManager {
   }
 
   #ensure(state: PartitionState, image: Image): void {
-    const { partitions, hosts, nodeId } = this.#options;
+    const { partitions, hosts } = this.#options;
     let partition = partitions.get(state);
     if (partition === undefined) {
       const { topicId } = state;
@@ -272,7 +273,7 @@ export class PartitionManager {
       const topicName = image.topics.get(topicId)?.name ?? topicId;
       const config = this.#configs.of(image, topicName);
       partition = new Partition({ ref, topicName }, config, hosts.partition);
-      partition.removalEpoch = possibleRemovalEpochOf(state, nodeId);
+      partition.assignedEpoch = state.leaderEpoch;
       partitions.add(partition);
       if (this.#remover.isLeftOver(state)) this.#removeLog(partition);
     }

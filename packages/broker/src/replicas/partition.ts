@@ -73,8 +73,8 @@ export class Partition implements ReplicaView {
   attachedEpoch = -1;
   /** The partition epoch in which this replica proposed to leave the ISR, or -1. */
   leaveProposedEpoch = -1;
-  /** The leader epoch of this broker's latest possible removal from the partition, or -1. */
-  removalEpoch = -1;
+  /** The latest leader epoch in which this broker has seen that it is one of the replicas. */
+  assignedEpoch = -1;
   /** The monotonic time at which a follower may retry a failed load of the producer state. */
   #nextLoadMs = 0;
   #workCount = 0;
