@@ -82,6 +82,13 @@ describe("a move", () => {
     },
   );
 
+  test("O3: is not cancelled in favour of an original replica that is shutting down", () => {
+    const cluster = new Cluster("create t assign=0:0", "move t-0 to=1,2", "shutdown 0");
+    cluster.do("alter 0 t-0 isr=0,1");
+    expect(cluster.do("move t-0")).toContain("INVALID_REPLICA_ASSIGNMENT");
+    expect(cluster.partition().isr).toContain(1);
+  });
+
   test("elects a replica that it is still copying only at an operator's request", () => {
     const cluster = new Cluster("create t assign=0:0 unclean.leader.election.enable=true");
     cluster.do("move t-0 to=1", "fence 0");

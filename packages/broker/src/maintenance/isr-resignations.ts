@@ -35,7 +35,9 @@ export class IsrResignations {
     if (partition.leaveProposedEpoch === partitionEpoch) return;
     partition.leaveProposedEpoch = partitionEpoch;
     const { log, nodeId } = this.#options;
-    log.warn("Removing a corrupt replica from the ISR", { partition: partition.name });
+    log.warn("Removing a replica with a corrupt or missing log from the ISR", {
+      partition: partition.name,
+    });
     const remaining = isr.filter((member) => member !== nodeId);
     const members = remaining.map((member) => ({ nodeId: member, brokerEpoch: -1 }));
     this.#proposeUntilChanged(partition, { leaderEpoch, partitionEpoch, isr: members });

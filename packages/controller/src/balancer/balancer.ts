@@ -193,7 +193,7 @@ export class Balancer {
     if (scope === null || assumptionsOf(monitor.inputFor(scope)) !== assumptionsOf(input))
       return false;
     if (isFailure(await submit({ kind: "setBalancing", enabled: !isRunning }))) return true;
-    // Another run may start before the next step. It has the same premises, but needs its own plan.
+    // Another run may start before the next step, and needs a plan of its own.
     this.#lastPlan = null;
     if (isRunning) log.info("The balancing run has ended", { obstacles: plan.obstacles });
     else log.info("Started a balancing run to fill a broker that has few replicas");

@@ -73,13 +73,13 @@ export function cancelMove(
   const restored = withLeaderInIsr(image, restrictTo(state, original));
   if (restored.isr.length === state.isr.length) return restored;
   const needed = Math.min(minInSyncReplicas(image, state, context), original.length);
-  const hasLeader = restored.leader !== -1;
-  if (hasLeader && restored.isr.length >= needed) return restored;
+  // The ISR may still list a broker that is shutting down or has just been fenced.
+  const available = restored.isr.filter((id) => isLive(image.brokers.get(id)));
+  if (available.length >= needed) return restored;
   if (uncleanAllowed(image, state, context)) {
-    const elected = hasLeader ? restored : electUnclean(image, restored);
+    const elected = available.length > 0 ? restored : electUnclean(image, restored);
     if (elected !== null) return { ...restored, ...elected };
   }
-  const available = restored.isr.filter((id) => isLive(image.brokers.get(id)));
   return failure(
     "INVALID_REPLICA_ASSIGNMENT",
     `Cannot cancel the move: the partition needs ${needed} of its original replicas ` +

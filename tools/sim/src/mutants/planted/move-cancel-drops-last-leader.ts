@@ -22,7 +22,7 @@ export default {
   edits: [
     {
       file: "packages/metadata/src/plan/moves.ts",
-      fragment: "if (hasLeader && restored.isr.length >= needed) return restored;",
+      fragment: "if (available.length >= needed) return restored;",
       replacement: "if (restored.isr.length > 0) return restored;",
     },
   ],
