@@ -56,6 +56,19 @@ describe("a quorum recovery that forgets a move", () => {
     expect(await cluster.at(2).read(ref)).toEqual(["a"]);
   });
 
+  test("keeps the only copy if the operator cancels the move that is now stuck", async () => {
+    const { cluster, mover, ref, controller } = await forgetMove([3]);
+    for (const id of [1, 2, 3]) await cluster.startBroker(id);
+    controller.run({
+      kind: "alterReassignments",
+      partitions: [{ topic: "flights", partition: 0, replicas: null }],
+      allowReplicationFactorChange: true,
+      validateOnly: false,
+    });
+    await cluster.time.advance(500);
+    expect(mover.filesOn(3, ref)).toEqual([expect.stringContaining("-stray/")]);
+  });
+
   test("repeats the move if a replica with the log is the last in the ISR", async () => {
     const { cluster, mover, ref } = await forgetMove([2, 3]);
     for (const id of [1, 3, 2]) await cluster.startBroker(id);

@@ -60,7 +60,8 @@ export class LogRemover {
     const { logs, view, log } = this.#options;
     const state = partitionOf(view.image, id);
     const { endOffset, lastEpoch } = this.#endOf(id);
-    if (state !== undefined && this.#wasRemovedAfter(state, lastEpoch)) {
+    const wasRemoved = state !== undefined && this.#wasRemovedAfter(state, lastEpoch);
+    if (wasRemoved && !mayBeOnlyCopy(state, lastEpoch)) {
       const partition = `${view.topicName(id.topicId)}-${id.partition}`;
       log.info("Deleting a replica that a reassignment has removed", { partition, endOffset });
       await logs.delete(id);
@@ -104,4 +105,13 @@ export class LogRemover {
     const found = this.#options.logs.find(id);
     return { endOffset: found?.logEnd ?? -1, lastEpoch: found?.epochs.lastEpoch ?? -1 };
   }
+}
+
+/**
+ * Returns true if the log predates a quorum recovery and the partition has one in-sync replica.
+ * That replica may have deleted its own log for a move that the recovery has forgotten.
+ */
+function mayBeOnlyCopy({ isr, leaderEpoch }: PartitionState, lastEpoch: Epoch): boolean {
+  const recoveriesBefore = (epoch: Epoch) => Math.trunc(epoch / recoveryEpochGap);
+  return isr.length === 1 && recoveriesBefore(lastEpoch) < recoveriesBefore(leaderEpoch);
 }
