@@ -159,7 +159,7 @@ function createRequestPaths(options: BrokerOptions, shared: Shared, state: Start
     aclSettings: options.aclSettings,
     topicCreator: new TopicCreator({ view, sync, groups, transactions, audit: options.audit }),
     connections: options.connections ?? { count: 0, describe: () => [] },
-    describeDirectories: async () => state.logs()?.describe() ?? [],
+    describeDirectories: async () => state.logs()?.describe(options.timers) ?? [],
   };
 }
 

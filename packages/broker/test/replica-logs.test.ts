@@ -2,7 +2,8 @@ import { crc32c, isFailure, Prng, randomUuid } from "@sordini/base";
 import { emptyImage, topicConfig } from "@sordini/metadata";
 import { openLogDirectory, type PartitionLog } from "@sordini/storage";
 import { MemoryFiles } from "@sordini/storage-testing";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
+import { entriesPerStepMax } from "../src/limits.ts";
 import { logConfigOf, ReplicaLogs } from "../src/maintenance/replica-logs.ts";
 import { batchOf } from "./client.ts";
 import { TestInspector } from "./test-inspector.ts";
@@ -50,4 +51,18 @@ test("a log that is being deleted is not found, and its successor starts empty",
   const next = (await done(time, creating)) as PartitionLog;
   expect([next.logEnd, next.online]).toEqual([0, true]);
   expect(logs.find(id)).toBe(next);
+});
+
+test("the sizes of many logs are read over several event-loop ticks", async () => {
+  const { time, logs } = await opened();
+  const topicId = "AAAAAAAAAAAAAAAAAAAAbA";
+  const ids = Array.from({ length: entriesPerStepMax + 1 }, (_, partition) => ({
+    topicId,
+    partition,
+  }));
+  await done(time, Promise.all(ids.map((id) => logs.create(id, config))));
+  const soon = vi.fn((callback: () => void) => time.soon(callback));
+  const [directory] = await done(time, logs.describe({ soon }));
+  expect(directory?.logs).toHaveLength(ids.length);
+  expect(soon).toHaveBeenCalledOnce();
 });

@@ -6,6 +6,7 @@ import {
   type Failure,
   failure,
   isFailure,
+  type Timers,
 } from "@sordini/base";
 import {
   type QuarantineReason,
@@ -18,11 +19,12 @@ import {
   type Outage,
   type PartitionLog,
   runWithin,
+  yieldToEventLoop,
 } from "@sordini/storage";
 import type { TopicConfig } from "@sordini/metadata";
 import type { DirectoryDescription } from "../api.ts";
 import type { LogOutage } from "../replicas/log-outage.ts";
-import { logCreationsMax } from "../limits.ts";
+import { entriesPerStepMax, logCreationsMax } from "../limits.ts";
 
 /** Opens one log directory and recovers its logs. */
 export type OpenLogDirectory = (events: LogDirectoryEvents) => Promise<LogDirectory | Failure>;
@@ -62,15 +64,21 @@ export class ReplicaLogs {
     return this.#directories.every(({ wasCleanShutdown }) => wasCleanShutdown);
   }
 
-  /** Describes the directories for DescribeLogDirs. */
-  describe(): Promise<readonly DirectoryDescription[]> {
-    const described = this.#directories.map(async (directory) => {
-      const space = await directory.space();
-      const logs = Array.from(directory.logs(), ({ id, sizeBytes }) => ({ ...id, sizeBytes }));
+  /** Describes the directories. It reads the sizes of many logs over several ticks (L10). */
+  async describe(timers: Pick<Timers, "soon">): Promise<readonly DirectoryDescription[]> {
+    const spaces = await Promise.all(this.#directories.map((directory) => directory.space()));
+    const described: DirectoryDescription[] = [];
+    let count = 0;
+    for (const [index, directory] of this.#directories.entries()) {
+      const logs = [];
+      for (const { id, sizeBytes } of Array.from(directory.logs())) {
+        logs.push({ ...id, sizeBytes });
+        if (++count % entriesPerStepMax === 0) await yieldToEventLoop(timers);
+      }
       const { path, online, outage } = directory;
-      return { path, isOnline: online, outage, space, logs };
-    });
-    return Promise.all(described);
+      described.push({ path, isOnline: online, outage, space: spaces[index] ?? null, logs });
+    }
+    return described;
   }
 
   get offlinePaths(): string[] {
