@@ -428,6 +428,51 @@ describe("removed logs", () => {
     expect(segmentPaths(left)).toEqual([]);
   });
 
+  test.each(["rename", "remove"])(
+    "a checkpoint does not forget a deletion whose %s is slow",
+    async (slowKind) => {
+      const { files, world, log } = await withRecords();
+      const other = await createLog(world, logId(1));
+      const isOfLog = (path: string) => path.includes(log.id.topicId);
+      files.onOperation = ({ kind, path }) =>
+        kind === slowKind && isOfLog(path) ? new Promise(() => undefined) : undefined;
+      void world.directory.delete(log.id);
+      await nextTick();
+      appendMany(other, 20, { valueBytes: 1000 }); // These start a checkpoint.
+      await nextTick();
+      const left = files.kill();
+      await openOn(left);
+      expect(left.paths().filter(isOfLog)).toEqual([]);
+    },
+  );
+
+  test.each(["deleted", "damaged"])(
+    "a log stays %s if its removal and the recovery both crash",
+    async (outcome) => {
+      const { files, world, log } = await withRecords();
+      await world.directory.close();
+      files.plant(segmentPaths(files)[0] as string, new Uint8Array(1));
+      const { directory: opened } = await openOn(files);
+      const holdRemovals = (disk: MemoryFiles): void => {
+        disk.onOperation = ({ kind, path }) =>
+          ["rename", "remove"].includes(kind) && path.includes(log.id.topicId)
+            ? new Promise(() => undefined)
+            : undefined;
+      };
+      holdRemovals(files);
+      void (outcome === "deleted" ? opened.delete(log.id) : opened.quarantine(log.id, "damaged"));
+      await nextTick();
+      const recovering = files.kill();
+      holdRemovals(recovering);
+      void openOn(recovering);
+      await nextTick();
+      const left = recovering.kill();
+      await openOn(left);
+      const kept = segmentPaths(left).map((path) => /-(damaged|stray)\//.exec(path)?.[1]);
+      expect(kept).toEqual(outcome === "deleted" ? [] : ["damaged"]);
+    },
+  );
+
   test("an unknown log directory is quarantined instead of being adopted", async () => {
     const { files, world } = await withRecords();
     await world.directory.close();

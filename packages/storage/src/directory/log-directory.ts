@@ -1,7 +1,6 @@
 import {
   assert,
   type BrokerEpoch,
-  Budget,
   type ControllerAddress,
   type DirectoryId,
   type Failure,
@@ -17,7 +16,7 @@ import { inParallel } from "../journal/concurrency.ts";
 import { type CommitEvents, GroupCommit } from "../journal/group-commit.ts";
 import { Journal } from "../journal/journal.ts";
 import { emptyLogState, type LogState } from "../journal/log-state.ts";
-import { concurrentLogJobsMax, lastCheckpointSyncsMax, sealedIndexesMax } from "../limits.ts";
+import { lastCheckpointSyncsMax, sealedIndexesMax } from "../limits.ts";
 import type { LogContents } from "../log/log-contents.ts";
 import { logDirectoryName } from "../log/names.ts";
 import {
@@ -44,11 +43,11 @@ import type {
   RepairReport,
 } from "../types.ts";
 import { LogOperations } from "./log-operations.ts";
+import { DirectoryEntries } from "./directory-entries.ts";
 import { diskSpaceOf } from "./disk-space.ts";
 import { formatVoters, MetaPropertiesWriter } from "./meta-properties.ts";
 import type { Reserve } from "./reserve.ts";
 import type { StartOptions } from "./start-options.ts";
-import { runWithin } from "../ports/run-within.ts";
 
 /** The components that appended batches pass through. */
 interface JournaledParts {
@@ -76,11 +75,8 @@ export class DiskLogDirectory implements LogDirectory {
   /** The logs that became corrupt while open. They serve reads until they are removed. */
   readonly #openCorruptLogs = new Map<PartitionKey, SegmentedLog>();
   readonly #operations = new LogOperations();
-  readonly #removalLimiter = new Budget<null>({ total: concurrentLogJobsMax });
+  readonly #entries: DirectoryEntries;
   readonly #meta: MetaPropertiesWriter;
-  #entrySync: Promise<void> = Promise.resolve();
-  /** The directory sync that starts when the current one ends. */
-  #nextEntrySync: Promise<void> | undefined;
   /**
    * The directory is closed only once. A second, concurrent final checkpoint would find no dirty
    * logs, and would mark outdated log states as those of a clean shutdown (I25).
@@ -122,6 +118,7 @@ export class DiskLogDirectory implements LogDirectory {
       noteDirty: (contents) => this.#checkpointer.noteDirty(contents),
       noteCorrupt: (log, reason) => this.#takeOutOfService(log, reason),
     };
+    this.#entries = new DirectoryEntries(this.#shared);
     this.#meta = new MetaPropertiesWriter(this.#shared, options.meta);
     for (const log of logs) this.#adopt(log, options.config);
   }
@@ -265,13 +262,13 @@ export class DiskLogDirectory implements LogDirectory {
   delete(id: LogId): Promise<void> {
     return this.#remove(id, async () => {
       try {
-        await this.#journalRemoval(id, "delete");
+        await this.#journalRemoval({ kind: "delete", id }, () => this.#entries.renameAsDeleted(id));
       } catch (error) {
         const isFull = error instanceof DirectoryOfflineError && this.outage === "exhausted";
         if (!isFull) throw error;
         return this.#deleteFromFullDisk(id);
       }
-      return this.#removeLogDirectory(id);
+      return this.#entries.removeDeleted(id);
     });
   }
 
@@ -280,8 +277,8 @@ export class DiskLogDirectory implements LogDirectory {
     await this.#remove(id, async () => {
       // The journal will not be replayed into these files, so they must be complete.
       if (this.online) await this.#openLog(id)?.contents.sync();
-      await this.#journalRemoval(id, "quarantine");
-      await renameLogDirectory(this.#shared, { id, name });
+      const rename = () => renameLogDirectory(this.#shared, { id, name });
+      await this.#journalRemoval({ kind: "quarantine", id }, rename);
     });
     return `${this.path}/${name}`;
   }
@@ -345,15 +342,24 @@ export class DiskLogDirectory implements LogDirectory {
     });
   }
 
-  /** Makes the removal of a closed log durable, and closes its files. */
-  async #journalRemoval(id: LogId, kind: "delete" | "quarantine"): Promise<void> {
+  /** Makes the removal of a closed log durable, closes its files and then calls `rename`. */
+  async #journalRemoval(
+    { kind, id }: { readonly kind: "delete" | "quarantine"; readonly id: LogId },
+    rename: () => Promise<void>,
+  ): Promise<void> {
     const log = this.#openLog(id);
+    const ended = Promise.withResolvers<void>();
     await this.#shared.commits.commit({ kind, id }, () => {
       if (log !== undefined) this.#detach(log);
       this.#corrupt.delete(partitionKey(id));
-      this.#checkpointer.forget(id);
+      this.#checkpointer.forget(id, ended.promise);
     });
-    await log?.contents.segments.closeFiles();
+    try {
+      await log?.contents.segments.closeFiles();
+      await rename();
+    } finally {
+      ended.resolve();
+    }
   }
 
   /** Drops the directory's references to a closed log. */
@@ -361,16 +367,6 @@ export class DiskLogDirectory implements LogDirectory {
     this.#logs.delete(partitionKey(log.id));
     this.#openCorruptLogs.delete(partitionKey(log.id));
     this.#checkpointer.forgetChanges(log.contents);
-  }
-
-  #removeLogDirectory(id: LogId): Promise<void> {
-    const { files, directory } = this.#shared;
-    return runWithin(this.#removalLimiter, async () => {
-      // If the disk failed while this job was queued, recovery finishes the removal (I26).
-      if (this.outage === "failed") return;
-      await files.remove(`${directory}/${logDirectoryName(id)}`);
-      await this.#syncEntries();
-    });
   }
 
   /**
@@ -432,7 +428,7 @@ export class DiskLogDirectory implements LogDirectory {
     const name = logDirectoryName(id);
     const { files, directory, commits } = this.#shared;
     await files.makeDirectory(`${directory}/${name}`);
-    await this.#syncEntries();
+    await this.#entries.sync();
     const state = emptyLogState(id, 0);
     const log = this.#newLog(state, config);
     await commits.commit({ kind: "create", id }, () => {
@@ -441,27 +437,6 @@ export class DiskLogDirectory implements LogDirectory {
       this.#checkpointer.noteDirty(log.contents);
     });
     return log;
-  }
-
-  /**
-   * Syncs the data directory. A new log's directory entry must be durable before the journal refers
-   * to it: if the journal or the checkpoint is corrupt, these entries are the only record of which
-   * logs existed (I13). Calls that arrive during a sync share the next one.
-   */
-  #syncEntries(): Promise<void> {
-    this.#nextEntrySync ??= this.#entrySync.then(() => {
-      this.#nextEntrySync = undefined;
-      const { files, directory, commits } = this.#shared;
-      const syncing = files.syncDirectory(directory).catch((error: unknown) => {
-        // A failed sync is never retried (I26).
-        if (error instanceof FileError) commits.goOffline(error);
-        throw error;
-      });
-      // The callers receive the error from `syncing`.
-      this.#entrySync = syncing.catch(() => undefined);
-      return syncing;
-    });
-    return this.#nextEntrySync;
   }
 
   #adopt({ state, synced }: Omit<RecoveredLog, "unsyncedTail">, config: LogConfig): void {

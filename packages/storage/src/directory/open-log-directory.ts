@@ -7,7 +7,12 @@ import { scanJournal, syncLastGroup } from "../journal/journal-scan.ts";
 import { emptyLogState, encodeLogState, type LogState } from "../journal/log-state.ts";
 import { defaultLimits, concurrentLogJobsMax, type StorageLimits } from "../limits.ts";
 import { logDirectoryName, parseLogDirectoryName, segmentPath } from "../log/names.ts";
-import { clearLeftovers, deletedWhileExhausted } from "../log/removed-logs.ts";
+import {
+  clearLeftovers,
+  deletedByName,
+  finishRemovals,
+  type Leftovers,
+} from "../log/removed-logs.ts";
 import { adviceFor } from "../ports/advice.ts";
 import { FileCache } from "../ports/file-cache.ts";
 import {
@@ -160,16 +165,9 @@ async function openLocked(
   await removeOldTailJournals(journalFiles, tailJournalName);
 
   const known = new Set(logs.map(({ state }) => logDirectoryName(state.id)));
-  const unknownLogs = logIdsOf(entries).filter((id) => !known.has(logDirectoryName(id)));
-  await clearLeftovers({ ...ports, directory }, unknownLogs, {
-    deleted: recovered.deleted,
-    wallMs: ports.clock.wallMs(),
-    onQuarantined: (id, path) =>
-      ports.log.warn("Quarantined a log that is in neither checkpoint nor journal", {
-        path,
-        ...id,
-      }),
-  });
+  const remaining = logIdsOf(await ports.files.list(directory));
+  const unknownLogs = remaining.filter((id) => !known.has(logDirectoryName(id)));
+  await clearLeftovers({ ...ports, directory }, unknownLogs, leftoversOf(ports));
   const reserve = await allocateReserve(options, limits);
   return DiskLogDirectory.start({
     ports,
@@ -186,6 +184,14 @@ async function openLocked(
     events: options.events,
     reserve,
   });
+}
+
+function leftoversOf({ clock, log }: Pick<StoragePorts, "clock" | "log">): Leftovers {
+  return {
+    wallMs: clock.wallMs(),
+    onQuarantined: (id, path) =>
+      log.warn("Quarantined a log that is in neither checkpoint nor journal", { path, ...id }),
+  };
 }
 
 /** Allocates the reserve if possible. The directory also works without one. */
@@ -246,8 +252,6 @@ function parentOf(path: string): string {
 interface RecoveredLogs {
   readonly logs: readonly RecoveredLog[];
   readonly wasClean: boolean;
-  /** The logs that the journal records as deleted. */
-  readonly deleted: readonly LogId[];
   /** The reason why `logs` may be incomplete, or null if it is complete. */
   readonly corruption: string | null;
 }
@@ -257,32 +261,34 @@ async function recoverLogs(
   entries: readonly DirectoryEntry[],
 ): Promise<RecoveredLogs> {
   const { files, directory, log } = context;
-  const defaults = { deleted: [], corruption: null };
   const checkpoint = await readCheckpoint(files, directory);
   if ("corruption" in checkpoint) {
     const { corruption } = checkpoint;
     const reason = `${corruption}, so it is unknown which records were durable`;
-    return { ...defaults, logs: allLogsCorrupt(entries, reason), wasClean: false, corruption };
+    return { logs: allLogsCorrupt(entries, reason), wasClean: false, corruption };
   }
-  const removed = new Set(deletedWhileExhausted(entries).map(logDirectoryName));
+  const removed = new Set(deletedByName(entries).map(logDirectoryName));
   if (checkpoint.isClean) {
     const logs: RecoveredLog[] = [];
     for (const state of checkpoint.logs) {
       if (!removed.has(logDirectoryName(state.id)))
         logs.push(fullySynced(await checkSizes(context, state)));
     }
-    return { ...defaults, logs, wasClean: true };
+    return { logs, wasClean: true, corruption: null };
   }
   const journalFiles = { files, directory, fileCount: limits.journalFileCount };
   const { groups, corruption } = await scanJournal(journalFiles, checkpoint);
   const planned = planRecovery(checkpoint, groups);
-  const { deleted } = planned;
   const plans = planned.logs.filter(({ id }) => !removed.has(logDirectoryName(id)));
   log.info("Recovering logs", { logs: plans.length, groups: groups.length });
   if (corruption !== null) {
-    return { ...defaults, logs: allLogsCorrupt(entries, corruption), wasClean: false, corruption };
+    return { logs: allLogsCorrupt(entries, corruption), wasClean: false, corruption };
   }
   await syncLastGroup(files, groups);
+  const unfinished = planned.removals.filter(({ id }) =>
+    context.subdirectories.has(logDirectoryName(id)),
+  );
+  await finishRemovals(context, unfinished, leftoversOf(context));
   const logs: RecoveredLog[] = [];
   // On a nearly full disk, logs are synced instead of journaled again, which needs no extra space.
   const spareBytes = (await files.freeBytes(directory)) / 4;
@@ -290,7 +296,7 @@ async function recoverLogs(
   await inParallel(plans.values(), concurrentLogJobsMax, async (plan) => {
     logs.push(await recoverLog(context, plan, budget));
   });
-  return { logs, wasClean: false, deleted, corruption };
+  return { logs, wasClean: false, corruption };
 }
 
 /** Marks every log that has a directory as corrupt. It is used when no log state can be trusted. */

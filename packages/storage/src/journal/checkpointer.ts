@@ -1,5 +1,6 @@
 import { type PartitionKey, partitionKey } from "@sordini/base";
 import { checkpointSyncsMax, lastCheckpointSyncsMax } from "../limits.ts";
+import { JobSet } from "../ports/job-set.ts";
 import { yieldToEventLoop } from "../ports/event-loop.ts";
 import { FileError } from "../ports/files.ts";
 import type { StoragePorts } from "../ports/storage-ports.ts";
@@ -31,6 +32,8 @@ export class Checkpointer {
   #dirty = new Set<CommittedLog>();
   /** The states that the running checkpoint will record once their logs are synced. */
   #captured = new Map<CommittedLog, LogState>();
+  /** The renames of removed logs' directories that are still in progress. */
+  readonly #renames = new JobSet();
   #running: Promise<void> | undefined;
 
   constructor(options: {
@@ -66,8 +69,12 @@ export class Checkpointer {
     this.#dirty.add(log);
   }
 
-  /** Leaves a removed log out of the checkpoints that are written from now on. */
-  forget(id: LogId): void {
+  /**
+   * Leaves a removed log out of the checkpoints that are written from now on. They wait until its
+   * directory has been `renamed`, because until then only the journal says what must become of it.
+   */
+  forget(id: LogId, renamed: Promise<void>): void {
+    void this.#renames.add(renamed);
     this.#states.delete(partitionKey(id));
   }
 
@@ -120,6 +127,7 @@ export class Checkpointer {
         if (shouldYield(index++)) await yieldToEventLoop(this.#ports.timers);
       }
       captured.clear();
+      await this.#renames.currentEnded();
       const bounds = { salt: this.#salt, firstGroup, durableGroup: this.#journal.lastNumber };
       await writeCheckpoint(
         { ...this.#ports, directory: this.#directory },

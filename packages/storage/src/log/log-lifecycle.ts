@@ -1,6 +1,6 @@
 import { LogClosedError, LogCorruptError } from "../errors.ts";
 import { FileError } from "../ports/files.ts";
-import { JobSet } from "./job-set.ts";
+import { JobSet } from "../ports/job-set.ts";
 
 /**
  * - `open`: the log accepts every job.

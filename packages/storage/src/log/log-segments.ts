@@ -3,7 +3,7 @@ import { allEndedOrThrow } from "../journal/concurrency.ts";
 import type { LogState, SegmentState } from "../journal/log-state.ts";
 import { segmentOffsetsLimit } from "../limits.ts";
 import type { RecordSet, LogConfig } from "../types.ts";
-import { JobSet } from "./job-set.ts";
+import { JobSet } from "../ports/job-set.ts";
 import { Segment, type SharedBySegments } from "./segment.ts";
 
 /** The log that the segments belong to. */

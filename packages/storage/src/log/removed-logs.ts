@@ -1,4 +1,4 @@
-import { type Millis, type PartitionKey, partitionKey } from "@sordini/base";
+import type { Millis } from "@sordini/base";
 import { type DirectoryEntry, FileError, type Files } from "../ports/files.ts";
 import type { QuarantineReason, LogId } from "../types.ts";
 import { logDirectoryName, parseLogDirectoryName } from "./names.ts";
@@ -9,7 +9,7 @@ import { logDirectoryName, parseLogDirectoryName } from "./names.ts";
 
 const deletedSuffix = "-delete";
 
-/** Returns the directory name that records a deletion while the journal cannot be written. */
+/** Returns the directory name that records a deletion until the files are gone. */
 export function deletedName(id: LogId): string {
   return `${logDirectoryName(id)}${deletedSuffix}`;
 }
@@ -33,20 +33,36 @@ export function repairDirectoryName(id: LogId): string {
   return `${logDirectoryName(id)}.mended`;
 }
 
-/** Returns the logs whose deletion is recorded only by a directory name, and not in the journal. */
-export function deletedWhileExhausted(entries: readonly DirectoryEntry[]): LogId[] {
+/** Returns the logs whose deletion is recorded by a directory name, and maybe nowhere else. */
+export function deletedByName(entries: readonly DirectoryEntry[]): LogId[] {
   return entries.flatMap(({ name, isDirectory }) => {
     if (!isDirectory || !name.endsWith(deletedSuffix)) return [];
     return parseLogDirectoryName(name.slice(0, -deletedSuffix.length)) ?? [];
   });
 }
 
+interface DataDirectory {
+  readonly files: Files;
+  readonly directory: string;
+}
+
+interface Rename {
+  readonly id: LogId;
+  readonly name: string;
+}
+
 /**
  * Durably renames a log's directory. If that is missing, it creates an empty one with the new name.
  */
-export async function renameLogDirectory(
-  { files, directory }: { readonly files: Files; readonly directory: string },
-  { id, name }: { readonly id: LogId; readonly name: string },
+export async function renameLogDirectory(place: DataDirectory, rename: Rename): Promise<void> {
+  await renameUnsynced(place, rename);
+  await place.files.syncDirectory(place.directory);
+}
+
+/** Like `renameLogDirectory`, but the caller syncs the data directory. */
+export async function renameUnsynced(
+  { files, directory }: DataDirectory,
+  { id, name }: Rename,
 ): Promise<void> {
   const from = `${directory}/${logDirectoryName(id)}`;
   const to = `${directory}/${name}`;
@@ -57,7 +73,6 @@ export async function renameLogDirectory(
     if (!isGone) throw error;
     await files.makeDirectory(to); // A missing directory may be the very reason for the quarantine.
   }
-  await files.syncDirectory(directory);
 }
 
 /** Removes the contents of a directory, but not the directory itself. */
@@ -65,11 +80,35 @@ export async function removeContent(files: Files, path: string): Promise<void> {
   for (const { name } of await files.list(path)) await files.remove(`${path}/${name}`);
 }
 
+/** A removal that the journal records. The log was deleted, or was quarantined for this reason. */
+export interface JournaledRemoval {
+  readonly id: LogId;
+  readonly outcome: "deleted" | QuarantineReason;
+}
+
+/**
+ * Finishes the removals that a crash has interrupted. It must run before the new checkpoint is
+ * written, because that discards the journal's entries. The caller syncs the data directory.
+ */
+export async function finishRemovals(
+  { files, directory }: DataDirectory,
+  removals: readonly JournaledRemoval[],
+  { wallMs, onQuarantined }: Leftovers,
+): Promise<void> {
+  for (const { id, outcome } of removals) {
+    const path = `${directory}/${logDirectoryName(id)}`;
+    if (outcome === "deleted" || (await files.list(path)).length === 0) await files.remove(path);
+    else {
+      const name = quarantineName(id, { reason: outcome, atMs: wallMs });
+      await renameLogDirectory({ files, directory }, { id, name });
+      onQuarantined(id, `${directory}/${name}`);
+    }
+  }
+}
+
 export interface Leftovers {
-  /** The logs that the journal records as deleted. */
-  readonly deleted: readonly LogId[];
   readonly wallMs: Millis;
-  /** Called for each unknown log directory after it has been quarantined. */
+  /** Called for each log directory after it has been quarantined. */
   readonly onQuarantined: (id: LogId, path: string) => void;
 }
 
@@ -79,23 +118,14 @@ export interface Leftovers {
  * durable, because a directory name may be the only record of a deletion until then.
  */
 export async function clearLeftovers(
-  { files, directory }: { readonly files: Files; readonly directory: string },
+  { files, directory }: DataDirectory,
   unknownLogs: readonly LogId[],
-  { deleted, wallMs, onQuarantined }: Leftovers,
+  leftovers: Leftovers,
 ): Promise<void> {
-  const deletedKeys = new Set<PartitionKey>(deleted.map(partitionKey));
-  for (const id of deletedWhileExhausted(await files.list(directory))) {
+  for (const id of deletedByName(await files.list(directory))) {
     await files.remove(`${directory}/${deletedName(id)}`);
   }
-  for (const id of unknownLogs) {
-    const path = `${directory}/${logDirectoryName(id)}`;
-    const isEmpty = (await files.list(path)).length === 0;
-    if (isEmpty || deletedKeys.has(partitionKey(id))) await files.remove(path);
-    else {
-      const name = quarantineName(id, { reason: "stray", atMs: wallMs });
-      await renameLogDirectory({ files, directory }, { id, name });
-      onQuarantined(id, `${directory}/${name}`);
-    }
-  }
+  const strays = unknownLogs.map((id) => ({ id, outcome: "stray" as const }));
+  await finishRemovals({ files, directory }, strays, leftovers);
   await files.syncDirectory(directory);
 }

@@ -4,7 +4,8 @@ import type { Checkpoint } from "../journal/checkpoint.ts";
 import type { ReadEntry } from "../journal/journal-format.ts";
 import type { ScannedGroup } from "../journal/journal-scan.ts";
 import { emptyLogState, type PendingTruncation, type LogState } from "../journal/log-state.ts";
-import type { LogId } from "../types.ts";
+import type { JournaledRemoval } from "../log/removed-logs.ts";
+import type { LogId, QuarantineReason } from "../types.ts";
 
 // Combines the checkpoint and the journal into a plan for each log, which log-recovery.ts carries
 // out. The plan does not depend on the segment files, so a crash during recovery cannot change it.
@@ -42,8 +43,8 @@ type Draft = { -readonly [K in keyof LogPlan]: LogPlan[K] } & {
 export interface RecoveryPlan {
   /** The plans for the logs that exist after the last entry. */
   readonly logs: readonly LogPlan[];
-  /** The deleted logs, whose files may still have to be removed. */
-  readonly deleted: readonly LogId[];
+  /** The removed logs, whose directories may still have to be deleted or renamed. */
+  readonly removals: readonly JournaledRemoval[];
 }
 
 export function planRecovery(
@@ -52,24 +53,28 @@ export function planRecovery(
 ): RecoveryPlan {
   const drafts = new Map<PartitionKey, Draft>();
   for (const state of logs) drafts.set(partitionKey(state.id), draftFrom(state));
+  const removals = new Map<PartitionKey, JournaledRemoval>();
   for (const [index, group] of groups.entries()) {
     const isSurelyDurable = index < groups.length - 1 || group.number <= durableGroup;
-    for (const entry of group.entries) apply(drafts, { group, entry, isSurelyDurable });
+    for (const entry of group.entries) {
+      const { kind, id } = entry;
+      if (kind === "delete" || kind === "quarantine") {
+        const key = partitionKey(id);
+        removals.set(key, {
+          id,
+          outcome: kind === "delete" ? "deleted" : quarantineReasonOf(drafts.get(key)),
+        });
+      }
+      apply(drafts, { group, entry, isSurelyDurable });
+    }
   }
-  const entries = groups.flatMap((group) => group.entries);
-  return { logs: [...drafts.values()], deleted: deletedBy(entries, drafts) };
+  for (const key of drafts.keys()) removals.delete(key);
+  return { logs: [...drafts.values()], removals: [...removals.values()] };
 }
 
-function deletedBy(
-  entries: readonly ReadEntry[],
-  drafts: ReadonlyMap<PartitionKey, Draft>,
-): LogId[] {
-  const deleted = new Map<PartitionKey, LogId>();
-  for (const { kind, id } of entries) {
-    if (kind === "delete") deleted.set(partitionKey(id), id);
-    else if (kind === "quarantine") deleted.delete(partitionKey(id));
-  }
-  return [...deleted.values()].filter((id) => !drafts.has(partitionKey(id)));
+/** The journal does not record why a log was quarantined, but it does record corruption. */
+function quarantineReasonOf(draft: Draft | undefined): QuarantineReason {
+  return draft === undefined || draft.state.corruption === null ? "stray" : "damaged";
 }
 
 function draftFrom(state: LogState): Draft {
