@@ -56,6 +56,7 @@ class Direction {
 
 /** A simulated TCP connection. Each direction is ordered, and both break together. */
 export class Connection {
+  readonly id: number;
   readonly #network: ConnectionHost;
   readonly #options: ConnectOptions;
   readonly #directions = { client: new Direction(), server: new Direction() };
@@ -63,7 +64,8 @@ export class Connection {
   #state: "opening" | "open" | "gone" = "opening";
   readonly #notified = new Set<Side>();
 
-  constructor(network: ConnectionHost, options: ConnectOptions) {
+  constructor(network: ConnectionHost, options: ConnectOptions, id: number) {
+    this.id = id;
     this.#network = network;
     this.#options = options;
   }

@@ -35,6 +35,8 @@ export interface Link {
 }
 
 export interface LinkConnection {
+  /** Unique in its network, and the same in every run of a seed. */
+  readonly id: number;
   /** Runs `callback` on the given side, after everything that was sent there before. */
   deliver(to: Side, callback: () => void): void;
   /** Returns the number of messages in flight to the given side. */
@@ -124,12 +126,6 @@ interface ClientEnd {
   fail(error: CallError): void;
 }
 
-/**
- * Numbers the connections across all runs. Groups write their members' addresses to a log, so
- * addresses have a fixed length. Otherwise earlier runs would affect when a checkpoint is due.
- */
-let wireCount = 0;
-
 /** One connection of the link, with its calls. */
 class Wire {
   readonly #options: InMemoryTransportOptions;
@@ -144,7 +140,6 @@ class Wire {
 
   constructor(address: Address, options: InMemoryTransportOptions, onGone: () => void) {
     this.#address = address;
-    this.peer = `wire ${String(++wireCount).padStart(10, "0")}`;
     this.#options = options;
     this.#onGone = onGone;
     this.#connection = options.link.connect({
@@ -154,6 +149,7 @@ class Wire {
         else this.#failAll(new CallError(wasOpen ? "broken" : "unreachable", reason));
       },
     });
+    this.peer = `wire ${String(this.#connection.id).padStart(10, "0")}`;
   }
 
   /** The server. Only use it on the server's side. */

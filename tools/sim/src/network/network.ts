@@ -52,6 +52,7 @@ export class Network implements ConnectionHost {
   readonly #blocked = new Set<LinkKey>();
   readonly #late = new Map<LinkKey, LinkDelay>();
   readonly #chances = new Map<LinkKey, Chance>();
+  #connectionCount = 0;
 
   constructor(
     world: World,
@@ -63,7 +64,7 @@ export class Network implements ConnectionHost {
   }
 
   connect(options: ConnectOptions): Connection {
-    const connection = new Connection(this, options);
+    const connection = new Connection(this, options, ++this.#connectionCount);
     this.#connections.add(connection);
     connection.open();
     return connection;

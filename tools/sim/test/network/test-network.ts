@@ -9,6 +9,7 @@ type OnBroken = Parameters<Link["connect"]>[0]["onBroken"];
 export class TestNetwork {
   readonly time: VirtualTime;
   latencyMs: Millis = 1;
+  connectionCount = 0;
   readonly servers = new Map<number, InMemoryServer>();
   /** Messages to and from these ports are held. */
   readonly blocked = new Set<number>();
@@ -47,6 +48,7 @@ export class TestNetwork {
 }
 
 class TestConnection implements LinkConnection {
+  readonly id: number;
   readonly port: number;
   readonly #network: TestNetwork;
   readonly #onBroken: OnBroken;
@@ -56,6 +58,7 @@ class TestConnection implements LinkConnection {
   isGone = false;
 
   constructor(network: TestNetwork, port: number, onBroken: OnBroken) {
+    this.id = ++network.connectionCount;
     this.port = port;
     this.#network = network;
     this.#onBroken = onBroken;
