@@ -194,6 +194,9 @@ async function compareReplicas(partitions: readonly ReplicaView[]): Promise<void
       throw new InvariantViolation("I20", `${name}: replicas differ in the epoch of ${offset}`);
     }
     if (found === expected && found !== null) continue;
+    // A record that was committed during the comparison may have superseded one in the range.
+    const hasGrown = open.every(({ partition }) => partition.replica.highWatermark > to);
+    if (isCompacted && hasGrown) return compareReplicas(partitions);
     const text = `${name}: two replicas differ between ${from} and ${to}`;
     throw new InvariantViolation("I20", `${text} (${expected}, ${found})`);
   }

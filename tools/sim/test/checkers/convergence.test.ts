@@ -1,5 +1,6 @@
-import { EpochHistory, type NodeId } from "@sordini/base";
+import { crc32c, EpochHistory, type NodeId } from "@sordini/base";
 import { emptyImage, type Image, type MetadataRecord, replay } from "@sordini/metadata";
+import { BatchBuilder } from "@sordini/records";
 import { describe, expect, test } from "vitest";
 import type { ClusterView, NodeView } from "../../src/checkers/cluster-view.ts";
 import { checkLogsAgree, findDivergence } from "../../src/checkers/convergence.ts";
@@ -29,13 +30,14 @@ class TestNode {
     logEnd: 4,
     durableEnd: 4,
     epochs: new EpochHistory([{ epoch: 2, start: 0 }]),
-    config: { compaction: null },
+    config: { compaction: null as object | null },
     /** Each record is one byte. */
     bytes: Uint8Array.of(1, 2, 3, 4),
     bytesPerRead: 4,
     read({ offset, end }: { readonly offset: number; readonly end: number }) {
       const nextOffset = Math.min(end, offset + this.bytesPerRead);
-      return { recordSets: [this.bytes.slice(offset, nextOffset)], nextOffset };
+      const recordSets: Uint8Array[] = [this.bytes.slice(offset, nextOffset)];
+      return { recordSets, nextOffset };
     },
   };
 
@@ -160,6 +162,31 @@ describe("checkLogsAgree", () => {
     cluster.node(2).log.bytes = Uint8Array.of(1, 2, 9, 4);
     cluster.node(2).replica.highWatermark = 2;
     await expect(checkLogsAgree(cluster)).resolves.toBeUndefined();
+  });
+
+  test("I20: compares a compacted log again if a commit may have changed it", async () => {
+    const cluster = new TestCluster();
+    const builder = new BatchBuilder({ bytesMax: 100 });
+    builder.append({ key: "key", value: "value" }, 0);
+    const batch = builder.build({ crc32c });
+    const reading = (recordSets: Uint8Array[]) => {
+      return ({ end }: { readonly end: number }) => ({ recordSets, nextOffset: end });
+    };
+    for (const { log, replica } of cluster.running) {
+      log.config.compaction = {};
+      log.read = reading([batch]);
+      replica.highWatermark = 3;
+    }
+    const { log } = cluster.node(2);
+    log.read = (range) => {
+      log.read = reading([batch]);
+      for (const { replica } of cluster.running) replica.highWatermark = 4;
+      return reading([])(range);
+    };
+    await expect(checkLogsAgree(cluster)).resolves.toBeUndefined();
+
+    log.read = reading([]);
+    await expect(checkLogsAgree(cluster)).rejects.toMatchObject({ invariant: "I20" });
   });
 
   test("I20: reports logs with different epochs", async () => {
