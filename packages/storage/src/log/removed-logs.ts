@@ -54,9 +54,9 @@ interface Rename {
 /**
  * Durably renames a log's directory. If that is missing, it creates an empty one with the new name.
  */
-export async function renameLogDirectory(place: DataDirectory, rename: Rename): Promise<void> {
-  await renameUnsynced(place, rename);
-  await place.files.syncDirectory(place.directory);
+export async function renameLogDirectory(data: DataDirectory, rename: Rename): Promise<void> {
+  await renameUnsynced(data, rename);
+  await data.files.syncDirectory(data.directory);
 }
 
 /** Like `renameLogDirectory`, but the caller syncs the data directory. */
