@@ -180,8 +180,9 @@ async function compareReplicas(partitions: readonly ReplicaView[]): Promise<void
   if (first === undefined) return;
   const from = Math.max(...open.map(({ log }) => log.logStart));
   const to = Math.min(...open.map(({ replica }) => replica.highWatermark));
-  // Retention or a truncation may change a log during the comparison, which must then restart.
-  const hasMoved = () => open.some((it) => it.partition.isBusy || it.log.logStart > from);
+  // Retention, a truncation or a move may change a log, and the comparison must then restart.
+  const hasMoved = () =>
+    open.some(({ partition, log }) => partition.isBusy || !log.online || log.logStart > from);
   const isCompacted = first.log.config.compaction !== null;
   const digest = isCompacted ? lastValuesOf : digestOf;
   const expected = await digest(first.log, { from, to });

@@ -1,5 +1,5 @@
 import type { Offset } from "@sordini/base";
-import type { PartitionLog } from "@sordini/storage";
+import { LogClosedError, type PartitionLog } from "@sordini/storage";
 
 export interface OffsetRange {
   readonly from: Offset;
@@ -10,9 +10,21 @@ const readBytes = 1_048_576;
 
 /**
  * Returns the batches in the range, or null if the log lacks a part of it. That happens when
- * retention or a truncation removes batches during the read.
+ * retention or a truncation removes batches during the read, or when a move removes the replica.
  */
 export async function readRecordSets(
+  log: PartitionLog,
+  range: OffsetRange,
+): Promise<Uint8Array[] | null> {
+  try {
+    return await readWhileOpen(log, range);
+  } catch (error) {
+    if (error instanceof LogClosedError) return null;
+    throw error;
+  }
+}
+
+async function readWhileOpen(
   log: PartitionLog,
   { from, to }: OffsetRange,
 ): Promise<Uint8Array[] | null> {

@@ -1,6 +1,7 @@
 import { crc32c, EpochHistory, type NodeId } from "@sordini/base";
 import { emptyImage, type Image, type MetadataRecord, replay } from "@sordini/metadata";
 import { BatchBuilder } from "@sordini/records";
+import { LogClosedError } from "@sordini/storage";
 import { describe, expect, test } from "vitest";
 import type { ClusterView, NodeView } from "../../src/checkers/cluster-view.ts";
 import { checkLogsAgree, findDivergence } from "../../src/checkers/convergence.ts";
@@ -187,6 +188,16 @@ describe("checkLogsAgree", () => {
 
     log.read = reading([]);
     await expect(checkLogsAgree(cluster)).rejects.toMatchObject({ invariant: "I20" });
+  });
+
+  test("I20: skips a replica that a move removes during the comparison", async () => {
+    const cluster = new TestCluster();
+    const { log } = cluster.node(2);
+    log.read = () => {
+      log.online = false;
+      throw new LogClosedError("orders-0");
+    };
+    await expect(checkLogsAgree(cluster)).resolves.toBeUndefined();
   });
 
   test("I20: reports logs with different epochs", async () => {
