@@ -45,6 +45,8 @@ export interface CompletedRequest {
   readonly caller: Caller;
   /** Includes the wait for admission, but not the time that a fetch waits for new records. */
   readonly durationMs: Millis;
+  /** The whole time since the request arrived, including a wait for new records. */
+  readonly elapsedMs: Millis;
   /** The error of the request as a whole. It is null if only individual items failed. */
   readonly error: ErrorName | null;
 }
@@ -133,16 +135,19 @@ export class RequestPipeline {
     const onPartition: Measurement["onPartition"] = (outcome) =>
       observer.onPartition?.(operation, outcome);
     return async (invocation) => {
-      let startMs = clock.monotonicMs();
+      const arrivedMs = clock.monotonicMs();
+      let startMs = arrivedMs;
       const restart = (): void => {
         startMs = clock.monotonicMs();
       };
       const decision = measure?.(invocation.request, { restart, onPartition }) ?? null;
       const response = await applyDecision(decision, invocation, next);
+      const endMs = clock.monotonicMs();
       observer.onCompleted({
         operation,
         caller: invocation.context.caller,
-        durationMs: clock.monotonicMs() - startMs,
+        durationMs: endMs - startMs,
+        elapsedMs: endMs - arrivedMs,
         error: isFailure(response) ? response.error : null,
       });
       return response;

@@ -82,13 +82,13 @@ export class BrokerWatch {
       this.#fail("I52", `"${denial}" was denied despite its ACLs`);
   }
 
-  onCompleted({ operation, caller, error, durationMs }: CompletedRequest): void {
+  onCompleted({ operation, caller, error, elapsedMs }: CompletedRequest): void {
     if (caller.principal === anonymousPrincipal && error?.endsWith("AUTHORIZATION_FAILED")) {
       this.#fail("I52", `${operation} of an anonymous client failed with ${error}`);
     }
     const access = this.parkedFetches.get(caller.address);
     // The factor covers a clock that runs fast.
-    if (access === undefined || operation !== "fetch" || durationMs < 2 * revocationMsMax) return;
+    if (access === undefined || operation !== "fetch" || elapsedMs < 2 * revocationMsMax) return;
     if (this.#hasLongDenied(access)) {
       this.#fail("I51", `a fetch stayed parked after "${accessKey(access)}" was revoked`);
     }
