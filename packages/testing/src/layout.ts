@@ -24,7 +24,7 @@ export interface ListenerLayout {
 export interface LayoutOptions {
   /** The client port of node 1, or undefined for free ports. */
   readonly firstPort: number | undefined;
-  /** As in the options of the cluster. */
+  /** Whether the nodes have an HTTP listener, and optionally the HTTP port of node 1. */
   readonly http: boolean | { readonly port: number };
   readonly hasProxy: boolean;
   readonly isSecure: boolean;

@@ -40,7 +40,7 @@ export const alterReplicationFactor: AdminCommandDefinition<
   AlterReplicationFactorReply
 > = {
   fields: { topic: text, replicationFactor: int32, validateOnly: boolean },
-  // The reply describes the topic's partitions.
+  // Describe on the topic is needed too, because the reply lists the replicas of its partitions.
   authorize: ({ topic }, permissions) =>
     permissions.check("alter", clusterResource) ??
     permissions.check("describe", topicResource(topic)),

@@ -40,7 +40,7 @@ export class HttpListener {
   readonly #acceptors: Acceptor[] = [];
   #tls: ListenerTls | null = null;
   #phase: NodePhase = { kind: "starting" };
-  /** The audit log belongs to the node. Until one has started, no credentials grant anything. */
+  /** Forwards to the running node's audit log. Without a running node, no login can succeed. */
   readonly #audit: AuditSink = {
     record: (event) => {
       if (this.#phase.kind === "running") this.#phase.node.audit.record(event);

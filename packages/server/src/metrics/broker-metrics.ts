@@ -51,7 +51,7 @@ export class BrokerMetrics {
     });
   }
 
-  /** Resolves to the groups that this broker coordinates. The writers below need them. */
+  /** Resolves to the committed offsets of the groups that this broker coordinates. */
   reportGroups(): Promise<GroupReport> {
     return this.#options.broker.statistics.reportGroups();
   }
