@@ -10,7 +10,7 @@ export default {
       fragment: "baseOffset), this.#context.clock.monotonicMs()",
       replacement:
         "baseOffset), this.#context.clock.monotonicMs() - " +
-        "this.#context.clock.wallMs() + header.maxTimestamp",
+        "this.#context.clock.wallMs() + batch.header.maxTimestamp",
     },
   ],
 } satisfies Mutant;
