@@ -246,7 +246,7 @@ describe("imports", () => {
       "packages/client/src/index.ts:2: client imports node:net: " +
         "only the edge of the system opens sockets",
       "packages/raft/src/index.ts:2: raft imports level: " +
-        "only the composition root picks the key-value store; take the KeyValueStore port",
+        "only the server and Streams open a key-value store; take the KeyValueStore port",
     ]);
     check(imports.coresImportNoLibrary, files, [
       "packages/raft/src/index.ts:1: imports node:fs; take a port instead",

@@ -84,6 +84,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   registry: { purity: "edge", imports: ["base", "client", "schemas"] },
   console: { purity: "edge", imports: ["base", "records", "compression", "client", "schemas"] },
+  streams: { purity: "edge", imports: ["base", "client"] },
   testing: { purity: "edge", imports: ["server", "client", "security"] },
   cli: {
     purity: "edge",
@@ -148,7 +149,7 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
 };
 
 /** An example may import only what users can install. */
-export const exampleImports: readonly string[] = ["client"];
+export const exampleImports: readonly string[] = ["client", "streams"];
 
 /** Any test may use the in-memory implementations of the storage ports. */
 export const testImports: readonly string[] = ["storage-testing"];
@@ -178,8 +179,8 @@ export const confinements: readonly Confinement[] = [
   },
   {
     module: /^(level|classic-level|abstract-level)$/,
-    only: ["server"],
-    reason: "only the composition root picks the key-value store; take the KeyValueStore port",
+    only: ["server", "streams"],
+    reason: "only the server and Streams open a key-value store; take the KeyValueStore port",
   },
   {
     module: /^@prometheus-io\//,
@@ -193,7 +194,7 @@ export const confinements: readonly Confinement[] = [
   },
   {
     module: /^node:(net|tls)$/,
-    only: [...processOwners, "security", "rpc"],
+    only: [...processOwners, "security", "rpc", "streams"],
     reason: "only the edge of the system opens sockets",
   },
   {

@@ -1,0 +1,70 @@
+import type { DropReason } from "../types/app.ts";
+import type { Meta } from "../types/stream.ts";
+
+/** A record on its way through the operators of a task. */
+export interface Message {
+  readonly key: unknown;
+  readonly value: unknown;
+  /** Callbacks receive this object. After a windowed aggregation, it is a `WindowMeta`. */
+  readonly meta: Meta;
+}
+
+/**
+ * One step of a task. An operator is synchronous and keeps all of its state in its store, so the
+ * task can undo a record that fails, and a restored task continues exactly where it stopped.
+ */
+export interface Operator {
+  /** Handles a message from the node at position `input` of the node's `inputs`. */
+  process(message: Message, input: number): void;
+  readonly schedule?: Schedule;
+}
+
+/**
+ * Handles the store's entries whose keys were made by `scheduledKey`. An entry is due once the
+ * store's time reaches `atMs + delayMs`. Between two input records, the task deletes each due
+ * entry and passes it to `onDue`, in key order.
+ */
+export interface Schedule {
+  readonly delayMs: number;
+  onDue(entry: ScheduledEntry): void;
+}
+
+export interface ScheduledEntry {
+  readonly atMs: number;
+  readonly id: string;
+  readonly value: string;
+}
+
+export interface OperatorContext {
+  /** Passes a message to the downstream nodes. */
+  emit(message: Message): void;
+  /** Returns a store that the node owns or reads. */
+  store(name: string): Store;
+  /** Counts a record that the operator ignores. */
+  drop(reason: DropReason): void;
+}
+
+/** One partition of a store, with its uncommitted changes. Keys that begin with "!" are reserved. */
+export interface Store {
+  get(key: string): string | undefined;
+  put(key: string, value: string): void;
+  delete(key: string): void;
+  /** The largest event time that has reached the store's operator, or -1. */
+  readonly timeMs: number;
+  /** Raises the store's time to at least `timeMs`. */
+  advanceTime(timeMs: number): void;
+}
+
+/** All scheduled keys are in this range. */
+export const scheduledKeys = { from: "@", to: "A" } as const;
+
+const timeDigits = 16;
+
+/** Returns a key that sorts by `atMs`, a non-negative safe integer, and then by `id`. */
+export function scheduledKey(atMs: number, id: string): string {
+  return scheduledKeys.from + String(atMs).padStart(timeDigits, "0") + id;
+}
+
+export function parseScheduledKey(key: string): { readonly atMs: number; readonly id: string } {
+  return { atMs: Number(key.slice(1, 1 + timeDigits)), id: key.slice(1 + timeDigits) };
+}

@@ -1,0 +1,90 @@
+import type { Bytes, ConsumedRecord, Topic } from "@sordini/client";
+import type { Message, Operator, OperatorContext } from "./operator.ts";
+import type { StateAccess } from "./store.ts";
+
+/** A validated topology, split into subtopologies at its repartition topics. */
+export interface Plan {
+  readonly name: string;
+  readonly subtopologies: readonly Subtopology[];
+  /** The tables that can be queried, by the names under which the topology has returned them. */
+  readonly tables: ReadonlyMap<string, QueryableTable>;
+}
+
+/** Nodes that are connected without a topic. Each partition number of its sources is one task. */
+export interface Subtopology {
+  /** Each topic has one source in the whole plan. Tables come first, so they win a tie in time. */
+  readonly sources: readonly SourceNode[];
+  /** All nodes including the sources, each after its inputs. */
+  readonly nodes: readonly PlanNode[];
+  readonly stores: readonly StoreDefinition[];
+}
+
+export interface StoreDefinition {
+  readonly name: string;
+  readonly changelogTopic: string;
+  /** Describes what the entries mean. State that was written with another layout is unusable. */
+  readonly layout: string;
+}
+
+export type PlanNode = SourceNode | OperatorNode | AsyncNode | SinkNode;
+
+interface NodeBase {
+  /** Names the node in errors and diagrams, such as `aggregate "revenue"`. */
+  readonly label: string;
+  readonly inputs: readonly PlanNode[];
+}
+
+export type InputRecord = ConsumedRecord<unknown, unknown>;
+
+export interface SourceNode extends NodeBase {
+  readonly kind: "source";
+  readonly topicName: string;
+  /** The topic as it is passed to the consumer, with its serdes. */
+  readonly topic: Topic;
+  readonly isRepartition: boolean;
+  /** Whether state depends on each key being in the partition that murmur2 gives it. */
+  readonly requiresKeyPartitioning: boolean;
+  /** Decodes a record and finds its event time. Returns null to skip it, and throws if invalid. */
+  read(record: InputRecord): Message | null;
+}
+
+export interface OperatorNode extends NodeBase {
+  readonly kind: "operator";
+  /** The store that the node writes, if any. */
+  readonly store: string | null;
+  /** The stores of other nodes that the node reads. */
+  readonly reads: readonly string[];
+  create(context: OperatorContext): Operator;
+}
+
+export interface AsyncNode extends NodeBase {
+  readonly kind: "async";
+  readonly concurrency: number;
+  call(message: Message, signal: AbortSignal): Promise<Message>;
+}
+
+export interface SinkNode extends NodeBase {
+  readonly kind: "sink";
+  readonly topicName: string;
+  /** The topic as it is passed to the producer. Its serdes only add schema ids to the bytes. */
+  readonly topic: Topic;
+  readonly isRepartition: boolean;
+  /** Whether a commit writes only the last record of each key. */
+  readonly keepsLastOnly: boolean;
+  /** Serializes a message. Throws if it is invalid. */
+  write(message: Message): OutputRecord;
+}
+
+export interface OutputRecord {
+  readonly key: Bytes | null;
+  readonly value: Bytes | null;
+  /** Undefined for a repartition topic, whose values contain the event time. */
+  readonly timestampMs: number | undefined;
+}
+
+export interface QueryableTable {
+  /** The stores that the table is computed from. */
+  readonly stores: readonly StoreDefinition[];
+  /** Returns a `TableReader` or a `WindowReader`. */
+  createReader(access: StateAccess): object;
+}

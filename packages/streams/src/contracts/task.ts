@@ -1,0 +1,99 @@
+import type { RecordCounts } from "../types/app.ts";
+import type { InputRecord, OutputRecord, SinkNode, Subtopology } from "./plan.ts";
+import type { CommittedStore, StoreChanges } from "./store.ts";
+
+export interface TaskOptions {
+  readonly subtopology: Subtopology;
+  readonly partition: number;
+  readonly partitionCount: number;
+  /** The restored stores, by name. */
+  readonly stores: ReadonlyMap<string, CommittedStore>;
+  /** The committed offset of each source topic. */
+  readonly offsets: ReadonlyMap<string, number>;
+  /** Whether a record that fails becomes a dead letter. Otherwise `run` throws. */
+  readonly hasDeadLetterTopic: boolean;
+  /** Called when a scan or a `mapAsync` call has settled, so that `run` can continue. */
+  readonly onReady: () => void;
+}
+
+/**
+ * Processes one partition number of a subtopology. It has no clock and does no I/O but reading its
+ * stores. The runtime and the test driver feed it records, and commit its checkpoints.
+ */
+export interface Task {
+  /** Queues the next records of a source topic. They are decoded when their turn comes. */
+  append(topic: string, batch: InputBatch): void;
+  /**
+   * Says whether the topic has no records beyond those appended. Until then, an empty queue blocks
+   * the other topics, because its next record may be the oldest (KIP-695).
+   */
+  setAtEnd(topic: string, isAtEnd: boolean): void;
+  /** Returns the size of the topic's queued batches. */
+  queuedBytes(topic: string): number;
+  /**
+   * Processes up to `stepsMax` records and due entries. Throws a `StreamsError`, after which the
+   * task can only be closed.
+   */
+  run(stepsMax: number): RunResult;
+  /** Advances the event time of every store that has one. Call it only while the task is idle. */
+  advanceTime(byMs: number): void;
+  /** Whether a checkpoint would contain anything. */
+  readonly hasChanges: boolean;
+  /** The approximate memory of the changes and outputs that are not in a checkpoint yet. */
+  readonly uncommittedBytes: number;
+  /**
+   * Takes everything since the last checkpoint, which must have been released. Returns null while
+   * `mapAsync` calls are running. The task then starts no record until a checkpoint is taken.
+   */
+  checkpoint(): Checkpoint | null;
+  /** Aborts the signal of running `mapAsync` calls, and ignores their results. */
+  close(): void;
+}
+
+/**
+ * - "busy": `stepsMax` was reached.
+ * - "waiting": the task waits for `onReady`, for a checkpoint, or for an input that has lag.
+ * - "idle": all inputs are processed and at their ends.
+ */
+export type RunResult = "busy" | "waiting" | "idle";
+
+/** A batch without records only moves the offset past markers and aborted records. */
+export interface InputBatch extends Iterable<InputRecord> {
+  readonly nextOffset: number;
+  readonly sizeBytes: number;
+}
+
+/** What one transaction must commit for a task. It may be sent again after an abort. */
+export interface Checkpoint {
+  /** The next offset of every source topic. */
+  readonly offsets: ReadonlyMap<string, number>;
+  /** By store name. */
+  readonly changes: ReadonlyMap<string, StoreChanges>;
+  /** In the order in which they were produced. */
+  readonly outputs: readonly Output[];
+  readonly deadLetters: readonly DeadLetter[];
+  readonly counts: RecordCounts;
+  /** Tells the task that the stores contain the changes, so that it can forget them. */
+  release(): void;
+}
+
+export interface Output {
+  readonly sink: SinkNode;
+  readonly record: OutputRecord;
+  readonly origin: Origin;
+}
+
+export interface DeadLetter {
+  readonly origin: Origin;
+  readonly error: unknown;
+}
+
+/** What started a step: an input record, or a store's entry that came due, such as a window. */
+export type Origin =
+  | { readonly kind: "record"; readonly record: InputRecord }
+  | {
+      readonly kind: "entry";
+      readonly store: string;
+      readonly key: string;
+      readonly value: string;
+    };

@@ -1,0 +1,25 @@
+/** What went wrong. The message of each error also says what to do. */
+export type StreamsErrorCode =
+  | "INVALID_TOPOLOGY"
+  | "INVALID_OPTION"
+  | "MISSING_TOPIC"
+  | "PARTITION_COUNT_MISMATCH"
+  | "WRONG_PARTITION"
+  | "TOPOLOGY_CHANGED"
+  | "RECORD_FAILED"
+  | "STATE_DIRECTORY_LOCKED"
+  | "STATE_DIRECTORY_UNUSABLE"
+  | "QUERY_FAILED"
+  | "APP_RUNNING"
+  | "APP_CLOSED";
+
+/** An error of this package. Errors of the client, such as a denied ACL, are `SordiniError`s. */
+export class StreamsError extends Error {
+  override readonly name: string = "StreamsError";
+  readonly code: StreamsErrorCode;
+
+  constructor(code: StreamsErrorCode, message: string, options?: ErrorOptions) {
+    super(message, options);
+    this.code = code;
+  }
+}

@@ -1,0 +1,6 @@
+export { StreamsError, type StreamsErrorCode } from "./errors.ts";
+export type * from "./types/app.ts";
+export type * from "./types/queries.ts";
+export type * from "./types/state.ts";
+export type * from "./types/stream.ts";
+export type * from "./types/topology.ts";

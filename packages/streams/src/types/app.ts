@@ -1,0 +1,93 @@
+import type { BatchingOptions, ClientLogger, Topic } from "@sordini/client";
+import type { Readers } from "./queries.ts";
+
+/** The options that `start` and `testDriver` have in common. */
+export interface ProcessingOptions {
+  /** An existing topic for records that fail. Without it, such a record stops the app. */
+  readonly deadLetter?: Topic;
+  /**
+   * After a task has had no input for this long, and has read its inputs to their ends, its event
+   * time advances with the wall clock. Default: event time advances only with records.
+   */
+  readonly idleMs?: number;
+}
+
+/** The options of `Topology.start`. */
+export interface StartOptions extends ProcessingOptions {
+  /** The directory for this instance's copy of the state. Each instance needs its own. */
+  readonly stateDir: string;
+  /** Where to start in a source partition without a committed offset. Default: "earliest". */
+  readonly from?: "earliest" | "latest";
+  /** The longest time between commits while records keep arriving. Default: 100 ms. */
+  readonly commitIntervalMs?: number;
+  /** Also follows the state of other instances, to take over quickly. Default: false. */
+  readonly standby?: boolean;
+  /** The memory for recently used state, shared by all stores. Default: 64 MiB. */
+  readonly cacheBytes?: number;
+  /** The replication factor of new internal topics. Default: the brokers' default. */
+  readonly replicationFactor?: number;
+  /** Where this instance serves the queries of other instances. */
+  readonly queries?: QueryListenerOptions;
+  readonly producer?: Pick<BatchingOptions, "compression" | "batchBytes" | "bufferBytes">;
+  readonly onRestore?: (progress: RestoreProgress) => void;
+  readonly logger?: ClientLogger;
+}
+
+export interface QueryListenerOptions {
+  /** The address to listen on. Default: "127.0.0.1". */
+  readonly host?: string;
+  /** Default: a free port. */
+  readonly port?: number;
+  /** The `host:port` at which other instances reach this one. Default: the listening address. */
+  readonly advertised?: string;
+}
+
+/** How far one partition of a store has been restored from its changelog. */
+export interface RestoreProgress {
+  readonly store: string;
+  readonly partition: number;
+  readonly startOffset: number;
+  readonly offset: number;
+  readonly endOffset: number;
+  readonly restoredRecords: number;
+  readonly isDone: boolean;
+}
+
+/** Why an operator has ignored a record. */
+export type DropReason = "late" | "nullKey" | "nullValue";
+
+/** Counts of the records in this instance's committed transactions. */
+export interface RecordCounts extends Readonly<Record<DropReason, number>> {
+  readonly processed: number;
+  readonly deadLettered: number;
+}
+
+/** One partition number of one subtopology. */
+export interface TaskStatus {
+  readonly topics: readonly string[];
+  readonly partition: number;
+  readonly state: "restoring" | "running";
+}
+
+/** A running instance of a topology. */
+export interface App<Tables> extends AsyncDisposable {
+  /** Reads any key, whichever instance holds it. */
+  readonly tables: Readers<Tables>;
+  readonly tasks: readonly TaskStatus[];
+  readonly counts: RecordCounts;
+  /** Resolves after `close`. Rejects with the error that has stopped the instance. */
+  readonly stopped: Promise<void>;
+  /** Commits, leaves the group and closes the stores. It does not close the client. */
+  close(options?: { readonly timeoutMs?: number }): Promise<void>;
+}
+
+/** The options of `Topology.view`. */
+export interface ViewOptions {
+  /** A directory for the copy, so that it may exceed memory and resumes after a restart. */
+  readonly stateDir?: string;
+  readonly onRestore?: (progress: RestoreProgress) => void;
+  readonly logger?: ClientLogger;
+}
+
+/** A local, read-only copy of a table that follows its changelogs. */
+export type View<Reader> = Reader & AsyncDisposable & { close(): Promise<void> };

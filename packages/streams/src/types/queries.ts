@@ -1,0 +1,32 @@
+import type { Table, WindowBounds, WindowedTable } from "./stream.ts";
+
+/** Reads the committed state of a table. */
+export interface TableReader<K, V> {
+  get(key: K): Promise<V | undefined>;
+  /** Yields all entries, partition by partition. It is not a snapshot. */
+  entries(): AsyncIterableIterator<{ readonly key: K; readonly value: V }>;
+}
+
+/** One key's aggregate in one window. */
+export interface WindowEntry<K, V> extends WindowBounds {
+  readonly key: K;
+  readonly value: V;
+}
+
+/** Reads the committed state of the open windows. A window is deleted when it closes. */
+export interface WindowReader<K, V> {
+  /** Yields the open windows of one key, oldest first. */
+  windows(key: K): AsyncIterableIterator<WindowEntry<K, V>>;
+  /** Yields the open windows of all keys, partition by partition. It is not a snapshot. */
+  entries(): AsyncIterableIterator<WindowEntry<K, V>>;
+}
+
+export type ReaderOf<T> =
+  T extends WindowedTable<infer K, infer V>
+    ? WindowReader<K, V>
+    : T extends Table<infer K, infer V>
+      ? TableReader<K, V>
+      : never;
+
+/** A reader for each table that the topology's function has returned. */
+export type Readers<Tables> = { readonly [Name in keyof Tables]: ReaderOf<Tables[Name]> };
