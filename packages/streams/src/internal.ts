@@ -1,6 +1,7 @@
 // "@sordini/streams/internal" lets the simulator run an instance on its own runtime. It is not
 // published.
 
+export type * from "./contracts/local-state.ts";
 export * from "./contracts/operator.ts";
 export type * from "./contracts/plan.ts";
 export * from "./contracts/store.ts";

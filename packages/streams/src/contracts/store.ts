@@ -27,6 +27,42 @@ export interface LocalStore extends CommittedStore {
   apply(changes: StoreChanges, nextOffset: number): Promise<void>;
 }
 
+/** Keeps the local copies of an app's stores, on disk or in memory. */
+export interface StoreProvider {
+  /** A random id that lasts as long as the copies do, so a restarted instance has the same id. */
+  readonly instanceId: string;
+  /** Returns the store partitions that have a copy. */
+  list(): Promise<StorePartition[]>;
+  /** Opens a copy that is not open yet. A missing or corrupt copy is replaced by an empty one. */
+  open(target: StorePartition): Promise<StoreCopy>;
+  /** Deletes a copy that is not open, if it exists. */
+  delete(target: StorePartition): Promise<void>;
+  /** Closes the copies that are still open, and lets another instance use them. */
+  close(): Promise<void>;
+}
+
+/** An open copy. After an error of the disk, all of its reads and writes fail. */
+export interface StoreCopy extends CommittedStore {
+  /** The stamp of the last write, or null if the copy is new. */
+  readonly stamp: CopyStamp | null;
+  /**
+   * Writes the changes and the stamp atomically. Until it resolves, a read may return a key's old
+   * or new value. Calls must not overlap.
+   */
+  write(changes: StoreChanges, stamp: CopyStamp): Promise<void>;
+  close(): Promise<void>;
+}
+
+/** Says which part of which changelog a copy contains. */
+export interface CopyStamp {
+  readonly topicId: string;
+  /** The `layout` of the store's definition. */
+  readonly layout: string;
+  readonly nextOffset: number;
+  /** The last wall-clock time at which the copy is known to have lacked no committed tombstone. */
+  readonly currentAtMs: number;
+}
+
 /** Reads committed state for queries, wherever that state is. */
 export interface StateAccess {
   partitionCountOf(store: string): number;

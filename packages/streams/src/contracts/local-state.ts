@@ -1,0 +1,45 @@
+import type { Clock, Timers } from "@sordini/base";
+import type { ClientApi, ClientLogger, TopicPartition } from "@sordini/client";
+import type { RestoreProgress } from "../types/app.ts";
+import type { Subtopology } from "./plan.ts";
+import type { LocalStore, StorePartition, StoreProvider } from "./store.ts";
+
+export interface LocalStateOptions {
+  readonly client: ClientApi;
+  readonly clock: Clock;
+  readonly timers: Timers;
+  /** The caller closes the provider, after it has closed the local state. */
+  readonly stores: StoreProvider;
+  readonly partitionCounts: ReadonlyMap<Subtopology, number>;
+  /** Whether to follow the changelogs of all store partitions that are not acquired. */
+  readonly standby?: boolean | undefined;
+  readonly onRestore?: ((progress: RestoreProgress) => void) | undefined;
+  readonly logger?: ClientLogger | undefined;
+  /**
+   * Called at most once, when a store or a changelog has become unusable. The instance must stop
+   * without committing anything more. It may be called synchronously from a store's `get`.
+   */
+  readonly onError: (error: unknown) => void;
+}
+
+/** The stores of one instance, as its runtime uses them. `LocalState` implements this. */
+export interface TaskStores {
+  /** Opens the copies that an earlier run has left. Call it once, before anything else. */
+  start(): Promise<void>;
+  /**
+   * Restores a store up to its changelog's high watermark, and makes the caller its only writer.
+   * Call it only after the task's stable committed offsets have been fetched. It retries while
+   * brokers are unavailable, and rejects with `signal.reason` if the signal is aborted first.
+   */
+  acquire(target: StorePartition, signal: AbortSignal): Promise<LocalStore>;
+  /**
+   * Ends the use of a store, or cancels its restore, and does nothing if there is neither. Later
+   * calls of `apply` are ignored, because the changelog has those changes. The store may be
+   * acquired again at once.
+   */
+  release(target: StorePartition): void;
+  /** Returns the source partitions of the tasks whose stores are present and nearly current. */
+  warmPartitions(): TopicPartition[];
+  /** Cancels all restores, waits for running writes and closes the copies. */
+  close(): Promise<void>;
+}
