@@ -44,7 +44,7 @@ export interface OperatorContext {
   drop(reason: DropReason): void;
 }
 
-/** One partition of a store, with its uncommitted changes. Keys that begin with "!" are reserved. */
+/** One partition of a store, with its uncommitted changes. Keys starting with "!" are reserved. */
 export interface Store {
   get(key: string): string | undefined;
   put(key: string, value: string): void;
