@@ -264,7 +264,10 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
     "Another member still holds this static instance id.",
     "Stop that member, or wait for its session to expire.",
   ],
-  UNSUPPORTED_ASSIGNOR: ["The broker has no such assignor.", "Use `uniform` or `range`."],
+  UNSUPPORTED_ASSIGNOR: [
+    "The broker has no such assignor.",
+    "Use `uniform`, `range` or `copartitioned`. For `copartitioned`, upgrade all brokers first.",
+  ],
   STALE_MEMBER_EPOCH: ["A commit overlapped with a change of the assignment.", handled],
   INVALID_UPDATE_VERSION: [
     "`metadata.version` cannot be set to this level, or an ISR change was outdated.",

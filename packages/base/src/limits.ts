@@ -15,6 +15,8 @@ export const stringBytesMax = 32_767;
  * fit into `stringBytesMax`: a character takes up to three bytes, and a member id adds a UUID.
  */
 export const groupTextLengthMax = 10_000;
+/** The most preferred partitions of a group member that the SDK sends and a coordinator reads. */
+export const preferredPartitionsMax = 10_000;
 /**
  * The longest transactional id, in characters. It bounds the time that ListTransactions needs to
  * match one id against a pattern, during which the broker cannot do other work.

@@ -119,6 +119,7 @@ export const groupOptionNames: readonly (keyof GroupOptions)[] = [
   "group",
   "instanceId",
   "assignor",
+  "preferredPartitions",
   "autoCommitMs",
   "maxProcessingMs",
   "onAssigned",

@@ -176,6 +176,14 @@ export interface ConsumerHeartbeat {
    * partitions, or if nothing has changed.
    */
   readonly owned: readonly TopicPartitions[] | null;
+  /** The partitions whose state the member has. Kafka's protocol has no such field. */
+  readonly preferred?: readonly PreferredPartitions[];
+}
+
+/** The topic is given by name, because a joining member does not know any topic ids yet. */
+export interface PreferredPartitions {
+  readonly topic: string;
+  readonly partitions: readonly number[];
 }
 
 export interface ConsumerHeartbeatReply {

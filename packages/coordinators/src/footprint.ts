@@ -1,3 +1,5 @@
+import type { Assignment } from "./assignment.ts";
+
 // Estimates of the memory that member metadata occupies. They enforce a limit (member-bytes.ts), so
 // they are cheap to compute and err on the high side.
 
@@ -9,6 +11,11 @@ const fieldBytes = 64;
 /** Returns the estimated bytes of a member with all its strings and byte arrays, or 0 for none. */
 export function footprintOf(member: object | undefined): number {
   return member === undefined ? 0 : entryBytes + contentBytesOf(member);
+}
+
+/** Returns the estimated bytes of a set of partitions, whose topic ids the metadata owns. */
+export function footprintOfAssignment(assignment: Assignment): number {
+  return [...assignment.values()].reduce((sum, { length }) => sum + 4 * fieldBytes + 8 * length, 0);
 }
 
 function contentBytesOf(value: unknown): number {

@@ -1,5 +1,6 @@
 import type { Millis } from "@sordini/base";
 import { PersistentMap } from "@sordini/metadata";
+import type { Assignment } from "./assignment.ts";
 import type { CallId, Protocol } from "./commands.ts";
 import { footprintOf } from "./footprint.ts";
 import { rebalanceTimeoutMsMin } from "./limits.ts";
@@ -80,13 +81,17 @@ export interface SyncRound {
   readonly deadline: Millis;
 }
 
-/** The deadlines of a consumer group's members. Everything else about them is in the image. */
+/** The deadlines and preferences of a consumer group's members. The rest is in the image. */
 export interface ConsumerSessions extends Schedule {
   readonly type: "consumer";
   /** When each member's session expires. */
   readonly deadlines: PersistentMap<string, Millis>;
   /** When each member that must revoke partitions or rejoin is removed for not doing so. */
   readonly rebalanceDeadlines: PersistentMap<string, Millis>;
+  /** The preferred partitions of each member that named any in its latest heartbeat. */
+  readonly preferences: PersistentMap<string, Assignment>;
+  /** Index: the sum of the preferences' footprints. */
+  readonly preferenceBytes: number;
 }
 
 export const emptyMembership: ClassicMembership = {
@@ -115,6 +120,8 @@ export function asConsumer(live: LiveGroup): ConsumerSessions {
     type: "consumer",
     deadlines: PersistentMap.empty(),
     rebalanceDeadlines: PersistentMap.empty(),
+    preferences: PersistentMap.empty(),
+    preferenceBytes: 0,
     expiryCheckAt: live.expiryCheckAt,
     wakeAt: live.wakeAt,
   };

@@ -19,7 +19,9 @@ import { type CoordinatorState, isMember, membershipOf } from "./state.ts";
 export function memberBytesOf(state: CoordinatorState, groupId: string): number {
   const { memberBytes: liveBytes, pendingIds } = membershipOf(state, groupId);
   const storedBytes = state.image.groups.get(groupId)?.memberBytes ?? 0;
-  const bytes = liveBytes + storedBytes + pendingIds.size * entryBytes;
+  const live = state.liveGroups.get(groupId);
+  const preferenceBytes = live?.type === "consumer" ? live.preferenceBytes : 0;
+  const bytes = liveBytes + storedBytes + preferenceBytes + pendingIds.size * entryBytes;
   return bytes === 0 ? 0 : bytes + 2 * groupId.length;
 }
 

@@ -27,6 +27,7 @@ function inputOf({ topics, members }: Group, before: Targets = new Map()): Assig
       rack: `r${i % 3}`,
       topics: new Set(wanted.filter((topic) => Number(topic) < topics.length)),
       target: before.get(`m${i}`) ?? noPartitions,
+      preferred: noPartitions,
     })),
   };
 }

@@ -18,6 +18,7 @@ import { Claims, notOwned } from "./claims.ts";
 import { type CommitEntry, CommitQueue, type Commits, dueOf, offsetOf } from "./commit-queue.ts";
 import { Hooks } from "./hooks.ts";
 import { ActiveWork } from "./active-work.ts";
+import { type PreferredPartitions, toPreferred } from "./preferences.ts";
 import { Session } from "./session.ts";
 import type { GroupSettings } from "./settings.ts";
 import { Starts } from "./starts.ts";
@@ -121,6 +122,7 @@ export class Membership {
       guard,
       commits,
       owned: () => this.claims.owned,
+      preferred: () => this.#preferred(),
       onAssignment: (assignment) => {
         this.claims.assign(assignment);
         this.changes.notify();
@@ -291,6 +293,18 @@ export class Membership {
     this.fail(reason);
     this.claims.lose(reason);
     void this.leave();
+  }
+
+  /** Polls the application. After an exception the heartbeats go on, for a graceful leave. */
+  #preferred(): PreferredPartitions[] {
+    const { preferredPartitions } = this.#options.group;
+    if (preferredPartitions === undefined || this.#left !== null) return [];
+    try {
+      return toPreferred(preferredPartitions());
+    } catch (error) {
+      this.fail(error);
+      return [];
+    }
   }
 
   async #every(intervalMs: number, act: () => unknown): Promise<void> {

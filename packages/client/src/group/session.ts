@@ -15,6 +15,7 @@ import { pause, retryDelayMs } from "../waiting.ts";
 import { Wait } from "../wait-reporter.ts";
 import type { GroupPartition } from "./claim.ts";
 import type { Commit, CommitQueue } from "./commit-queue.ts";
+import type { PreferredPartitions } from "./preferences.ts";
 import { SessionStream } from "./session-stream.ts";
 import type { GroupSettings } from "./settings.ts";
 import type { Subscription } from "./subscription.ts";
@@ -32,6 +33,8 @@ export interface SessionOptions extends CoordinatorContext, Omit<StreamContext, 
   readonly commits: CommitQueue;
   /** Returns the partitions that the coordinator must not assign to another member yet. */
   readonly owned: () => Iterable<GroupPartition>;
+  /** Returns the partitions that the member would like to be assigned. It must not throw. */
+  readonly preferred: () => PreferredPartitions[];
   /** Called after each heartbeat, even if the assignment is unchanged. */
   readonly onAssignment: (assignment: Assignment) => void;
   /** Called when the member was fenced. It must drop all partitions before the session rejoins. */
@@ -159,7 +162,7 @@ export class Session {
   }
 
   async #heartbeat(stream: SessionStream): Promise<void> {
-    const { group, subscription, owned, onAssignment } = this.#options;
+    const { group, subscription, owned, preferred, onAssignment } = this.#options;
     const sentMs = this.#nowMs;
     this.#isHeartbeatDue = false;
     const heartbeat = {
@@ -170,6 +173,7 @@ export class Session {
       // Allow for the current record, plus the hook and the commit.
       rebalanceTimeoutMs: Math.min(group.maxProcessingMs + leaseMsMax, requestTimeoutMsMax),
       owned: byTopic(owned()),
+      preferred: preferred(),
     };
     const assignment = present(throwIfError(await stream.send({ heartbeat })).assignment);
     const { memberEpoch, heartbeatIntervalMs, topics, isSettled } = assignment;

@@ -19,7 +19,11 @@ export function groupSettings(options: GroupOptions): GroupSettings | null {
     if (orphaned !== undefined) throw needsGroup(orphaned);
     return null;
   }
-  checkTypes(options, { group: "string", instanceId: "string", assignor: ["uniform", "range"] });
+  checkTypes(options, { group: "string", instanceId: "string", preferredPartitions: "function" });
+  checkTypes(options, { assignor: ["uniform", "range", "copartitioned"] });
+  if (options.preferredPartitions !== undefined && options.assignor !== "copartitioned") {
+    throw invalid('preferredPartitions requires assignor: "copartitioned"');
+  }
   checkTypes(options, { onAssigned: "function", onRevoked: "function", onLost: "function" });
   checkNumbers({ maxProcessingMs }, { maxProcessingMs: 1 });
   if (autoCommitMs !== false) checkNumbers({ autoCommitMs }, { autoCommitMs: 1 });

@@ -16,8 +16,23 @@ export interface GroupOptions {
    * the next consumer with this id, for up to `group.consumer.session.timeout.ms`.
    */
   readonly instanceId?: string | undefined;
-  /** How the coordinator distributes partitions (KIP-848). Default: "uniform". */
-  readonly assignor?: "uniform" | "range";
+  /**
+   * How the coordinator distributes partitions (KIP-848). "uniform" balances them and moves as few
+   * as possible. "range" gives a member the same partition numbers of all topics with equal
+   * partition counts. "copartitioned" does both, which suits consumers that keep state. Default:
+   * "uniform".
+   */
+  readonly assignor?: "uniform" | "range" | "copartitioned";
+  /**
+   * Returns the partitions whose state this consumer already has, for example on its disk. When a
+   * partition must move or has no owner, the coordinator gives it to a member that prefers it, if
+   * the balance allows. A preference never causes a rebalance. Requires the "copartitioned"
+   * assignor.
+   *
+   * It is called for every heartbeat, so it must be fast and synchronous. Only the first 10,000
+   * partitions count. An exception ends the iteration.
+   */
+  readonly preferredPartitions?: (() => Iterable<TopicPartition>) | undefined;
   /**
    * How often finished records are committed. They are also committed before a partition is
    * revoked. Set it to false to commit only with `commit`. Default: 1 s.

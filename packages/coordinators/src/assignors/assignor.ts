@@ -19,6 +19,8 @@ export interface AssignorMember {
   readonly topics: ReadonlySet<TopicId>;
   /** The member's previous target assignment. */
   readonly target: Assignment;
+  /** The partitions whose state the member has. Only the copartitioned assignor considers them. */
+  readonly preferred: Assignment;
 }
 
 export interface AssignorTopic {

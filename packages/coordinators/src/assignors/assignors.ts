@@ -1,4 +1,5 @@
 import type { Assignor } from "./assignor.ts";
+import { copartitioned } from "./copartitioned.ts";
 import { range } from "./range.ts";
 import { uniform } from "./uniform.ts";
 
@@ -6,4 +7,5 @@ import { uniform } from "./uniform.ts";
 export const assignors: ReadonlyMap<string, Assignor> = new Map([
   ["uniform", uniform],
   ["range", range],
+  ["copartitioned", copartitioned],
 ]);

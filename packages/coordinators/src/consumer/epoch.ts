@@ -101,7 +101,8 @@ function computeTargets(
     const { instanceId, rackId } = members.get(memberId) as ConsumerMember;
     const target: Assignment = targets.get(memberId) ?? noPartitions;
     const wanted = new Set(names.flatMap((name) => idsByName.get(name) ?? []));
-    return { memberId, instanceId, rack: rackId, topics: wanted, target };
+    const preferred = draft.sessions.preferences.get(memberId) ?? noPartitions;
+    return { memberId, instanceId, rack: rackId, topics: wanted, target, preferred };
   });
   const assign = assignors.get(selectAssignor(members.values())) ?? uniform;
   return assign({

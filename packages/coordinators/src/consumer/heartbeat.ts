@@ -7,6 +7,7 @@ import { checkHeartbeat } from "./checks.ts";
 import { beginEpoch } from "./epoch.ts";
 import { leaveConsumerGroup } from "./leave.ts";
 import { admit, checkMemberEpoch, subscribe } from "./members.ts";
+import { setPreference } from "./preferences.ts";
 import { reconcile } from "./reconcile.ts";
 import { renewSession } from "./sessions.ts";
 import { heartbeatIntervalMsOf } from "./timeouts.ts";
@@ -37,6 +38,7 @@ export function planConsumerHeartbeat(
   const before = assignedTo(draft, memberId);
   // An empty classic group with the same id is replaced.
   deleteClassicGroup(draft);
+  if (command.preferred !== undefined) setPreference(draft, memberId, command.preferred);
   // An upgrade needs a target assignment even if a returning static member changes nothing.
   if (subscribe(draft, command) || isUpgrade) beginEpoch(draft);
   reconcile(draft, memberId, owned);

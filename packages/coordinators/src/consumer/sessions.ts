@@ -1,6 +1,7 @@
 import type { Millis } from "@sordini/base";
 import type { PersistentMap } from "@sordini/metadata";
 import type { Draft } from "../draft.ts";
+import { setPreference } from "./preferences.ts";
 import { mustReconcile } from "./reconcile.ts";
 import { sessionTimeoutMsOf } from "./timeouts.ts";
 
@@ -23,8 +24,9 @@ export function renewSession(draft: Draft, memberId: string): void {
   });
 }
 
-/** Drops the deadlines of a member that has been removed. */
+/** Drops the deadlines and the preferred partitions of a member that has been removed. */
 export function endSession(draft: Draft, memberId: string): void {
+  setPreference(draft, memberId, []);
   const { sessions } = draft;
   draft.setLive({
     ...sessions,

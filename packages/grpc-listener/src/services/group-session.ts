@@ -111,6 +111,7 @@ export class GroupSession {
       subscribedTopicRegex: excludeInternalTopics(payload.topicPattern),
       serverAssignor: payload.assignor || null,
       owned: payload.owned,
+      preferred: payload.preferred,
     } as const;
     const reply = await this.#broker.consumerHeartbeat(command, this.#context);
     if (isFailure(reply)) return outcome(reply);

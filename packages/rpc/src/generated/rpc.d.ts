@@ -2706,6 +2706,9 @@ export namespace sordini {
                 /** Heartbeat owned. */
                 owned: sordini.group.v1.TopicPartitions.$Properties[];
 
+                /** Heartbeat preferred. */
+                preferred: sordini.group.v1.PreferredPartitions.$Properties[];
+
                 /**
                  * Creates a new Heartbeat instance using the specified properties.
                  * @param [properties] Properties to set
@@ -2756,12 +2759,86 @@ export namespace sordini {
                     /** Heartbeat owned */
                     owned?: (sordini.group.v1.TopicPartitions.$Properties[]|null);
 
+                    /** Heartbeat preferred */
+                    preferred?: (sordini.group.v1.PreferredPartitions.$Properties[]|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
 
                 /** Shape of a Heartbeat. */
                 type $Shape = sordini.group.v1.Heartbeat.$Properties;
+            }
+
+            /**
+             * Properties of a PreferredPartitions.
+             * @deprecated Use sordini.group.v1.PreferredPartitions.$Properties instead.
+             */
+            interface IPreferredPartitions extends sordini.group.v1.PreferredPartitions.$Properties {
+            }
+
+            /** Represents a PreferredPartitions. */
+            class PreferredPartitions {
+
+                /**
+                 * Constructs a new PreferredPartitions.
+                 * @param [properties] Properties to set
+                 */
+                constructor(properties?: sordini.group.v1.PreferredPartitions.$Properties);
+
+                /** Unknown fields preserved while decoding when enabled */
+                $unknowns?: Uint8Array[];
+
+                /** PreferredPartitions topic. */
+                topic: string;
+
+                /** PreferredPartitions partitions. */
+                partitions: number[];
+
+                /**
+                 * Creates a new PreferredPartitions instance using the specified properties.
+                 * @param [properties] Properties to set
+                 * @returns PreferredPartitions instance
+                 */
+                static create(properties: sordini.group.v1.PreferredPartitions.$Shape): sordini.group.v1.PreferredPartitions & sordini.group.v1.PreferredPartitions.$Shape;
+                static create(properties?: sordini.group.v1.PreferredPartitions.$Properties): sordini.group.v1.PreferredPartitions;
+
+                /**
+                 * Encodes the specified PreferredPartitions message. Does not implicitly {@link sordini.group.v1.PreferredPartitions.verify|verify} messages.
+                 * @param message PreferredPartitions message or plain object to encode
+                 * @param [writer] Writer to encode to
+                 * @returns Writer
+                 */
+                static encode(message: sordini.group.v1.PreferredPartitions.$Properties, writer?: $protobuf.Writer): $protobuf.Writer;
+
+                /**
+                 * Decodes a PreferredPartitions message from the specified reader or buffer.
+                 * @param reader Reader or buffer to decode from
+                 * @param [length] Message length if known beforehand
+                 * @returns {sordini.group.v1.PreferredPartitions & sordini.group.v1.PreferredPartitions.$Shape} PreferredPartitions
+                 * @throws {Error} If the payload is not a reader or valid buffer
+                 * @throws {$protobuf.util.ProtocolError} If required fields are missing
+                 */
+                static decode(reader: ($protobuf.Reader|Uint8Array), length?: number): sordini.group.v1.PreferredPartitions & sordini.group.v1.PreferredPartitions.$Shape;
+            }
+
+            namespace PreferredPartitions {
+
+                /** Properties of a PreferredPartitions. */
+                interface $Properties {
+
+                    /** PreferredPartitions topic */
+                    topic?: (string|null);
+
+                    /** PreferredPartitions partitions */
+                    partitions?: (number[]|null);
+
+                    /** Unknown fields preserved while decoding when enabled */
+                    $unknowns?: Uint8Array[];
+                }
+
+                /** Shape of a PreferredPartitions. */
+                type $Shape = sordini.group.v1.PreferredPartitions.$Properties;
             }
 
             /**

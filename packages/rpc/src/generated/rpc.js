@@ -3942,6 +3942,7 @@ export const sordini = $root.sordini = (() => {
                 const Heartbeat = function (properties) {
                     this.topics = [];
                     this.owned = [];
+                    this.preferred = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -3954,6 +3955,7 @@ export const sordini = $root.sordini = (() => {
                 Heartbeat.prototype.assignor = "";
                 Heartbeat.prototype.rebalanceTimeoutMs = 0;
                 Heartbeat.prototype.owned = $util.emptyArray;
+                Heartbeat.prototype.preferred = $util.emptyArray;
 
                 Heartbeat.create = function(properties) {
                     return new Heartbeat(properties);
@@ -3980,6 +3982,9 @@ export const sordini = $root.sordini = (() => {
                     if (message.owned != null && message.owned.length)
                         for (let i = 0; i < message.owned.length; ++i)
                             $root.sordini.group.v1.TopicPartitions.encode(message.owned[i], writer.uint32(50).fork(), _depth + 1).ldelim();
+                    if (message.preferred != null && message.preferred.length)
+                        for (let i = 0; i < message.preferred.length; ++i)
+                            $root.sordini.group.v1.PreferredPartitions.encode(message.preferred[i], writer.uint32(58).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -4065,6 +4070,14 @@ export const sordini = $root.sordini = (() => {
                                 message.owned.push($root.sordini.group.v1.TopicPartitions.decode(reader, reader.size(), $undefined, _depth + 1));
                                 continue;
                             }
+                        case 7: {
+                                if (wireType !== 2)
+                                    break;
+                                if (!(message.preferred && message.preferred.length))
+                                    message.preferred = [];
+                                message.preferred.push($root.sordini.group.v1.PreferredPartitions.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -4083,6 +4096,110 @@ export const sordini = $root.sordini = (() => {
                 };
 
                 return Heartbeat;
+            })();
+
+            v1.PreferredPartitions = (function() {
+
+                const PreferredPartitions = function (properties) {
+                    this.partitions = [];
+                    if (properties)
+                        for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
+                            if (properties[keys[i]] != null && keys[i] !== "__proto__")
+                                this[keys[i]] = properties[keys[i]];
+                };
+
+                PreferredPartitions.prototype.topic = "";
+                PreferredPartitions.prototype.partitions = $util.emptyArray;
+
+                PreferredPartitions.create = function(properties) {
+                    return new PreferredPartitions(properties);
+                };
+
+                PreferredPartitions.encode = function (message, writer, _depth) {
+                    if (!writer)
+                        writer = $Writer.create();
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $util.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    if (message.topic != null && $Object.hasOwnProperty.call(message, "topic") && message.topic !== "")
+                        writer.uint32(10).string(message.topic);
+                    if (message.partitions != null && message.partitions.length)
+                        writer.uint32(18).int32s(message.partitions);
+                    if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
+                        for (let i = 0; i < message.$unknowns.length; ++i)
+                            writer.raw(message.$unknowns[i]);
+                    return writer;
+                };
+
+                PreferredPartitions.decode = function (reader, length, _end, _depth, _target) {
+                    if (!(reader instanceof $Reader))
+                        reader = $Reader.create(reader);
+                    if (_depth === $undefined)
+                        _depth = 0;
+                    if (_depth > $Reader.recursionLimit)
+                        throw $Error("max depth exceeded");
+                    let end, message, value;
+                    if (length === $undefined)
+                        end = reader.len;
+                    else {
+                        end = reader.pos + length;
+                        if (end > reader.len)
+                            throw $RangeError("index out of range");
+                        length = reader.len;
+                        reader.len = end;
+                    }
+                    message = _target || new $root.sordini.group.v1.PreferredPartitions();
+                    while (reader.pos < end) {
+                        let start = reader.pos;
+                        let tag = reader.tag();
+                        if (tag === _end) {
+                            _end = $undefined;
+                            break;
+                        }
+                        let wireType = tag & 7;
+                        switch (tag >>>= 3) {
+                        case 1: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.topic = value;
+                                else
+                                    delete message.topic;
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType === 2) {
+                                    if (!(message.partitions && message.partitions.length))
+                                        message.partitions = [];
+                                    reader.int32s(message.partitions);
+                                    continue;
+                                }
+                                if (wireType !== 0)
+                                    break;
+                                if (!(message.partitions && message.partitions.length))
+                                    message.partitions = [];
+                                message.partitions.push(reader.int32());
+                                continue;
+                            }
+                        }
+                        reader.skipType(wireType, _depth, tag);
+                        if (!reader.discardUnknown) {
+                            $util.makeProp(message, "$unknowns", false);
+                            (message.$unknowns || (message.$unknowns = [])).push(reader.raw(start, reader.pos));
+                        }
+                    }
+                    if (length !== $undefined) {
+                        if (reader.pos !== end)
+                            throw $RangeError("index out of range");
+                        reader.len = length;
+                    }
+                    if (_end !== $undefined)
+                        throw $Error("missing end group");
+                    return message;
+                };
+
+                return PreferredPartitions;
             })();
 
             v1.TopicPartitions = (function() {
