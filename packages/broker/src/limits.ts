@@ -37,8 +37,8 @@ export const diskReadsMax = 16;
 /** The longest request timeout that a client may specify. */
 export const requestTimeoutMsMax = 300_000;
 /**
- * The timeout of a request to the controller or a group coordinator, and of another node's first
- * message on a stream. It allows for a Raft election.
+ * The timeout of a broker's own request to the controller or a group coordinator, and of another
+ * node's first message on a stream. It allows for a Raft election.
  */
 export const internalTimeoutMs = 5_000;
 /** The timeout of controller requests that are repeated anyway, such as ISR changes (I19). */

@@ -3,6 +3,7 @@ import type { AdminCommand, CommandReply, LeaderCommand, Redirect } from "@sordi
 import { describe, expect, test } from "vitest";
 import { ActiveController } from "../src/controller/active-controller.ts";
 import { ControllerClient } from "../src/controller/controller-client.ts";
+import { delay } from "../src/delay.ts";
 import type { Peers } from "../src/ports.ts";
 import { VirtualTime } from "./virtual-time.ts";
 
@@ -21,14 +22,25 @@ const notController = (controllerId = -1): Redirect => ({
 const lost: Redirect = { ...failure("REQUEST_TIMED_OUT", "no response"), controllerId: -1 };
 const unreachable: Redirect = { ...failure("BROKER_NOT_AVAILABLE", "refused"), controllerId: -1 };
 
-/** Submits `command` to controllers 1, 2 and 3, which send the scripted responses in order. */
-async function submit(command: Command, responses: readonly (CommandReply | Redirect)[]) {
+/**
+ * Submits `command` to controllers 1, 2 and 3, which send the scripted responses in order. The
+ * first response takes `firstResponseMs`, and is lost if the attempt times out before that.
+ */
+async function submit(
+  command: Command,
+  responses: readonly (CommandReply | Redirect)[],
+  { timeoutMs = 1000, firstResponseMs = 0 } = {},
+) {
   const time = new VirtualTime();
   const contacted: number[] = [];
   const peers = {
-    forward: ({ nodeId }: ControllerAddress) => {
+    forward: async ({ nodeId }: ControllerAddress, _: unknown, attemptMs: number) => {
       contacted.push(nodeId);
-      return Promise.resolve(responses[Math.min(contacted.length, responses.length) - 1]);
+      if (contacted.length === 1 && firstResponseMs > 0) {
+        await delay(time, Math.min(firstResponseMs, attemptMs));
+        if (attemptMs < firstResponseMs) return lost;
+      }
+      return responses[Math.min(contacted.length, responses.length) - 1];
     },
   } as unknown as Peers;
   const active = new ActiveController(
@@ -37,8 +49,8 @@ async function submit(command: Command, responses: readonly (CommandReply | Redi
   const rng = new Prng(1);
   const client = new ControllerClient({ peers, active, clock: time, timers: time, rng });
   let reply: object | undefined;
-  void client.submit(command, 1000).then((settled) => (reply = settled));
-  await time.advance(2000);
+  void client.submit(command, timeoutMs).then((settled) => (reply = settled));
+  await time.advance(2 * timeoutMs);
   return { contacted, reply, known: active.known };
 }
 
@@ -80,6 +92,14 @@ describe("a command", () => {
   test("is resent if a duplicate is harmless", async () => {
     const { contacted, reply } = await submit(ids, [lost, block]);
     expect([contacted, reply]).toEqual([[1, 2], block]);
+  });
+
+  test("waits for a slow controller until its own timeout if it cannot be resent", async () => {
+    const slow = { timeoutMs: 30_000, firstResponseMs: 20_000 };
+    expect(await submit(create, [created], slow)).toMatchObject({ contacted: [1], reply: created });
+    expect(await submit(ids, [block], slow)).toMatchObject({ contacted: [1, 2], reply: block });
+    const tooSlow = { timeoutMs: 30_000, firstResponseMs: 40_000 };
+    expect(await submit(create, [created], tooSlow)).toMatchObject({ contacted: [1], reply: lost });
   });
 
   test("times out with the last error and a likely cause", async () => {

@@ -120,7 +120,8 @@ export class ControllerClient {
   }
 
   async #send<R extends object>(request: SendOptions<R>): Promise<R | Failure> {
-    const { timeoutMs, attemptMsMax = internalTimeoutMs } = request;
+    const { timeoutMs, repeatable } = request;
+    const { attemptMsMax = repeatable ? internalTimeoutMs : timeoutMs } = request;
     const deadlineMs = this.#clock.monotonicMs() + timeoutMs;
     const backoff = new Backoff({
       minMs: reconnectDelayMsMin,
@@ -136,8 +137,7 @@ export class ControllerClient {
         return response;
       }
       const unsent = unsentErrors.has(response.error);
-      if (!unsent && !(request.repeatable && unknownOutcomeErrors.has(response.error)))
-        return response;
+      if (!unsent && !(repeatable && unknownOutcomeErrors.has(response.error))) return response;
       const hint = "controllerId" in response ? response : {};
       const pauseMs = this.#active.markInactive(node, hint) ? 0 : backoff.next();
       if (this.#clock.monotonicMs() + pauseMs >= deadlineMs) return timeoutError(response, request);
@@ -157,7 +157,11 @@ export class ControllerClient {
 interface SendOptions<R> {
   readonly timeoutMs: Millis;
   readonly repeatable: boolean;
-  /** Defaults to `internalTimeoutMs`. */
+  /**
+   * How long to wait for one controller. By default, a repeatable request tries the next one after
+   * `internalTimeoutMs`. Any other request waits for its whole timeout, because it cannot be resent
+   * and a busy controller may still complete it.
+   */
   readonly attemptMsMax?: Millis;
   readonly attempt: (node: ControllerAddress, attemptMs: Millis) => Promise<R | Redirect>;
 }
