@@ -71,10 +71,13 @@ test("S26: a filter runs no code, and is stopped at its time limit", async () =>
   }
   // A backtracking engine would need 2^100 steps, also where the call is inside a macro.
   const backtracking = "[1].all(x, value.text.matches('^(a+)+$'))";
-  expect(await run(backtracking)).toMatchObject({ lanes: [{ matches: [] }], filterError: null });
+  expect(await run(backtracking)).toMatchObject({
+    partitions: [{ matches: [] }],
+    filterError: null,
+  });
 
   const endless =
     "value.list.all(a, value.list.all(b, value.list.all(c, value.list.all(d, true))))";
   await expect(run(endless)).rejects.toThrow("longer than 1000 ms and was stopped");
-  expect((await run("size(value.list) == 1000")).lanes[0]?.matches).toHaveLength(1);
+  expect((await run("size(value.list) == 1000")).partitions[0]?.matches).toHaveLength(1);
 });

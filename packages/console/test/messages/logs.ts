@@ -28,9 +28,9 @@ export function requestFor<Form extends Rendering>(
   bytes: StoredBatches["bytes"],
   options: { readonly conditions?: Conditions; readonly decoders?: Decoders } = {},
 ): ExamineRequest<Form> {
-  const lane = { partition: 0, position: 0, rank: -Infinity, to: 1_000, readOffset: 0 };
+  const state = { partition: 0, position: 0, rank: -Infinity, to: 1_000, readOffset: 0 };
   return {
-    chunks: [{ ...lane, bytes, abortedOffsets: [] }],
+    chunks: [{ ...state, bytes, abortedOffsets: [] }],
     direction: "forward",
     conditions: options.conditions ?? {},
     decoders: options.decoders ?? automatic,
@@ -49,7 +49,7 @@ export async function rowsOf<Form extends Rendering>(
   // One call may stop early on a busy machine, but always examines at least one record.
   return records.flatMap((record, offset) => {
     const request = requestFor(rendering, buildBatch(offset, [record]), options);
-    const matches = examine(request, codecs).lanes.flatMap((lane) => lane.matches);
+    const matches = examine(request, codecs).partitions.flatMap((state) => state.matches);
     return matches.map(({ row }) => row as Renderings[Form]);
   });
 }

@@ -19,8 +19,8 @@ export interface Match<R> extends Ranked {
   readonly row: R;
 }
 
-/** A lane is one input of the merge: the state of a scan in one partition. */
-export interface Lane<R> extends Ranked {
+/** The state of a scan in one partition, which is one input of the merge. */
+export interface PartitionState<R> extends Ranked {
   /** A forward scan examines this offset next, and a backward scan the offset below it. */
   position: number;
   rank: number;
@@ -35,7 +35,7 @@ export interface Capacity {
   readonly bytes: number;
 }
 
-/** Orders the matches of all lanes for one direction of reading. It holds no other state. */
+/** Orders the matches of all partitions for one direction of reading. It holds no other state. */
 export class Merge {
   readonly #sign: 1 | -1;
 
@@ -43,7 +43,7 @@ export class Merge {
     this.#sign = direction === "forward" ? 1 : -1;
   }
 
-  /** Returns the lane's rank after it has examined a record with this timestamp. */
+  /** Returns a partition's rank after the scan has examined a record with this timestamp. */
   rankAfter({ rank }: Ranked, timestampMs: number): number {
     return Math.max(rank, this.#sign * timestampMs);
   }
@@ -59,55 +59,55 @@ export class Merge {
   }
 
   /** Returns the position from which another scan finds everything that was not delivered. */
-  resumePosition({ matches: [first], position }: Lane<unknown>): number {
+  resumePosition({ matches: [first], position }: PartitionState<unknown>): number {
     return first === undefined ? position : this.positionBefore(first.offset);
   }
 
-  /** Orders matches and lanes. A stable sort keeps the matches of one partition in their order. */
+  /** Orders matches and partitions. A stable sort keeps the order within each partition. */
   readonly compare = (a: Ranked, b: Ranked): number => {
     if (a.rank !== b.rank) return a.rank < b.rank ? -1 : 1;
     return this.#sign * (a.partition - b.partition);
   };
 
-  /** Keeps the first matches that fit, and rewinds each lane to its first dropped match. */
-  trim<R>(lanes: readonly Lane<R>[], capacity: Capacity): void {
+  /** Keeps the first matches that fit, and rewinds each partition to its first dropped match. */
+  trim<R>(states: readonly PartitionState<R>[], capacity: Capacity): void {
     const kept = new Set<Match<R>>();
     let sizeBytes = 0;
-    for (const match of this.#sorted(lanes)) {
+    for (const match of this.#sorted(states)) {
       if (kept.size === capacity.rows || sizeBytes >= capacity.bytes) break;
       kept.add(match);
       sizeBytes += match.sizeBytes;
     }
-    for (const lane of lanes) {
-      const lost = lane.matches.find((match) => !kept.has(match));
+    for (const state of states) {
+      const lost = state.matches.find((match) => !kept.has(match));
       if (lost === undefined) continue;
-      lane.matches = lane.matches.filter((match) => kept.has(match));
-      lane.position = this.positionBefore(lost.offset);
-      lane.rank = lost.rank;
+      state.matches = state.matches.filter((match) => kept.has(match));
+      state.position = this.positionBefore(lost.offset);
+      state.rank = lost.rank;
     }
   }
 
   /**
    * Removes and returns the matches that no unread record can precede. `earliest` is the first of
-   * the lanes that have unread records, if there is one.
+   * the partitions that have unread records, if there is one.
    */
-  takeSettled<R>(lanes: readonly Lane<R>[], earliest: Ranked | undefined): Match<R>[] {
+  takeSettled<R>(states: readonly PartitionState<R>[], earliest: Ranked | undefined): Match<R>[] {
     const isSettled = (match: Match<R>) =>
       earliest === undefined || this.compare(match, earliest) <= 0;
-    const settled = this.#sorted(lanes).filter(isSettled);
-    for (const lane of lanes) lane.matches = lane.matches.filter((match) => !isSettled(match));
+    const settled = this.#sorted(states).filter(isSettled);
+    for (const state of states) state.matches = state.matches.filter((match) => !isSettled(match));
     return settled;
   }
 
-  /** Returns the last match if the capacity is used up. Lanes ranked after it can wait. */
-  cutoff(lanes: readonly Lane<unknown>[], capacity: Capacity): Ranked | undefined {
-    const matches = this.#sorted(lanes);
+  /** Returns the last match if the capacity is used up. Partitions ranked after it can wait. */
+  cutoff(states: readonly PartitionState<unknown>[], capacity: Capacity): Ranked | undefined {
+    const matches = this.#sorted(states);
     const sizeBytes = matches.reduce((sum, match) => sum + match.sizeBytes, 0);
     const isFull = matches.length >= capacity.rows || sizeBytes >= capacity.bytes;
     return isFull ? matches.at(-1) : undefined;
   }
 
-  #sorted<R>(lanes: readonly Lane<R>[]): Match<R>[] {
-    return lanes.flatMap(({ matches }) => matches).sort(this.compare);
+  #sorted<R>(states: readonly PartitionState<R>[]): Match<R>[] {
+    return states.flatMap(({ matches }) => matches).sort(this.compare);
   }
 }

@@ -7,7 +7,7 @@ import {
   stepPartitionBytesMax,
   stepPartitionsMax,
 } from "./limits.ts";
-import { type Capacity, type Lane, Merge } from "./merge.ts";
+import { type Capacity, type PartitionState, Merge } from "./merge.ts";
 import type {
   Conditions,
   Decoders,
@@ -40,7 +40,7 @@ export interface ScanOptions<Form extends Rendering> {
   readonly limit: number;
 }
 
-interface ScanLane<R> extends Lane<R>, Range {
+interface PartitionScan<R> extends PartitionState<R>, Range {
   /**
    * Logs can only be read forward, so a backward scan reads a window of this many offsets below its
    * position. The window grows over gaps and small records, and shrinks if it does not fit a read.
@@ -57,7 +57,7 @@ interface ScanLane<R> extends Lane<R>, Range {
 export class Scan<Form extends Rendering> {
   readonly #options: ScanOptions<Form>;
   readonly #merge: Merge;
-  readonly #lanes: readonly ScanLane<Renderings[Form]>[];
+  readonly #partitions: readonly PartitionScan<Renderings[Form]>[];
   #rowsLeft: number;
   /** The first error of the filter. */
   filterError: string | null = null;
@@ -66,7 +66,7 @@ export class Scan<Form extends Rendering> {
     this.#options = options;
     this.#merge = new Merge(options.direction);
     this.#rowsLeft = options.limit;
-    this.#lanes = options.ranges.map((range) => ({
+    this.#partitions = options.ranges.map((range) => ({
       ...range,
       position: range.from,
       rank: -Infinity,
@@ -91,21 +91,23 @@ export class Scan<Form extends Rendering> {
 
   /** Where another scan must start so that it neither skips nor repeats a row. */
   get positions(): Positions {
-    return new Map(this.#lanes.map((lane) => [lane.partition, this.#merge.resumePosition(lane)]));
+    return new Map(
+      this.#partitions.map((state) => [state.partition, this.#merge.resumePosition(state)]),
+    );
   }
 
   /** The number of offsets between the start and `positions`. */
   get scannedOffsets(): number {
-    const resumed = (lane: ScanLane<unknown>) => this.#merge.resumePosition(lane);
-    return this.#lanes.reduce((sum, lane) => sum + Math.abs(resumed(lane) - lane.from), 0);
+    const resumed = (state: PartitionScan<unknown>) => this.#merge.resumePosition(state);
+    return this.#partitions.reduce((sum, state) => sum + Math.abs(resumed(state) - state.from), 0);
   }
 
   get totalOffsets(): number {
-    return this.#lanes.reduce((sum, { from, to }) => sum + Math.abs(to - from), 0);
+    return this.#partitions.reduce((sum, { from, to }) => sum + Math.abs(to - from), 0);
   }
 
   get unavailable(): UnavailablePartition[] {
-    return this.#lanes.flatMap(({ partition, failure: reason }) =>
+    return this.#partitions.flatMap(({ partition, failure: reason }) =>
       reason === null ? [] : { partition, reason },
     );
   }
@@ -115,24 +117,24 @@ export class Scan<Form extends Rendering> {
     const { inspection, direction, conditions, decoders, rendering } = this.#options;
     const merge = this.#merge;
     const capacity: Capacity = { rows: Math.min(this.#rowsLeft, heldRowsMax), bytes: heldBytesMax };
-    const cutoff = merge.cutoff(this.#lanes, capacity);
-    const lanes = this.#unfinished()
-      .filter((lane) => cutoff === undefined || merge.compare(lane, cutoff) < 0)
+    const cutoff = merge.cutoff(this.#partitions, capacity);
+    const states = this.#unfinished()
+      .filter((state) => cutoff === undefined || merge.compare(state, cutoff) < 0)
       .slice(0, stepPartitionsMax);
-    const chunks = await this.#read(lanes);
+    const chunks = await this.#read(states);
     const request = { chunks, direction, conditions, decoders, rendering, capacity };
     const examined = await inspection.examine(request);
     this.filterError ??= examined.filterError;
-    for (const { partition, position, rank, matches, nextWindowOffsets } of examined.lanes) {
-      const lane = lanes.find((each) => each.partition === partition);
-      if (lane === undefined) continue;
-      lane.position = position;
-      lane.rank = rank;
-      lane.matches.push(...matches);
-      lane.windowOffsets = nextWindowOffsets;
+    for (const { partition, position, rank, matches, nextWindowOffsets } of examined.partitions) {
+      const state = states.find((each) => each.partition === partition);
+      if (state === undefined) continue;
+      state.position = position;
+      state.rank = rank;
+      state.matches.push(...matches);
+      state.windowOffsets = nextWindowOffsets;
     }
-    merge.trim(this.#lanes, capacity);
-    const settled = merge.takeSettled(this.#lanes, this.#unfinished()[0]);
+    merge.trim(this.#partitions, capacity);
+    const settled = merge.takeSettled(this.#partitions, this.#unfinished()[0]);
     this.#rowsLeft -= settled.length;
     return settled.map(({ row }) => row);
   }
@@ -142,35 +144,35 @@ export class Scan<Form extends Rendering> {
    * those. No step may follow, because its rows could be out of order.
    */
   takeHeldRows(): Renderings[Form][] {
-    return this.#merge.takeSettled(this.#lanes, undefined).map(({ row }) => row);
+    return this.#merge.takeSettled(this.#partitions, undefined).map(({ row }) => row);
   }
 
-  /** Returns the lanes that have unread offsets, starting with the earliest. */
-  #unfinished(): ScanLane<Renderings[Form]>[] {
-    return this.#lanes
+  /** Returns the partitions that have unread offsets, starting with the earliest. */
+  #unfinished(): PartitionScan<Renderings[Form]>[] {
+    return this.#partitions
       .filter(({ position, to, failure }) => position !== to && failure === null)
       .sort(this.#merge.compare);
   }
 
-  async #read(lanes: readonly ScanLane<unknown>[]): Promise<Chunk[]> {
+  async #read(states: readonly PartitionScan<unknown>[]): Promise<Chunk[]> {
     const { admin, topic, isolation } = this.#options;
-    const bytesMax = Math.min(stepBytesMax, stepPartitionBytesMax * Math.max(1, lanes.length));
-    const positions = lanes.map((lane) => {
-      return { topic, partition: lane.partition, offset: this.#readOffset(lane) };
+    const bytesMax = Math.min(stepBytesMax, stepPartitionBytesMax * Math.max(1, states.length));
+    const positions = states.map((state) => {
+      return { topic, partition: state.partition, offset: this.#readOffset(state) };
     });
     const results = await admin.readBatches(positions, { bytesMax, isolation });
-    return lanes.flatMap((lane, index) => {
+    return states.flatMap((state, index) => {
       const { error, bytes, abortedOffsets } = results[index] as StoredBatches;
       if (error?.code === "TOPIC_AUTHORIZATION_FAILED") throw error;
-      lane.failure = error?.message ?? null;
+      state.failure = error?.message ?? null;
       if (bytes.length === 0) return [];
-      const { partition, position, rank, to } = lane;
-      const readOffset = this.#readOffset(lane);
+      const { partition, position, rank, to } = state;
+      const readOffset = this.#readOffset(state);
       return { partition, position, rank, to, readOffset, bytes, abortedOffsets };
     });
   }
 
-  #readOffset({ position, to, windowOffsets }: ScanLane<unknown>): number {
+  #readOffset({ position, to, windowOffsets }: PartitionScan<unknown>): number {
     if (this.#options.direction === "forward") return position;
     return Math.max(to, position - windowOffsets);
   }

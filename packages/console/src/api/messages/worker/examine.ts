@@ -14,7 +14,7 @@ import {
   stepDecompressedBytesMax,
   stepMs,
 } from "../limits.ts";
-import { type Capacity, type Lane, Merge } from "../merge.ts";
+import { type Capacity, type PartitionState, Merge } from "../merge.ts";
 import type {
   Conditions,
   Decoders,
@@ -28,7 +28,7 @@ import { Matcher } from "./matcher.ts";
 import { InspectedRecord } from "./record.ts";
 import { render, renderedBytes } from "./render.ts";
 
-/** The batches that one step has read from a partition, and the state of its lane. */
+/** The batches that one step has read from a partition, and the scan's state in it. */
 export interface Chunk {
   readonly partition: number;
   readonly position: number;
@@ -51,12 +51,12 @@ export interface ExamineRequest<Form extends Rendering = Rendering> {
 }
 
 export interface Examined<Form extends Rendering = Rendering> {
-  /** The new state of each lane that was examined, with its new matches. */
-  readonly lanes: readonly ExaminedLane<Renderings[Form]>[];
+  /** The new state of each partition that was examined, with its new matches. */
+  readonly partitions: readonly ExaminedPartition<Renderings[Form]>[];
   readonly filterError: string | null;
 }
 
-interface ExaminedLane<R> extends Lane<R> {
+interface ExaminedPartition<R> extends PartitionState<R> {
   /** How many offsets a backward scan should read next. */
   nextWindowOffsets: number;
 }
@@ -67,26 +67,26 @@ type Found = InspectedRecord | UnreadableBatch;
 const smallWindowBytes = 128 << 10;
 
 /**
- * Advances each lane through its batches, and renders the matches that fit the capacity. Records
+ * Examines the batches of each partition, and renders the matches that fit the capacity. Records
  * are decoded only if a condition needs that, or to be rendered. It stops early when its share of
  * the worker is used up, but always makes progress.
  */
 export function examine(request: ExamineRequest, codecs: Codecs): Examined {
   const examiner = new Examiner(request, codecs);
-  const lanes: ExaminedLane<Found>[] = [];
+  const states: ExaminedPartition<Found>[] = [];
   for (const chunk of request.chunks) {
-    lanes.push(examiner.examine(chunk));
+    states.push(examiner.examine(chunk));
     if (examiner.mustStop) break;
   }
   const merge = new Merge(request.direction);
-  merge.trim(lanes, request.capacity);
-  const rendered = lanes.map((lane) => ({
-    ...lane,
-    matches: lane.matches.map((each) => ({ ...each, ...render(each.row, request.rendering) })),
+  merge.trim(states, request.capacity);
+  const rendered = states.map((state) => ({
+    ...state,
+    matches: state.matches.map((each) => ({ ...each, ...render(each.row, request.rendering) })),
   }));
   // The rows may be much larger than their estimates.
   merge.trim(rendered, request.capacity);
-  return { lanes: rendered, filterError: examiner.filterError };
+  return { partitions: rendered, filterError: examiner.filterError };
 }
 
 class Examiner {
@@ -119,38 +119,38 @@ class Examiner {
     return performance.now() >= this.#endsAtMs;
   }
 
-  examine(chunk: Chunk): ExaminedLane<Found> {
+  examine(chunk: Chunk): ExaminedPartition<Found> {
     const { partition, position, rank, to, readOffset } = chunk;
-    const lane = { partition, position, rank, matches: [], nextWindowOffsets: 1 };
+    const state = { partition, position, rank, matches: [], nextWindowOffsets: 1 };
     const batches = [...iterateBatches(chunk.bytes)];
     const endOffset = batches.at(-1)?.header.nextOffset ?? readOffset;
     if (this.#isForward) {
       const wanted = batches.filter(({ header }) => header.baseOffset < to);
-      if (this.#visit(wanted, chunk, lane)) lane.position = Math.min(endOffset, to);
-      return lane;
+      if (this.#visit(wanted, chunk, state)) state.position = Math.min(endOffset, to);
+      return state;
     }
     const windowOffsets = position - readOffset;
     if (endOffset < position) {
       // The read ended before it reached the position, so none of its records can come next.
-      lane.nextWindowOffsets = Math.ceil(windowOffsets / 2);
-      return lane;
+      state.nextWindowOffsets = Math.ceil(windowOffsets / 2);
+      return state;
     }
     const wanted = batches.filter(({ header }) => header.baseOffset < position).reverse();
     const sizeBytes = wanted.reduce((sum, { header }) => sum + header.sizeBytes, 0);
-    const isComplete = this.#visit(wanted, chunk, lane);
-    if (isComplete) lane.position = Math.min(lane.position, readOffset);
-    lane.nextWindowOffsets = windowOffsets * (isComplete && sizeBytes < smallWindowBytes ? 3 : 1);
-    return lane;
+    const isComplete = this.#visit(wanted, chunk, state);
+    if (isComplete) state.position = Math.min(state.position, readOffset);
+    state.nextWindowOffsets = windowOffsets * (isComplete && sizeBytes < smallWindowBytes ? 3 : 1);
+    return state;
   }
 
   /** Returns false if it stopped before it had examined all batches. */
-  #visit(batches: readonly LocatedBatch[], chunk: Chunk, lane: Lane<Found>): boolean {
+  #visit(batches: readonly LocatedBatch[], chunk: Chunk, state: PartitionState<Found>): boolean {
     const aborted = new Set(chunk.abortedOffsets);
     for (const batch of batches) {
       const { baseOffset, nextOffset, isControl } = batch.header;
       const isHidden = isControl || aborted.has(baseOffset);
-      if (!isHidden && !this.#visitBatch(batch, chunk, lane)) return false;
-      lane.position = this.#isForward
+      if (!isHidden && !this.#visitBatch(batch, chunk, state)) return false;
+      state.position = this.#isForward
         ? Math.min(nextOffset, chunk.to)
         : Math.max(baseOffset, chunk.to);
       if (this.mustStop) return false;
@@ -159,10 +159,10 @@ class Examiner {
   }
 
   /** Returns false if it stopped within the batch. */
-  #visitBatch(batch: LocatedBatch, chunk: Chunk, lane: Lane<Found>): boolean {
+  #visitBatch(batch: LocatedBatch, chunk: Chunk, state: PartitionState<Found>): boolean {
     const { decoders, rendering, capacity } = this.#request;
     const { partition, to } = chunk;
-    const [low, high] = this.#isForward ? [lane.position, to] : [to, lane.position];
+    const [low, high] = this.#isForward ? [state.position, to] : [to, state.position];
     try {
       const records = this.#recordsOf(batch, chunk, { low, high });
       let count = 0;
@@ -170,22 +170,22 @@ class Examiner {
         const record = new InspectedRecord({ partition, view, decoders, codecs: this.#codecs });
         const isMatch = this.#matcher.matches(record);
         const sizeBytes = isMatch ? renderedBytes(record, rendering) : 0;
-        lane.rank = this.#merge.rankAfter(lane, view.timestamp);
-        lane.position = this.#merge.positionAfter(view.offset);
+        state.rank = this.#merge.rankAfter(state, view.timestamp);
+        state.position = this.#merge.positionAfter(view.offset);
         const { offset } = view;
         if (isMatch)
-          lane.matches.push({ partition, offset, rank: lane.rank, sizeBytes, row: record });
-        if (lane.matches.length >= capacity.rows || this.#isOutOfTime) return false;
+          state.matches.push({ partition, offset, rank: state.rank, sizeBytes, row: record });
+        if (state.matches.length >= capacity.rows || this.#isOutOfTime) return false;
         if (++count === reversedRecordsMax && !this.#isForward) return false;
       }
     } catch (error) {
       if (!(error instanceof MalformedError)) throw error;
       const { baseOffset, lastOffset } = batch.header;
       const offset = this.#isForward
-        ? Math.max(baseOffset, lane.position)
-        : Math.min(lastOffset, lane.position - 1);
+        ? Math.max(baseOffset, state.position)
+        : Math.min(lastOffset, state.position - 1);
       const row = { partition, offset, problem: describeUnreadable(batch, error) };
-      lane.matches.push({ partition, offset, rank: lane.rank, sizeBytes: 0, row });
+      state.matches.push({ partition, offset, rank: state.rank, sizeBytes: 0, row });
       this.#decompressedBytes += batchDecompressedBytesMax;
     }
     return true;

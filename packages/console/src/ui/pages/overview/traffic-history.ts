@@ -1,6 +1,7 @@
 // Brokers report counters that only grow. These functions turn them into rates and percentiles.
 
 import type { LatencyHistogram, TrafficCounters, TrafficSample } from "@sordini/client";
+import { type Interval, intervalBetween } from "../../client/counters.ts";
 
 /** The counters of all brokers at one time. */
 export interface Reading {
@@ -27,9 +28,6 @@ export const historyMs = 10 * 60_000;
 /** Readings that are further apart, as after the tab was hidden, leave a gap in the charts. */
 const intervalMsMax = 15_000;
 
-/** One broker's samples at the start and at the end of an interval. */
-type Interval = readonly [before: TrafficSample, after: TrafficSample];
-
 /** Adds the traffic since the previous reading, and drops points that are too old. */
 export function addReading({ latest, points }: TrafficHistory, reading: Reading): TrafficHistory {
   const { timeMs } = reading;
@@ -41,25 +39,23 @@ export function addReading({ latest, points }: TrafficHistory, reading: Reading)
 }
 
 /** Leaves out the brokers that are missing from a reading, or that restarted in between. */
-function intervalsOf(previous: Reading, current: Reading): Interval[] {
-  return current.brokers.flatMap(({ nodeId, traffic: after }): Interval[] => {
+function intervalsOf(previous: Reading, current: Reading): Interval<TrafficSample>[] {
+  return current.brokers.flatMap(({ nodeId, traffic: after }) => {
     const before = previous.brokers.find((broker) => broker.nodeId === nodeId)?.traffic;
-    if (!before || !after || before.startTimeMs !== after.startTimeMs) return [];
-    return after.uptimeMs > before.uptimeMs ? [[before, after]] : [];
+    return intervalBetween(before, after) ?? [];
   });
 }
 
-function pointOf(timeMs: number, intervals: readonly Interval[]): TrafficPoint {
+function pointOf(timeMs: number, intervals: readonly Interval<TrafficSample>[]): TrafficPoint {
   const rate = (counter: keyof TrafficCounters): number | null => {
-    const rates = intervals.map(([before, after]) => {
-      const seconds = (after.uptimeMs - before.uptimeMs) / 1000;
+    const rates = intervals.map(({ before, after, seconds }) => {
       return (after.total[counter] - before.total[counter]) / seconds;
     });
     return rates.length === 0 ? null : sum(rates);
   };
   const p99 = (latency: "produceLatency" | "fetchLatency"): number | null =>
     percentile(
-      intervals.flatMap(([before, after]) => bucketsBetween(before[latency], after[latency])),
+      intervals.flatMap(({ before, after }) => bucketsBetween(before[latency], after[latency])),
       0.99,
     );
   return {

@@ -1,3 +1,5 @@
+import { intervalBetween } from "../../client/counters.ts";
+
 /** One broker's cumulative counters, which are null if it did not report them. */
 export interface BrokerCounters {
   readonly nodeId: number;
@@ -18,11 +20,11 @@ export function topicRates(
   later: readonly BrokerCounters[],
 ): Map<string, number> | null {
   const rates = new Map<string, number>();
-  for (const { nodeId, counters: after } of later) {
-    const before = earlier.find((broker) => broker.nodeId === nodeId)?.counters;
-    if (!before || !after || before.startTimeMs !== after.startTimeMs) return null;
-    const seconds = (after.uptimeMs - before.uptimeMs) / 1000;
-    if (seconds <= 0) return null;
+  for (const { nodeId, counters } of later) {
+    const earlierCounters = earlier.find((broker) => broker.nodeId === nodeId)?.counters;
+    const interval = intervalBetween(earlierCounters, counters);
+    if (interval === null) return null;
+    const { before, after, seconds } = interval;
     const previous = new Map(before.topics.map(({ topic, recordsIn }) => [topic, recordsIn]));
     for (const { topic, recordsIn } of after.topics) {
       const added = recordsIn - (previous.get(topic) ?? 0);
