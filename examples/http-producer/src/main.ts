@@ -6,7 +6,7 @@ import { Client } from "@sordini/client";
 import { handleRequest } from "./service.ts";
 
 const bootstrap = process.env.SORDINI_BOOTSTRAP ?? "127.0.0.1:9092";
-const port = Number(process.env.PORT ?? 8080);
+const port = Number(process.env.PORT ?? 8000);
 
 const client = new Client({ bootstrap, clientId: "http-producer" });
 // An HTTP client is waiting, so use a short timeout. Until then, the SDK retries on its own.

@@ -1,4 +1,4 @@
-import { readFileSync } from "node:fs";
+import { sordiniVersion } from "@sordini/server/version";
 import { Command } from "commander";
 import { withDebug } from "./command.ts";
 import { brokerCanStop } from "./commands/broker-can-stop.ts";
@@ -86,7 +86,7 @@ import { oneLine } from "./errors.ts";
 export function createProgram(context: Context): Command {
   const program = new Command("sordini")
     .description("Run and manage Sordini, a Kafka-compatible replicated event log.")
-    .version(packageVersion(), "-V, --version");
+    .version(sordiniVersion(), "-V, --version");
   withConnectionOptions(withDebug(program), { isListed: true });
 
   program.commandsGroup("Servers:");
@@ -249,9 +249,4 @@ function prepare(command: Command, context: Context): void {
       },
     });
   for (const child of command.commands) prepare(child, context);
-}
-
-function packageVersion(): string {
-  const manifest = readFileSync(new URL("../package.json", import.meta.url), "utf8");
-  return (JSON.parse(manifest) as { readonly version: string }).version;
 }

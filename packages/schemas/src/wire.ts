@@ -58,14 +58,6 @@ function readGuidFrame(header: Uint8Array): Frame<{ readonly guid: string }> | n
   return { id: { guid }, payload: header.subarray(guidPrefixBytes) };
 }
 
-/** Returns the value of a schema id header. Throws SchemaError if `guid` is not a UUID. */
-export function writeGuidHeader(guid: string): Uint8Array {
-  if (!/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i.test(guid)) {
-    throw new SchemaError(`The schema guid "${guid}" is not a UUID`);
-  }
-  return Uint8Array.of(guidMagic, ...Buffer.from(guid.replaceAll("-", ""), "hex"));
-}
-
 /**
  * Collects the texts of everything that a schema references, each after its own dependencies. A
  * name is fetched once, which also ends cycles. Rejects if `getVersion` does, and with SchemaError

@@ -1,12 +1,6 @@
 import type { Schema } from "@sordini/base/schemas";
 import { expect, test } from "vitest";
-import {
-  readFrame,
-  readRecordFrame,
-  resolveSchema,
-  writeFrame,
-  writeGuidHeader,
-} from "../src/wire.ts";
+import { readFrame, readRecordFrame, resolveSchema, writeFrame } from "../src/wire.ts";
 
 const bytes = (...values: number[]) => Uint8Array.from(values);
 
@@ -23,13 +17,12 @@ test("short data, another magic byte and a negative id are not frames", () => {
 
 test("a header names the schema, and its index path moves to the payload", () => {
   const guid = "00112233-4455-6677-8899-aabbccddeeff";
-  const header = writeGuidHeader(guid);
+  const header = Buffer.from("0100112233445566778899aabbccddeeff", "hex");
   expect(readRecordFrame(bytes(7), header)).toEqual({ id: { guid }, payload: bytes(7) });
   expect([...readRecordFrame(bytes(7), bytes(...header, 2, 4))!.payload]).toEqual([2, 4, 7]);
   expect(readRecordFrame(bytes(7), writeFrame(3, bytes()))).toEqual({ id: 3, payload: bytes(7) });
   expect(readRecordFrame(writeFrame(3, bytes()), undefined)?.id).toBe(3);
   expect(readRecordFrame(bytes(7), header.subarray(0, 16))).toBeNull();
-  expect(() => writeGuidHeader("abc")).toThrow("is not a UUID");
 });
 
 function schemaOf(name: string, references: readonly string[]): Schema {

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 
 /** Returns the version of Sordini that is running, such as `0.2.0`. */
-export function serverVersion(): string {
+export function sordiniVersion(): string {
   const manifest = readFileSync(new URL("../package.json", import.meta.url), "utf8");
   return (JSON.parse(manifest) as { readonly version: string }).version;
 }

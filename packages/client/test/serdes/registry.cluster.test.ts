@@ -1,7 +1,7 @@
 import { create, type Message } from "@bufbuild/protobuf";
 import { type Timestamp, TimestampSchema } from "@bufbuild/protobuf/wkt";
 import { compileProto, selectMessage } from "@sordini/schemas/protobuf";
-import { writeFrame, writeGuidHeader } from "@sordini/schemas/wire";
+import { writeFrame } from "@sordini/schemas/wire";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, expect, expectTypeOf, test, vi } from "vitest";
 import { z } from "zod";
@@ -86,7 +86,8 @@ test("a producer works with a read-only subject, and can use its latest version"
 test("a guid header is read, and a bad frame or id fails only its own record", async () => {
   const { guid } = await client.schemaRegistry().register("headers-value", { schema: '"string"' });
   const topic = { name: "headers", value: avro("string") };
-  const headers = { __value_schema_id: writeGuidHeader(guid) };
+  const guidHeader = Buffer.from(`01${guid.replaceAll("-", "")}`, "hex");
+  const headers = { __value_schema_id: guidHeader };
   await client
     .producer()
     .sendMany("headers", [

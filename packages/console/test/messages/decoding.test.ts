@@ -1,6 +1,6 @@
 import type { ResolvedSchema } from "@sordini/base/schemas";
 import { loadFormat } from "@sordini/schemas";
-import { writeFrame, writeGuidHeader } from "@sordini/schemas/wire";
+import { writeFrame } from "@sordini/schemas/wire";
 import { describe, expect, test } from "vitest";
 import type { Decoder, Message } from "../../src/api/messages/model.ts";
 import { Codecs, type SchemaLookups } from "../../src/api/messages/worker/codecs.ts";
@@ -61,7 +61,8 @@ describe("with a schema", async () => {
   test("finds the id in the value or the guid in a header", async () => {
     const framed = { value: writeFrame(7, payload) };
     expect((await preview(framed, "auto", schemas)).value).toMatchObject(decoded);
-    const headers = [{ key: "__value_schema_id", value: writeGuidHeader(guid) }];
+    const guidHeader = Buffer.from(`01${guid.replaceAll("-", "")}`, "hex");
+    const headers = [{ key: "__value_schema_id", value: guidHeader }];
     expect((await preview({ value: payload, headers }, "auto", schemas)).value).toMatchObject(
       decoded,
     );

@@ -1,6 +1,6 @@
 import { createConsole } from "@sordini/console";
 import { type Context, Hono } from "hono";
-import { serverVersion } from "../../version.ts";
+import { sordiniVersion } from "../../version.ts";
 import { type AppEnv, admitUser } from "./admit.ts";
 import { refusalOf } from "./refusal.ts";
 import { checkOrigin, requireConsoleHeader } from "./request-checks.ts";
@@ -15,7 +15,7 @@ export interface ConsoleApp {
 /** Puts the console's endpoints behind the login. Its static files need no login. */
 export function createConsoleApp(users: Users, { config, http, log }: UsersOptions): ConsoleApp {
   const { nodeId } = config;
-  const webConsole = createConsole({ log, nodeId, version: serverVersion() });
+  const webConsole = createConsole({ log, nodeId, version: sordiniVersion() });
   const admit = admitUser(users, {
     clientId: "sordini-console",
     sessionSecretOf: (context: Context) => sessionSecretOf(context, nodeId),

@@ -1,19 +1,12 @@
 import type { Mutant } from "../mutant.ts";
+import { registryFocus } from "../registry-focus.ts";
 
 export default {
   name: "schema-deposed-leader-reads",
   what: "A deposed leader of the registry serves reads without confirming its leadership.",
   focus: {
     shape: {
-      controllers: 1,
-      combined: false,
-      spareControllers: 0,
-      producers: 1,
-      readers: 1,
-      thinkMs: 300,
-      partitions: 1,
-      registryWriters: 3,
-      hasForeignRegistry: false,
+      ...registryFocus.shape,
       minInsync: 1,
       controller: { disconnectGraceMs: 10 },
     },
