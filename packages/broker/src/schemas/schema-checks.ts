@@ -122,13 +122,13 @@ export class SchemaChecks {
 
   /**
    * Finds the subject's latest version whose normalized text is that of the request. Clients and
-   * other registries respell schemas: Java's serializer, for example, reorders Avro's attributes.
+   * other registries reformat schemas: Java's serializer, for example, reorders Avro's attributes.
    */
   async #findEquivalentVersion(request: CheckedRequest): Promise<StoredVersion | Failure | null> {
     const { normalizedFingerprints: fingerprints } = this.#options;
     const wanted = fingerprintOf(request.schema);
     for (const version of similarVersions(this.image, request)) {
-      // The source of an import may have given each spelling an id of its own.
+      // The registry that is being imported may have given different ids to equivalent texts.
       if (request.id !== undefined && request.id !== version.id) continue;
       if (!fingerprints.has(version)) {
         const parsed = await this.#parse(version);

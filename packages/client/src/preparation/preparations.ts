@@ -13,15 +13,15 @@ export interface SerdeUse {
 }
 
 interface Results {
-  /** For each side, by topic. */
+  /** The serdes that are prepared for sending, by record side (key or value) and then by topic. */
   readonly framers: Record<RecordSide, Map<string, Prepared<Framer>>>;
   readonly decoders: Map<string, Prepared<Decoder<unknown>>>;
 }
 
 /**
- * Keeps what the serdes have prepared for one client (docs/adr/0059). The serdes themselves keep
- * nothing, so a schema id cannot reach another topic or cluster. A waiting record or a fetched
- * batch holds on to its results, so the caches may forget them at any time.
+ * Caches the results of serde preparation, such as schema ids, for one client (docs/adr/0059). The
+ * serdes themselves keep nothing, so a schema id cannot reach another topic or cluster. A waiting
+ * record or a fetched batch holds on to its results, so the caches may evict them at any time.
  */
 export class Preparations {
   readonly #registry: () => SchemaRegistry;

@@ -46,13 +46,16 @@ export interface Change<Reply> {
   readonly reply: Reply;
 }
 
-/** The reply to a registration whose basis has changed. The caller repeats its checks. */
+/** The reply to a registration whose checks are out of date (see `basisOf`), and must run again. */
 export const basisChanged: Failure = {
   error: "COORDINATOR_NOT_AVAILABLE",
   message: "The subject changed while the schema was being checked; retry",
 };
 
-/** Returns the tombstones for every spelling of a key, so that compaction leaves no value. */
+/**
+ * Returns a tombstone for each JSON text under which a key is stored (see
+ * `RegistryRecord.spelling`), so that compaction leaves no value.
+ */
 export function tombstonesOf(
   image: RegistryImage,
   tombstone: RegistryRecord & { readonly value: null },

@@ -19,8 +19,9 @@ export interface RegistryImage extends Indexes {
   /** The estimated memory of all versions. */
   readonly versionBytes: number;
   /**
-   * True if another registry wrote the latest record. This one then writes nothing but a takeover,
-   * so the latest record alone decides, and compaction cannot revive an earlier conflict.
+   * True if another registry wrote the latest record. This registry then refuses all changes until
+   * an operator takes the topic over. Only the latest record counts, so compaction cannot bring
+   * back an earlier conflict.
    */
   readonly hasOtherWriter: boolean;
   /** The other spellings under which each key has a value. See `RegistryRecord.spelling`. */

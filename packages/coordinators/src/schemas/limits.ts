@@ -1,7 +1,7 @@
 /** The highest id and the highest version. Clients store them in 32 bits. */
 export const int32Max = 0x7fff_ffff;
 
-/** The longest name of a subject or a reference. A topic and a record name fit together. */
+/** The longest name of a subject or a reference. It fits a topic name plus a record name. */
 export const nameLengthMax = 512;
 
 /** The most versions of one subject. Their tombstones must fit in one batch. */

@@ -64,7 +64,7 @@ export function findSchema(
   return versionsOf(image, request).findLast((each) => isSameSchema(each, request.schema));
 }
 
-/** Returns the versions that may be another spelling of the schema, latest first. */
+/** Returns the versions whose text may be equivalent to the schema's, latest first. */
 export function similarVersions(image: RegistryImage, request: SchemaInSubject): StoredVersion[] {
   return versionsOf(image, request)
     .filter((each) => hasSameTypeAndReferences(each, request.schema))

@@ -22,8 +22,8 @@ export function resolveSchema(image: RegistryImage, schema: Schema): ResolvedSch
 
 /**
  * Returns everything that a schema references, directly or indirectly, each after its own
- * dependencies. A name that occurs twice keeps its first meaning, as it does in our serdes and
- * in Confluent's Java client. Only another registry can store a cycle, and a repeated name ends it.
+ * dependencies. If a name occurs twice, its first reference wins, as it does in our serdes and in
+ * Confluent's Java client. This also ends a cycle, which only another registry can have stored.
  */
 export function dependenciesOf(
   image: RegistryImage,

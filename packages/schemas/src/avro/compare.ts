@@ -22,7 +22,7 @@ interface Pair<T = AvroType> {
   readonly path: string;
 }
 
-/** What a pair needs in order to be compatible: other pairs, and the absence of these problems. */
+/** The result of comparing a pair: a nested pair that must be compared too, or a problem. */
 type Finding = Pair | Incompatibility;
 
 /** Maps a writer's type to the other types that can read it. */

@@ -30,7 +30,7 @@ import {
 import { printOptions } from "./print-options.ts";
 import { enclosingScopes, qualify, SymbolTable } from "./symbols.ts";
 
-/** What `.proto` text can say and a descriptor cannot. */
+/** The details of `.proto` text that a descriptor cannot represent. */
 export interface SourceDetails {
   /** The custom options that no import defines, as `name = value`, for each element. */
   readonly undefinedOptions: ReadonlyMap<object, readonly string[]>;

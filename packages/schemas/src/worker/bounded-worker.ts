@@ -19,8 +19,8 @@ export type CallResult<T> = { readonly ok: true; readonly value: T } | CallFailu
 export interface CallFailure {
   readonly ok: false;
   /**
-   * The input caused "threw", "deadline" and "memory". "unavailable" says nothing about the input:
-   * the queue is full, the worker is closed, or its thread did not start.
+   * "threw", "deadline" and "memory" are caused by the call's input. "unavailable" is not: the
+   * queue is full, the worker is closed, or its thread did not start.
    */
   readonly reason: "threw" | "deadline" | "memory" | "unavailable";
   /** For "threw", this is the message of the error. */

@@ -14,8 +14,9 @@ import type { HttpEnv, HttpRequest } from "./http-server.ts";
 const privateName = /^[^.]+$|\.(localhost|local|internal|svc)$/;
 
 /**
- * Refuses a request for a host name that is not this node's. The node cannot know all its names on
- * other interfaces than loopback, so it checks those only if `sordini.http.allowed.hosts` is set.
+ * Refuses a request for a host name that is not this node's. The node cannot know all its external
+ * names, so a request that does not arrive on loopback is checked only if
+ * `sordini.http.allowed.hosts` is set.
  */
 export function checkHost(config: ServerConfig, http: HttpConfig): MiddlewareHandler<HttpEnv> {
   const names = ownNames(config, http);

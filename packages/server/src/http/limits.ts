@@ -11,7 +11,7 @@ export const firstRequestMsMax = 10_000;
 export const bodyMsMax = 30_000;
 /** The size of a request's headers. It leaves space for a large token. */
 export const headerBytesMax = 16 << 10;
-/** A body may arrive in this many chunks, and in one more for each `chunkBytesMin` of its size. */
+/** The most chunks of a request's body, plus one for every `chunkBytesMin` bytes of its size. */
 export const smallChunksMax = 256;
 export const chunkBytesMin = 256;
 
@@ -35,11 +35,14 @@ export const sessionMsMax = 12 * 3_600_000;
 export const bodyBytesMax = 8 << 20;
 /** The size of a login's body, which is read before the sender is known. */
 export const loginBytesMax = 16 << 10;
-/** The memory for the requests to the console and the schema registry that are being handled. */
+/** The total memory of the console and schema registry requests that are in progress. */
 export const requestBytesMax = scaledToLimit(64 << 20);
 export const requestBytesPerUserMax = scaledToLimit(32 << 20);
 /** What a request is charged on top of its body. */
 export const requestOverheadBytes = 128 << 10;
-/** The memory for responses that have not been read. Above it, the largest one is aborted. */
+/**
+ * The memory for responses that clients have not read yet, in total and for one user. When a limit
+ * is exceeded, the node closes the connection that has the largest unread response.
+ */
 export const unreadBytesMax = scaledToLimit(128 << 20);
 export const unreadBytesPerUserMax = scaledToLimit(48 << 20);

@@ -16,7 +16,7 @@ export class Scrapes {
     this.#log = log;
   }
 
-  /** Takes the next slice only when the client has read enough of the previous ones. */
+  /** Streams the metrics, and generates more text only when the client has read enough. */
   respond(context: Context<HttpEnv>, slices: () => AsyncIterable<string>): Response {
     const { connection, outgoing } = context.env;
     const host = withoutPort(connection.address);

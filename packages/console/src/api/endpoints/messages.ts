@@ -148,7 +148,7 @@ const sharedWorker: SharedResource<ReturnType<typeof createMessagesWorker>> = {
 const workerCalls: SharedResource<UserScheduler> = { open: () => new UserScheduler(1) };
 const redrives: SharedResource<UserScheduler> = { open: () => new UserScheduler(redrivesMax) };
 
-/** Returns the shared worker, at which the call waits for at most one step of each other user. */
+/** Returns the shared worker. Users take turns on it, one step at a time. */
 function workerOf(call: CallContext): MessagesWorker {
   const worker = call.use(sharedWorker);
   const scheduler = call.use(workerCalls);

@@ -35,11 +35,11 @@ export const schemaLookupMs = 3_000;
 /** A live tail sends at most `tailRowsMax` rows at this interval, and skips the rest. */
 export const tailIntervalMs = 400;
 export const tailRowsMax = 100;
-/** While it skips records, it takes its sample from this many partitions, in rotation. */
+/** A tail that cannot keep up samples this many partitions at a time, in rotation. */
 export const tailSampledPartitionsMax = 16;
-/** How long it searches the new records before it skips the rest. */
+/** How long a tail searches the new records before it skips the rest. */
 export const tailScanMsMax = 1_000;
-/** How long it remembers the registry's responses, which include refusals. */
+/** How long a tail caches the registry's responses, including errors. */
 export const tailSchemasMs = 30_000;
 
 /** How long the preview of a redrive counts dead letters. */

@@ -31,7 +31,7 @@ export interface PartitionState<R> extends Ranked {
 /** How many matches a scan may hold in memory. */
 export interface Capacity {
   readonly rows: number;
-  /** The last row may exceed it. */
+  /** The total size of the rows. The last row may exceed this limit. */
   readonly bytes: number;
 }
 

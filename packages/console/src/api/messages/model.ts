@@ -14,7 +14,7 @@ export type Format = "text" | "hex" | "integer" | "json" | "avro" | "protobuf" |
 export interface Field {
   readonly format: Format;
   /**
-   * It stays text all the way to the screen, so no number is ever rounded. A byte that is not valid
+   * The decoded text. The page never parses it, so no number is rounded. A byte that is not valid
    * UTF-8 appears as the lone surrogate U+DC00 plus that byte, which valid text cannot contain.
    */
   readonly text: string;

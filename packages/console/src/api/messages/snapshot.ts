@@ -17,7 +17,7 @@ export interface Bounds {
   readonly end: number;
 }
 
-/** A position between two offsets in each partition, by partition. It may lack offline ones. */
+/** Maps each partition to a position between two offsets. Offline partitions may be missing. */
 export type Positions = ReadonlyMap<number, number>;
 
 /** The selected partitions at one moment. */

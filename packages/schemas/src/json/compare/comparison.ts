@@ -63,7 +63,8 @@ export class Comparison implements Comparer {
     const known = this.#results.get(key);
     if (known !== undefined) return known;
 
-    // A recursive schema leads back to this pair for a smaller value, so the pair may be assumed.
+    // A recursive schema leads back to this pair for a smaller value, so the pair is assumed to be
+    // compatible while it is being compared.
     const firstAssumed = this.#assumed.push(key) - 1;
     this.#results.set(key, []);
     this.#depth++;

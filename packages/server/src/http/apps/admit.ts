@@ -36,9 +36,9 @@ export interface AdmitOptions {
 }
 
 /**
- * Returns the step that identifies a request's sender, bounds its memory, and sets the `user`
- * variable. An application reaches the cluster only through that variable's client, so a route that
- * missed this step could do nothing.
+ * Returns the middleware that identifies a request's sender, bounds its memory, and sets the `user`
+ * variable. The console and the schema registry reach the cluster only through that variable's
+ * client, so a route without this middleware could do nothing.
  */
 export function admitUser(users: Users, options: AdmitOptions): MiddlewareHandler<AppEnv> {
   const budget = new Budget({ total: requestBytesMax, perClient: requestBytesPerUserMax });

@@ -3,8 +3,8 @@ import type { ContentfulStatusCode } from "hono/utils/http-status";
 import type { HttpRequest } from "../http-server.ts";
 
 /**
- * Ends a request before it reaches the console or the schema registry. Each of the two writes it in
- * its own format.
+ * An error that rejects a request before it reaches the console or the schema registry. Each of
+ * them converts it to its own error format.
  */
 export class Refusal extends Error {
   readonly status: ContentfulStatusCode;

@@ -207,7 +207,7 @@ class Examiner {
   }
 }
 
-/** Returns the records in reverse order, but only the last `reversedRecordsMax` for certain. */
+/** Returns the records in reverse order. It may drop all but the last `reversedRecordsMax`. */
 function lastReversed(records: Iterable<RecordView>): RecordView[] {
   const kept: RecordView[] = [];
   for (const view of records) {

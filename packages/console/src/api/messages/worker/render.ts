@@ -21,7 +21,7 @@ const headerOverheadBytes = 32;
 
 interface Rendered {
   readonly row: Renderings[Rendering];
-  /** It is 0 for a preview, because previews are small enough to be bounded by their count. */
+  /** The size is 0 for a preview, because previews are small enough to be limited by count. */
   readonly sizeBytes: number;
 }
 
