@@ -11,7 +11,7 @@ export function protocolDifferencesPage(): string {
 
 \`npm run compat:diff\` sends the same requests to one node of Apache Kafka ${kafkaVersion} and
 one node of Sordini and compares the responses. It covers every API and version that Sordini
-serves. This page lists every difference that it finds; any other difference fails \`npm test\`.
+serves. This page lists every difference that it finds; any other fails \`npm run test:full\`.
 
 The test does not compare generated ids, ports, clock times, the wording of error messages, or the
 order of topics and partitions in a response. Like Sordini, it reads 64-bit values above 2^53 - 1

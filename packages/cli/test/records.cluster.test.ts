@@ -189,7 +189,8 @@ describe("ranges and copies", () => {
 });
 
 describe("bad input prints one line to stderr and exits with 1", () => {
-  test.each([
+  // These run concurrently, because several of them wait two seconds for an unknown topic.
+  test.concurrent.each([
     ["unknown topic", ["topic", "describe", "nosuch"], /nosuch.*`sordini topic list`/],
     ["unknown topic to read", ["consume", "nosuch"], /nosuch.*`sordini topic list`/],
     ["unknown topic to write", ["produce", "nosuch"], /nosuch.*`sordini topic list`/],

@@ -1,19 +1,11 @@
-import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { Client } from "@sordini/client";
-import { type Cluster, createCluster } from "@sordini/testing";
+import { type Cluster } from "@sordini/testing";
 import { expect, test } from "vitest";
+import { createUnnamed } from "./unnamed-cluster.ts";
 
 // These tests start clusters without a configured cluster id.
-
-async function createUnnamed(brokers: number): Promise<Cluster> {
-  const cluster = await createCluster({ brokers });
-  for (const { nodeId } of cluster.nodes) {
-    const file = join(cluster.directory, `node-${nodeId}`, "server.properties");
-    writeFileSync(file, readFileSync(file, "utf8").replace(/^sordini\.cluster\.id=.*\n/m, ""));
-  }
-  return cluster;
-}
 
 const start = (cluster: Cluster, ...ids: number[]) =>
   Promise.all(ids.map((id) => cluster.node(id).start()));
@@ -50,19 +42,4 @@ test("single-node clusters generate different ids", async () => {
   await using other = await createUnnamed(1);
   await Promise.all([start(one, 1), start(other, 1)]);
   expect(await clusterIdOf(one)).not.toBe(await clusterIdOf(other));
-});
-
-test("a node that waits for the other controllers logs a warning and can be stopped", async () => {
-  await using cluster = await createUnnamed(2);
-  const started = cluster.node(1).start();
-  started.catch(() => undefined); // The rejection is checked below.
-  const log = (): string => readFileSync(cluster.node(1).logFile, "utf8");
-  await expect.poll(log, { timeout: 20_000 }).toContain("controller 2 did not respond");
-  const other = readFileSync(join(cluster.directory, "node-2", "server.properties"), "utf8");
-  const port = /CONTROLLER:\/\/127\.0\.0\.1:(\d+)/.exec(other)?.[1];
-  expect(log()).toContain(`2 at 127.0.0.1:${port}: `);
-  expect(log()).toContain("Start the missing controllers");
-  await expect.poll(log, { timeout: 20_000 }).toMatch(/(Waiting for the cluster id[^]*){2}/);
-  await cluster.node(1).stop();
-  await expect(started).rejects.toThrow("exited with code 0 during startup");
 });

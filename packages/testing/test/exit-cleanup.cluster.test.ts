@@ -5,7 +5,7 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, inject, onTestFinished, test } from "vitest";
 
 const longTimeout = { timeout: 30_000 };
 
@@ -44,13 +44,16 @@ function tryConnect(port: number): Promise<string | undefined> {
   });
 }
 
-test.each([
+const exits = [
   ["a test that forgot to close it", "", 0],
+  ["a runner's SIGKILL", "process.kill(process.pid, 'SIGKILL');", "SIGKILL"],
   ["an exception", "throw new Error();", 1],
   ["process.exit", "process.exit(3);", 3],
   ["Ctrl-C", "process.kill(-process.pid, 'SIGINT');", "SIGINT"],
-  ["a runner's SIGKILL", "process.kill(process.pid, 'SIGKILL');", "SIGKILL"],
-])(
+] as const;
+
+// Each case starts a cluster, so the quick tier runs only one normal exit and one kill.
+test.each(inject("tier") === "full" ? exits : exits.slice(0, 2))(
   "cleans up after %s without changing how the program exits",
   async (_, lastStatement, expected) => {
     const { temporary, end } = await abandon(lastStatement);

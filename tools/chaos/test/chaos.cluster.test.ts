@@ -1,16 +1,20 @@
 import { rmSync } from "node:fs";
 import { dirname } from "node:path";
-import { expect, test } from "vitest";
+import { expect, inject, test } from "vitest";
 import { type ChaosOptions, LiveView, runChaos } from "../src/index.ts";
 
 const silent = new LiveView({ write: () => undefined });
 
-test.each<Pick<ChaosOptions, "client" | "target">>([
+type Case = Pick<ChaosOptions, "client" | "target">;
+
+const quickCases: Case[] = [
   { client: "sordini", target: "leader" },
   { client: "kafkajs", target: "leader" },
-  { client: "sordini", target: "controller" },
   { client: "sordini", target: "all" },
-])(
+];
+const fullCases: Case[] = [...quickCases, { client: "sordini", target: "controller" }];
+
+test.each(inject("tier") === "full" ? fullCases : quickCases)(
   "kill -9 with client $client and target $target loses and duplicates no record",
   async ({ client, target }) => {
     const report = await runChaos(

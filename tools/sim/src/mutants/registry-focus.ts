@@ -1,7 +1,7 @@
 import type { Focus } from "../run/focus.ts";
 
 /** Three clients change the schema registry at once, in a small cluster with little other load. */
-export const registryFocus: Focus = {
+export const registryFocus = {
   shape: {
     controllers: 1,
     combined: false,
@@ -15,4 +15,4 @@ export const registryFocus: Focus = {
   },
   faults: ["reset"],
   intervalMs: 1_000,
-};
+} satisfies Focus;

@@ -3,7 +3,6 @@ import { describe, expect, inject, test } from "vitest";
 import { runMany } from "../../src/cli/run-many.ts";
 import type { SimReport } from "../../src/cli/tally.ts";
 
-const jobs = 2;
 const minuteMs = 60_000;
 const isFullTier = inject("tier") === "full";
 
@@ -11,16 +10,17 @@ interface Seeds {
   readonly from: number;
   readonly to: number;
   readonly twice?: boolean;
+  readonly jobs?: number;
 }
 
-function run({ from, to, twice = false }: Seeds): Promise<SimReport> {
+function run({ from, to, twice = false, jobs = 2 }: Seeds): Promise<SimReport> {
   const onProgress = (): void => undefined;
   return runMany({ from, to, twice, jobs, minutes: null }, { onProgress });
 }
 
 describe("the simulated cluster", { timeout: 10 * minuteMs }, () => {
   const from = firstSeedOfCommit();
-  const to = from + (isFullTier ? 300 : 64) - 1;
+  const to = from + (isFullTier ? 300 : 12) - 1;
 
   test(`keeps every invariant in seeds ${from}..${to}, which the commit hash selects`, async () => {
     const report = await run({ from, to });
@@ -29,7 +29,9 @@ describe("the simulated cluster", { timeout: 10 * minuteMs }, () => {
   });
 
   test("repeats a run exactly with the same seed", async () => {
-    const report = await run({ from: 1, to: isFullTier ? 30 : 2, twice: true });
+    // Starting a thread costs more than a seed, so the quick tier's two seeds share one.
+    const seeds = isFullTier ? { from: 1, to: 30 } : { from: 1, to: 2, jobs: 1 };
+    const report = await run({ ...seeds, twice: true });
     expect(report.violations.filter(isOfDeterminism)).toEqual([]);
   });
 });
