@@ -6,3 +6,4 @@ export * from "./contracts/operator.ts";
 export type * from "./contracts/plan.ts";
 export * from "./contracts/store.ts";
 export type * from "./contracts/task.ts";
+export { MemoryStore } from "./memory/memory-store.ts";
