@@ -14,6 +14,8 @@ export interface TaskOptions {
   readonly hasDeadLetterTopic: boolean;
   /** Called when a scan or a `mapAsync` call has settled, so that `run` can continue. */
   readonly onReady: () => void;
+  /** How many scheduled keys one scan reads. Results do not depend on it. Default: 1,024. */
+  readonly scanLimit?: number | undefined;
 }
 
 /**
@@ -31,8 +33,8 @@ export interface Task {
   /** Returns the size of the topic's queued batches. */
   queuedBytes(topic: string): number;
   /**
-   * Processes up to `stepsMax` records and due entries. Throws a `StreamsError`, after which the
-   * task can only be closed.
+   * Processes up to `stepsMax` records and due entries. Throws a `StreamsError`, or the error of
+   * a store or a batch that cannot be read. After that, the task can only be closed.
    */
   run(stepsMax: number): RunResult;
   /** Advances the event time of every store that has one. Call it only while the task is idle. */
@@ -42,17 +44,18 @@ export interface Task {
   /** The approximate memory of the changes and outputs that are not in a checkpoint yet. */
   readonly uncommittedBytes: number;
   /**
-   * Takes everything since the last checkpoint, which must have been released. Returns null while
-   * `mapAsync` calls are running. The task then starts no record until a checkpoint is taken.
+   * Takes everything since the last checkpoint, which must have been released. It never waits for
+   * `mapAsync`: records that are still in flight are left for a later checkpoint, with all their
+   * effects. Throws if a store cannot be read.
    */
-  checkpoint(): Checkpoint | null;
+  checkpoint(): Checkpoint;
   /** Aborts the signal of running `mapAsync` calls, and ignores their results. */
   close(): void;
 }
 
 /**
  * - "busy": `stepsMax` was reached.
- * - "waiting": the task waits for `onReady`, for a checkpoint, or for an input that has lag.
+ * - "waiting": the task waits for `onReady`, or for an input that has lag.
  * - "idle": all inputs are processed and at their ends.
  */
 export type RunResult = "busy" | "waiting" | "idle";
@@ -85,6 +88,9 @@ export interface Output {
 
 export interface DeadLetter {
   readonly origin: Origin;
+  /** The label of the node that failed. */
+  readonly label: string;
+  /** What the callback or the serde has thrown. */
   readonly error: unknown;
 }
 
