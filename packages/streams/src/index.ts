@@ -1,4 +1,5 @@
 export { StreamsError, type StreamsErrorCode } from "./errors.ts";
+export { RecordFailedError } from "./task/record-failed.ts";
 export type * from "./types/app.ts";
 export type * from "./types/queries.ts";
 export type * from "./types/state.ts";

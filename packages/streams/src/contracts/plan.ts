@@ -34,7 +34,10 @@ interface NodeBase {
   readonly inputs: readonly PlanNode[];
 }
 
-export type InputRecord = ConsumedRecord<unknown, unknown>;
+export type InputRecord = ConsumedRecord<unknown, unknown> & {
+  readonly rawKey: Uint8Array | null;
+  readonly rawValue: Uint8Array | null;
+};
 
 export interface SourceNode extends NodeBase {
   readonly kind: "source";

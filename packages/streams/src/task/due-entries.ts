@@ -1,0 +1,121 @@
+import { parseScheduledKey, type ScheduledEntry, scheduledKeys } from "../contracts/operator.ts";
+import { compareKeys } from "../contracts/store.ts";
+import type { BufferedStore } from "./buffered-store.ts";
+import { Heap } from "./heap.ts";
+
+export interface DueEntriesOptions {
+  readonly delayMs: number;
+  /** How many keys a scan reads, and how many committed keys stay in memory. */
+  readonly scanLimit: number;
+  /** Called when a scan has finished. */
+  readonly onReady: () => void;
+  readonly onError: (error: unknown) => void;
+}
+
+export interface DueEntry extends ScheduledEntry {
+  readonly key: string;
+}
+
+/** A place in the order of scheduled keys. */
+interface Position {
+  readonly key: string;
+  readonly atMs: number;
+  readonly id: string;
+}
+
+const start: Position = { key: scheduledKeys.from, atMs: 0, id: "" };
+const end: Position = { key: scheduledKeys.to, atMs: Number.POSITIVE_INFINITY, id: "" };
+
+/**
+ * Finds the due entries of a store in key order, with only the first keys in memory.
+ *
+ * The invariant is that each scheduled key with a value is either a candidate, or is committed and
+ * not before `#scanFrom`. A candidate is looked up in the store when its turn comes, so it does no
+ * harm if it has been deleted, was undone, or comes from a scan that overlapped with a commit.
+ */
+export class DueEntries {
+  readonly #store: BufferedStore;
+  readonly #options: DueEntriesOptions;
+  readonly #candidates = new Heap<Position>(comparePositions);
+  readonly #candidateKeys = new Set<string>();
+  /** A scan resumes here, and so never walks over the deleted keys that LevelDB still has. */
+  #scanFrom = start;
+  #isScanning = false;
+  #trimAboveSize: number;
+
+  constructor(store: BufferedStore, options: DueEntriesOptions) {
+    this.#store = store;
+    this.#options = options;
+    this.#trimAboveSize = 2 * options.scanLimit;
+    store.onNewKey = (key) => {
+      if (key.startsWith(scheduledKeys.from)) this.#addCandidate(key);
+    };
+  }
+
+  /** The number of keys in memory. */
+  get size(): number {
+    return this.#candidates.size;
+  }
+
+  /**
+   * Returns the first due entry, which the caller must delete, or null if none is due. Returns
+   * "scanning" if that will be known only after `onReady`. Call it only between steps.
+   */
+  next(): DueEntry | "scanning" | null {
+    if (this.#isScanning) return "scanning";
+    if (this.#candidates.size > this.#trimAboveSize) this.#trim();
+    const dueUntilMs = this.#store.timeMs - this.#options.delayMs;
+    for (;;) {
+      const first = this.#candidates.first;
+      if (first === undefined || first.atMs > dueUntilMs) break;
+      if (comparePositions(first, this.#scanFrom) >= 0) break;
+      this.#candidates.removeFirst();
+      this.#candidateKeys.delete(first.key);
+      const value = this.#store.get(first.key);
+      if (value !== undefined) return { key: first.key, atMs: first.atMs, id: first.id, value };
+    }
+    if (this.#scanFrom.atMs > dueUntilMs) return null;
+    this.#scan().then(this.#options.onReady, this.#options.onError);
+    return "scanning";
+  }
+
+  #addCandidate(key: string): void {
+    if (this.#candidateKeys.has(key)) return;
+    this.#candidateKeys.add(key);
+    this.#candidates.push(positionOf(key));
+  }
+
+  async #scan(): Promise<void> {
+    const limit = this.#options.scanLimit;
+    this.#isScanning = true;
+    const page = await this.#store.scanCommitted({ from: this.#scanFrom.key, to: end.key, limit });
+    for (const [key] of page) this.#addCandidate(key);
+    const lastKey = page[limit - 1]?.[0];
+    this.#scanFrom = lastKey === undefined ? end : positionOf(`${lastKey}\0`);
+    this.#isScanning = false;
+  }
+
+  /** Forgets the later candidates that a scan can find again. */
+  #trim(): void {
+    const { scanLimit } = this.#options;
+    for (const candidate of this.#candidates.drain()) {
+      if (this.#candidates.size < scanLimit || this.#store.hasUncommittedValue(candidate.key)) {
+        this.#candidates.push(candidate);
+        continue;
+      }
+      this.#candidateKeys.delete(candidate.key);
+      if (comparePositions(candidate, this.#scanFrom) < 0) this.#scanFrom = candidate;
+    }
+    // Doubling keeps the cost of sorting proportional to the number of added keys.
+    this.#trimAboveSize = 2 * this.#candidates.size;
+  }
+}
+
+function positionOf(key: string): Position {
+  const { atMs, id } = parseScheduledKey(key);
+  return { key, atMs, id };
+}
+
+function comparePositions(a: Position, b: Position): number {
+  return a.atMs - b.atMs || compareKeys(a.id, b.id);
+}

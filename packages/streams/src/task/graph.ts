@@ -1,0 +1,130 @@
+import type { Message, Operator, Schedule, ScheduledEntry } from "../contracts/operator.ts";
+import type { PlanNode, SinkNode, SourceNode } from "../contracts/plan.ts";
+import type { BufferedStore } from "./buffered-store.ts";
+import { CallQueue } from "./call-queue.ts";
+import type { Executor } from "./executor.ts";
+import type { Receiver } from "./job.ts";
+import { outputStage, type StageNumbers } from "./stages.ts";
+
+export interface GraphOptions {
+  readonly stages: StageNumbers;
+  readonly executor: Executor;
+  readonly storeOf: (name: string) => BufferedStore;
+  readonly signal: AbortSignal;
+  readonly onReady: () => void;
+}
+
+/** The places at which a step can begin. */
+export interface Graph {
+  readonly sources: ReadonlyMap<SourceNode, Receiver>;
+  /** Upstream nodes come first. */
+  readonly schedules: readonly NodeSchedule[];
+}
+
+export interface NodeSchedule {
+  readonly store: string;
+  readonly stage: number;
+  readonly delayMs: number;
+  readonly onDue: (entry: ScheduledEntry) => void;
+}
+
+/**
+ * Creates the operators of a task and connects them. Within a stage, a message travels by direct
+ * calls, depth first. It reaches a later stage through the handoffs of its job.
+ */
+export function buildGraph(nodes: readonly PlanNode[], options: GraphOptions): Graph {
+  const { stages, executor } = options;
+  const sources = new Map<SourceNode, Receiver>();
+  const schedules: NodeSchedule[] = [];
+  const downstream = new Map(nodes.map((node) => [node, [] as Receiver[]]));
+  // A node's downstream nodes must exist before it does.
+  for (const node of nodes.toReversed()) {
+    const emit = fanOut(downstream.get(node) as Receiver[]);
+    if (node.kind === "source") {
+      sources.set(node, emit);
+      continue;
+    }
+    const stage = stages.get(node) as number;
+    const operator = createOperator(node, emit, options);
+    const { schedule } = operator;
+    if (node.kind === "operator" && node.store !== null && schedule !== undefined) {
+      const onDue = guardSchedule(schedule, node.label, executor);
+      schedules.unshift({ store: node.store, stage, delayMs: schedule.delayMs, onDue });
+    }
+    for (const [position, input] of [...node.inputs.entries()].reverse()) {
+      const receiver = guardInput(operator, { label: node.label, position }, executor);
+      const stageCount = stage - outputStage(input, stages);
+      downstream.get(input)?.unshift(delayed(receiver, stageCount, executor));
+    }
+  }
+  return { sources, schedules };
+}
+
+function createOperator(
+  node: Exclude<PlanNode, SourceNode>,
+  emit: Receiver,
+  { executor, storeOf, signal, onReady }: GraphOptions,
+): Operator {
+  switch (node.kind) {
+    case "operator":
+      return node.create({
+        emit,
+        store: storeOf,
+        drop: (reason) => executor.job.addEffect(reason),
+      });
+    case "async": {
+      const calls = new CallQueue(node, { executor, emit, signal, onReady });
+      return { process: (message) => executor.job.addHandoff(calls.handoffFor(message)) };
+    }
+    case "sink":
+      return createSink(node, executor);
+  }
+}
+
+function createSink(sink: SinkNode, executor: Executor): Operator {
+  return {
+    process(message) {
+      const { job } = executor;
+      job.addEffect({ sink, record: sink.write(message), origin: job.origin });
+    },
+  };
+}
+
+/** Returns a receiver for one input of an operator, which reports errors under the node's label. */
+function guardInput(
+  operator: Operator,
+  { label, position }: { readonly label: string; readonly position: number },
+  executor: Executor,
+): Receiver {
+  return (message) => {
+    try {
+      operator.process(message, position);
+    } catch (error) {
+      executor.fail(label, error);
+    }
+  };
+}
+
+function guardSchedule(schedule: Schedule, label: string, executor: Executor) {
+  return (entry: ScheduledEntry): void => {
+    try {
+      schedule.onDue(entry);
+    } catch (error) {
+      executor.fail(label, error);
+    }
+  };
+}
+
+function fanOut(receivers: readonly Receiver[]): Receiver {
+  if (receivers.length === 1) return receivers[0] as Receiver;
+  return (message: Message) => {
+    for (const receiver of receivers) receiver(message);
+  };
+}
+
+/** Crosses one stage at a time, so that a message keeps its place among the job's other ones. */
+function delayed(receiver: Receiver, stageCount: number, executor: Executor): Receiver {
+  if (stageCount === 0) return receiver;
+  const next = delayed(receiver, stageCount - 1, executor);
+  return (message) => executor.job.addHandoff({ deliver: () => next(message) });
+}

@@ -1,0 +1,131 @@
+import { Fifo } from "@sordini/base";
+import { partitionOfKey } from "@sordini/client";
+import type { Message } from "../contracts/operator.ts";
+import type { InputRecord, SourceNode } from "../contracts/plan.ts";
+import type { InputBatch } from "../contracts/task.ts";
+import { StreamsError } from "../errors.ts";
+
+export interface InputOptions {
+  readonly partition: number;
+  readonly partitionCount: number;
+  /** The committed offset. */
+  readonly offset: number;
+}
+
+/** The first record of an input that has not been started. */
+export interface Head {
+  readonly record: InputRecord;
+  /** Null if the source skips the record, or has failed to read it. */
+  readonly message: Message | null;
+  readonly failure: { readonly error: unknown } | null;
+}
+
+/** The queued records of one source partition. Only the first of them is decoded. */
+export class Input {
+  readonly source: SourceNode;
+  isAtEnd = false;
+  readonly #options: InputOptions;
+  readonly #checksKeys: boolean;
+  readonly #batches = new Fifo<InputBatch>();
+  /** The rest of the first batch. */
+  #records: Iterator<InputRecord> | null = null;
+  #head: Head | null = null;
+  #queuedBytes = 0;
+  #position: number;
+
+  constructor(source: SourceNode, options: InputOptions) {
+    this.source = source;
+    this.#options = options;
+    this.#checksKeys = source.requiresKeyPartitioning && options.partitionCount > 1;
+    this.#position = options.offset;
+  }
+
+  get queuedBytes(): number {
+    return this.#queuedBytes;
+  }
+
+  /** Every record below this offset has been started. */
+  get position(): number {
+    return this.#position;
+  }
+
+  append(batch: InputBatch): void {
+    this.#batches.push(batch);
+    this.#queuedBytes += batch.sizeBytes;
+  }
+
+  /** Returns the head, or null if the queue is empty. Throws WRONG_PARTITION. */
+  peek(): Head | null {
+    while (this.#head === null) {
+      const batch = this.#batches.first;
+      if (batch === undefined) break;
+      this.#records ??= batch[Symbol.iterator]();
+      const next = this.#records.next();
+      if (next.done) this.#finish(batch);
+      else this.#head = this.#read(next.value);
+    }
+    return this.#head;
+  }
+
+  /** Removes and returns the head that `peek` has returned. */
+  take(): Head {
+    const head = this.#head as Head;
+    this.#head = null;
+    this.#position = head.record.offset + 1;
+    return head;
+  }
+
+  #finish(batch: InputBatch): void {
+    this.#batches.shift();
+    this.#records = null;
+    this.#queuedBytes -= batch.sizeBytes;
+    this.#position = Math.max(this.#position, batch.nextOffset);
+  }
+
+  #read(record: InputRecord): Head {
+    if (this.#checksKeys) this.#checkPartition(record);
+    try {
+      return { record, message: this.source.read(record), failure: null };
+    } catch (error) {
+      return { record, message: null, failure: { error } };
+    }
+  }
+
+  #checkPartition({ rawKey, topic, offset }: InputRecord): void {
+    if (rawKey === null) return;
+    const { partition, partitionCount } = this.#options;
+    const expected = partitionOfKey(rawKey, partitionCount);
+    if (expected === partition) return;
+    throw new StreamsError(
+      "WRONG_PARTITION",
+      `The record at offset ${offset} of ${topic}-${partition} has a key that belongs in ` +
+        `partition ${expected} of ${partitionCount}, where its state is kept. Either its ` +
+        "producer does not partition with murmur2 (librdkafka's default partitioner does not), " +
+        "or the topic's partition count has changed. Use keyBy to repartition the records before " +
+        "the first stateful operator.",
+    );
+  }
+}
+
+/**
+ * Returns the input whose head has the smallest event time, and the first such input on a tie. A
+ * head without a time comes first. Returns null if all inputs are empty, or if an empty input is
+ * not at its end, because its next record may be the oldest (KIP-695).
+ */
+export function chooseInput(inputs: readonly Input[]): Input | null {
+  let chosen: Input | null = null;
+  let chosenTimeMs = Number.POSITIVE_INFINITY;
+  let isBlocked = false;
+  for (const input of inputs) {
+    const head = input.peek();
+    if (head === null) {
+      isBlocked ||= !input.isAtEnd;
+      continue;
+    }
+    const timeMs = head.message === null ? -1 : head.message.meta.timeMs;
+    if (timeMs >= chosenTimeMs) continue;
+    chosen = input;
+    chosenTimeMs = timeMs;
+  }
+  return isBlocked ? null : chosen;
+}

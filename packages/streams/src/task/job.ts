@@ -1,0 +1,52 @@
+import type { Message } from "../contracts/operator.ts";
+import type { Origin, Output } from "../contracts/task.ts";
+import type { DropReason } from "../types/app.ts";
+import type { Write } from "./buffered-store.ts";
+
+export type Receiver = (message: Message) => void;
+
+/**
+ * An input record or a due entry on its way through the stages of a task, with all that it has
+ * done so far. Its arrays are created on demand, because most records need none of them.
+ */
+export class Job {
+  readonly origin: Origin;
+  /** The newest of the job's writes to stores, which links to the earlier ones. */
+  lastWrite: Write | null = null;
+  /** What the job has sent to sinks, and what operators have dropped. */
+  effects: (Output | DropReason)[] | null = null;
+  /** What the next stage must deliver, in the order in which it was emitted. */
+  handoffs: Handoff[] | null = null;
+  /** The number of handoffs whose `mapAsync` call has not settled. */
+  pendingCalls = 0;
+  /** Once a job has failed, the later stages only pass it on. */
+  failure: Failure | null = null;
+
+  constructor(origin: Origin) {
+    this.origin = origin;
+  }
+
+  addEffect(effect: Output | DropReason): void {
+    if (this.effects === null) this.effects = [effect];
+    else this.effects.push(effect);
+  }
+
+  addHandoff(handoff: Handoff): void {
+    this.handoffs ??= [];
+    this.handoffs.push(handoff);
+  }
+}
+
+/** A message that crosses from one stage to the next. */
+export interface Handoff {
+  /** Called when the step that has made the handoff has succeeded. */
+  start?(job: Job): void;
+  /** Called in the next stage, once the job has no pending calls. */
+  deliver(): void;
+}
+
+export interface Failure {
+  /** The label of the node whose callback or serde has thrown. */
+  readonly label: string;
+  readonly error: unknown;
+}

@@ -1,0 +1,98 @@
+import { hexEncode } from "@sordini/base";
+import type { Bytes } from "@sordini/client";
+import type { SinkNode } from "../contracts/plan.ts";
+import type { Checkpoint, DeadLetter, Origin, Output } from "../contracts/task.ts";
+import type { RecordCounts } from "../types/app.ts";
+import type { Job } from "./job.ts";
+
+export const noCounts: RecordCounts = {
+  processed: 0,
+  deadLettered: 0,
+  late: 0,
+  nullKey: 0,
+  nullValue: 0,
+};
+
+/** An estimate of the memory of an output's objects, including the record that it came from. */
+const outputOverheadBytes = 400;
+const slotBytes = 8;
+
+/** The outputs, dead letters and counts of the jobs that have finished since a checkpoint. */
+export class Results {
+  /** An output that a later one has replaced leaves a null, so that the others keep their order. */
+  readonly #outputs: (Output | null)[] = [];
+  readonly #lastIndexes = new Map<SinkNode, IndexesByKey>();
+  readonly #deadLetters: DeadLetter[] = [];
+  readonly #counts: Record<keyof RecordCounts, number> = { ...noCounts };
+  #sizeBytes = 0;
+
+  get sizeBytes(): number {
+    return this.#sizeBytes;
+  }
+
+  add({ origin, effects, failure }: Job): void {
+    if (origin.kind === "record") this.#counts.processed++;
+    if (failure !== null) this.#addDeadLetter({ origin, ...failure });
+    if (effects === null) return;
+    for (const effect of effects) {
+      if (typeof effect === "string") this.#counts[effect]++;
+      else this.#addOutput(effect);
+    }
+  }
+
+  take(): Pick<Checkpoint, "outputs" | "deadLetters" | "counts"> {
+    const outputs = this.#outputs.filter((output) => output !== null);
+    return { outputs, deadLetters: this.#deadLetters, counts: this.#counts };
+  }
+
+  #addDeadLetter(letter: DeadLetter): void {
+    this.#deadLetters.push(letter);
+    this.#counts.deadLettered++;
+    this.#sizeBytes += outputOverheadBytes + sizeOfOrigin(letter.origin);
+  }
+
+  #addOutput(output: Output): void {
+    const { sink, record } = output;
+    if (sink.keepsLastOnly && record.key !== null) this.#replaceLast(sink, record.key);
+    this.#outputs.push(output);
+    this.#sizeBytes += sizeOfOutput(output);
+  }
+
+  /** Removes the key's earlier output, and notes that the next output is now its last one. */
+  #replaceLast(sink: SinkNode, key: Bytes): void {
+    let byKey = this.#lastIndexes.get(sink);
+    if (byKey === undefined) {
+      byKey = { text: new Map(), hex: new Map() };
+      this.#lastIndexes.set(sink, byKey);
+    }
+    const indexes = typeof key === "string" ? byKey.text : byKey.hex;
+    const id = typeof key === "string" ? key : hexEncode(key);
+    const earlier = indexes.get(id);
+    indexes.set(id, this.#outputs.length);
+    if (earlier === undefined) return;
+    this.#sizeBytes += slotBytes - sizeOfOutput(this.#outputs[earlier] as Output);
+    this.#outputs[earlier] = null;
+  }
+}
+
+/** Keys that are bytes have a map of their own, so that their hex never matches a text key. */
+interface IndexesByKey {
+  readonly text: Map<string, number>;
+  readonly hex: Map<string, number>;
+}
+
+/** Returns the sum of two sets of counts. */
+export function addCounts(a: RecordCounts, b: RecordCounts): RecordCounts {
+  const sum: Record<keyof RecordCounts, number> = { ...a };
+  for (const name of Object.keys(sum) as (keyof RecordCounts)[]) sum[name] += b[name];
+  return sum;
+}
+
+function sizeOfOutput({ record }: Output): number {
+  return outputOverheadBytes + (record.key?.length ?? 0) + (record.value?.length ?? 0);
+}
+
+function sizeOfOrigin(origin: Origin): number {
+  if (origin.kind === "entry") return origin.key.length + origin.value.length;
+  return (origin.record.rawKey?.length ?? 0) + (origin.record.rawValue?.length ?? 0);
+}

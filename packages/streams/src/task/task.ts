@@ -1,0 +1,236 @@
+import { assert } from "@sordini/base";
+import type { Subtopology } from "../contracts/plan.ts";
+import type { StoreChanges } from "../contracts/store.ts";
+import type { Checkpoint, InputBatch, RunResult, Task, TaskOptions } from "../contracts/task.ts";
+import { BufferedStore, type Write } from "./buffered-store.ts";
+import { DueEntries } from "./due-entries.ts";
+import { Executor } from "./executor.ts";
+import { buildGraph, type NodeSchedule } from "./graph.ts";
+import { Input } from "./input.ts";
+import type { Job } from "./job.ts";
+import { RecordFailedError } from "./record-failed.ts";
+import { Results } from "./results.ts";
+import { JobQueue, type Outlet, RecordFeed, type ScheduledStore, Stage } from "./stage.ts";
+import { assignStages, outputStage } from "./stages.ts";
+
+/** Creates a task that continues from its committed offsets and its restored stores. */
+export function createTask(options: TaskOptions): Task {
+  return new StagedTask(options);
+}
+
+const defaultScanLimit = 1024;
+
+/**
+ * Moves jobs through a row of stages, of which there is only one without `mapAsync`. Jobs never
+ * overtake each other, so the finished ones are a prefix of the work of every stage. A checkpoint
+ * contains exactly that prefix, and a task that is restored from it repeats the rest identically.
+ */
+class StagedTask implements Task {
+  readonly #options: TaskOptions;
+  readonly #executor = new Executor();
+  readonly #closing = new AbortController();
+  readonly #inputs = new Map<string, Input>();
+  readonly #stores = new Map<string, BufferedStore>();
+  /** The last stage comes first, so that jobs finish before new ones start. */
+  readonly #stages: Stage[] = [];
+  /** The queue with the oldest jobs comes first. */
+  readonly #queues: JobQueue[] = [];
+  #results = new Results();
+  #hasWorked = false;
+  #checkpointedPositions: readonly number[];
+  #isReleased = true;
+
+  constructor(options: TaskOptions) {
+    const { subtopology, partition, partitionCount } = options;
+    this.#options = options;
+    for (const source of subtopology.sources) {
+      const offset = required(options.offsets, source.topicName);
+      this.#inputs.set(source.topicName, new Input(source, { partition, partitionCount, offset }));
+    }
+    for (const { name } of subtopology.stores) {
+      this.#stores.set(name, new BufferedStore(required(options.stores, name), this.#executor));
+    }
+    this.#checkpointedPositions = this.#positions();
+    this.#buildStages(subtopology);
+  }
+
+  append(topic: string, batch: InputBatch): void {
+    required(this.#inputs, topic).append(batch);
+  }
+
+  setAtEnd(topic: string, isAtEnd: boolean): void {
+    required(this.#inputs, topic).isAtEnd = isAtEnd;
+  }
+
+  queuedBytes(topic: string): number {
+    return required(this.#inputs, topic).queuedBytes;
+  }
+
+  run(stepsMax: number): RunResult {
+    this.#executor.checkStores();
+    for (let steps = 0; steps < stepsMax; steps++) {
+      if (!this.#step()) return this.#isIdle() ? "idle" : "waiting";
+      this.#hasWorked = true;
+    }
+    return "busy";
+  }
+
+  advanceTime(byMs: number): void {
+    for (const store of this.#stores.values()) {
+      if (store.timeMs < 0) continue;
+      store.advanceTime(store.timeMs + byMs);
+      this.#hasWorked = true;
+    }
+    // These writes belong to no job, and are never undone.
+    this.#executor.lastWrite = null;
+  }
+
+  get hasChanges(): boolean {
+    const hasMoved = (position: number, i: number) => position !== this.#checkpointedPositions[i];
+    return this.#hasWorked || this.#positions().some(hasMoved);
+  }
+
+  get uncommittedBytes(): number {
+    let bytes = this.#results.sizeBytes;
+    for (const store of this.#stores.values()) bytes += store.uncommittedBytes;
+    return bytes;
+  }
+
+  checkpoint(): Checkpoint {
+    assert(this.#isReleased, "the previous checkpoint has not been released");
+    const inFlight = this.#queues.flatMap((queue) => [...queue.jobs]);
+    const checkpoint = {
+      ...this.#results.take(),
+      offsets: offsetsBefore(inFlight, this.#inputs),
+      changes: takeChangesBefore(inFlight, this.#stores),
+      release: () => {
+        for (const store of this.#stores.values()) store.release();
+        this.#isReleased = true;
+      },
+    };
+    this.#results = new Results();
+    this.#hasWorked = false;
+    this.#checkpointedPositions = this.#positions();
+    this.#isReleased = false;
+    return checkpoint;
+  }
+
+  close(): void {
+    this.#closing.abort();
+  }
+
+  #step(): boolean {
+    for (const stage of this.#stages) {
+      if (stage.step()) return true;
+    }
+    return false;
+  }
+
+  #isIdle(): boolean {
+    return (
+      !this.#stages.some((stage) => stage.isScanning) &&
+      this.#queues.every((queue) => queue.jobs.length === 0) &&
+      [...this.#inputs.values()].every((input) => input.isAtEnd)
+    );
+  }
+
+  #positions(): number[] {
+    return Array.from(this.#inputs.values(), (input) => input.position);
+  }
+
+  #finish(job: Job): void {
+    if (job.failure !== null && !this.#options.hasDeadLetterTopic) {
+      throw new RecordFailedError({ origin: job.origin, ...job.failure }, this.#options.partition);
+    }
+    this.#results.add(job);
+  }
+
+  readonly #onReady = (): void => {
+    if (!this.#closing.signal.aborted) this.#options.onReady();
+  };
+
+  #buildStages(subtopology: Subtopology): void {
+    const executor = this.#executor;
+    const stages = assignStages(subtopology);
+    const graph = buildGraph(subtopology.nodes, {
+      stages,
+      executor,
+      storeOf: (name) => required(this.#stores, name),
+      signal: this.#closing.signal,
+      onReady: this.#onReady,
+    });
+    const schedulesOf = (stage: number) =>
+      graph.schedules.filter((each) => each.stage === stage).map((each) => this.#schedule(each));
+    const lastStage = Math.max(...subtopology.nodes.map((node) => outputStage(node, stages)));
+    let outlet: Outlet = { isFull: false, push: (job) => this.#finish(job) };
+    for (let stage = lastStage; stage > 0; stage--) {
+      const feed = new JobQueue(queueLengthOf(subtopology), executor);
+      this.#stages.push(new Stage({ executor, schedules: schedulesOf(stage), feed, outlet }));
+      this.#queues.push(feed);
+      outlet = feed;
+    }
+    const feed = new RecordFeed([...this.#inputs.values()], graph.sources, executor);
+    this.#stages.push(new Stage({ executor, schedules: schedulesOf(0), feed, outlet }));
+  }
+
+  #schedule({ store: name, delayMs, onDue }: NodeSchedule): ScheduledStore {
+    const store = required(this.#stores, name);
+    const entries = new DueEntries(store, {
+      delayMs,
+      scanLimit: this.#options.scanLimit ?? defaultScanLimit,
+      onReady: this.#onReady,
+      onError: (error) => {
+        this.#executor.reportStoreError(error);
+        this.#onReady();
+      },
+    });
+    return { name, store, entries, onDue };
+  }
+}
+
+/**
+ * Returns how many jobs may wait for a stage. It exceeds the concurrency, so that the calls go on
+ * behind a slow one, and behind records that need no call.
+ */
+function queueLengthOf({ nodes }: Subtopology): number {
+  return Math.max(256, ...nodes.map((node) => (node.kind === "async" ? 4 * node.concurrency : 0)));
+}
+
+/** Returns the offset of each topic's first record that has not finished. */
+function offsetsBefore(
+  inFlight: readonly Job[],
+  inputs: ReadonlyMap<string, Input>,
+): Map<string, number> {
+  const offsets = new Map(Array.from(inputs, ([topic, input]) => [topic, input.position]));
+  for (const { origin } of inFlight.toReversed()) {
+    if (origin.kind === "record") offsets.set(origin.record.topic, origin.record.offset);
+  }
+  return offsets;
+}
+
+/** Takes the changes of the finished jobs from each store that has some. */
+function takeChangesBefore(
+  inFlight: readonly Job[],
+  stores: ReadonlyMap<string, BufferedStore>,
+): Map<string, StoreChanges> {
+  const writes = inFlight.flatMap(writesOf);
+  const changes = new Map<string, StoreChanges>();
+  for (const [name, store] of stores) {
+    const taken = store.checkpoint(writes.filter((write) => write.store === store));
+    if (taken.size > 0) changes.set(name, taken);
+  }
+  return changes;
+}
+
+/** Returns a job's writes, oldest first. */
+function writesOf(job: Job): Write[] {
+  const writes = [];
+  for (let write = job.lastWrite; write !== null; write = write.earlier) writes.push(write);
+  return writes.reverse();
+}
+
+function required<V>(byName: ReadonlyMap<string, V>, name: string): V {
+  const value = byName.get(name);
+  if (value === undefined) assert(false, `the task has nothing named "${name}"`);
+  return value;
+}
