@@ -52,7 +52,7 @@ export function sdkPage(): string {
     Traffic: ["./types/traffic-admin.ts"],
     Events: ["./types/event-admin.ts", "./types/batch-admin.ts"],
     "Logging and tracing": ["./types/diagnostics.ts"],
-    "Dead letters": ["./redrive/redrive.ts", "./types/redrive.ts"],
+    "Dead letters": ["./redrive/redrive.ts", "./run/dead-letters.ts", "./types/redrive.ts"],
     Errors: ["./errors.ts"],
   });
 }

@@ -27,6 +27,7 @@ export {
 } from "./errors.ts";
 export { partitionOfKey } from "./producer/partitioner.ts";
 export { planRedrive, redrive } from "./redrive/redrive.ts";
+export { deadLetterOf } from "./run/dead-letters.ts";
 export * from "./serializers.ts";
 export type * from "./types/acl-admin.ts";
 export type * from "./types/admin.ts";

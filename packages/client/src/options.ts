@@ -16,7 +16,7 @@ import {
 import { adviceOnOption, suggestOption } from "./option-hints.ts";
 import type { ClientOptions } from "./types/client.ts";
 import type { OnWaiting } from "./types/waiting.ts";
-import type { ConsumerOptions } from "./types/consumer.ts";
+import type { OutOfRangePolicy, PartitionPosition, ConsumerOptions } from "./types/consumer.ts";
 import type { GroupOptions } from "./types/group.ts";
 import type { Acks, CloseOptions, Partitioner, ProducerOptions } from "./types/producer.ts";
 
@@ -148,8 +148,23 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
   checkNumbers(settings, { decompressedBytesMax: 1, topicTimeoutMs: 0 });
   checkTypes(settings, { stopAtEnd: "boolean", onWaiting: "function" });
   checkTypes(settings, { isolation: ["read_committed", "read_uncommitted"] });
-  checkTypes(settings, { outOfRange: ["earliest", "latest", "error"] });
+  if (typeof settings.outOfRange !== "function") checkOutOfRange(settings);
   return settings;
+}
+
+/** Returns what the `outOfRange` option says about a partition whose position is not in its log. */
+export function outOfRangePolicyOf(
+  option: ConsumerSettings["outOfRange"],
+  { topic, partition, position }: PartitionPosition,
+): OutOfRangePolicy {
+  if (typeof option !== "function") return option;
+  const outOfRange = option({ topic, partition, position }) ?? null;
+  checkOutOfRange({ outOfRange });
+  return outOfRange;
+}
+
+function checkOutOfRange(options: { readonly outOfRange: unknown }): void {
+  checkTypes(options, { outOfRange: ["earliest", "latest", "error"] });
 }
 
 export interface OptionNames {

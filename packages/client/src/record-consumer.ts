@@ -256,12 +256,13 @@ export class RecordConsumer implements Consumer, OffsetSource {
   }
 
   #beginLoop(sources: readonly (Source | RegExp)[], options: IterationOptions): Running {
-    checkOptionNames(options, { subject: "an iteration", known: ["signal"] });
+    checkOptionNames(options, { subject: "an iteration", known: ["signal", "onProgress"] });
     this.#throwIfBusy();
     const { group } = this.#context;
-    const { signal } = options;
+    const { signal, onProgress } = options;
     if (group !== null) {
-      return this.#join({ group, subscription: new Subscription(sources), signal, isLoop: true });
+      const subscription = new Subscription(sources);
+      return this.#join({ group, subscription, signal, onProgress, isLoop: true });
     }
     if (!sources.every(isNamed)) throw needsGroup("a RegExp");
     const provider = new NamedPartitions({ ...this.#context, sources });
@@ -269,6 +270,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
       ...this.#context,
       provider,
       signal,
+      onProgress,
       onEnd: this.#onEnd,
     });
     this.#running = { iteration, membership: null };
@@ -278,7 +280,7 @@ export class RecordConsumer implements Consumer, OffsetSource {
   #join(
     config: Pick<
       MembershipOptions,
-      "group" | "subscription" | "signal" | "isLoop" | "transactions"
+      "group" | "subscription" | "signal" | "onProgress" | "isLoop" | "transactions"
     >,
   ) {
     // A membership that was aborted before joining may end after the next one has started.

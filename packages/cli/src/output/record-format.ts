@@ -13,7 +13,7 @@ export interface Decoded {
   readonly json: string;
 }
 
-export interface DecodedRecord extends ConsumedRecord {
+export interface DecodedRecord extends Omit<ConsumedRecord, "rawKey" | "rawValue"> {
   readonly decodedKey?: Decoded | undefined;
   readonly decodedValue?: Decoded | undefined;
 }
@@ -106,7 +106,7 @@ function tokenWriter(letter: string): RecordWriter {
 
 const nothing = new Uint8Array(0);
 
-function numeric(value: (record: ConsumedRecord) => number): RecordWriter {
+function numeric(value: (record: DecodedRecord) => number): RecordWriter {
   return (record, sink) => sink.text(String(value(record)));
 }
 
@@ -124,7 +124,7 @@ function writeValue({ value, decodedValue }: DecodedRecord, sink: ByteSink): voi
   else sink.text(decodedValue.json);
 }
 
-function writeHeaders({ headers }: ConsumedRecord, sink: ByteSink): void {
+function writeHeaders({ headers }: DecodedRecord, sink: ByteSink): void {
   let separator = "";
   for (const [name, value] of headers) {
     sink.text(`${separator}${name}=`);

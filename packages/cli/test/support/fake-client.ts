@@ -35,6 +35,8 @@ export function recordOf({ partition = 0, offset, key, value, headers = [] }: Fa
     timestampMs: 1_700_000_000_000 + offset,
     key: bytesOf(key ?? null),
     value: bytesOf(value ?? null),
+    rawKey: bytesOf(key ?? null),
+    rawValue: bytesOf(value ?? null),
     // Commands only iterate headers.
     headers: pairs as unknown as RecordHeaders,
   };

@@ -4,17 +4,18 @@ import type { Metadata } from "../cluster/metadata.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { partitionName } from "../cluster/topic-partitions.ts";
 import { SordiniError } from "../errors.ts";
-import { checkTypes, type ConsumerSettings } from "../options.ts";
+import { checkTypes, type ConsumerSettings, outOfRangePolicyOf } from "../options.ts";
 import type { Preparations } from "../preparation/preparations.ts";
 import { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
-import type { StartPosition } from "../types/consumer.ts";
+import type { IterationOptions, StartPosition } from "../types/consumer.ts";
 import type { TopicPartition } from "../types/topic.ts";
 import { Wait, WaitReporter } from "../wait-reporter.ts";
 import type { AssignedPartition, PauseReason } from "./assigned-partition.ts";
 import { BatchDecoders, needsDecoders } from "./batch-decoders.ts";
 import type { Chunk } from "./chunk.ts";
 import { Fetcher } from "./fetcher.ts";
+import { ProgressReporter } from "./progress-reporter.ts";
 import type { FetchedBatch } from "./record.ts";
 import { resolveOffset } from "./start.ts";
 
@@ -47,6 +48,7 @@ export interface IterationContext {
   readonly offsets: LeadersContext;
   readonly provider: PartitionProvider;
   readonly signal: AbortSignal | undefined;
+  readonly onProgress?: IterationOptions["onProgress"];
   readonly onEnd: () => void;
 }
 
@@ -72,6 +74,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   readonly #guard = new Guard((error) => this.fail(error));
   readonly #runtime: Runtime;
   readonly #waits: WaitReporter;
+  readonly #progress: ProgressReporter | null;
   readonly #onAbort = (): void => {
     this.fail(this.#context.signal?.reason);
     this.#ending.abort(this.#context.signal?.reason);
@@ -82,11 +85,15 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   };
 
   constructor(context: IterationContext) {
-    const { runtime, settings } = context;
+    const { runtime, settings, onProgress } = context;
     this.#context = context;
     this.#runtime = { ...runtime, timers: this.#guard.timers(runtime.timers) };
     this.#waits = new WaitReporter(this.#runtime, settings.onWaiting);
-    checkTypes(context, { signal: "signal" });
+    checkTypes(context, { signal: "signal", onProgress: "function" });
+    const { timers } = this.#runtime;
+    this.#progress = onProgress
+      ? new ProgressReporter({ iteration: this, timers, onProgress })
+      : null;
     context.signal?.addEventListener("abort", this.#onAbort, { once: true });
     if (context.signal?.aborted === true) this.#onAbort();
   }
@@ -219,6 +226,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   #nextBuffered(): FetchedBatch | Promise<FetchedBatch | null> | null {
     if (this.#isBatchPending) return null;
     for (;;) {
+      this.#progress?.report();
       this.#chunk ??= this.#chunks.shift() ?? null;
       if (this.#chunk === null) return null;
       const chunk = this.#chunk;
@@ -229,6 +237,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       if (batch instanceof Promise) return this.#takenLater(batch, partition);
       if (batch !== null) return this.#takenWithDecoders(batch, partition);
       chunk.release();
+      this.#progress?.onMoved(partition);
       this.#chunk = null;
     }
   }
@@ -358,6 +367,7 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
       settings,
       guard: this.#guard,
       waits: this.#waits,
+      progress: this.#progress,
       events: {
         onChunk: (chunk) => {
           this.#chunks.push(chunk);
@@ -371,13 +381,11 @@ export class BatchIteration implements AsyncIterableIterator<FetchedBatch> {
   }
 
   async #reset(partition: AssignedPartition, error: SordiniError): Promise<void> {
-    const outOfRange = partition.isAtStart ? "earliest" : this.#context.settings.outOfRange;
-    if (outOfRange === "error") {
-      this.fail(error);
-      return;
-    }
-    const { version, topic, partition: index } = partition;
+    const { version, topic, partition: index, isAtStart } = partition;
     try {
+      const option = isAtStart ? "earliest" : this.#context.settings.outOfRange;
+      const outOfRange = outOfRangePolicyOf(option, partition);
+      if (outOfRange === "error") throw error;
       const topicPartition = { topic, partition: index, from: outOfRange };
       const offset = await this.offsetOf(topicPartition);
       // A seek during the lookup takes precedence.

@@ -12,6 +12,7 @@ import type { Stuck, WaitReporter } from "../wait-reporter.ts";
 import type { AssignedPartition } from "./assigned-partition.ts";
 import { Chunk } from "./chunk.ts";
 import { ConsumeStream } from "./consume-stream.ts";
+import type { ProgressReporter } from "./progress-reporter.ts";
 
 export interface FetcherEvents {
   onChunk(chunk: Chunk): void;
@@ -32,6 +33,7 @@ export interface FetcherOptions {
   readonly guard: Guard;
   readonly waits: WaitReporter;
   readonly events: FetcherEvents;
+  readonly progress: ProgressReporter | null;
 }
 
 /** Keeps each assigned partition attached to a stream from its current leader. */
@@ -66,6 +68,7 @@ export class Fetcher {
     partition.assignmentId = ++this.#lastAssignmentId;
     partition.stream?.unassign(partition);
     this.#detached.delete(partition);
+    this.#options.progress?.onDetached(partition);
   }
 
   close(): void {
@@ -123,6 +126,7 @@ export class Fetcher {
     partition.attachedAtMs = this.#nowMs;
     const at = { topicId: topic.topicId, leaderEpoch: leader.epoch };
     this.#streamTo(leader).assign(partition, at);
+    this.#options.progress?.onAttached(partition);
   }
 
   /** Ignores a recreated topic with the same name, where the offset would be meaningless. */
@@ -165,6 +169,7 @@ export class Fetcher {
       return;
     }
     partition.recovered();
+    this.#options.progress?.onHighWatermark(partition, message.highWatermark);
     const bytes = message.recordSets[0];
     if (bytes === undefined) return;
     partition.isAtStart = false;

@@ -121,9 +121,9 @@ class RecordIterator implements Iterator<FetchedRecord, undefined> {
 const unread = Symbol("unread");
 
 /**
- * Implements `ConsumedRecord`. All fields are own and enumerable, so that spread and `toEqual` see
- * them. A key or value with a serde is decoded on first access and cached. A bad record therefore
- * throws where the application reads it, instead of failing the whole iteration.
+ * Implements `ConsumedRecord`. All fields but the raw bytes are own and enumerable, so that spread
+ * and `toEqual` see them. A key or value with a serde is decoded on first access and cached. A bad
+ * record therefore throws where the application reads it, instead of failing the whole iteration.
  */
 export class FetchedRecord implements ConsumedRecord<unknown, unknown> {
   readonly topic: string;
@@ -170,9 +170,12 @@ export class FetchedRecord implements ConsumedRecord<unknown, unknown> {
     this.headers = new Headers(view, source);
   }
 
-  /** Returns the raw key and value, even if they cannot be decoded. */
-  static bytesOf(record: FetchedRecord): Pick<RecordView, RecordSide> {
-    return record.#view;
+  get rawKey(): Uint8Array | null {
+    return this.#view.key;
+  }
+
+  get rawValue(): Uint8Array | null {
+    return this.#view.value;
   }
 
   toJSON(): object {

@@ -9,7 +9,7 @@ import {
 } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
 import { consumerTickMs, startTogetherMs } from "../limits.ts";
-import { type ConsumerSettings, checkOptionNames } from "../options.ts";
+import { type ConsumerSettings, checkOptionNames, outOfRangePolicyOf } from "../options.ts";
 import type { PartitionSource, Source, StartPosition } from "../types/consumer.ts";
 import type { Topic, TopicDefinition, TopicPartition } from "../types/topic.ts";
 import { AssignedPartition } from "./assigned-partition.ts";
@@ -92,7 +92,8 @@ export async function findStarts(
  * Applies `outOfRange` to a start offset beyond the `stopAtEnd` offset. Such an offset is never
  * fetched, so no broker would report it.
  */
-function resetBeyondEnd(assigned: AssignedPartition, outOfRange: StartOptions["outOfRange"]): void {
+function resetBeyondEnd(assigned: AssignedPartition, option: StartOptions["outOfRange"]): void {
+  const outOfRange = outOfRangePolicyOf(option, assigned);
   const { topic, partition, position, endOffset } = assigned;
   if (outOfRange === "error") {
     const message = `${topic}-${partition} ends at offset ${endOffset}, before ${position}`;

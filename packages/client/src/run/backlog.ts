@@ -1,5 +1,5 @@
 import { Fifo } from "@sordini/base";
-import { type FetchedBatch, FetchedRecord } from "../consumer/record.ts";
+import type { FetchedBatch, FetchedRecord } from "../consumer/record.ts";
 import type { Claim, Work } from "../group/claim.ts";
 import { openRecordsMax } from "../limits.ts";
 import type { RunSettings } from "./settings.ts";
@@ -102,7 +102,7 @@ export class Backlog {
 
   #orderKeyOf(record: FetchedRecord): string | null {
     if (this.#orderBy === "partition") return "";
-    const { key } = FetchedRecord.bytesOf(record);
+    const key = record.rawKey;
     return key && Buffer.from(key.buffer, key.byteOffset, key.length).toString("latin1");
   }
 

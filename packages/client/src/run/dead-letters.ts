@@ -1,7 +1,9 @@
 import { inspect } from "node:util";
-import { FetchedRecord } from "../consumer/record.ts";
+import type { FetchedRecord } from "../consumer/record.ts";
 import { SordiniError } from "../errors.ts";
 import { headerTextLengthMax } from "../limits.ts";
+import type { ConsumedRecord } from "../types/consumer.ts";
+import type { DeadLetterReason } from "../types/group.ts";
 import type { OutgoingRecord, Producer, ProducerOptions } from "../types/producer.ts";
 
 export interface DeadLettersOptions {
@@ -23,6 +25,29 @@ export const deadLetterOptions: ProducerOptions = { compression: "gzip" };
 
 /** The prefix of the headers that describe the origin and the failure of a dead letter. */
 export const deadLetterPrefix = "sordini.dead-letter.";
+
+/**
+ * Returns the dead letter that `consumer.run` would send for a record: its stored key, value and
+ * headers, plus the headers that `RunOptions.deadLetter` lists. Use it in a loop of your own, so
+ * that `redrive` can return the record to its topic.
+ *
+ * @example await producer.send("failed", deadLetterOf(record, { group: "billing", error }));
+ */
+export function deadLetterOf(
+  record: ConsumedRecord<unknown, unknown>,
+  { group, error, attempts = 1 }: DeadLetterReason,
+): OutgoingRecord {
+  const { topic, partition, offset, timestampMs: timestamp } = record;
+  const { name, message } = error instanceof Error ? error : new Error(inspect(error));
+  const fields = { topic, partition, offset, timestamp, group, attempts, error: name, message };
+  const added = Object.entries(fields).map(([field, detail]) => {
+    const text = typeof detail === "string" ? detail : inspect(detail);
+    return [deadLetterPrefix + field, text.slice(0, headerTextLengthMax)] as const;
+  });
+  // If the record was already a dead letter, replace the headers of its earlier failure.
+  const own = [...record.headers].filter(([header]) => !header.startsWith(deadLetterPrefix));
+  return { key: record.rawKey, value: record.rawValue, headers: [...own, ...added] };
+}
 
 /** Copies failed records to the dead-letter topic, with headers that describe the failure. */
 export class DeadLetters {
@@ -49,19 +74,8 @@ export class DeadLetters {
   }
 
   /** Returns a copy of the record with headers that describe its origin and its failure. */
-  letterFor(record: FetchedRecord, { error, attempts }: HandlerFailure): OutgoingRecord {
-    const { groupId: group } = this.#options;
-    const { topic, partition, offset, timestampMs: timestamp } = record;
-    const { name, message } = error instanceof Error ? error : new Error(inspect(error));
-    const fields = { topic, partition, offset, timestamp, group, attempts, error: name, message };
-    const added = Object.entries(fields).map(([field, detail]) => {
-      const text = typeof detail === "string" ? detail : inspect(detail);
-      return [deadLetterPrefix + field, text.slice(0, headerTextLengthMax)] as const;
-    });
-    const { key, value } = FetchedRecord.bytesOf(record);
-    // If the record was already a dead letter, replace the headers of its earlier failure.
-    const own = [...record.headers].filter(([header]) => !header.startsWith(deadLetterPrefix));
-    return { key, value, headers: [...own, ...added] };
+  letterFor(record: FetchedRecord, failure: HandlerFailure): OutgoingRecord {
+    return deadLetterOf(record, { group: this.#options.groupId, ...failure });
   }
 
   async #explained(problem: string, action: Promise<unknown>): Promise<void> {

@@ -66,6 +66,10 @@ export interface ConsumedRecord<Key = Uint8Array, Value = Uint8Array, Name exten
   /** The value, or null for a tombstone. Reading it can throw `SerializationError`, like `key`. */
   readonly value: Value | null;
   readonly headers: RecordHeaders;
+  /** The stored bytes of the key, even if the topic's serde rejects them. A spread omits it. */
+  readonly rawKey: Uint8Array | null;
+  /** The stored bytes of the value, like `rawKey`. */
+  readonly rawValue: Uint8Array | null;
 }
 
 /** A record's headers, in the order in which they were sent. A name may occur more than once. */
@@ -100,6 +104,15 @@ export interface ConsumedBatch<R = ConsumedRecord> extends TopicPartition, Itera
 /** Which records of transactions a consumer reads. See `ConsumerOptions`. */
 export type Isolation = "read_committed" | "read_uncommitted";
 
+/** Where to continue if an offset is outside the log. "error" ends the iteration. */
+export type OutOfRangePolicy = "earliest" | "latest" | "error";
+
+/** Where a consumer is in one partition. */
+export interface PartitionPosition extends TopicPartition {
+  /** The offset of the next record to yield. */
+  readonly position: number;
+}
+
 /** Options for `client.consumer()`. */
 export interface ConsumerOptions extends GroupOptions {
   /**
@@ -118,9 +131,10 @@ export interface ConsumerOptions extends GroupOptions {
   readonly stopAtEnd?: boolean;
   /**
    * What to do if the offset is outside the log. Default: "error" without a group. In a group the
-   * default is "earliest", because an error would fail every member in turn.
+   * default is "earliest", because an error would fail every member in turn. A function decides
+   * for each partition.
    */
-  readonly outOfRange?: "earliest" | "latest" | "error";
+  readonly outOfRange?: OutOfRangePolicy | ((missing: PartitionPosition) => OutOfRangePolicy);
   /** The maximum bytes of fetched but unread batches. Default: 16 MiB. */
   readonly fetchBytes?: number;
   /** How many bytes a broker accumulates before it sends them. Default: 1. */
@@ -147,6 +161,22 @@ export interface ConsumerOptions extends GroupOptions {
 export interface IterationOptions {
   /** Aborting this signal makes the iteration throw `signal.reason`. */
   readonly signal?: AbortSignal | undefined;
+  /**
+   * Called when a partition's position has moved, even if only past markers or aborted records,
+   * and when the partition reaches or leaves its end. It is called while the loop waits for its
+   * next item, so the loop has received every record below `position`. An exception ends the loop.
+   */
+  readonly onProgress?: ((progress: PartitionProgress) => void) | undefined;
+}
+
+/** The argument of `IterationOptions.onProgress`. */
+export interface PartitionProgress extends PartitionPosition {
+  /**
+   * Whether the position has reached the high watermark that the leader last reported (KIP-695).
+   * It is false until the leader has responded, and while the partition is paused or disconnected.
+   * It is also false while a transaction is open, because its records may still be delivered.
+   */
+  readonly isAtEnd: boolean;
 }
 
 /** A result of `consumer.lag()`. */

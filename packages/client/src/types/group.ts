@@ -174,6 +174,15 @@ export interface FailedAttempt extends TopicPartition {
   readonly isLast: boolean;
 }
 
+/** The second argument of `deadLetterOf`. */
+export interface DeadLetterReason {
+  /** The group whose member could not process the record. */
+  readonly group: string;
+  readonly error: unknown;
+  /** How often the record was tried. Default: 1. */
+  readonly attempts?: number;
+}
+
 /** The retry policy of `consumer.run()`. */
 export interface RetryOptions {
   /** The total number of attempts, including the first. Use Infinity to retry until success. */

@@ -2,7 +2,14 @@ import { randomBytes } from "node:crypto";
 import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, test } from "vitest";
 import { type RecordContent } from "@sordini/records";
-import { Client, type ConsumerOptions, json, SerializationError, string } from "../../src/index.ts";
+import {
+  Client,
+  type ConsumerOptions,
+  deadLetterOf,
+  json,
+  SerializationError,
+  string,
+} from "../../src/index.ts";
 import { FakeCluster } from "../fake/fake-cluster.ts";
 
 interface Fixture extends AsyncDisposable {
@@ -44,6 +51,34 @@ async function take(
   }
   return seen;
 }
+
+test("an undecodable record keeps its raw bytes, and can become a dead letter", async () => {
+  await using w = await setUp([["{"]]);
+  const records = w.consumer().subscribe({ name: "t", key: string, value: json() });
+  const { value: record } = await records.next();
+  expect(() => record.value).toThrow(SerializationError);
+  expect([record.rawKey, record.rawValue].map((raw) => string.deserialize(raw))).toEqual([
+    "k{",
+    "{",
+  ]);
+  const letter = deadLetterOf(record, { group: "g", error: new RangeError("Too far") });
+  expect(letter).toMatchObject({ key: record.rawKey, value: record.rawValue });
+  expect(letter.headers).toContainEqual(["sordini.dead-letter.error", "RangeError"]);
+  expect(letter.headers).toContainEqual(["sordini.dead-letter.attempts", "1"]);
+});
+
+test("outOfRange can be a function that decides for each partition", async () => {
+  await using w = await setUp([["0"]]);
+  const asked: unknown[] = [];
+  const outOfRange = (missing: unknown) => {
+    asked.push(missing);
+    return "earliest" as const;
+  };
+  expect(await take(w.consumer({ from: 7, outOfRange }).subscribe(topic), 1)).toEqual(["0"]);
+  expect(asked).toEqual([{ topic: "t", partition: 0, position: 7 }]);
+  const refusing = w.consumer({ from: 7, outOfRange: () => "error" }).subscribe(topic);
+  await expect(refusing.next()).rejects.toMatchObject({ code: "OFFSET_OUT_OF_RANGE" });
+});
 
 describe("where reading begins and ends", () => {
   const batches = [["0", "1", "2"], ["3", "4"], ["5"]];

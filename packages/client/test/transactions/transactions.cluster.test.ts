@@ -2,7 +2,12 @@ import { errorCode } from "@sordini/base";
 import { CallError, groupService, transactionService } from "@sordini/rpc";
 import { type Cluster, startCluster } from "@sordini/testing";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { Client, type HandlerTransaction, ProducerFencedError } from "../../src/index.ts";
+import {
+  Client,
+  type HandlerTransaction,
+  type PartitionProgress,
+  ProducerFencedError,
+} from "../../src/index.ts";
 import {
   createInput,
   createTopic,
@@ -44,6 +49,41 @@ async function createMixedTopic() {
 }
 
 describe.concurrent("a consumer", () => {
+  test("reports progress past markers, and the end once no transaction is open", async () => {
+    const { topic, open } = await createMixedTopic();
+    await using consumer = client.consumer({ from: "earliest" });
+    const seen: string[] = [];
+    const onProgress = ({ position, isAtEnd }: PartitionProgress) =>
+      seen.push(`${isAtEnd ? "end" : "behind"} ${position}`);
+    const reading = (async () => {
+      for await (const { value } of consumer.subscribe(topic, { onProgress }))
+        seen.push(`${value}`);
+    })();
+    await until(() => seen.includes("behind 4"));
+    await open.commit();
+    await until(() => seen.includes("end 6"));
+    await consumer.close();
+    await reading;
+    const milestones = seen.filter((event) => event === "behind 4" || !event.startsWith("behind"));
+    expect(milestones).toEqual(["a", "behind 4", "c", "end 6"]);
+  });
+
+  test("reports the end of an empty partition, but not while it is paused", async () => {
+    const topic = await createTopic(client);
+    await using consumer = client.consumer({ group: topic.name });
+    let latest: PartitionProgress | undefined;
+    const onProgress = (progress: PartitionProgress) => (latest = progress);
+    const next = consumer.batches(topic, { onProgress }).next();
+    await until(() => latest?.isAtEnd === true);
+    consumer.pause(consumer.assignment);
+    await until(() => latest?.isAtEnd === false);
+    consumer.resume(consumer.assignment);
+    await until(() => latest?.isAtEnd === true);
+    expect(latest).toEqual({ topic: topic.name, partition: 0, position: 0, isAtEnd: true });
+    await consumer.close();
+    await next;
+  });
+
   test("reads committed records, up to the last stable offset (I31)", async () => {
     const { topic, open } = await createMixedTopic();
     expect(await read(client, topic)).toEqual(["a"]);

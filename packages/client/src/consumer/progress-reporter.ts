@@ -1,0 +1,120 @@
+import type { Timers } from "@sordini/base";
+import type { LeadersContext } from "../cluster/leader-calls.ts";
+import { listOffsets, offsetKinds } from "../cluster/offsets.ts";
+import type { SordiniError } from "../errors.ts";
+import type { PartitionProgress } from "../types/consumer.ts";
+import type { TopicPartition } from "../types/topic.ts";
+import type { AssignedPartition } from "./assigned-partition.ts";
+
+/** The methods of `BatchIteration` that the reporter calls. */
+interface Iteration {
+  find(partition: TopicPartition): AssignedPartition | undefined;
+  withRequestContext<T>(send: (context: LeadersContext) => Promise<T>): Promise<T>;
+  wake(): void;
+  fail(reason: unknown): void;
+}
+
+export interface ProgressReporterOptions {
+  readonly iteration: Iteration;
+  readonly timers: Timers;
+  readonly onProgress: (progress: PartitionProgress) => void;
+}
+
+interface PartitionState {
+  /** Infinity while it is unknown. */
+  highWatermark: number;
+  reported: PartitionProgress | null;
+}
+
+/**
+ * Implements `IterationOptions.onProgress`. Every response carries the high watermark. A broker
+ * sends nothing for a partition without new records, so its end is looked up once per attachment.
+ */
+export class ProgressReporter {
+  readonly #options: ProgressReporterOptions;
+  readonly #states = new WeakMap<AssignedPartition, PartitionState>();
+  readonly #changed = new Set<AssignedPartition>();
+  /** The partitions of the next lookup. */
+  readonly #unknown = new Set<AssignedPartition>();
+
+  constructor(options: ProgressReporterOptions) {
+    this.#options = options;
+  }
+
+  onAttached(partition: AssignedPartition): void {
+    if (this.#stateOf(partition).highWatermark !== Infinity) return;
+    if (this.#unknown.size === 0) this.#options.timers.soon(() => void this.#lookUp());
+    this.#unknown.add(partition);
+  }
+
+  /** Records may be appended unnoticed from now on, so the partition is no longer at its end. */
+  onDetached(partition: AssignedPartition): void {
+    const state = this.#stateOf(partition);
+    state.reported = null; // A partition that is resumed at its end is reported again.
+    if (partition.nextOffset >= state.highWatermark) this.onHighWatermark(partition, Infinity);
+  }
+
+  onHighWatermark(partition: AssignedPartition, highWatermark: number): void {
+    this.#stateOf(partition).highWatermark = highWatermark;
+    this.#changed.add(partition);
+    this.#options.iteration.wake();
+  }
+
+  onMoved(partition: AssignedPartition): void {
+    this.#changed.add(partition);
+  }
+
+  /** Reports the changes. Call it only when the loop has received every batch that was taken. */
+  report(): void {
+    const { iteration, onProgress } = this.#options;
+    for (const assigned of this.#changed) {
+      this.#changed.delete(assigned);
+      if (iteration.find(assigned) !== assigned) continue;
+      const { topic, partition, position } = assigned;
+      const state = this.#stateOf(assigned);
+      const isAtEnd = position >= state.highWatermark;
+      if (state.reported?.position === position && state.reported.isAtEnd === isAtEnd) continue;
+      state.reported = { topic, partition, position, isAtEnd };
+      onProgress(state.reported);
+    }
+  }
+
+  async #lookUp(): Promise<void> {
+    const { iteration } = this.#options;
+    const queries = [...this.#unknown].map((assigned) => {
+      const { topic, partition, assignmentId } = assigned;
+      const query = { topic, partition, timestampMs: offsetKinds.latest, readsUncommitted: true };
+      return { assigned, assignmentId, query };
+    });
+    this.#unknown.clear();
+    try {
+      const ends = await iteration.withRequestContext((context) =>
+        listOffsets(
+          context,
+          queries.map(({ query }) => query),
+          (_, error) => throwUnlessRetriable(error),
+        ),
+      );
+      for (const [index, { assigned, assignmentId }] of queries.entries()) {
+        const isKnown = this.#stateOf(assigned).highWatermark !== Infinity;
+        if (isKnown || assigned.assignmentId !== assignmentId) continue;
+        const end = ends[index];
+        if (end) this.onHighWatermark(assigned, end.offset);
+        else this.onAttached(assigned);
+      }
+    } catch (error) {
+      iteration.fail(error);
+    }
+  }
+
+  #stateOf(partition: AssignedPartition): PartitionState {
+    const state = this.#states.get(partition) ?? { highWatermark: Infinity, reported: null };
+    this.#states.set(partition, state);
+    return state;
+  }
+}
+
+function throwUnlessRetriable(error: SordiniError): null {
+  if (error.retriable) return null;
+  throw error;
+}
