@@ -10,3 +10,6 @@ export { MemoryStore } from "./memory/memory-store.ts";
 export { addCounts, noCounts } from "./task/results.ts";
 export { checkStages } from "./task/stages.ts";
 export { createTask } from "./task/task.ts";
+export { buildPlan } from "./topology/build-plan.ts";
+export { resolvePartitionCounts } from "./topology/partition-counts.ts";
+export { planOf } from "./topology/plans.ts";

@@ -2,6 +2,7 @@ import type { Table, WindowBounds, WindowedTable } from "./stream.ts";
 
 /** Reads the committed state of a table. */
 export interface TableReader<K, V> {
+  /** Resolves to the key's value, or to undefined if the table lacks the key. */
   get(key: K): Promise<V | undefined>;
   /** Yields all entries, partition by partition. It is not a snapshot. */
   entries(): AsyncIterableIterator<{ readonly key: K; readonly value: V }>;
@@ -21,6 +22,7 @@ export interface WindowReader<K, V> {
   entries(): AsyncIterableIterator<WindowEntry<K, V>>;
 }
 
+/** The reader of a table or of a windowed table. */
 export type ReaderOf<T> =
   T extends WindowedTable<infer K, infer V>
     ? WindowReader<K, V>

@@ -1,5 +1,5 @@
 import type { SentKey, SentValue, Serde, Topic } from "@sordini/client";
-import type { Processor, StoredAs } from "./state.ts";
+import type { Processor, SerdeOption, StoredAs } from "./state.ts";
 
 /** The third argument of most callbacks. */
 export interface Meta {
@@ -9,162 +9,263 @@ export interface Meta {
 
 /** A window: `[startMs, endMs)`, or the times of a session's first and last record. */
 export interface WindowBounds {
+  /** The first millisecond of the window. */
   readonly startMs: number;
+  /** The millisecond after a tumbling or hopping window, or the last one of a session. */
   readonly endMs: number;
 }
 
+/** The `meta` of a windowed result. `keyBy`, `merge` and stateful operators remove the bounds. */
 export interface WindowMeta extends Meta, WindowBounds {}
 
+/** A callback of a stream. Branches share their values, so it must not modify its arguments. */
 export type Callback<K, V, M, Result> = (value: V, key: K, meta: M) => Result;
 
-/** `T` itself if keys of type `K` and values of type `V` can be sent to it. */
+/**
+ * Accepts a topic to which keys of type `K` and values of type `V` can be sent. For another topic,
+ * the compiler's error shows the serde that it would need.
+ */
 export type SinkFor<T extends Topic, K, V> = [K] extends [SentKey<T> | null]
   ? [V] extends [SentValue<T> | null]
-    ? T
-    : { readonly value: Serde<V, unknown> }
-  : { readonly key: Serde<NonNullable<K>, unknown> };
+    ? unknown
+    : { readonly value: { readonly serialize: (value: Exclude<V, null>) => unknown } }
+  : { readonly key: { readonly serialize: (key: Exclude<K, null>) => unknown } };
+
+/** A stream whose keys have the type `K`, apart from null. */
+export type StreamWithKey<K, V> = Stream<NonNullable<K>, V> | Stream<NonNullable<K> | null, V>;
 
 /**
- * An unbounded sequence of records. To branch, use a stream twice. Operators that keep state drop
- * records whose key or value is null, and count them.
+ * An unbounded sequence of records. To branch, use a stream twice.
+ *
+ * Aggregations and joins drop the records whose key or value is null, and count them. A value that
+ * is undefined is dropped there too, but fails its record if it would be stored or sent.
+ *
+ * A `name` identifies an operator's state and its internal topic, so it must stay the same across
+ * deployments. It consists of ASCII letters, digits, ".", "_" and "-".
  */
-export interface Stream<K, V, M extends Meta = Meta> {
+export interface Stream<in out K, V, out M extends Meta = Meta> {
+  /** Replaces each value. The key and the event time stay the same. */
   map<R>(mapper: Callback<K, V, M, R>): Stream<K, R, M>;
+  /** Keeps the records whose value has a narrower type. */
   filter<R extends V>(predicate: (value: V, key: K, meta: M) => value is R): Stream<K, R, M>;
+  /** Keeps the records for which `predicate` returns true. */
   filter(predicate: Callback<K, V, M, boolean>): Stream<K, V, M>;
-  flatMap<R>(mapper: Callback<K, V, M, Iterable<R>>): Stream<K, R, M>;
-  /** Like `map`, but calls overlap. Results keep their order. Side effects are at least once. */
+  /** Replaces each record by any number of records with the same key and event time. */
+  flatMap<R>(mapper: Callback<K, V, M, Iterable<R> & object>): Stream<K, R, M>;
+  /**
+   * Like `map`, but calls overlap. Results keep their order. After a crash or a rebalance, a call
+   * may be repeated, so its side effects happen at least once. `signal` is aborted when the result
+   * is no longer needed.
+   */
   mapAsync<R>(
-    mapper: Callback<K, V, M & { readonly signal: AbortSignal }, Promise<R>>,
+    mapper: Callback<K, V, M & { readonly signal: AbortSignal }, PromiseLike<R>>,
     options?: MapAsyncOptions,
   ): Stream<K, R, M>;
+  /** Returns the records of both streams. Their topics need the same number of partitions. */
   merge<K2 extends K | null, V2>(other: Stream<K2, V2>): Stream<K | K2, V | V2>;
-  /** Gives each record a new key, and sends it through the topic `<app>-<name>-repartition`. */
+  /**
+   * Gives each record a new key, and sends it through the topic `<app>-<name>-repartition`, so that
+   * equal keys meet in one task. A record without a new key is dropped and counted.
+   */
   keyBy(
     name: string,
-    keyOf: Callback<K, V, M, string | null>,
+    keyOf: Callback<K, V, M, string | null | undefined>,
     ...options: StoredAs<NonNullable<V>>
   ): Stream<string, V>;
+  /** Like the other `keyBy`, for keys that are not strings. Equal keys must have equal bytes. */
   keyBy<K2>(
     name: string,
-    keyOf: Callback<K, V, M, K2 | null>,
-    ...options: StoredAs<NonNullable<V>, { readonly keySerde: Serde<K2> }>
+    keyOf: Callback<K, V, M, NoInfer<K2> | null | undefined>,
+    options: { readonly keySerde: Serde<K2> } & SerdeOption<NonNullable<V>>,
   ): Stream<K2, V>;
 
+  /** Counts the records of each key. */
   count(name: string): Table<NonNullable<K>, number>;
-  /** Returning null from `add` deletes the key, and the next record starts from `initial` again. */
+  /**
+   * Folds the values of each key, starting from `initial()`. `add` is synchronous, and may modify
+   * and return `aggregate`. If it returns null, the key is deleted and starts afresh. The event
+   * time of an aggregate is the largest of its records.
+   */
   aggregate<A>(
     name: string,
     initial: () => A,
-    add: (aggregate: A, value: NonNullable<V>, key: NonNullable<K>) => A | null,
-    ...options: StoredAs<A>
+    add: (aggregate: A, value: NonNullable<V>, key: NonNullable<K>) => NoInfer<A> | null,
+    ...options: StoredAs<NoInfer<A>>
   ): Table<NonNullable<K>, A>;
-  /** Keeps the latest value of each key. A null value deletes the key. */
+  /** Keeps the last value of each key, in offset order. A null value deletes the key. */
   toTable(
     name: string,
     ...options: StoredAs<NonNullable<V>>
   ): Table<NonNullable<K>, NonNullable<V>>;
+  /**
+   * Groups each key's records by `tumbling` or `hopping` windows. Windows close by the largest
+   * event time that has reached the aggregation in its partition, over all keys.
+   */
   window(windows: TimeWindows): WindowedStream<NonNullable<K>, NonNullable<V>>;
+  /** Groups each key's records by `session` windows. */
   window(windows: SessionWindows): SessionStream<NonNullable<K>, NonNullable<V>>;
 
+  /**
+   * Joins each record with the value that the table has for its key at that moment. A record
+   * without such a value has no result, and neither has a change of the table.
+   */
   join<T, R>(
     table: Table<NonNullable<K>, T>,
     joiner: (value: NonNullable<V>, other: T, key: NonNullable<K>) => R,
   ): Stream<NonNullable<K>, R, M>;
-  join<K2 extends NonNullable<K> | null, T, R>(
-    other: Stream<K2, T>,
+  /**
+   * Joins each pair of records that have the same key and are at most `withinMs` apart. A result
+   * has the larger of their event times.
+   */
+  join<T, R>(
+    other: StreamWithKey<K, T>,
     joiner: (value: NonNullable<V>, other: NonNullable<T>, key: NonNullable<K>) => R,
     options: JoinOptions<NonNullable<V>, NonNullable<T>>,
   ): Stream<NonNullable<K>, R>;
+  /** Like `join`, but passes null if the table lacks the key, or if the key is null. */
   leftJoin<T, R>(
     table: Table<NonNullable<K>, T>,
     joiner: (value: NonNullable<V>, other: T | null, key: K) => R,
   ): Stream<K, R, M>;
-  leftJoin<K2 extends NonNullable<K> | null, T, R>(
-    other: Stream<K2, T>,
+  /**
+   * Like `join`, but a record that has found no partner is joined with null when it leaves the
+   * buffer. That happens at once if its key is null, or if its window has already closed.
+   */
+  leftJoin<T, R>(
+    other: StreamWithKey<K, T>,
     joiner: (value: NonNullable<V>, other: NonNullable<T> | null, key: K) => R,
     options: JoinOptions<NonNullable<V>, NonNullable<T>>,
   ): Stream<K, R>;
 
-  /** Runs custom logic with state and timers for each key. */
+  /**
+   * Runs custom logic with state and timers for each key. It also receives null values. The types
+   * cannot be inferred from the callbacks' bodies, so write `process<State, Out>(...)`.
+   */
   process<State, Out>(
     name: string,
     processor: Processor<NonNullable<K>, V, State, Out>,
     ...options: StoredAs<State>
   ): Stream<NonNullable<K>, Out>;
   /** Writes each record to an existing topic. Its event time becomes the record's timestamp. */
-  to<const T extends Topic>(topic: T & SinkFor<T, K, V>): void;
+  to<const T extends Topic>(topic: T & NoInfer<SinkFor<T, K, V>>): void;
 }
 
+/** The options of `Stream.mapAsync`. */
 export interface MapAsyncOptions {
   /** The maximum number of calls that run at the same time in each partition. Default: 16. */
   readonly concurrency?: number;
 }
 
-/** The options of a join of two streams. */
-export interface JoinOptions<Left, Right> {
+/**
+ * The options of a join of two streams. `leftSerde` and `rightSerde` encode the buffered values,
+ * and are required unless those are JSON.
+ */
+export type JoinOptions<Left, Right> = JoinWindow &
+  SerdeOption<Left, "leftSerde"> &
+  SerdeOption<Right, "rightSerde">;
+
+/** Says which records of two streams are joined. */
+export interface JoinWindow {
   /** Names the store that buffers both streams. */
   readonly name: string;
   /** How much earlier or later than a left record a right record may be. Bounds are inclusive. */
   readonly withinMs: number | { readonly before: number; readonly after: number };
+  /**
+   * A record is buffered until event time exceeds its own by `before + after + graceMs`. One that
+   * arrives after that is counted as late, and is only joined with what is still buffered.
+   */
   readonly graceMs: number;
-  readonly leftSerde?: Serde<Left>;
-  readonly rightSerde?: Serde<Right>;
 }
 
-/** The latest value of each key. */
-export interface Table<K, V> {
-  map<R>(mapper: (value: V, key: K) => R | null): Table<K, R>;
+/**
+ * The latest value of each key. `map`, `filter` and joins store nothing: their callbacks run again
+ * for each lookup and query, so they must be pure and synchronous.
+ */
+export interface Table<in out K, V> {
+  /** Replaces each value. A null result removes the key. */
+  map<R extends Defined>(mapper: (value: V, key: K) => R | null): Table<K, R>;
+  /** Keeps the keys whose value has a narrower type. */
+  filter<R extends V>(predicate: (value: V, key: K) => value is R): Table<K, R>;
+  /** Keeps the keys for which `predicate` returns true. Any other update becomes a deletion. */
   filter(predicate: (value: V, key: K) => boolean): Table<K, V>;
-  join<T, R>(other: Table<K, T>, joiner: (value: V, other: T, key: K) => R | null): Table<K, R>;
-  leftJoin<T, R>(
+  /**
+   * Joins the keys that are in both tables. A change of either table updates the result, with the
+   * larger of the two event times. A null result removes the key.
+   */
+  join<T, R extends Defined>(
+    other: Table<K, T>,
+    joiner: (value: V, other: T, key: K) => R | null,
+  ): Table<K, R>;
+  /** Like `join`, but keeps all keys of this table, and passes null where the other has none. */
+  leftJoin<T, R extends Defined>(
     other: Table<K, T>,
     joiner: (value: V, other: T | null, key: K) => R | null,
   ): Table<K, R>;
-  /** Returns every update. A null value means that the key was deleted. */
+  /** Returns every update. A null value means that the table no longer has the key. */
   changes(): Stream<K, V | null>;
   /** Keeps a topic up to date with the table. Each commit writes only a key's last update. */
-  to<const T extends Topic>(topic: T & SinkFor<T, K, V>): void;
+  to<const T extends Topic>(topic: T & NoInfer<SinkFor<T, K, V>>): void;
 }
+
+/** Any value but null and undefined. */
+export type Defined = object | string | number | boolean | bigint | symbol;
 
 /** The result of `tumbling` or `hopping`. */
 export interface TimeWindows {
   readonly kind: "time";
+  /** The length of each window. */
   readonly sizeMs: number;
+  /** The time between the starts of two windows. */
   readonly advanceMs: number;
+  /** How long after its end a window still accepts records, in event time. */
   readonly graceMs: number;
 }
 
 /** The result of `session`. */
 export interface SessionWindows {
   readonly kind: "session";
+  /** The largest distance between two consecutive records of a session. */
   readonly gapMs: number;
+  /** How long after its gap has passed a session still accepts records, in event time. */
   readonly graceMs: number;
 }
 
+/** A stream that is grouped by key and by tumbling or hopping windows. */
 export interface WindowedStream<K, V> {
+  /** Counts the records of each key in each window. */
   count(name: string): WindowedTable<K, number>;
+  /** Like `Stream.aggregate`, for each key in each window. */
   aggregate<A>(
     name: string,
     initial: () => A,
-    add: (aggregate: A, value: V, key: K) => A | null,
-    ...options: StoredAs<A>
+    add: (aggregate: A, value: V, key: K) => NoInfer<A> | null,
+    ...options: StoredAs<NoInfer<A>>
   ): WindowedTable<K, A>;
 }
 
+/** A stream that is grouped by key and by session. */
 export interface SessionStream<K, V> {
+  /** Counts the records of each session. */
   count(name: string): WindowedTable<K, number>;
+  /**
+   * Like `Stream.aggregate`, for each session. When a record connects two sessions, `merge`
+   * combines their aggregates before `add` is called. A result has the time of the session's end.
+   */
   aggregate<A>(
     name: string,
     initial: () => A,
-    add: (aggregate: A, value: V, key: K) => A | null,
-    options: StoredAs<A>[0] & { readonly merge: (earlier: A, later: A, key: K) => A },
+    add: (aggregate: A, value: V, key: K) => NoInfer<A> | null,
+    options: NoInfer<{ readonly merge: (earlier: A, later: A, key: K) => A } & SerdeOption<A>>,
   ): WindowedTable<K, A>;
 }
 
 /** The aggregate of each key in each open window. */
-export interface WindowedTable<K, V> {
+export interface WindowedTable<in out K, V> {
+  /**
+   * Returns every update. A null value means that `add` has deleted the aggregate, or that a longer
+   * session replaces this one. Closing a window is not an update.
+   */
   changes(): Stream<K, V | null, WindowMeta>;
-  /** Returns the final result of each window once, when the window closes. */
+  /** Returns the final result of each window once, when it closes, ordered by end and then key. */
   closed(): Stream<K, V, WindowMeta>;
 }

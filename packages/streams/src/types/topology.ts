@@ -2,46 +2,76 @@ import type { ClientApi, ConsumedRecord, ReceivedKey, ReceivedValue, Topic } fro
 import type { App, StartOptions, View, ViewOptions } from "./app.ts";
 import type { ReaderOf } from "./queries.ts";
 import type { StoredAs } from "./state.ts";
-import type { Stream, Table } from "./stream.ts";
+import type { Stream, Table, WindowedTable } from "./stream.ts";
 
 /** The key type of a source. Keys are text unless the topic has a key serde. */
 export type KeyOf<T extends Topic> = T extends { readonly key: object } ? ReceivedKey<T> : string;
 
-export interface SourceOptions<T extends Topic> {
-  /** Returns the event time, in milliseconds since 1970. Default: the record's timestamp. */
-  readonly time?: (
-    value: ReceivedValue<T>,
-    record: ConsumedRecord<KeyOf<T>, ReceivedValue<T>>,
-  ) => number;
+/** The options of a source. `V` includes null if the source reads tombstones. */
+export interface SourceOptions<T extends Topic, V = ReceivedValue<T>> {
+  /**
+   * Returns the event time, in whole milliseconds since 1970. Default: the record's timestamp. If a
+   * topic is read twice, both sources must have the same function.
+   */
+  readonly time?: (value: V, record: ConsumedRecord<KeyOf<T>, ReceivedValue<T>>) => number;
+}
+
+/** The options of a source that is read as a table. */
+export interface TableOptions<T extends Topic> extends SourceOptions<T, ReceivedValue<T> | null> {
+  /** Names the table's store. Default: the name of the topic. */
+  readonly name?: string;
 }
 
 /** The argument of the function that defines a topology. */
 export interface Sources {
+  /** Reads a topic as a stream. Records with a null value are skipped. */
   stream<const T extends Topic>(
     this: void,
     topic: T,
-    options: SourceOptions<T> & { readonly tombstones: true },
-  ): Stream<KeyOf<T> | null, ReceivedValue<T> | null>;
-  /** Reads a topic as a stream. Records with a null value are skipped without `tombstones`. */
-  stream<const T extends Topic>(
-    this: void,
-    topic: T,
-    options?: SourceOptions<T>,
+    options?: { readonly tombstones?: false } & SourceOptions<T>,
   ): Stream<KeyOf<T> | null, ReceivedValue<T>>;
-  /** Reads a topic as a table. Its store has the name of the topic, unless `name` is given. */
+  /** Reads a topic as a stream, including the records with a null value. */
+  stream<const T extends Topic>(
+    this: void,
+    topic: T,
+    options: { readonly tombstones: true } & SourceOptions<T, ReceivedValue<T> | null>,
+  ): Stream<KeyOf<T> | null, ReceivedValue<T> | null>;
+  /**
+   * Reads a topic as a table. The record with the highest offset sets a key's value, and a null
+   * value deletes the key. Records without a key are dropped and counted.
+   */
   table<const T extends Topic>(
     this: void,
     topic: T,
-    ...options: StoredAs<ReceivedValue<T>, SourceOptions<T> & { readonly name?: string }>
-  ): Table<KeyOf<T>, ReceivedValue<T>>;
+    ...options: StoredAs<NonNullable<ReceivedValue<T>>, TableOptions<T>>
+  ): Table<KeyOf<T>, NonNullable<ReceivedValue<T>>>;
+}
+
+/** What the function of a topology may return: nothing, or the tables to query by their names. */
+export type TopologyResult<Tables> =
+  | void
+  | {
+      readonly [Name in keyof Tables]: Tables[Name] extends Table<infer K, infer V>
+        ? Table<K, V>
+        : Tables[Name] extends WindowedTable<infer K, infer V>
+          ? WindowedTable<K, V>
+          : Table<unknown, unknown>;
+    };
+
+declare const tables: unique symbol;
+
+/** The part of a topology that needs no cluster, which is all that `testDriver` uses. */
+export interface TopologyDefinition<Tables> {
+  /** Names the consumer group, and begins the names of the internal topics. */
+  readonly name: string;
+  /** Only carries the type of the tables. It does not exist at run time. */
+  readonly [tables]?: Tables;
+  /** Returns the topology as a Mermaid flowchart. */
+  describe(): string;
 }
 
 /** A stream processing application. It is only a definition, and can be started many times. */
-export interface Topology<Tables> {
-  /** Names the consumer group, and begins the names of the internal topics. */
-  readonly name: string;
-  /** Returns the topology as a Mermaid flowchart. */
-  describe(): string;
+export interface Topology<Tables> extends TopologyDefinition<Tables> {
   /** Creates the internal topics, starts an instance and resolves once it has joined the group. */
   start(client: ClientApi, options: StartOptions): Promise<App<Tables>>;
   /** Resolves to a local copy of one table once the copy has caught up. */

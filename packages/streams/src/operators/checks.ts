@@ -1,0 +1,61 @@
+import { quoted } from "@sordini/base";
+import type { Message, OperatorContext } from "../contracts/operator.ts";
+
+/** Counts a message without a key as dropped, and returns whether it has done so. */
+export function dropsNullKey(context: OperatorContext, message: Message): boolean {
+  if (message.key !== null) return false;
+  context.drop("nullKey");
+  return true;
+}
+
+/** Like `dropsNullKey`, for the value. A value that is undefined counts as null. */
+export function dropsNullValue(context: OperatorContext, message: Message): boolean {
+  if (message.value !== null && message.value !== undefined) return false;
+  context.drop("nullValue");
+  return true;
+}
+
+export function dropsNull(context: OperatorContext, message: Message): boolean {
+  return dropsNullKey(context, message) || dropsNullValue(context, message);
+}
+
+/** Throws if a callback has returned a promise. */
+export function checkSynchronous(result: unknown, callback: string): void {
+  if (!(result instanceof Promise)) return;
+  // The record fails with the error below, so a rejection must not also end the process.
+  result.catch(() => {});
+  throw new TypeError(
+    `The ${callback} callback returned a promise, but it must be synchronous. ` +
+      "Do asynchronous work in mapAsync.",
+  );
+}
+
+/**
+ * Returns the result of a callback that computes a table's value. Undefined is refused, because a
+ * forgotten `return` would otherwise delete the key.
+ */
+export function checkedResult(result: unknown, callback: string): unknown {
+  checkSynchronous(result, callback);
+  if (result !== undefined) return result;
+  throw new TypeError(
+    `The ${callback} callback returned undefined. Return a value, or null to delete the key.`,
+  );
+}
+
+/** Returns `timeMs` if it is a valid event time. `subject` begins the error's message. */
+export function checkedTime(timeMs: unknown, subject: string): number {
+  if (Number.isSafeInteger(timeMs) && (timeMs as number) >= 0) return timeMs as number;
+  throw new RangeError(
+    `${subject} must be a whole, non-negative number of milliseconds since 1970, ` +
+      `got ${formatValue(timeMs)}.`,
+  );
+}
+
+/** Describes an invalid value for an error message. */
+export function formatValue(value: unknown): string {
+  if (typeof value === "string") return quoted(value);
+  if (typeof value === "function") return "a function";
+  if (typeof value === "bigint") return `${value}n`;
+  if (typeof value === "object" && value !== null) return "an object";
+  return String(value);
+}

@@ -1,0 +1,113 @@
+// The records of one key on one side of a join form a list, numbered in order of arrival. Each
+// record has its own entry, so adding or removing one costs the same however long the list is.
+//
+//   k<list>                 the list's header
+//   r<list>\0<number>       a record
+//   @<time><list>\0<number> the scheduled key that expires the record
+
+import { assert } from "@sordini/base";
+import { type Store, scheduledKey } from "../contracts/operator.ts";
+import { stateKey } from "./codecs.ts";
+
+export interface BufferedRecord {
+  readonly timeMs: number;
+  /** Whether a left join still owes a result for this record. */
+  readonly isUnmatched: boolean;
+  /** The encoded value. */
+  readonly text: string;
+}
+
+export interface StoredRecord extends BufferedRecord {
+  readonly id: string;
+  /** The largest time among the records that arrived before this one, or -1. */
+  readonly earlierTimeMsMax: number;
+}
+
+type Header = readonly [nextNumber: number, count: number, timeMsMax: number];
+
+const emptyHeader: Header = [0, 0, -1];
+const numberDigits = 12;
+
+/** Buffers the records of a join of two streams, and needs only point reads to search them. */
+export class JoinBuffer {
+  readonly #store: Store;
+
+  constructor(store: Store) {
+    this.#store = store;
+  }
+
+  add(list: string, record: BufferedRecord): void {
+    const [number, count, timeMsMax] = this.#headerOf(list);
+    const { timeMs, isUnmatched, text } = record;
+    const id = idOf(list, number);
+    this.#write({ id, timeMs, earlierTimeMsMax: timeMsMax, isUnmatched, text });
+    this.#store.put(scheduledKey(timeMs, id), String(number));
+    this.#writeHeader(list, [number + 1, count + 1, Math.max(timeMsMax, timeMs)]);
+  }
+
+  /** Returns the records with a time in `[fromMs, toMs]`, by time and then by arrival. */
+  find(list: string, range: { readonly fromMs: number; readonly toMs: number }): StoredRecord[] {
+    const found: StoredRecord[] = [];
+    let [number, remaining, timeMsMax] = this.#headerOf(list);
+    // The search goes from the newest record back, until all that remain are too old.
+    while (number > 0 && remaining > 0 && timeMsMax >= range.fromMs) {
+      const record = this.#read(idOf(list, --number));
+      if (record === undefined) continue;
+      if (record.timeMs >= range.fromMs && record.timeMs <= range.toMs) found.push(record);
+      timeMsMax = record.earlierTimeMsMax;
+      remaining--;
+    }
+    return found.reverse().sort(byTime);
+  }
+
+  markMatched(record: StoredRecord): void {
+    if (record.isUnmatched) this.#write({ ...record, isUnmatched: false });
+  }
+
+  /** Removes the record whose scheduled key has come due. */
+  remove(id: string): { readonly list: string; readonly record: BufferedRecord } {
+    const record = this.#read(id);
+    assert(record !== undefined, "a scheduled key must have its buffered record");
+    const list = id.slice(0, -numberDigits - 1);
+    const [nextNumber, count, timeMsMax] = this.#headerOf(list);
+    this.#store.delete(recordKey(id));
+    if (count === 1) this.#store.delete(stateKey(list));
+    else this.#writeHeader(list, [nextNumber, count - 1, timeMsMax]);
+    return { list, record };
+  }
+
+  #headerOf(list: string): Header {
+    const entry = this.#store.get(stateKey(list));
+    return entry === undefined ? emptyHeader : (JSON.parse(entry) as Header);
+  }
+
+  #writeHeader(list: string, header: Header): void {
+    this.#store.put(stateKey(list), JSON.stringify(header));
+  }
+
+  #read(id: string): StoredRecord | undefined {
+    const entry = this.#store.get(recordKey(id));
+    if (entry === undefined) return undefined;
+    const lineEnd = entry.indexOf("\n");
+    const fields = JSON.parse(entry.slice(0, lineEnd)) as [number, number, boolean];
+    const [timeMs, earlierTimeMsMax, isUnmatched] = fields;
+    return { id, timeMs, earlierTimeMsMax, isUnmatched, text: entry.slice(lineEnd + 1) };
+  }
+
+  #write({ id, timeMs, earlierTimeMsMax, isUnmatched, text }: StoredRecord): void {
+    this.#store.put(recordKey(id), `[${timeMs},${earlierTimeMsMax},${isUnmatched}]\n${text}`);
+  }
+}
+
+/** Ids sort by list and then by number, so records of the same time expire in that order. */
+function idOf(list: string, number: number): string {
+  return `${list}\0${String(number).padStart(numberDigits, "0")}`;
+}
+
+function recordKey(id: string): string {
+  return `r${id}`;
+}
+
+function byTime(a: BufferedRecord, b: BufferedRecord): number {
+  return a.timeMs - b.timeMs;
+}

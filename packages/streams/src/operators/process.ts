@@ -1,0 +1,122 @@
+import {
+  type OperatorContext,
+  type ScheduledEntry,
+  type Store,
+  scheduledKey,
+} from "../contracts/operator.ts";
+import type { Processor, ProcessorContext } from "../types/state.ts";
+import { checkedTime, checkSynchronous, dropsNullKey } from "./checks.ts";
+import { type Codec, stateKey } from "./codecs.ts";
+import type { OperatorFactory } from "./stateless.ts";
+import type { KeyedStore } from "./tables.ts";
+
+export type AnyProcessor = Processor<unknown, unknown, unknown, unknown>;
+
+/** Runs a user's processor. A key's state is one entry, and each timer is a scheduled key. */
+export function runProcessor(
+  { definition, keys, values }: KeyedStore,
+  processor: AnyProcessor,
+): OperatorFactory {
+  return (context) => {
+    const store = context.store(definition.name);
+    const scope = { context, store, values, hasOnTimer: processor.onTimer !== undefined };
+    const onDue = ({ atMs, id }: ScheduledEntry): void => {
+      const call = { key: keys.decode(id), encodedKey: id, timeMs: atMs, isTimer: true };
+      using keyContext = new KeyContext(scope, call);
+      checkSynchronous(processor.onTimer?.(keyContext), "onTimer");
+    };
+    return {
+      schedule: { delayMs: 0, onDue },
+      process(message) {
+        if (dropsNullKey(context, message)) return;
+        const { key, value, meta } = message;
+        store.advanceTime(meta.timeMs);
+        const call = { key, encodedKey: keys.encode(key), timeMs: meta.timeMs, isTimer: false };
+        using keyContext = new KeyContext(scope, call);
+        checkSynchronous(processor.onRecord(value, keyContext), "onRecord");
+      },
+    };
+  };
+}
+
+/** What all calls of one task's processor share. */
+interface Scope {
+  readonly context: OperatorContext;
+  readonly store: Store;
+  readonly values: Codec;
+  readonly hasOnTimer: boolean;
+}
+
+interface Call {
+  readonly key: unknown;
+  readonly encodedKey: string;
+  readonly timeMs: number;
+  readonly isTimer: boolean;
+}
+
+class KeyContext implements ProcessorContext<unknown, unknown, unknown>, Disposable {
+  readonly key: unknown;
+  readonly timeMs: number;
+  readonly #call: Call;
+  /** Null once the callback has returned. */
+  #openScope: Scope | null;
+
+  constructor(scope: Scope, call: Call) {
+    this.key = call.key;
+    this.timeMs = call.timeMs;
+    this.#call = call;
+    this.#openScope = scope;
+  }
+
+  get(): unknown {
+    const { store, values } = this.#scope;
+    const entry = store.get(stateKey(this.#call.encodedKey));
+    return entry === undefined ? undefined : values.decode(entry);
+  }
+
+  set(state: unknown): void {
+    const { store, values } = this.#scope;
+    store.put(stateKey(this.#call.encodedKey), values.encode(state));
+  }
+
+  delete(): void {
+    this.#scope.store.delete(stateKey(this.#call.encodedKey));
+  }
+
+  setTimer(atMs: number): void {
+    const { store, hasOnTimer } = this.#scope;
+    const timerKey = this.#timerKey(atMs);
+    if (!hasOnTimer) throw new TypeError("Cannot set a timer: the processor has no onTimer.");
+    if (this.#call.isTimer && atMs <= this.timeMs) {
+      throw new RangeError(
+        `The timer for ${this.timeMs} cannot set a timer for ${atMs}, ` +
+          "because they could fire forever. Use a later time.",
+      );
+    }
+    store.put(timerKey, "timer");
+  }
+
+  cancelTimer(atMs: number): void {
+    this.#scope.store.delete(this.#timerKey(atMs));
+  }
+
+  emit(value: unknown): void {
+    this.#scope.context.emit({ key: this.key, value, meta: { timeMs: this.timeMs } });
+  }
+
+  [Symbol.dispose](): void {
+    this.#openScope = null;
+  }
+
+  #timerKey(atMs: number): string {
+    return scheduledKey(checkedTime(atMs, "The time of a timer"), this.#call.encodedKey);
+  }
+
+  get #scope(): Scope {
+    if (this.#openScope !== null) return this.#openScope;
+    throw new TypeError(
+      "A processor's context was used after its callback had returned. " +
+        "Do asynchronous work in mapAsync.",
+    );
+  }
+}

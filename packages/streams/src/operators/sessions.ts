@@ -1,0 +1,132 @@
+// One entry holds all open sessions of a key, oldest first, so a record needs one read to find its
+// neighbors. Each session also has a scheduled key at its end, which closes it.
+
+import { assert } from "@sordini/base";
+import {
+  type Message,
+  type Operator,
+  type OperatorContext,
+  type Schedule,
+  type ScheduledEntry,
+  type Store,
+  scheduledKey,
+} from "../contracts/operator.ts";
+import type { SessionWindows, WindowBounds } from "../types/stream.ts";
+import { checkedResult, dropsNull } from "./checks.ts";
+import { stateKey } from "./codecs.ts";
+import type { Aggregator, KeyedStore } from "./tables.ts";
+import type { WindowMessage } from "./time-windows.ts";
+
+export interface SessionAggregator extends Aggregator {
+  readonly merge: (earlier: unknown, later: unknown, key: unknown) => unknown;
+}
+
+export interface SessionAggregation extends KeyedStore, SessionAggregator {
+  readonly windows: SessionWindows;
+}
+
+export interface Session extends WindowBounds {
+  /** The encoded aggregate. */
+  readonly text: string;
+}
+
+/** Aggregates each key in sessions. */
+export class SessionOperator implements Operator {
+  readonly schedule: Schedule;
+  readonly #context: OperatorContext;
+  readonly #aggregation: SessionAggregation;
+  readonly #store: Store;
+
+  constructor(context: OperatorContext, aggregation: SessionAggregation) {
+    this.#context = context;
+    this.#aggregation = aggregation;
+    this.#store = context.store(aggregation.definition.name);
+    const { gapMs, graceMs } = aggregation.windows;
+    // A session can still grow when the time equals its end plus the gap and the grace period.
+    this.schedule = { delayMs: gapMs + graceMs + 1, onDue: (entry) => this.#close(entry) };
+  }
+
+  process(message: Message): void {
+    if (dropsNull(this.#context, message)) return;
+    const { windows, keys, values } = this.#aggregation;
+    const { key } = message;
+    const { timeMs } = message.meta;
+    this.#store.advanceTime(timeMs);
+    const openFromMs = this.#store.timeMs - windows.gapMs - windows.graceMs;
+    const encodedKey = keys.encode(key);
+    const sessions = parseSessions(this.#store.get(stateKey(encodedKey)));
+    const kept: Session[] = [];
+    const merged: Session[] = [];
+    for (const session of sessions) {
+      const distanceMs = Math.max(session.startMs - timeMs, timeMs - session.endMs);
+      const isNeighbor = distanceMs <= windows.gapMs && session.endMs >= openFromMs;
+      (isNeighbor ? merged : kept).push(session);
+    }
+    const startMs = Math.min(timeMs, merged[0]?.startMs ?? timeMs);
+    const endMs = Math.max(timeMs, merged.at(-1)?.endMs ?? timeMs);
+    if (endMs < openFromMs) return this.#context.drop("late");
+
+    const value = this.#aggregate(message, merged);
+    for (const session of merged) {
+      this.#store.delete(scheduledKey(session.endMs, encodedKey));
+      // Like Kafka Streams, this omits the tombstone only if all records have the same time.
+      if (startMs < endMs) this.#context.emit(updateOf(key, null, session));
+    }
+    if (value !== null) {
+      kept.push({ startMs, endMs, text: values.encode(value) });
+      this.#store.put(scheduledKey(endMs, encodedKey), String(startMs));
+    }
+    this.#save(encodedKey, kept.sort(byEnd));
+    this.#context.emit(updateOf(key, value, { startMs, endMs }));
+  }
+
+  #aggregate({ key, value }: Message, merged: readonly Session[]): unknown {
+    const { values, initial, add, merge } = this.#aggregation;
+    let aggregate = merged[0] === undefined ? initial() : values.decode(merged[0].text);
+    for (const later of merged.slice(1)) {
+      aggregate = checkedResult(merge(aggregate, values.decode(later.text), key), "merge");
+    }
+    return checkedResult(add(aggregate, value, key), "add");
+  }
+
+  #close({ atMs, id }: ScheduledEntry): void {
+    const { keys, values } = this.#aggregation;
+    const sessions = parseSessions(this.#store.get(stateKey(id)));
+    const closed = sessions.find((session) => session.endMs === atMs);
+    assert(closed !== undefined, "a scheduled key must have its session");
+    // Earlier sessions are only left if their results have become dead letters.
+    const open = sessions.filter((session) => session.endMs > atMs);
+    this.#save(id, open);
+    const update = updateOf(keys.decode(id), values.decode(closed.text), closed);
+    const result: WindowMessage = { ...update, isFinal: true };
+    this.#context.emit(result);
+  }
+
+  #save(encodedKey: string, sessions: readonly Session[]): void {
+    if (sessions.length === 0) this.#store.delete(stateKey(encodedKey));
+    else this.#store.put(stateKey(encodedKey), sessions.map(formatSession).join("\n"));
+  }
+}
+
+/** Returns the sessions in the entry of one key, oldest first. */
+export function parseSessions(entry: string | undefined): Session[] {
+  return entry === undefined ? [] : entry.split("\n").map(parseSession);
+}
+
+function parseSession(line: string): Session {
+  const [start, end] = line.split(" ", 2) as [string, string];
+  const text = line.slice(start.length + end.length + 2);
+  return { startMs: Number(start), endMs: Number(end), text };
+}
+
+function formatSession({ startMs, endMs, text }: Session): string {
+  return `${startMs} ${endMs} ${text}`;
+}
+
+function byEnd(a: Session, b: Session): number {
+  return a.endMs - b.endMs;
+}
+
+function updateOf(key: unknown, value: unknown, { startMs, endMs }: WindowBounds): WindowMessage {
+  return { key, value, meta: { timeMs: endMs, startMs, endMs }, isFinal: false };
+}

@@ -1,0 +1,62 @@
+import type { Message, Operator, OperatorContext } from "../contracts/operator.ts";
+import type { AsyncNode } from "../contracts/plan.ts";
+import type { Callback, Meta } from "../types/stream.ts";
+import { formatValue } from "./checks.ts";
+
+/** Creates the operator of one task. */
+export type OperatorFactory = (context: OperatorContext) => Operator;
+
+export type AnyCallback = Callback<unknown, unknown, Meta, unknown>;
+
+export function mapValues(mapper: AnyCallback): OperatorFactory {
+  return (context) => ({
+    process({ key, value, meta }) {
+      context.emit({ key, value: mapper(value, key, meta), meta });
+    },
+  });
+}
+
+export function filterMessages(accepts: (message: Message) => unknown): OperatorFactory {
+  return (context) => ({
+    process(message) {
+      if (accepts(message)) context.emit(message);
+    },
+  });
+}
+
+export function flatMapValues(mapper: AnyCallback): OperatorFactory {
+  return (context) => ({
+    process({ key, value, meta }) {
+      const results = mapper(value, key, meta);
+      // A string is iterable too, but a record for each character is almost always a mistake.
+      if (typeof results !== "object" || results === null || !(Symbol.iterator in results)) {
+        throw new TypeError(
+          "The flatMap callback must return an array or another iterable object, " +
+            `got ${formatValue(results)}.`,
+        );
+      }
+      for (const result of results as Iterable<unknown>) context.emit({ key, value: result, meta });
+    },
+  });
+}
+
+export const forwardAll: OperatorFactory = (context) => ({
+  process: (message) => context.emit(message),
+});
+
+export function selectKey(keyOf: AnyCallback): OperatorFactory {
+  return (context) => ({
+    process({ key, value, meta }) {
+      const newKey = keyOf(value, key, meta);
+      if (newKey === null || newKey === undefined) context.drop("nullKey");
+      else context.emit({ key: newKey, value, meta });
+    },
+  });
+}
+
+export function callAsync(mapper: AnyCallback): AsyncNode["call"] {
+  return async ({ key, value, meta }, signal) => {
+    const metaWithSignal = { ...meta, signal };
+    return { key, value: await mapper(value, key, metaWithSignal), meta };
+  };
+}

@@ -1,0 +1,182 @@
+// Only `toTable` and aggregations store a table. The tables that `map`, `filter` and joins return
+// are computed from those stores whenever a key is looked up.
+
+import type { OperatorContext } from "../contracts/operator.ts";
+import type { StoreDefinition } from "../contracts/plan.ts";
+import { checkedResult, dropsNull, dropsNullKey, dropsNullValue } from "./checks.ts";
+import {
+  type Codec,
+  decodeTimed,
+  encodeTimed,
+  type KeyCodec,
+  stateKey,
+  type Timed,
+} from "./codecs.ts";
+import type { OperatorFactory } from "./stateless.ts";
+
+/** A store, and the encoding of its keys and values. */
+export interface KeyedStore {
+  readonly definition: StoreDefinition;
+  readonly keys: KeyCodec;
+  readonly values: Codec;
+}
+
+/** Computes the value of a key from the entries of one or more stores. */
+export interface TableLookup {
+  /** Every key of the table has an entry in the first of these stores. */
+  readonly stores: readonly [KeyedStore, ...KeyedStore[]];
+  get(key: unknown, read: EntryReader): Timed | undefined;
+}
+
+/** Returns the entry that a store has for a key. */
+export type EntryReader = (store: KeyedStore, key: unknown) => string | undefined;
+
+export interface Aggregator {
+  readonly initial: () => unknown;
+  readonly add: (aggregate: unknown, value: unknown, key: unknown) => unknown;
+}
+
+export type Joiner = (value: unknown, other: unknown, key: unknown) => unknown;
+
+/** Returns the new value of a key, or null to leave the key out. */
+export type Transform = (value: unknown, key: unknown) => unknown;
+
+export interface TableJoin {
+  readonly left: TableLookup;
+  readonly right: TableLookup;
+  readonly joiner: Joiner;
+  readonly isLeftJoin: boolean;
+}
+
+export function storeLatest({ definition, keys, values }: KeyedStore): OperatorFactory {
+  return (context) => {
+    const store = context.store(definition.name);
+    return {
+      process(message) {
+        if (dropsNullKey(context, message)) return;
+        const entryKey = stateKey(keys.encode(message.key));
+        if (message.value === null) store.delete(entryKey);
+        else store.put(entryKey, encodeTimed(values, message.meta.timeMs, message.value));
+        context.emit(message);
+      },
+    };
+  };
+}
+
+export function aggregateByKey(
+  { definition, keys, values }: KeyedStore,
+  { initial, add }: Aggregator,
+): OperatorFactory {
+  return (context) => {
+    const store = context.store(definition.name);
+    return {
+      process(message) {
+        if (dropsNull(context, message)) return;
+        const { key } = message;
+        const entryKey = stateKey(keys.encode(key));
+        const entry = store.get(entryKey);
+        const old = entry === undefined ? undefined : decodeTimed(values, entry);
+        const aggregate = old === undefined ? initial() : old.value;
+        const value = checkedResult(add(aggregate, message.value, key), "add");
+        const timeMs = Math.max(message.meta.timeMs, old?.timeMs ?? 0);
+        if (value === null) store.delete(entryKey);
+        else store.put(entryKey, encodeTimed(values, timeMs, value));
+        context.emit({ key, value, meta: { timeMs } });
+      },
+    };
+  };
+}
+
+export function storedLookup(store: KeyedStore): TableLookup {
+  return {
+    stores: [store],
+    get(key, read) {
+      const entry = read(store, key);
+      return entry === undefined ? undefined : decodeTimed(store.values, entry);
+    },
+  };
+}
+
+export function transformChanges(transform: Transform): OperatorFactory {
+  return (context) => ({
+    process({ key, value, meta }) {
+      context.emit({ key, value: value === null ? null : transform(value, key), meta });
+    },
+  });
+}
+
+export function transformedLookup(parent: TableLookup, transform: Transform): TableLookup {
+  return {
+    stores: parent.stores,
+    get(key, read) {
+      const found = parent.get(key, read);
+      if (found === undefined) return undefined;
+      const value = transform(found.value, key);
+      return value === null ? undefined : { timeMs: found.timeMs, value };
+    },
+  };
+}
+
+/** Joins the changes of the left table (input 0) and the right table (input 1). */
+export function joinChanges({ left, right, joiner, isLeftJoin }: TableJoin): OperatorFactory {
+  return (context) => {
+    const read = entryReaderOf(context);
+    return {
+      process({ key, value, meta }, input) {
+        const isLeft = input === 0;
+        const other = (isLeft ? right : left).get(key, read);
+        if (other === undefined && !(isLeft && isLeftJoin)) return;
+        const otherValue = other === undefined ? null : other.value;
+        const leftValue = isLeft ? value : otherValue;
+        const rightValue = isLeft ? otherValue : value;
+        const hasResult = leftValue !== null && (rightValue !== null || isLeftJoin);
+        context.emit({
+          key,
+          value: hasResult ? checkedResult(joiner(leftValue, rightValue, key), "join") : null,
+          meta: { timeMs: Math.max(meta.timeMs, other?.timeMs ?? 0) },
+        });
+      },
+    };
+  };
+}
+
+export function joinedLookup({ left, right, joiner, isLeftJoin }: TableJoin): TableLookup {
+  return {
+    stores: [...left.stores, ...right.stores.filter((store) => !left.stores.includes(store))],
+    get(key, read) {
+      const found = left.get(key, read);
+      if (found === undefined) return undefined;
+      const other = right.get(key, read);
+      if (other === undefined && !isLeftJoin) return undefined;
+      const value = checkedResult(joiner(found.value, other?.value ?? null, key), "join");
+      if (value === null) return undefined;
+      return { timeMs: Math.max(found.timeMs, other?.timeMs ?? 0), value };
+    },
+  };
+}
+
+/** Joins each message of a stream with the table's current value for its key. */
+export function joinWithTable({
+  right,
+  joiner,
+  isLeftJoin,
+}: Omit<TableJoin, "left">): OperatorFactory {
+  return (context) => {
+    const read = entryReaderOf(context);
+    return {
+      process(message) {
+        if (!isLeftJoin && dropsNullKey(context, message)) return;
+        if (dropsNullValue(context, message)) return;
+        const { key, value, meta } = message;
+        const other = key === null ? undefined : right.get(key, read);
+        if (other === undefined && !isLeftJoin) return;
+        context.emit({ key, value: joiner(value, other?.value ?? null, key), meta });
+      },
+    };
+  };
+}
+
+function entryReaderOf(context: OperatorContext): EntryReader {
+  return ({ definition, keys }, key) =>
+    context.store(definition.name).get(stateKey(keys.encode(key)));
+}

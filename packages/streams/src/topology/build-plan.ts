@@ -1,0 +1,85 @@
+import type { Topic } from "@sordini/client";
+import type { Plan, QueryableTable } from "../contracts/plan.ts";
+import { formatValue } from "../operators/checks.ts";
+import type { Sources } from "../types/topology.ts";
+import { Graph } from "./graph.ts";
+import { type AnySourceOptions, SourceBuilder } from "./sources.ts";
+import { splitIntoSubtopologies } from "./subtopologies.ts";
+import { TableBuilder } from "./table.ts";
+import {
+  checkFunction,
+  checkInternalTopicLength,
+  checkName,
+  invalidTopology,
+} from "./validation.ts";
+import { WindowedTableBuilder } from "./windowed.ts";
+
+/** Calls the function that defines a topology, and validates it. Throws INVALID_TOPOLOGY. */
+export function buildPlan(name: string, define: (sources: Sources) => unknown): Plan {
+  checkName(name, "a topology");
+  checkInternalTopicLength(`${name}-metadata`);
+  checkFunction(define, "The second argument of topology");
+  const graph = new Graph(name);
+  const builder = new SourceBuilder(graph);
+  const sources = {
+    stream: (topic: Topic, options?: AnySourceOptions) => builder.stream(topic, options),
+    table: (topic: Topic, options?: AnySourceOptions) => builder.table(topic, options),
+  };
+  const result = define(sources as unknown as Sources);
+  graph.seal();
+  const tables = queryableTablesOf(graph, result);
+  checkTopics(graph);
+  return { name, subtopologies: splitIntoSubtopologies(graph, builder.finish()), tables };
+}
+
+function queryableTablesOf(graph: Graph, result: unknown): Map<string, QueryableTable> {
+  const tables = new Map<string, QueryableTable>();
+  if (result === undefined) return tables;
+  if (result instanceof Promise) {
+    // The function fails at its next operator, but the error below already explains why.
+    result.catch(() => {});
+    throw invalidTopology(
+      `The function of the topology "${graph.name}" returned a promise. ` +
+        "Make it synchronous, and await what it needs before calling topology.",
+    );
+  }
+  if (result === null || Object.getPrototypeOf(result) !== Object.prototype) {
+    throw invalidTopology(
+      `The function of the topology "${graph.name}" must return nothing, ` +
+        "or an object that names the tables to query, such as { counts }.",
+    );
+  }
+  for (const [name, table] of Object.entries(result)) {
+    if (!(table instanceof TableBuilder || table instanceof WindowedTableBuilder)) {
+      throw invalidTopology(
+        `Only tables can be queried, but the topology "${graph.name}" returned ` +
+          `${formatValue(table)} as "${name}". ` +
+          "For a stream, return the result of toTable, count or aggregate.",
+      );
+    }
+    if (table.outlet.graph !== graph) {
+      throw invalidTopology(
+        `The returned table "${name}" belongs to another topology, "${table.outlet.graph.name}". ` +
+          "Query it there.",
+      );
+    }
+    tables.set(name, table.queryable);
+  }
+  return tables;
+}
+
+function checkTopics(graph: Graph): void {
+  if (graph.nodes.length === 0) {
+    throw invalidTopology(
+      `The topology "${graph.name}" reads no topic. Call stream or table in its function.`,
+    );
+  }
+  for (const node of graph.nodes) {
+    if (node.kind !== "source" && node.kind !== "sink") continue;
+    if (node.isRepartition || !graph.isInternalTopic(node.topicName)) continue;
+    throw invalidTopology(
+      `The topic "${node.topicName}" has the name of an internal topic of "${graph.name}". ` +
+        "Use another topic, or rename the topology or its operator.",
+    );
+  }
+}

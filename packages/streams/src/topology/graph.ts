@@ -1,0 +1,153 @@
+import type { OperatorNode, PlanNode, StoreDefinition } from "../contracts/plan.ts";
+import type { AnySerde } from "../operators/codecs.ts";
+import type { OperatorFactory } from "../operators/stateless.ts";
+import type { KeyedStore } from "../operators/tables.ts";
+import {
+  checkedKeyCodec,
+  checkedValueCodec,
+  checkInternalTopicLength,
+  checkName,
+  invalidTopology,
+} from "./validation.ts";
+
+/** The output of a node, to which a stream or a table attaches further nodes. */
+export interface Outlet {
+  readonly graph: Graph;
+  readonly node: PlanNode;
+  /** The key serdes of the topics that the node's records come from. */
+  readonly keySerdes: readonly AnySerde[];
+}
+
+export interface OperatorSpec {
+  readonly label: string;
+  readonly create: OperatorFactory;
+  readonly store?: StoreDefinition;
+  readonly reads?: readonly KeyedStore[];
+}
+
+export interface StoreSpec {
+  /** The method that creates the store, such as "count". */
+  readonly operator: string;
+  readonly name: string;
+  /** Begins the store's layout, such as "a count". */
+  readonly contents: string;
+  readonly serde: unknown;
+}
+
+/** Collects the nodes and the internal topics of a topology while its function runs. */
+export class Graph {
+  readonly name: string;
+  /** In the order of their creation, so each node comes after its inputs. */
+  readonly nodes: PlanNode[] = [];
+  readonly stores = new Map<string, StoreDefinition>();
+  /** The name that each internal topic was made from, by the topic's normalized name. */
+  readonly #internalTopics = new Map<string, string>();
+  #isSealed = false;
+
+  constructor(name: string) {
+    this.name = name;
+  }
+
+  add<Node extends PlanNode>(node: Node): Node {
+    this.checkOpen();
+    this.nodes.push(node);
+    return node;
+  }
+
+  /** Removes a node with one input, and connects that input to the node's outputs. */
+  bypass(node: PlanNode): void {
+    this.nodes.splice(this.nodes.indexOf(node), 1);
+    for (const other of this.nodes) {
+      const inputs = other.inputs.flatMap((input) => (input === node ? node.inputs : [input]));
+      Object.assign(other, { inputs });
+    }
+  }
+
+  addStore(name: string, layout: string): StoreDefinition {
+    const store = { name, changelogTopic: this.addInternalTopic(name, "changelog"), layout };
+    this.stores.set(name, store);
+    return store;
+  }
+
+  /** Reserves an internal topic, and returns its name. */
+  addInternalTopic(name: string, suffix: "changelog" | "repartition"): string {
+    this.checkOpen();
+    const topic = `${this.name}-${name}-${suffix}`;
+    checkInternalTopicLength(topic);
+    const existing = this.#internalTopics.get(normalized(topic));
+    if (existing === name) {
+      throw invalidTopology(
+        `The name "${name}" is used twice. ` +
+          `Give each operator its own name, because it names the topic "${topic}".`,
+      );
+    }
+    if (existing !== undefined) {
+      throw invalidTopology(
+        `The names "${existing}" and "${name}" differ only in case or in "." and "_", ` +
+          "so their topics or directories would collide. Rename one of them.",
+      );
+    }
+    this.#internalTopics.set(normalized(topic), name);
+    return topic;
+  }
+
+  isInternalTopic(topic: string): boolean {
+    return topic === `${this.name}-metadata` || this.#internalTopics.has(normalized(topic));
+  }
+
+  checkOpen(): void {
+    if (!this.#isSealed) return;
+    throw invalidTopology(
+      `The topology "${this.name}" is complete. Add all operators before its function returns.`,
+    );
+  }
+
+  seal(): void {
+    this.#isSealed = true;
+  }
+}
+
+/** Adds an operator that keeps the keys of its inputs, and returns its output. */
+export function addOperator(inputs: readonly [Outlet, ...Outlet[]], spec: OperatorSpec): Outlet {
+  const { graph } = inputs[0];
+  const node = graph.add<OperatorNode>({
+    kind: "operator",
+    label: spec.label,
+    inputs: inputs.map((input) => input.node),
+    store: spec.store?.name ?? null,
+    reads: spec.reads?.map((store) => store.definition.name) ?? [],
+    create: spec.create,
+  });
+  return { graph, node, keySerdes: [...new Set(inputs.flatMap((input) => input.keySerdes))] };
+}
+
+/** Adds a store for the keys of `input`. Also returns the label of the operator that owns it. */
+export function addKeyedStore(
+  input: Outlet,
+  { operator, name, contents, serde }: StoreSpec,
+): KeyedStore & { readonly label: string } {
+  const label = labelOf(operator, name);
+  const keys = checkedKeyCodec(input.keySerdes, label);
+  const values = checkedValueCodec(serde, label);
+  const layout = `${contents}, with ${keys.description} and ${values.description}`;
+  return { label, definition: input.graph.addStore(name, layout), keys, values };
+}
+
+/** Validates an operator's name, and returns a label such as `count "words"`. */
+export function labelOf(operator: string, name: unknown): string {
+  checkName(name, operator);
+  return `${operator} "${name}"`;
+}
+
+export function checkSameGraph(own: Outlet, other: Outlet, operator: string): void {
+  if (own.graph === other.graph) return;
+  throw invalidTopology(
+    `The argument of ${operator} belongs to another topology, "${other.graph.name}". ` +
+      "Write it to a topic there, and read that topic here.",
+  );
+}
+
+/** Brokers treat "." and "_" as equal in topic names, and some file systems ignore case. */
+function normalized(topic: string): string {
+  return topic.toLowerCase().replaceAll(".", "_");
+}

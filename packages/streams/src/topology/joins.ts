@@ -1,0 +1,74 @@
+import { StreamJoinOperator } from "../operators/stream-join.ts";
+import { type Joiner, joinWithTable } from "../operators/tables.ts";
+import type { JoinOptions } from "../types/stream.ts";
+import { addOperator, checkSameGraph, labelOf, type Outlet } from "./graph.ts";
+import type { TableBuilder } from "./table.ts";
+import {
+  checkedInteger,
+  checkedKeyCodec,
+  checkedValueCodec,
+  invalidTopology,
+} from "./validation.ts";
+
+export type AnyJoinOptions = JoinOptions<unknown, unknown>;
+
+export interface JoinSpec {
+  readonly operator: "join" | "leftJoin";
+  readonly joiner: Joiner;
+  readonly options: AnyJoinOptions | undefined;
+}
+
+export function addTableJoin(stream: Outlet, table: TableBuilder, spec: JoinSpec): Outlet {
+  const { operator, joiner } = spec;
+  checkSameGraph(stream, table.outlet, operator);
+  const label = `${operator} with "${table.lookup.stores[0].definition.name}"`;
+  checkedKeyCodec([...stream.keySerdes, ...table.outlet.keySerdes], label);
+  const isLeftJoin = operator === "leftJoin";
+  const create = joinWithTable({ right: table.lookup, joiner, isLeftJoin });
+  return addOperator([stream], { label, reads: table.lookup.stores, create });
+}
+
+export function addStreamJoin(left: Outlet, right: Outlet, spec: JoinSpec): Outlet {
+  const { operator, joiner, options } = spec;
+  checkSameGraph(left, right, operator);
+  if (typeof options !== "object" || options === null) {
+    throw invalidTopology(
+      `A ${operator} of two streams needs the options { name, withinMs, graceMs } as its third ` +
+        "argument.",
+    );
+  }
+  const label = labelOf(operator, options.name);
+  const join = {
+    store: options.name,
+    keys: checkedKeyCodec([...left.keySerdes, ...right.keySerdes], label),
+    leftValues: checkedValueCodec(options.leftSerde, label),
+    rightValues: checkedValueCodec(options.rightSerde, label),
+    ...checkedBounds(options.withinMs, label),
+    graceMs: checkedInteger(options.graceMs, 0, `The graceMs of ${label}`),
+    joiner,
+    isLeftJoin: operator === "leftJoin",
+  };
+  const kind = join.isLeftJoin ? "a left join" : "a join";
+  const bounds = `from ${join.beforeMs} ms before to ${join.afterMs} ms after`;
+  const values = `left ${join.leftValues.description} and right ${join.rightValues.description}`;
+  const layout = `${kind} ${bounds}, with ${join.keys.description}, ${values}`;
+  return addOperator([left, right], {
+    label,
+    store: left.graph.addStore(options.name, layout),
+    create: (context) => new StreamJoinOperator(context, join),
+  });
+}
+
+function checkedBounds(
+  withinMs: AnyJoinOptions["withinMs"],
+  label: string,
+): { readonly beforeMs: number; readonly afterMs: number } {
+  if (typeof withinMs !== "object" || withinMs === null) {
+    const boundMs = checkedInteger(withinMs, 0, `The withinMs of ${label}`);
+    return { beforeMs: boundMs, afterMs: boundMs };
+  }
+  return {
+    beforeMs: checkedInteger(withinMs.before, 0, `The withinMs.before of ${label}`),
+    afterMs: checkedInteger(withinMs.after, 0, `The withinMs.after of ${label}`),
+  };
+}

@@ -1,0 +1,87 @@
+import type { Topic } from "@sordini/client";
+import type { QueryableTable } from "../contracts/plan.ts";
+import { checkedResult, formatValue } from "../operators/checks.ts";
+import { tableReader } from "../operators/readers.ts";
+import {
+  type Joiner,
+  joinChanges,
+  joinedLookup,
+  type TableLookup,
+  type Transform,
+  transformChanges,
+  transformedLookup,
+} from "../operators/tables.ts";
+import { addOperator, checkSameGraph, type Outlet } from "./graph.ts";
+import { addSink } from "./sinks.ts";
+import { checkedKeyCodec, checkFunction, invalidTopology } from "./validation.ts";
+
+/** Wraps an output as a stream. Tables receive this function, to avoid an import cycle. */
+export type StreamFactory = (outlet: Outlet) => object;
+
+/** Implements `Table`. Its node emits every change of the table. */
+export class TableBuilder {
+  readonly outlet: Outlet;
+  readonly lookup: TableLookup;
+  readonly #toStream: StreamFactory;
+
+  constructor(outlet: Outlet, lookup: TableLookup, toStream: StreamFactory) {
+    this.outlet = outlet;
+    this.lookup = lookup;
+    this.#toStream = toStream;
+  }
+
+  get queryable(): QueryableTable {
+    return {
+      stores: this.lookup.stores.map((store) => store.definition),
+      createReader: (access) => tableReader(this.lookup, access),
+    };
+  }
+
+  map(mapper: Transform): TableBuilder {
+    checkFunction(mapper, "The argument of map");
+    return this.#transform("map", (value, key) => checkedResult(mapper(value, key), "map"));
+  }
+
+  filter(predicate: Transform): TableBuilder {
+    checkFunction(predicate, "The argument of filter");
+    return this.#transform("filter", (value, key) => (predicate(value, key) ? value : null));
+  }
+
+  join(other: unknown, joiner: Joiner): TableBuilder {
+    return this.#join("join", other, joiner);
+  }
+
+  leftJoin(other: unknown, joiner: Joiner): TableBuilder {
+    return this.#join("leftJoin", other, joiner);
+  }
+
+  changes(): object {
+    return this.#toStream(this.outlet);
+  }
+
+  to(topic: Topic): void {
+    addSink(this.outlet, topic, { keepsLastOnly: true });
+  }
+
+  #transform(label: string, transform: Transform): TableBuilder {
+    const outlet = addOperator([this.outlet], { label, create: transformChanges(transform) });
+    return new TableBuilder(outlet, transformedLookup(this.lookup, transform), this.#toStream);
+  }
+
+  #join(label: "join" | "leftJoin", other: unknown, joiner: Joiner): TableBuilder {
+    if (!(other instanceof TableBuilder)) {
+      throw invalidTopology(
+        "A table can only be joined with another table without windows, " +
+          `got ${formatValue(other)}. To join a stream, call ${label} on the stream.`,
+      );
+    }
+    checkSameGraph(this.outlet, other.outlet, label);
+    checkFunction(joiner, `The joiner of ${label}`);
+    checkedKeyCodec([...this.outlet.keySerdes, ...other.outlet.keySerdes], label);
+    const isLeftJoin = label === "leftJoin";
+    const join = { left: this.lookup, right: other.lookup, joiner, isLeftJoin };
+    const lookup = joinedLookup(join);
+    const spec = { label, reads: lookup.stores, create: joinChanges(join) };
+    return new TableBuilder(addOperator([this.outlet, other.outlet], spec), lookup, this.#toStream);
+  }
+}

@@ -1,0 +1,128 @@
+import { quoted } from "@sordini/base";
+import { string, type Topic } from "@sordini/client";
+import { StreamsError } from "../errors.ts";
+import { formatValue } from "../operators/checks.ts";
+import {
+  type AnySerde,
+  type Codec,
+  type KeyCodec,
+  keyCodecOf,
+  valueCodecOf,
+} from "../operators/codecs.ts";
+
+/** A topic in one form, whether the user has given a name or a definition. */
+export interface CheckedTopic {
+  readonly name: string;
+  readonly key: AnySerde | undefined;
+  readonly value: AnySerde | undefined;
+}
+
+const topicNameLengthMax = 249;
+const topicNamePattern = /^[a-zA-Z0-9._-]+$/;
+/** Matches hidden files, "..", and the names that Windows reserves or shortens. */
+const unsafeDirectoryPattern = /^\.|\.$|^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i;
+
+export function invalidTopology(message: string): StreamsError {
+  return new StreamsError("INVALID_TOPOLOGY", message);
+}
+
+/** Checks a name that becomes part of topic names and the name of a directory. */
+export function checkName(name: unknown, owner: string): asserts name is string {
+  if (typeof name !== "string" || !topicNamePattern.test(name)) {
+    throw invalidTopology(
+      `The name of ${owner} must consist of ASCII letters, digits, ".", "_" and "-", ` +
+        `got ${formatValue(name)}.`,
+    );
+  }
+  if (unsafeDirectoryPattern.test(name)) {
+    throw invalidTopology(
+      `The name ${quoted(name)} of ${owner} is not safe as a directory name. ` +
+        'Choose one that does not begin or end with "." and is not a Windows device name.',
+    );
+  }
+}
+
+export function checkInternalTopicLength(topic: string): void {
+  if (topic.length <= topicNameLengthMax) return;
+  throw invalidTopology(
+    `The internal topic ${quoted(topic)} would have ${topic.length} characters, ` +
+      `but the limit is ${topicNameLengthMax}. Choose shorter names.`,
+  );
+}
+
+export function checkedTopic(topic: Topic, operator: string): CheckedTopic {
+  const definition = typeof topic === "string" ? { name: topic } : topic;
+  const name: unknown = definition?.name;
+  const isValid =
+    typeof name === "string" &&
+    topicNamePattern.test(name) &&
+    name.length <= topicNameLengthMax &&
+    name !== "." &&
+    name !== "..";
+  if (!isValid) {
+    throw invalidTopology(
+      `The topic of ${operator} needs a name of 1 to ${topicNameLengthMax} ASCII letters, ` +
+        `digits, ".", "_" and "-", got ${formatValue(name)}.`,
+    );
+  }
+  return {
+    name,
+    key: checkedSerde(definition.key, `The key serde of the topic "${name}"`),
+    value: checkedSerde(definition.value, `The value serde of the topic "${name}"`),
+  };
+}
+
+/** `subject` begins the error's message, here and in the following functions. */
+export function checkFunction(callback: unknown, subject: string): void {
+  if (typeof callback === "function") return;
+  throw invalidTopology(`${subject} must be a function, got ${formatValue(callback)}.`);
+}
+
+export function checkedInteger(value: unknown, minimum: number, subject: string): number {
+  if (Number.isSafeInteger(value) && (value as number) >= minimum) return value as number;
+  throw invalidTopology(
+    `${subject} must be an integer of at least ${minimum}, got ${formatValue(value)}.`,
+  );
+}
+
+export function checkedSerde(serde: unknown, subject: string): AnySerde | undefined {
+  if (serde === undefined) return undefined;
+  const candidate: Partial<AnySerde> | null = serde;
+  if (typeof candidate?.serialize === "function" && typeof candidate.deserialize === "function") {
+    return serde as AnySerde;
+  }
+  throw invalidTopology(
+    `${subject} must have the methods serialize and deserialize, like string or json(), ` +
+      `got ${formatValue(serde)}.`,
+  );
+}
+
+/** Returns the codec for the values that the operator `label` stores or repartitions. */
+export function checkedValueCodec(option: unknown, label: string): Codec {
+  const serde = checkedSerde(option, `The serde of ${label}`);
+  if (serde?.preparation === undefined) return valueCodecOf(serde);
+  throw invalidTopology(
+    `The serde of ${label} uses the schema registry, which is only supported for sources and ` +
+      "sinks. Omit it to use JSON, or pass a plain serde.",
+  );
+}
+
+/**
+ * Returns the codec for the keys of the operator `label`, given the key serdes of all topics that
+ * its records come from. Equal keys only meet in one task if these serdes produce equal bytes.
+ */
+export function checkedKeyCodec(serdes: readonly AnySerde[], label: string): KeyCodec {
+  if (serdes.some((serde) => serde.preparation !== undefined)) {
+    throw invalidTopology(
+      `The keys of ${label} use the schema registry, so their bytes change with their schema. ` +
+        "Use keyBy with a string key or a plain keySerde.",
+    );
+  }
+  if (serdes.includes(string) && serdes.some((serde) => serde !== string)) {
+    throw invalidTopology(
+      `The inputs of ${label} have both text keys and keys from another serde, ` +
+        "which cannot match. Use keyBy to give them the same kind of key.",
+    );
+  }
+  return keyCodecOf(serdes[0] as AnySerde);
+}

@@ -1,0 +1,113 @@
+import type { QueryableTable } from "../contracts/plan.ts";
+import { sessionReader, timeWindowReader } from "../operators/readers.ts";
+import { type SessionAggregator, SessionOperator } from "../operators/sessions.ts";
+import { filterMessages, type OperatorFactory } from "../operators/stateless.ts";
+import type { Aggregator } from "../operators/tables.ts";
+import { TimeWindowOperator, type WindowMessage } from "../operators/time-windows.ts";
+import type { SessionWindows, TimeWindows } from "../types/stream.ts";
+import { addKeyedStore, addOperator, type Outlet, type StoreSpec } from "./graph.ts";
+import type { StreamFactory } from "./table.ts";
+import { checkFunction } from "./validation.ts";
+import { describeWindows } from "./windows.ts";
+
+/** The options of `aggregate`. Only sessions need `merge`. */
+export interface AggregateOptions {
+  readonly serde?: unknown;
+  readonly merge?: SessionAggregator["merge"];
+}
+
+export type AggregateArguments = [
+  name: string,
+  initial: Aggregator["initial"],
+  add: Aggregator["add"],
+  options?: AggregateOptions,
+];
+
+/** A call of `count` or `aggregate`, with or without windows. */
+export type AggregationSpec = StoreSpec & Aggregator & Pick<AggregateOptions, "merge">;
+
+export function countSpec(name: string): AggregationSpec {
+  return {
+    operator: "count",
+    name,
+    contents: "a count",
+    serde: undefined,
+    initial: () => 0,
+    add: (count) => (count as number) + 1,
+    merge: (earlier, later) => (earlier as number) + (later as number),
+  };
+}
+
+export function aggregateSpec([name, initial, add, options]: AggregateArguments): AggregationSpec {
+  checkFunction(initial, "The second argument of aggregate, which returns the initial value,");
+  checkFunction(add, "The third argument of aggregate, which adds a value,");
+  const contents = "an aggregate";
+  return { ...options, operator: "aggregate", name, contents, serde: options?.serde, initial, add };
+}
+
+/** Implements `WindowedStream` and `SessionStream`. */
+export class WindowedStreamBuilder {
+  readonly #input: Outlet;
+  readonly #windows: TimeWindows | SessionWindows;
+  readonly #toStream: StreamFactory;
+
+  constructor(input: Outlet, windows: TimeWindows | SessionWindows, toStream: StreamFactory) {
+    this.#input = input;
+    this.#windows = windows;
+    this.#toStream = toStream;
+  }
+
+  count(name: string): WindowedTableBuilder {
+    return this.#aggregate(countSpec(name));
+  }
+
+  aggregate(...parameters: AggregateArguments): WindowedTableBuilder {
+    return this.#aggregate(aggregateSpec(parameters));
+  }
+
+  #aggregate(spec: AggregationSpec): WindowedTableBuilder {
+    const windows = this.#windows;
+    const contents = `${spec.contents} in ${describeWindows(windows)}`;
+    const store = addKeyedStore(this.#input, { ...spec, contents });
+    const { initial, add } = spec;
+    let create: OperatorFactory;
+    let createReader: QueryableTable["createReader"];
+    if (windows.kind === "time") {
+      const aggregation = { ...store, windows, initial, add };
+      create = (context) => new TimeWindowOperator(context, aggregation);
+      createReader = (access) => timeWindowReader(aggregation, access);
+    } else {
+      checkFunction(spec.merge, `The merge option of ${store.label}, which combines two sessions,`);
+      const merge = spec.merge as SessionAggregator["merge"];
+      create = (context) =>
+        new SessionOperator(context, { ...store, windows, initial, add, merge });
+      createReader = (access) => sessionReader(store, access);
+    }
+    const { label, definition } = store;
+    const outlet = addOperator([this.#input], { label, store: definition, create });
+    return new WindowedTableBuilder(outlet, { stores: [definition], createReader }, this.#toStream);
+  }
+}
+
+/** Implements `WindowedTable`. Its node emits both updates and final results. */
+export class WindowedTableBuilder {
+  readonly outlet: Outlet;
+  readonly queryable: QueryableTable;
+  readonly #toStream: StreamFactory;
+
+  constructor(outlet: Outlet, queryable: QueryableTable, toStream: StreamFactory) {
+    this.outlet = outlet;
+    this.queryable = queryable;
+    this.#toStream = toStream;
+  }
+
+  changes(): object {
+    const create = filterMessages((message) => !(message as WindowMessage).isFinal);
+    return this.#toStream(addOperator([this.outlet], { label: "changes", create }));
+  }
+
+  closed(): object {
+    const create = filterMessages((message) => (message as WindowMessage).isFinal);
+    return this.#toStream(addOperator([this.outlet], { label: "closed", create }));
+  }
+}
