@@ -1,0 +1,126 @@
+// These checks compare a topology with the cluster. They change nothing.
+
+import { counted } from "@sordini/base";
+import type { ClientApi, Topic } from "@sordini/client";
+import type { Plan } from "../contracts/plan.ts";
+import { StreamsError } from "../errors.ts";
+import { describeSettings, findTopics } from "./cluster.ts";
+import {
+  compareManifests,
+  type InternalTopic,
+  listed,
+  type Manifest,
+  type ManifestChanges,
+} from "./manifest.ts";
+import { metadataTopicOf } from "./metadata-topic.ts";
+import { checkSettings } from "./topic-settings.ts";
+
+/** Checks the sources, the sinks and the dead-letter topic, and returns their partition counts. */
+export async function checkUserTopics(
+  client: ClientApi,
+  plan: Plan,
+  deadLetter: Topic | undefined,
+): Promise<Map<string, number>> {
+  const nodes = plan.subtopologies
+    .flatMap((subtopology) => subtopology.nodes)
+    .filter((node) => node.kind === "source" || node.kind === "sink");
+  const names = new Set(nodes.filter((node) => !node.isRepartition).map((node) => node.topicName));
+  if (deadLetter !== undefined) {
+    const name = typeof deadLetter === "string" ? deadLetter : deadLetter.name;
+    if (nodes.some(({ kind, topicName }) => kind === "source" && topicName === name)) {
+      throw new StreamsError(
+        "INVALID_OPTION",
+        `The dead-letter topic "${name}" is a source of app "${plan.name}", so a record that ` +
+          "fails would be read again forever. Use another topic.",
+      );
+    }
+    names.add(name);
+  }
+  checkNotInternal(plan, names);
+
+  const counts = await findTopics(client, [...names]);
+  const missing = [...names].filter((name) => !counts.has(name));
+  if (missing.length === 0) return counts;
+  throw new StreamsError(
+    "MISSING_TOPIC",
+    `App "${plan.name}" uses topics that do not exist: ${listed(missing)}. Create them first, ` +
+      "for example with `sordini topic create`.",
+  );
+}
+
+function checkNotInternal(plan: Plan, userTopics: ReadonlySet<string>): void {
+  const changelogs = plan.subtopologies.flatMap(({ stores }) =>
+    stores.map(({ changelogTopic }) => changelogTopic),
+  );
+  const name = [metadataTopicOf(plan.name), ...changelogs].find((each) => userTopics.has(each));
+  if (name === undefined) return;
+  throw new StreamsError(
+    "INVALID_TOPOLOGY",
+    `App "${plan.name}" needs the name "${name}" for an internal topic, so it cannot also read ` +
+      "or write that topic. Rename the app or the topic.",
+  );
+}
+
+/** Returns the additions to the recorded topology. Throws if the stored data no longer fits. */
+export function checkCompatible(
+  app: string,
+  { recorded, wanted }: { readonly recorded: Manifest | null; readonly wanted: Manifest },
+): ManifestChanges["additions"] {
+  if (recorded === null) return [];
+  const { conflicts, additions } = compareManifests(recorded, wanted);
+  if (conflicts.length === 0) return additions;
+  throw new StreamsError(
+    "TOPOLOGY_CHANGED",
+    `The topology of app "${app}" no longer fits its stored data. ${conflicts.join(" ")} ` +
+      `Undo the change, give the app a new name, or ${resetAdvice(app)}.`,
+  );
+}
+
+/** Checks that internal topics which have been created are still usable. */
+export async function checkInternalTopics(
+  client: ClientApi,
+  app: string,
+  topics: readonly InternalTopic[],
+): Promise<void> {
+  const names = topics.map(({ name }) => name);
+  const counts = await findTopics(client, names);
+  const missing = names.filter((name) => !counts.has(name));
+  if (missing.length > 0) {
+    throw new StreamsError(
+      "MISSING_TOPIC",
+      `App "${app}" has lost data, because internal topics were deleted: ${listed(missing)}. ` +
+        `To start over, ${resetAdvice(app)}.`,
+    );
+  }
+  const mismatches = topics
+    .filter(({ name, partitions }) => counts.get(name) !== partitions)
+    .map(({ name, partitions }) => {
+      const actual = counted(counts.get(name) as number, "partition");
+      return `Topic "${name}" has ${actual}, but app "${app}" needs ${partitions}.`;
+    });
+  if (mismatches.length > 0) {
+    const message = `${mismatches.join(" ")} To start over, ${resetAdvice(app)}.`;
+    throw new StreamsError("PARTITION_COUNT_MISMATCH", message);
+  }
+}
+
+/** Checks that no setting lets the brokers delete records that the app needs. */
+export async function checkTopicSettings(
+  client: ClientApi,
+  app: string,
+  topics: readonly InternalTopic[],
+): Promise<void> {
+  const metadata = { name: metadataTopicOf(app), kind: "metadata" } as const;
+  const checks = [metadata, ...topics].map(async (topic) =>
+    checkSettings(topic, await describeSettings(client, topic.name)),
+  );
+  const problems = (await Promise.all(checks)).flat();
+  if (problems.length > 0) throw new StreamsError("INVALID_INTERNAL_TOPIC", problems.join(" "));
+}
+
+function resetAdvice(app: string): string {
+  return (
+    `stop all instances and run \`sordini streams reset ${app}\`, which deletes the app's state ` +
+    "and offsets"
+  );
+}

@@ -1,0 +1,85 @@
+// These admin calls tolerate what other instances do at the same time.
+
+import {
+  type ClientApi,
+  type ConfigEntry,
+  type ErrorCode,
+  type NewTopic,
+  SordiniError,
+} from "@sordini/client";
+
+/** Returns a rejection handler that resolves to undefined if every failure has one of `codes`. */
+export function recoverFrom(...codes: readonly ErrorCode[]): (error: unknown) => undefined {
+  return (error) => {
+    if (!(error instanceof SordiniError)) throw error;
+    const failures = error.items?.flatMap((item) => item.error ?? []) ?? [error];
+    const unexpected = failures.find(({ code }) => !codes.includes(code));
+    if (unexpected !== undefined) throw unexpected;
+    return undefined;
+  };
+}
+
+export const ignoreMissingTopic = recoverFrom("UNKNOWN_TOPIC_OR_PARTITION", "UNKNOWN_TOPIC_ID");
+
+/** Returns the partition count of each topic that the client may describe. */
+export async function listTopics(client: ClientApi): Promise<Map<string, number>> {
+  const topics = await client.admin().listTopics();
+  return new Map(topics.map(({ name, partitions }) => [name, partitions]));
+}
+
+/**
+ * Returns the partition counts of those `names` that exist. Rejects if the client may not describe
+ * one of them.
+ */
+export async function findTopics(
+  client: ClientApi,
+  names: readonly string[],
+): Promise<Map<string, number>> {
+  const listed = await listTopics(client);
+  const counts = await Promise.all(
+    names.map(async (name) => listed.get(name) ?? (await waitForTopic(client, name))),
+  );
+  return new Map(names.flatMap((name, i) => (counts[i] === undefined ? [] : [[name, counts[i]]])));
+}
+
+/** A broker may not know of a new topic yet. Unlike a listing, `listOffsets` waits for it. */
+async function waitForTopic(client: ClientApi, name: string): Promise<number | undefined> {
+  const offsets = await client.admin().listOffsets([name], "earliest").catch(ignoreMissingTopic);
+  return offsets?.length;
+}
+
+/** Returns the settings of a topic that exists. */
+export async function describeSettings(
+  client: ClientApi,
+  name: string,
+): Promise<readonly ConfigEntry[]> {
+  const describe = () => client.admin().describeConfigs([{ type: "topic", name }]);
+  let described = await describe().catch(ignoreMissingTopic);
+  if (described === undefined) {
+    await waitForTopic(client, name);
+    described = await describe();
+  }
+  return described.flatMap(({ entries }) => entries);
+}
+
+/** Creates the topics that do not exist yet. */
+export async function createTopics(
+  client: ClientApi,
+  topics: readonly NewTopic[],
+  replicationFactor: number | undefined,
+): Promise<void> {
+  if (topics.length === 0) return;
+  const replicas = replicationFactor === undefined ? {} : { replicationFactor };
+  await client
+    .admin()
+    .createTopics(topics.map((topic) => ({ ...topic, ...replicas })))
+    .catch(recoverFrom("TOPIC_ALREADY_EXISTS"));
+}
+
+export async function countMembers(client: ClientApi, group: string): Promise<number> {
+  const groups = await client
+    .admin()
+    .describeGroups([group])
+    .catch(recoverFrom("GROUP_ID_NOT_FOUND"));
+  return groups?.[0]?.members.length ?? 0;
+}

@@ -1,0 +1,121 @@
+// The topic `<app>-metadata` is a log of JSON entries. Instances append to it without a lock, and
+// agree because they all replay it by the same rules: the first header wins, and so does the first
+// manifest of each revision.
+
+import { StreamsError } from "../errors.ts";
+import type { Manifest } from "./manifest.ts";
+
+export type MetadataEntry =
+  /** The first entry. It marks the topic as the app's own. */
+  | { readonly kind: "header"; readonly app: string; readonly secret: string }
+  /** Written before topics are created, so that they are known to be the app's after a crash. */
+  | { readonly kind: "claim"; readonly topics: readonly string[] }
+  /** Written after all of its topics have been created. */
+  | { readonly kind: "manifest"; readonly revision: number; readonly manifest: Manifest };
+
+/** The result of replaying an app's entries. */
+export interface AppMetadata {
+  readonly app: string;
+  /** Authenticates the queries between instances. */
+  readonly secret: string;
+  /** The internal topics that the app has created or has been about to create. */
+  readonly claimed: ReadonlySet<string>;
+  /** The number of accepted manifests. */
+  readonly revision: number;
+  readonly manifest: Manifest | null;
+}
+
+const formatName = "sordini-streams";
+const formatVersion = 1;
+
+export function encodeEntry(entry: MetadataEntry): string {
+  return JSON.stringify({ format: formatName, version: formatVersion, ...entry });
+}
+
+/** Returns null unless the text is a valid entry of `app`. Throws for a newer format. */
+export function decodeEntry(app: string, text: string): MetadataEntry | null {
+  const entry = parseJson(text);
+  if (!isObject(entry) || entry.format !== formatName) return null;
+  if (isCount(entry.version) && entry.version > formatVersion) {
+    throw new StreamsError(
+      "INVALID_INTERNAL_TOPIC",
+      `A newer version of @sordini/streams has written the metadata of app "${app}". Upgrade.`,
+    );
+  }
+  return entry.version === formatVersion && isEntry(app, entry) ? entry : null;
+}
+
+export function applyEntry(metadata: AppMetadata, entry: MetadataEntry): AppMetadata {
+  switch (entry.kind) {
+    case "header":
+      return metadata;
+    case "claim":
+      return { ...metadata, claimed: new Set([...metadata.claimed, ...entry.topics]) };
+    case "manifest":
+      if (entry.revision !== metadata.revision + 1) return metadata;
+      return { ...metadata, revision: entry.revision, manifest: entry.manifest };
+  }
+}
+
+type Fields = Readonly<Record<string, unknown>>;
+
+function isEntry(app: string, entry: Fields): entry is MetadataEntry {
+  switch (entry.kind) {
+    case "header":
+      return entry.app === app && isText(entry.secret);
+    case "claim":
+      return isListOf(entry.topics, (topic) => isInternalName(app, topic));
+    case "manifest":
+      return isCount(entry.revision) && isManifest(app, entry.manifest);
+    default:
+      return false;
+  }
+}
+
+function isManifest(app: string, manifest: unknown): boolean {
+  const isSource = (source: unknown) =>
+    isObject(source) &&
+    isCount(source.partitions) &&
+    (source.role === "input"
+      ? isText(source.topic)
+      : source.role === "repartition" && isInternalName(app, source.topic));
+  const isStore = (store: unknown) =>
+    isObject(store) &&
+    isText(store.name) &&
+    isInternalName(app, store.changelogTopic) &&
+    typeof store.layout === "string" &&
+    isCount(store.partitions) &&
+    isListOf(store.sources, isText);
+  return (
+    isObject(manifest) && isListOf(manifest.sources, isSource) && isListOf(manifest.stores, isStore)
+  );
+}
+
+/** A reset deletes the topics that entries name, so an entry must not name arbitrary topics. */
+function isInternalName(app: string, topic: unknown): boolean {
+  return isText(topic) && topic.startsWith(`${app}-`) && /-(changelog|repartition)$/.test(topic);
+}
+
+function parseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+function isObject(value: unknown): value is Fields {
+  return typeof value === "object" && value !== null;
+}
+
+function isText(value: unknown): value is string {
+  return typeof value === "string" && value !== "";
+}
+
+function isCount(value: unknown): value is number {
+  return Number.isSafeInteger(value) && (value as number) > 0;
+}
+
+function isListOf(value: unknown, isItem: (item: unknown) => boolean): boolean {
+  return Array.isArray(value) && value.every(isItem);
+}

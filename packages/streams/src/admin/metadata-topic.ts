@@ -1,0 +1,115 @@
+import type { ClientApi } from "@sordini/client";
+import { StreamsError } from "../errors.ts";
+import { createTopics, describeSettings, listTopics, recoverFrom } from "./cluster.ts";
+import {
+  type AppMetadata,
+  applyEntry,
+  decodeEntry,
+  encodeEntry,
+  type MetadataEntry,
+} from "./metadata-entries.ts";
+import { hasMetadataSignature, settingsOf } from "./topic-settings.ts";
+
+const suffix = "-metadata";
+const utf8 = new TextDecoder();
+
+export function metadataTopicOf(app: string): string {
+  return app + suffix;
+}
+
+/** Reads an app's metadata, after creating the topic and the secret if they do not exist. */
+export async function openMetadata(
+  client: ClientApi,
+  app: string,
+  options: { readonly replicationFactor?: number | undefined; readonly newSecret: () => string },
+): Promise<AppMetadata> {
+  const name = metadataTopicOf(app);
+  if (!(await listTopics(client)).has(name)) {
+    const topic = { name, partitions: 1, config: settingsOf("metadata") };
+    await createTopics(client, [topic], options.replicationFactor);
+  }
+  const metadata = await readMetadata(client, app);
+  return metadata ?? appendEntry(client, app, { kind: "header", app, secret: options.newSecret() });
+}
+
+/**
+ * Reads the existing metadata topic of an app. Resolves to null if the app has created the topic
+ * but has not written to it yet. Rejects with INVALID_INTERNAL_TOPIC if the topic is not the app's.
+ */
+export async function readMetadata(client: ClientApi, app: string): Promise<AppMetadata | null> {
+  const metadata = await replay(client, app);
+  if (metadata === "foreign") throw foreignTopicError(app);
+  if (metadata !== "empty") return metadata;
+  if (hasMetadataSignature(await describeSettings(client, metadataTopicOf(app)))) return null;
+  throw foreignTopicError(app);
+}
+
+/** Appends an entry, and resolves to the metadata after it. An earlier entry may have won. */
+export async function appendEntry(
+  client: ClientApi,
+  app: string,
+  entry: MetadataEntry,
+): Promise<AppMetadata> {
+  await using producer = client.producer();
+  await producer.send(metadataTopicOf(app), { partition: 0, value: encodeEntry(entry) });
+  return rereadMetadata(client, app);
+}
+
+/** Reads metadata that is known to have a header. */
+export async function rereadMetadata(client: ClientApi, app: string): Promise<AppMetadata> {
+  const metadata = await readMetadata(client, app);
+  if (metadata !== null) return metadata;
+  throw new StreamsError(
+    "MISSING_TOPIC",
+    `App "${app}" was reset while this instance was starting. Start it again.`,
+  );
+}
+
+/**
+ * Maps each of `topics` that another app also claims to the name of that app. For example, app "a"
+ * with store "b-c" and app "a-b" with store "c" have the same changelog topic. An app whose
+ * metadata the client may not read is not found.
+ */
+export async function findRivalClaims(
+  client: ClientApi,
+  app: string,
+  topics: readonly string[],
+): Promise<Map<string, string>> {
+  const rivals = new Map<string, string>();
+  for (const name of (await listTopics(client)).keys()) {
+    const other = name.slice(0, -suffix.length);
+    if (!name.endsWith(suffix) || other === app) continue;
+    const candidates = topics.filter((topic) => topic.startsWith(`${other}-`));
+    if (candidates.length === 0) continue;
+    const metadata = await replay(client, other).catch(
+      recoverFrom("TOPIC_AUTHORIZATION_FAILED", "UNKNOWN_TOPIC_OR_PARTITION", "UNKNOWN_TOPIC_ID"),
+    );
+    if (typeof metadata !== "object") continue;
+    for (const topic of candidates) if (metadata.claimed.has(topic)) rivals.set(topic, other);
+  }
+  return rivals;
+}
+
+async function replay(client: ClientApi, app: string): Promise<AppMetadata | "empty" | "foreign"> {
+  await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
+  let metadata: AppMetadata | undefined;
+  for await (const { value } of consumer.subscribe({ topic: metadataTopicOf(app), partition: 0 })) {
+    const entry = value === null ? null : decodeEntry(app, utf8.decode(value));
+    if (metadata === undefined) {
+      if (entry?.kind !== "header") return "foreign";
+      metadata = { app, secret: entry.secret, claimed: new Set(), revision: 0, manifest: null };
+    } else if (entry !== null) {
+      // A record that was produced to the topic by mistake cannot be removed, so it is skipped.
+      metadata = applyEntry(metadata, entry);
+    }
+  }
+  return metadata ?? "empty";
+}
+
+function foreignTopicError(app: string): StreamsError {
+  return new StreamsError(
+    "INVALID_INTERNAL_TOPIC",
+    `Topic "${metadataTopicOf(app)}" does not hold the metadata of a Streams app, so it was left ` +
+      `unchanged. Use another name than "${app}" for the app, or delete the topic if it is unused.`,
+  );
+}

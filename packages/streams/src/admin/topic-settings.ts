@@ -1,0 +1,65 @@
+import type { ConfigEntry } from "@sordini/client";
+
+export type TopicKind = "changelog" | "repartition" | "metadata";
+
+type Settings = Readonly<Record<string, string>>;
+
+const mebibyte = 1 << 20;
+const longMax = "9223372036854775807";
+
+const neverExpires: Settings = { "retention.ms": "-1", "retention.bytes": "-1" };
+
+/** The settings without which records would be lost. They are checked at every start. */
+const requiredSettings: Readonly<Record<TopicKind, Settings>> = {
+  changelog: { "cleanup.policy": "compact" },
+  // The instances delete the records of a repartition topic once they have processed them.
+  repartition: { "cleanup.policy": "delete", ...neverExpires },
+  metadata: { "cleanup.policy": "delete", ...neverExpires },
+};
+
+/** The settings that override the brokers' defaults at creation. An operator may change them. */
+const initialSettings: Settings = {
+  ...neverExpires,
+  "max.message.bytes": `${32 * mebibyte}`,
+  // Only closed segments are compacted or deleted, so large ones would make restores slow.
+  "segment.bytes": `${64 * mebibyte}`,
+  "delete.retention.ms": `${24 * 3_600_000}`,
+  "message.timestamp.before.max.ms": longMax,
+  "message.timestamp.after.max.ms": longMax,
+  "unclean.leader.election.enable": "false",
+};
+
+/**
+ * A metadata topic is empty between its creation and its first record. This arbitrary size, which
+ * is set atomically with the creation, distinguishes it from a user's empty topic of that name.
+ */
+const metadataSignature = { key: "max.message.bytes", value: "4194371" } as const;
+
+/** Returns the settings of a new topic. */
+export function settingsOf(kind: TopicKind): Settings {
+  const settings = { ...initialSettings, ...requiredSettings[kind] };
+  if (kind !== "metadata") return settings;
+  return { ...settings, [metadataSignature.key]: metadataSignature.value };
+}
+
+export function hasMetadataSignature(entries: readonly ConfigEntry[]): boolean {
+  return valueOf(entries, metadataSignature.key) === metadataSignature.value;
+}
+
+/** Returns a sentence for each setting with which the topic could lose records. */
+export function checkSettings(
+  { name, kind }: { readonly name: string; readonly kind: TopicKind },
+  entries: readonly ConfigEntry[],
+): string[] {
+  return Object.entries(requiredSettings[kind])
+    .filter(([key, required]) => valueOf(entries, key) !== required)
+    .map(
+      ([key, required]) =>
+        `Topic "${name}" has ${key}=${valueOf(entries, key)}, which is unsafe for a ${kind} ` +
+        `topic. Set ${key}=${required}.`,
+    );
+}
+
+function valueOf(entries: readonly ConfigEntry[], key: string): string {
+  return entries.find((entry) => entry.key === key)?.value ?? "";
+}

@@ -1,0 +1,52 @@
+import type { IncomingMessage } from "node:http";
+import { Agent, request } from "node:https";
+import type { ConnectionOptions } from "node:tls";
+import type { Endpoint } from "@sordini/base";
+import { pskIdentity, type Query, queryPath, readBody, responseBytesMax, tlsOptions } from "./protocol.ts";
+
+const connectionsPerInstanceMax = 16;
+/** After this long without a byte, a request fails, so that a new owner is found in time. */
+const silenceMsMax = 3_000;
+
+/** Sends queries to other instances, over connections that it keeps open. */
+export class QueryClient {
+  readonly #agent: Agent;
+
+  constructor(key: Buffer) {
+    const authentication: ConnectionOptions = {
+      ...tlsOptions,
+      pskCallback: () => ({ identity: pskIdentity, psk: key }),
+      // A server may ignore the key and present a certificate instead. Node calls this function
+      // only in that case, and no certificate proves that the server knows the secret.
+      checkServerIdentity: () => new Error("The server does not have the app's secret"),
+      rejectUnauthorized: true,
+    };
+    this.#agent = new Agent({
+      ...authentication,
+      // Node does not check the identity of a resumed session.
+      maxCachedSessions: 0,
+      keepAlive: true,
+      maxSockets: connectionsPerInstanceMax,
+    });
+  }
+
+  /** Resolves to the response, whatever its status. Rejects if the connection fails. */
+  async send(
+    { host, port }: Endpoint,
+    query: Query,
+    signal: AbortSignal,
+  ): Promise<{ readonly status: number; readonly body: string }> {
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      const options = { host, port, method: "POST", path: queryPath, timeout: silenceMsMax };
+      const sent = request({ ...options, agent: this.#agent, signal }, resolve);
+      sent.on("timeout", () => sent.destroy(new Error(`No response within ${silenceMsMax} ms`)));
+      sent.on("error", reject);
+      sent.end(JSON.stringify(query));
+    });
+    return { status: response.statusCode ?? 0, body: await readBody(response, responseBytesMax) };
+  }
+
+  close(): void {
+    this.#agent.destroy();
+  }
+}

@@ -1,0 +1,155 @@
+import { once } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
+import { bounded, type Endpoint, formatEndpoint, isSameEndpoint } from "@sordini/base";
+import { SordiniError } from "@sordini/client";
+import type { Subtopology } from "../contracts/plan.ts";
+import type { KeyRange, StateAccess, StoreEntry, StorePartition } from "../contracts/store.ts";
+import { StreamsError } from "../errors.ts";
+import { isLoopback } from "./address.ts";
+import type { QueryClient } from "./client.ts";
+import { type LocalStores, queryLocally, remainderOf } from "./local.ts";
+import type { OwnerDirectory } from "./owners.ts";
+import { notOwnerStatus, type Page, pageEntriesMax, parsePage, type Query } from "./protocol.ts";
+
+export interface RouterOptions {
+  readonly partitionCounts: ReadonlyMap<Subtopology, number>;
+  /** The address that this instance advertises. */
+  readonly self: Endpoint;
+  readonly local: LocalStores;
+  readonly owners: OwnerDirectory;
+  readonly client: QueryClient;
+  readonly timeoutMs: number;
+}
+
+const retryDelayMs = { initial: 20, max: 250 };
+
+/** Runs each query on the instance that has its partition, and retries while the task moves. */
+export class QueryRouter implements StateAccess {
+  readonly #options: RouterOptions;
+  readonly #subtopologies = new Map<string, Subtopology>();
+  readonly #pending = new Set<AbortController>();
+  #isClosed = false;
+
+  constructor(options: RouterOptions) {
+    this.#options = options;
+    for (const subtopology of options.partitionCounts.keys()) {
+      for (const { name } of subtopology.stores) this.#subtopologies.set(name, subtopology);
+    }
+  }
+
+  partitionCountOf(store: string): number {
+    return this.#options.partitionCounts.get(this.#subtopologyOf(store)) as number;
+  }
+
+  async get({ store, partition }: StorePartition, key: string): Promise<string | undefined> {
+    const { entries } = await this.#run({ store, partition, key });
+    return entries[0]?.[1];
+  }
+
+  async scan({ store, partition }: StorePartition, range: KeyRange): Promise<StoreEntry[]> {
+    const entries: StoreEntry[] = [];
+    while (entries.length < range.limit) {
+      const rest = remainderOf(range, entries, pageEntriesMax);
+      const page = await this.#run({ store, partition, range: rest });
+      entries.push(...page.entries);
+      if (!page.isTruncated && page.entries.length < rest.limit) break;
+    }
+    return entries;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    for (const controller of this.#pending) controller.abort();
+  }
+
+  async #run(query: Query): Promise<Page> {
+    this.#checkOpen();
+    return (await queryLocally(this.#options.local, query)) ?? this.#retry(query);
+  }
+
+  async #retry(query: Query): Promise<Page> {
+    this.#checkOpen();
+    const { local, owners, timeoutMs } = this.#options;
+    const controller = new AbortController();
+    const { signal } = controller;
+    const aborted = once(signal, "abort").then(() => null);
+    const timer = setTimeout(() => controller.abort(), timeoutMs);
+    this.#pending.add(controller);
+    let reason = "Neither its owner nor the group's coordinator has responded.";
+    try {
+      for (let attempt = 0; !signal.aborted; attempt++) {
+        const result = await Promise.race([this.#queryOwner(query, signal), aborted]);
+        if (result === null || signal.aborted) break;
+        if (typeof result !== "string") return result;
+        reason = result;
+        owners.invalidate();
+        const delayMs = Math.min(retryDelayMs.initial * 2 ** attempt, retryDelayMs.max);
+        await sleep(delayMs, undefined, { signal }).catch(() => undefined);
+        this.#checkOpen();
+        const page = await queryLocally(local, query);
+        if (page !== null) return page;
+      }
+    } finally {
+      clearTimeout(timer);
+      this.#pending.delete(controller);
+    }
+    this.#checkOpen();
+    throw queryFailed(query, `${reason} The query gave up after ${timeoutMs} ms (queries.timeoutMs).`);
+  }
+
+  /** Resolves to the page, or to a sentence that says why the query must be retried. */
+  async #queryOwner(query: Query, signal: AbortSignal): Promise<Page | string> {
+    const { owners, client, self } = this.#options;
+    let owner: Endpoint | undefined;
+    try {
+      owner = await owners.find(this.#subtopologyOf(query.store), query.partition);
+    } catch (error) {
+      if (!(error instanceof SordiniError && error.retriable)) throw error;
+      return `Its owner could not be looked up: ${error.message}.`;
+    }
+    if (owner === undefined) return "No instance has restored it yet.";
+    const address = formatEndpoint(owner);
+    const moving =
+      `Its last owner, ${address}, does not run its task, which is probably being moved or ` +
+      `restored.${loopbackAdvice(owner)}`;
+    if (isSameEndpoint(owner, self)) return moving;
+
+    const response = await client.send(owner, query, signal).catch((error: Error) => error);
+    if (response instanceof Error) {
+      const reason = connectionProblem(response);
+      return `Its owner at ${address} is unreachable (${reason}).${loopbackAdvice(owner)}`;
+    }
+    if (response.status === notOwnerStatus) return moving;
+    const page = response.status === 200 ? parsePage(response.body) : null;
+    if (page !== null) return page;
+    const problem = response.status === 200 ? "an invalid response" : bounded(response.body);
+    throw queryFailed(query, `Its owner at ${address} has responded with: ${problem}.`);
+  }
+
+  #subtopologyOf(store: string): Subtopology {
+    return this.#subtopologies.get(store) as Subtopology;
+  }
+
+  #checkOpen(): void {
+    if (!this.#isClosed) return;
+    throw new StreamsError("APP_CLOSED", "Cannot query a table, because the app is closed.");
+  }
+}
+
+function connectionProblem({ code, message }: NodeJS.ErrnoException): string {
+  const isHandshake = code === "EPROTO" || /^ERR_SSL|CERT|SIGNATURE/.test(code ?? "");
+  return isHandshake ? "the server there does not have the app's secret" : message || String(code);
+}
+
+function loopbackAdvice({ host }: Endpoint): string {
+  if (!isLoopback(host)) return "";
+  return (
+    ` If instances run on different machines or in containers, ${host} does not connect them: ` +
+    "set queries.host, and queries.advertised if the address is translated."
+  );
+}
+
+function queryFailed({ store, partition }: StorePartition, reason: string): StreamsError {
+  const message = `Cannot query partition ${partition} of store "${store}". ${reason}`;
+  return new StreamsError("QUERY_FAILED", message);
+}

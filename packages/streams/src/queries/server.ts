@@ -1,0 +1,113 @@
+import { once } from "node:events";
+import type { IncomingMessage } from "node:http";
+import { createServer } from "node:https";
+import type { AddressInfo } from "node:net";
+import type { Duplex } from "node:stream";
+import { bounded, type Endpoint, formatEndpoint, hasTooManyJsonValues } from "@sordini/base";
+import { StreamsError } from "../errors.ts";
+import { type LocalStores, queryLocally } from "./local.ts";
+import {
+  notOwnerStatus,
+  pageEntriesMax,
+  parseQuery,
+  pskIdentity,
+  queryPath,
+  readBody,
+  requestBytesMax,
+  tlsOptions,
+} from "./protocol.ts";
+
+export interface QueryServer {
+  /** The IP address and the port that the server is bound to. */
+  readonly endpoint: Endpoint;
+  close(): Promise<void>;
+}
+
+const connectionsMax = 1_024;
+const handshakeTimeoutMs = 5_000;
+const requestTimeoutMs = 10_000;
+const idleTimeoutMs = 60_000;
+
+/** Serves local stores to the clients that have `key`. */
+export async function startQueryServer(
+  { host, port }: Endpoint,
+  { key, local }: { readonly key: Buffer; readonly local: LocalStores },
+): Promise<QueryServer> {
+  // The server has no certificate, so a handshake without the key cannot succeed.
+  const server = createServer({
+    ...tlsOptions,
+    pskCallback: (_, identity) => (identity === pskIdentity ? key : null),
+    handshakeTimeout: handshakeTimeoutMs,
+    headersTimeout: requestTimeoutMs,
+    requestTimeout: requestTimeoutMs,
+    connectionsCheckingInterval: requestTimeoutMs,
+    keepAliveTimeout: idleTimeoutMs,
+  });
+  server.maxConnections = connectionsMax;
+  server.timeout = idleTimeoutMs;
+  server.on("request", (request, response) => {
+    void respond(request, local)
+      .catch((error: unknown) => ({ status: 500, body: bounded(String(error)) }))
+      .then(({ status, body }) => {
+        // After an error, the rest of the request may be unread.
+        response.shouldKeepAlive &&= request.complete;
+        response.statusCode = status;
+        response.end(body);
+      });
+  });
+  // `closeAllConnections` would miss the connections that are still in their handshake.
+  const sockets = new Set<Duplex>();
+  server.on("connection", (socket) => {
+    sockets.add(socket);
+    socket.once("close", () => sockets.delete(socket));
+  });
+
+  try {
+    await once(server.listen({ host, port }), "listening");
+  } catch (cause) {
+    throw listenError({ host, port }, cause as NodeJS.ErrnoException);
+  }
+  // A failed accept, such as at the limit of open files, affects only a client that will retry.
+  server.on("error", () => undefined);
+  const bound = server.address() as AddressInfo;
+  return {
+    endpoint: { host: bound.address, port: bound.port },
+    close: () =>
+      new Promise((resolve) => {
+        server.close(() => resolve());
+        for (const socket of sockets) socket.destroy();
+      }),
+  };
+}
+
+async function respond(
+  request: IncomingMessage,
+  local: LocalStores,
+): Promise<{ readonly status: number; readonly body: string }> {
+  if (request.method !== "POST" || request.url !== queryPath) {
+    return { status: 404, body: `A query must be a POST request to ${queryPath}` };
+  }
+  if (Number(request.headers["content-length"]) > requestBytesMax) {
+    return { status: 413, body: `A query may have at most ${requestBytesMax} bytes` };
+  }
+  const text = await readBody(request, requestBytesMax);
+  const query = hasTooManyJsonValues(text) ? null : parseQuery(text);
+  if (query === null) {
+    const body =
+      "A query must have a store, a partition, and either a key or a range of 1 to " +
+      `${pageEntriesMax} entries`;
+    return { status: 400, body };
+  }
+  const page = await queryLocally(local, query);
+  if (page === null) return { status: notOwnerStatus, body: "It does not run the task" };
+  return { status: 200, body: JSON.stringify(page) };
+}
+
+function listenError(endpoint: Endpoint, cause: NodeJS.ErrnoException): StreamsError {
+  const advice =
+    cause.code === "EADDRINUSE"
+      ? "the port is in use. Give each instance its own queries.port, or omit it for a free one."
+      : `${cause.message}. Set queries.host to an address of this machine, and check queries.port.`;
+  const message = `Cannot listen for queries on ${formatEndpoint(endpoint)}: ${advice}`;
+  return new StreamsError("INVALID_OPTION", message, { cause });
+}
