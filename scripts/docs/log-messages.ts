@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { root } from "./pages.ts";
 
 /** The packages that do not run in a server process. */
-const outside = /^packages\/(cli|client|testing)\//;
+const outside = /^packages\/(cli|client|streams|testing)\//;
 
 /**
  * The log calls whose message is not a literal, keyed by `FILE: FIRST ARGUMENT`, with the messages

@@ -88,7 +88,17 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   testing: { purity: "edge", imports: ["server", "client", "security"] },
   cli: {
     purity: "edge",
-    imports: ["base", "schemas", "client", "server", "testing", "records", "storage", "security"],
+    imports: [
+      "base",
+      "schemas",
+      "client",
+      "server",
+      "testing",
+      "records",
+      "storage",
+      "security",
+      "streams",
+    ],
   },
   sim: {
     purity: "edge",

@@ -65,6 +65,7 @@ import { schemaRegister } from "./commands/schema-register.ts";
 import { schemaTakeOver } from "./commands/schema-take-over.ts";
 import { schemaVersions } from "./commands/schema-versions.ts";
 import { server } from "./commands/server.ts";
+import { streamsReset } from "./commands/streams-reset.ts";
 import { topicAlter } from "./commands/topic-alter.ts";
 import { topicCreate } from "./commands/topic-create.ts";
 import { topicDelete } from "./commands/topic-delete.ts";
@@ -144,6 +145,9 @@ function administration(context: Context): Command[] {
       txnList(context),
       txnDescribe(context),
       txnAbort(context),
+    ]),
+    noun("streams", "Manage the apps that are built with @sordini/streams.", [
+      streamsReset(context),
     ]),
     noun("user", "Manage the users that log in with a password.", [
       userList(context),

@@ -1,3 +1,4 @@
+export { type ResetOptions, type ResetSummary, resetApp } from "./admin/reset.ts";
 export { StreamsError, type StreamsErrorCode } from "./errors.ts";
 export { RecordFailedError } from "./task/record-failed.ts";
 export { topology } from "./topology.ts";

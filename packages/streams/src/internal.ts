@@ -2,6 +2,7 @@
 // published.
 
 export type * from "./contracts/local-state.ts";
+export * from "./admin/prepare.ts";
 export * from "./contracts/operator.ts";
 export type * from "./contracts/plan.ts";
 export * from "./contracts/store.ts";
@@ -13,3 +14,4 @@ export { createTask } from "./task/task.ts";
 export { buildPlan } from "./topology/build-plan.ts";
 export { resolvePartitionCounts } from "./topology/partition-counts.ts";
 export { planOf } from "./topology/plans.ts";
+export * from "./queries/service.ts";

@@ -52,7 +52,7 @@ export async function appendEntry(
 ): Promise<AppMetadata> {
   await using producer = client.producer();
   await producer.send(metadataTopicOf(app), { partition: 0, value: encodeEntry(entry) });
-  return rereadMetadata(client, app);
+  return await rereadMetadata(client, app);
 }
 
 /** Reads metadata that is known to have a header. */

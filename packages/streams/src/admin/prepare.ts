@@ -174,7 +174,7 @@ async function recordManifest(
   if (additions.length > 0 && JSON.stringify(updated.manifest) === JSON.stringify(wanted)) {
     logger?.warn(
       { app, additions },
-      "The topology has additions, which start empty and see no records before the committed offsets",
+      "The topology has additions, which start empty at the committed offsets",
     );
   }
   return updated;
@@ -216,6 +216,7 @@ function oldInstancesError(
     "APP_RUNNING",
     `App "${app}" still has ${counted(memberCount, "instance")} with the previous topology, ` +
       `which would commit records without these additions: ${additions.join(" ")} Stop all ` +
-      "instances, and then start the new version. A killed instance counts until its session expires.",
+      "instances, and then start the new version. A killed instance counts until its session " +
+      "expires.",
   );
 }

@@ -1,7 +1,13 @@
 import { counted } from "@sordini/base";
 import type { ClientApi } from "@sordini/client";
 import { StreamsError } from "../errors.ts";
-import { countMembers, findTopics, ignoreMissingTopic, listTopics, recoverFrom } from "./cluster.ts";
+import {
+  countMembers,
+  findTopics,
+  ignoreMissingTopic,
+  listTopics,
+  recoverFrom,
+} from "./cluster.ts";
 import { internalTopicsOf } from "./manifest.ts";
 import type { AppMetadata } from "./metadata-entries.ts";
 import { findRivalClaims, metadataTopicOf, readMetadata } from "./metadata-topic.ts";

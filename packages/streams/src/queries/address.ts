@@ -24,7 +24,11 @@ export function listenerSettingsOf(options: QueryListenerOptions = {}): Listener
   }
   const endpoint = advertised === undefined ? undefined : parseEndpoint(advertised);
   if (endpoint === null || (endpoint !== undefined && isWildcard(endpoint.host))) {
-    throw invalid("advertised", "the host:port at which other instances reach this one", advertised);
+    throw invalid(
+      "advertised",
+      "the host:port at which other instances reach this one",
+      advertised,
+    );
   }
   return { host, port, advertised: endpoint, timeoutMs };
 }

@@ -2,7 +2,14 @@ import type { IncomingMessage } from "node:http";
 import { Agent, request } from "node:https";
 import type { ConnectionOptions } from "node:tls";
 import type { Endpoint } from "@sordini/base";
-import { pskIdentity, type Query, queryPath, readBody, responseBytesMax, tlsOptions } from "./protocol.ts";
+import {
+  pskIdentity,
+  type Query,
+  queryPath,
+  readBody,
+  responseBytesMax,
+  tlsOptions,
+} from "./protocol.ts";
 
 const connectionsPerInstanceMax = 16;
 /** After this long without a byte, a request fails, so that a new owner is found in time. */

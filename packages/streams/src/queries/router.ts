@@ -94,7 +94,10 @@ export class QueryRouter implements StateAccess {
       this.#pending.delete(controller);
     }
     this.#checkOpen();
-    throw queryFailed(query, `${reason} The query gave up after ${timeoutMs} ms (queries.timeoutMs).`);
+    throw queryFailed(
+      query,
+      `${reason} The query gave up after ${timeoutMs} ms (queries.timeoutMs).`,
+    );
   }
 
   /** Resolves to the page, or to a sentence that says why the query must be retried. */

@@ -38,8 +38,13 @@ export interface QueryListenerOptions {
   readonly host?: string;
   /** Default: a free port. */
   readonly port?: number;
-  /** The `host:port` at which other instances reach this one. Default: the listening address. */
+  /**
+   * The `host:port` at which other instances reach this one. Default: the listening address or, if
+   * `host` is "0.0.0.0" or "::", the machine's only external address.
+   */
   readonly advertised?: string;
+  /** How long a query waits for a partition that is moving or unreachable. Default: 30 s. */
+  readonly timeoutMs?: number;
 }
 
 /** How far one partition of a store has been restored from its changelog. */

@@ -1,0 +1,70 @@
+import type { Command } from "commander";
+import type { ClientApi } from "@sordini/client";
+import type { ResetSummary } from "@sordini/streams/reset";
+import { adminCommand, connect } from "../command.ts";
+import type { Context } from "../context.ts";
+import { UserError } from "../errors.ts";
+import { counted } from "../output/amounts.ts";
+import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
+
+interface Options {
+  readonly yes?: boolean;
+  readonly dryRun?: boolean;
+  readonly output: OutputFormat;
+  readonly timeout?: number;
+}
+
+/** `sordini streams reset APP` */
+export function streamsReset(context: Context): Command {
+  return adminCommand("reset", {
+    summary:
+      "Delete a Streams app's internal topics and committed offsets. This cannot be undone.\n" +
+      "Stop its instances first. At its next start, the app reads its sources again with empty\n" +
+      "state, and writes its results again. Its sources and sinks are not changed.",
+    examples: ["sordini streams reset shop --dry-run", "sordini streams reset shop --yes"],
+  })
+    .argument("<app>", "The name of the topology")
+    .option("--yes", "Confirm the deletion")
+    .option("--dry-run", "Show what would be deleted without deleting it")
+    .addOption(outputOption())
+    .action(async (app: string, options: Options, command: Command) => {
+      const { yes = false, output, timeout: timeoutMs } = options;
+      const dryRun = options.dryRun === true || !yes;
+      await using client = await connect(context, command, { timeoutMs });
+      const summary = await reset(client, app, { dryRun });
+      if (summary.topics.length === 0) {
+        throw new UserError(
+          `Streams app "${app}" not found: there is no topic "${app}-metadata", so it has never ` +
+            "run or has already been reset",
+        );
+      }
+      await printObject(context, output, {
+        object: { app, dryRun, ...summary },
+        text: () => describeSummary(app, summary, dryRun ? "would delete" : "deleted"),
+      });
+      if (yes || options.dryRun === true) return;
+      throw new UserError(
+        "a reset deletes all of the app's state. Nothing was changed. " +
+          "Run again with --yes to proceed.",
+      );
+    });
+}
+
+async function reset(
+  client: ClientApi,
+  app: string,
+  options: { readonly dryRun: boolean },
+): Promise<ResetSummary> {
+  const { resetApp } = await import("@sordini/streams/reset");
+  try {
+    return await resetApp(client, app, options);
+  } catch (error) {
+    if (!(error instanceof Error) || error.name !== "StreamsError") throw error;
+    throw new UserError(error.message, { cause: error });
+  }
+}
+
+function describeSummary(app: string, { topics, offsetCount }: ResetSummary, verb: string): string {
+  const lines = topics.map((topic) => `${verb} topic ${topic}\n`);
+  return `${lines.join("")}${verb} ${counted(offsetCount, "committed offset")} of group ${app}\n`;
+}

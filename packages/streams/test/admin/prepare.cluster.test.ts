@@ -1,0 +1,251 @@
+import { randomUUID } from "node:crypto";
+import { type Admin, Client, type ClientApi, string } from "@sordini/client";
+import { type Cluster, startCluster } from "@sordini/testing";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { describeApp, type PrepareOptions, prepareApp } from "../../src/admin/prepare.ts";
+import type { Plan } from "../../src/contracts/plan.ts";
+import { resetApp, type Sources, topology } from "../../src/index.ts";
+import { planOf } from "../../src/topology/plans.ts";
+
+let cluster: Cluster;
+let client: Client;
+let admin: Admin;
+
+const lines = { name: "lines", key: string, value: string } as const;
+
+beforeAll(async () => {
+  // These defaults would break every internal topic that relied on them.
+  const defaults = { "log.cleanup.policy": "compact,delete", "log.retention.bytes": "1000000" };
+  const settings = { ...defaults, "offsets.topic.num.partitions": "1" };
+  cluster = await startCluster({ brokers: 1, settings });
+  client = new Client({ bootstrap: cluster.bootstrap });
+  admin = client.admin();
+  await admin.createTopics([{ ...lines, partitions: 2 }]);
+});
+afterAll(async () => {
+  await client?.close();
+  await cluster?.close();
+});
+
+function planFor(app: string, define: (sources: Sources) => unknown): Plan {
+  return planOf(topology(app, (sources) => void define(sources)));
+}
+
+/** Returns a plan that counts lines in each of `stores`, after a repartition. */
+function counting(app: string, stores = ["counts"], source: string = lines.name): Plan {
+  return planFor(app, ({ stream }) => {
+    const byLine = stream({ ...lines, name: source }).keyBy("by-line", (line) => line);
+    for (const store of stores) byLine.count(store);
+  });
+}
+
+function prepare(plan: Plan, options: Partial<PrepareOptions> = {}, through: ClientApi = client) {
+  return prepareApp(through, plan, { newSecret: randomUUID, ...options });
+}
+
+function failure(code: string, text: string) {
+  return { code, message: expect.stringContaining(text) as unknown };
+}
+
+async function topicsOf(app: string): Promise<string[]> {
+  const names = (await admin.listTopics()).map(({ name }) => name);
+  return names.filter((name) => name.startsWith(`${app}-`)).sort();
+}
+
+/** Joins the app's group as an instance does. */
+async function join(group: string): Promise<AsyncDisposable> {
+  const consumer = client.consumer({ group });
+  const running = consumer.run(lines, () => undefined);
+  await expect.poll(() => consumer.assignment, { timeout: 20_000 }).toHaveLength(2);
+  return { [Symbol.asyncDispose]: () => consumer.close().then(() => running) };
+}
+
+/** Returns a client that throws instead of making its `step`th change, like a crashed process. */
+function crashingAt(step: number): ClientApi {
+  const changes = new Set<unknown>(["send", "createTopics", "deleteTopics", "deleteGroups"]);
+  let count = 0;
+  const wrap = <T extends object>(target: T): T =>
+    new Proxy(target, {
+      get:
+        (_, name) =>
+        (...parameters: unknown[]) => {
+          if (changes.has(name) && ++count === step) throw new Error("crashed");
+          const method = Reflect.get(target, name) as (...all: unknown[]) => object;
+          const result = method.apply(target, parameters);
+          return name === "admin" || name === "producer" ? wrap(result) : result;
+        },
+    });
+  return wrap(client);
+}
+
+describe.concurrent("prepareApp", () => {
+  test("instances that start together agree, and create safe topics", async () => {
+    const plan = counting("race");
+    const results = await Promise.all([1, 2, 3, 4].map(() => prepare(plan)));
+    expect(new Set(results.map(({ secret }) => secret)).size).toBe(1);
+    expect([...(results[0]?.partitionCounts.values() ?? [])]).toEqual([2, 2]);
+    expect(await describeApp(client, plan)).toEqual(results[0]);
+    const names = await topicsOf("race");
+    expect(names).toEqual(["race-by-line-repartition", "race-counts-changelog", "race-metadata"]);
+    const configs = await admin.describeConfigs(names.map((name) => ({ type: "topic", name })));
+    const valuesOf = (key: string) =>
+      configs.map(({ entries }) => entries.find((entry) => entry.key === key)?.value);
+    expect(valuesOf("cleanup.policy")).toEqual(["delete", "compact", "delete"]);
+    expect(valuesOf("retention.ms")).toEqual(["-1", "-1", "-1"]);
+    expect(valuesOf("retention.bytes")).toEqual(["-1", "-1", "-1"]);
+
+    const ends = await admin.listOffsets(["race-metadata"], "latest");
+    await prepare(plan);
+    expect(await admin.listOffsets(["race-metadata"], "latest")).toEqual(ends);
+  });
+
+  test("only one of two conflicting topologies wins, and a reset removes both", async () => {
+    const plans = [counting("duel", ["x"]), counting("duel", ["y"])];
+    const results = await Promise.allSettled(plans.map((plan) => prepare(plan)));
+    expect(results.filter(({ status }) => status === "rejected")).toMatchObject([
+      { reason: { code: "TOPOLOGY_CHANGED" } },
+    ]);
+    await resetApp(client, "duel");
+    expect(await topicsOf("duel")).toEqual([]);
+  });
+
+  test.each([1, 2, 3, 4, 5])("continues after a crash before change %i", async (step) => {
+    const plan = counting(`crash${step}`);
+    await expect(prepare(plan, {}, crashingAt(step))).rejects.toThrow("crashed");
+    await prepare(plan);
+    expect(await topicsOf(plan.name)).toHaveLength(3);
+  });
+
+  test("names every missing topic, and creates nothing", async () => {
+    const plan = planFor("absent", ({ stream }) => stream("in").to("out"));
+    await expect(prepare(plan, { deadLetter: "dead" })).rejects.toMatchObject(
+      failure("MISSING_TOPIC", '"in", "out", "dead"'),
+    );
+    await expect(prepare(plan, { deadLetter: "in" })).rejects.toMatchObject(
+      failure("INVALID_OPTION", 'The dead-letter topic "in" is a source'),
+    );
+    expect(await topicsOf("absent")).toEqual([]);
+  });
+
+  test("describeApp creates nothing, and refuses a store that the app lacks", async () => {
+    await expect(describeApp(client, counting("view"))).rejects.toMatchObject(
+      failure("MISSING_TOPIC", "Start an instance first"),
+    );
+    expect(await topicsOf("view")).toEqual([]);
+    await prepare(counting("view", ["x", "y"]));
+    await describeApp(client, counting("view", ["x"]));
+    await expect(describeApp(client, counting("view", ["z"]))).rejects.toMatchObject(
+      failure("TOPOLOGY_CHANGED", 'has no store "z"'),
+    );
+  });
+
+  test("accepts an addition only after the old instances have stopped", async () => {
+    const [before, after] = [counting("grow"), counting("grow", ["counts", "more"])];
+    const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn() };
+    const { secret } = await prepare(before);
+    {
+      await using _ = await join("grow");
+      await prepare(before);
+      await expect(prepare(after)).rejects.toMatchObject(failure("APP_RUNNING", '"more" is new'));
+    }
+    expect(await prepare(after, { logger })).toMatchObject({ secret });
+    expect(logger.warn.mock.calls).toEqual([
+      [{ app: "grow", additions: ['Store "more" is new.'] }, expect.any(String)],
+    ]);
+    await expect(prepare(before)).rejects.toMatchObject(
+      failure("TOPOLOGY_CHANGED", 'Store "more" was removed or renamed. Undo the change'),
+    );
+  });
+
+  test("a source may gain partitions before a keyBy, but not before a store", async () => {
+    await admin.createTopics([{ name: "widened", partitions: 2 }]);
+    const indirect = counting("indirect", ["counts"], "widened");
+    const direct = planFor("direct", ({ stream }) => stream("widened").count("counts"));
+    await Promise.all([prepare(indirect), prepare(direct)]);
+    await admin.createPartitions([{ name: "widened", count: 3 }]);
+    expect([...(await prepare(indirect)).partitionCounts.values()]).toEqual([3, 2]);
+    await expect(prepare(direct)).rejects.toMatchObject(
+      failure("TOPOLOGY_CHANGED", "has 2 partitions, but its input now has 3"),
+    );
+  });
+
+  test("refuses an internal topic that was altered or deleted", async () => {
+    const plan = counting("harm");
+    const name = "harm-by-line-repartition";
+    await prepare(plan);
+    const resource = { type: "topic", name } as const;
+    await admin.alterConfigs([{ resource, key: "retention.ms", value: "1000" }]);
+    await expect(prepare(plan)).rejects.toMatchObject(
+      failure("INVALID_INTERNAL_TOPIC", "Set retention.ms=-1."),
+    );
+    await admin.createPartitions([{ name, count: 5 }]);
+    await expect(prepare(plan)).rejects.toMatchObject(
+      failure("PARTITION_COUNT_MISMATCH", 'has 5 partitions, but app "harm" needs 2'),
+    );
+    await admin.deleteTopics(["harm-counts-changelog"]);
+    await expect(prepare(plan)).rejects.toMatchObject(
+      failure("MISSING_TOPIC", "sordini streams reset harm"),
+    );
+  });
+
+  test("two apps never share a topic, and a reset leaves the other app's alone", async () => {
+    const collision = failure("INVALID_INTERNAL_TOPIC", '"a-b-c-changelog"');
+    const [first, second] = [counting("a", ["b-c"]), counting("a-b", ["c"])];
+    await prepare(first);
+    await expect(prepare(second)).rejects.toMatchObject(collision);
+    await resetApp(client, "a-b");
+    await prepare(first);
+
+    // The first app now crashes after it has claimed the topic, but before it has created it.
+    await resetApp(client, "a");
+    await expect(prepare(first, {}, crashingAt(4))).rejects.toThrow("crashed");
+    await expect(prepare(second)).rejects.toMatchObject(collision);
+    await resetApp(client, "a");
+    await prepare(second);
+  });
+
+  test.each([0, 1])("leaves a user's metadata topic with %i records alone", async (count) => {
+    const app = `user${count}`;
+    const name = `${app}-metadata`;
+    await admin.createTopics([{ name, partitions: 1 }]);
+    await using producer = client.producer();
+    if (count > 0) await producer.send(name, { key: "k", value: "{}" });
+    const refusal = failure("INVALID_INTERNAL_TOPIC", "does not hold the metadata");
+    await expect(prepare(counting(app))).rejects.toMatchObject(refusal);
+    await expect(resetApp(client, app)).rejects.toMatchObject(refusal);
+    expect(await admin.listOffsets([name], "latest")).toMatchObject([{ offset: count }]);
+  });
+});
+
+describe.concurrent("resetApp", () => {
+  test("deletes the offsets and only the app's own topics, once it has stopped", async () => {
+    const { secret } = await prepare(counting("shop"));
+    await admin.createTopics([{ name: "shop-audit-changelog" }]);
+    await admin.resetGroupOffsets("shop", { to: "earliest", topics: ["lines"] });
+    {
+      await using _ = await join("shop");
+      await expect(resetApp(client, "shop")).rejects.toMatchObject({ code: "APP_RUNNING" });
+    }
+    const topics = ["shop-by-line-repartition", "shop-counts-changelog", "shop-metadata"];
+    expect(await resetApp(client, "shop", { dryRun: true })).toEqual({ topics, offsetCount: 2 });
+    expect(await resetApp(client, "shop")).toEqual({ topics, offsetCount: 2 });
+    expect(await topicsOf("shop")).toEqual(["shop-audit-changelog"]);
+    expect(await admin.listGroupOffsets("shop")).toEqual([]);
+    expect((await prepare(counting("shop", ["renamed"]))).secret).not.toBe(secret);
+  });
+
+  test.each([2, 3])("blocks the app after a crash before change %i, and repeats", async (step) => {
+    const plan = counting(`partial${step}`);
+    await prepare(plan);
+    await expect(resetApp(crashingAt(step), plan.name)).rejects.toThrow("crashed");
+    await expect(prepare(plan)).rejects.toMatchObject({ code: "MISSING_TOPIC" });
+    await resetApp(client, plan.name);
+    expect(await topicsOf(plan.name)).toEqual([]);
+  });
+
+  test("does not delete the group of ordinary consumers", async () => {
+    await admin.resetGroupOffsets("billing", { to: "earliest", topics: ["lines"] });
+    expect(await resetApp(client, "billing")).toEqual({ topics: [], offsetCount: 0 });
+    expect(await admin.listGroupOffsets("billing")).toHaveLength(2);
+  });
+});
