@@ -115,6 +115,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "kafka-listener",
       "wire",
       "client",
+      "streams",
     ],
   },
   chaos: {

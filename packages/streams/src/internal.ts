@@ -15,3 +15,6 @@ export { buildPlan } from "./topology/build-plan.ts";
 export { resolvePartitionCounts } from "./topology/partition-counts.ts";
 export { planOf } from "./topology/plans.ts";
 export * from "./queries/service.ts";
+export { MemoryStoreProvider } from "./memory/memory-provider.ts";
+export { LocalState } from "./restore/local-state.ts";
+export { openStateDirectory } from "./stores/state-directory.ts";

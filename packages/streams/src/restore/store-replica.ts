@@ -1,0 +1,287 @@
+import { assert, type Timer } from "@sordini/base";
+import type { TopicPartition } from "@sordini/client";
+import type { LocalStateOptions } from "../contracts/local-state.ts";
+import type { StoreDefinition } from "../contracts/plan.ts";
+import type { CopyStamp, LocalStore, StorePartition } from "../contracts/store.ts";
+import { StreamsError } from "../errors.ts";
+import type { ChangelogReader, Follower, Priority } from "./changelog-reader.ts";
+import { type Changelog, type Changelogs, deletedError } from "./changelogs.ts";
+import { CopyWriter } from "./copy-writer.ts";
+import { Restore } from "./restore.ts";
+import { checkStamp } from "./stamps.ts";
+import { abortable } from "./waiting.ts";
+
+export interface ReplicaContext extends LocalStateOptions {
+  readonly changelogs: Changelogs;
+  readonly reader: ChangelogReader;
+}
+
+/** A task writes its store after the restore. A view keeps following the changelog instead. */
+export type User = "task" | "view";
+
+/** The use of a store, from `acquire` to `release`. */
+interface Lease {
+  readonly user: User;
+  readonly released: AbortController;
+  readonly restored: PromiseWithResolvers<void>;
+  /** Null until the changelog's high watermark is known. */
+  restore: Restore | null;
+}
+
+/** A copy that is neither used nor followed is deleted after this (`state.cleanup.delay.ms`). */
+export const cleanupDelayMs = 3_600_000;
+const checkIntervalMs = 30_000;
+const recheckDelayMs = 100;
+/** A copy that lags by no more offsets than this is nearly current (`acceptable.recovery.lag`). */
+const acceptableLag = 10_000;
+/** With a shorter `delete.retention.ms`, a long restore would start again forever. */
+const readingRetentionMsMin = 3_600_000;
+
+/**
+ * This instance's replica of one store partition. `#updateReader` derives from its state whether
+ * the changelog is read. That is never so while a task may write, so the two cannot overlap.
+ */
+export class StoreReplica implements Follower {
+  readonly changelog: TopicPartition;
+  readonly writer: CopyWriter;
+  readonly #context: ReplicaContext;
+  readonly #target: StorePartition;
+  readonly #layout: string;
+  readonly #stopping = new AbortController();
+  #lease: Lease | null = null;
+  #unusedSinceMs: number;
+  /** The latest lookup that the copy agrees with, or null if it must be checked before reading. */
+  #checked: Changelog | null = null;
+  #nextCheck: Timer | "running" | null = null;
+
+  constructor(context: ReplicaContext, definition: StoreDefinition, partition: number) {
+    this.#context = context;
+    this.#target = { store: definition.name, partition };
+    this.#layout = definition.layout;
+    this.#unusedSinceMs = context.clock.monotonicMs();
+    this.changelog = { topic: definition.changelogTopic, partition };
+    this.writer = new CopyWriter(context.stores, this.#target);
+  }
+
+  /** A copy that has not been checked yet counts as warm, so a restart need not wait for that. */
+  get isWarm(): boolean {
+    const { stamp } = this.writer;
+    if (stamp === null) return false;
+    const endOffset = this.#checked?.endOffset ?? 0;
+    return endOffset - stamp.nextOffset <= Math.max(acceptableLag, endOffset / 10);
+  }
+
+  /** Opens the copy, and starts to check it and, on a standby, to follow its changelog. */
+  async start(): Promise<void> {
+    await this.writer.open();
+    this.#scheduleCheck(0);
+  }
+
+  async acquire(user: User, signal: AbortSignal): Promise<LocalStore> {
+    signal.throwIfAborted();
+    this.#stopping.signal.throwIfAborted();
+    assert(this.#lease === null, "The store is already acquired");
+    const released = new AbortController();
+    const lease: Lease = { user, released, restored: Promise.withResolvers(), restore: null };
+    this.#lease = lease;
+    const onAbort = (): void => this.#endLease(lease, signal.reason);
+    signal.addEventListener("abort", onAbort, { once: true });
+    try {
+      await this.#restore(lease);
+      return this.#storeFor(lease);
+    } catch (error) {
+      this.#endLease(lease, error);
+      throw error;
+    } finally {
+      signal.removeEventListener("abort", onAbort);
+    }
+  }
+
+  release(reason: unknown): void {
+    if (this.#lease !== null) this.#endLease(this.#lease, reason);
+  }
+
+  /** Ends all activity. A pending `acquire` rejects with `reason`. */
+  stop(reason: unknown): void {
+    this.#stopping.abort(reason);
+    if (this.#nextCheck !== "running") this.#nextCheck?.cancel();
+    this.release(reason);
+    this.#updateReader();
+  }
+
+  mayContinue(): boolean {
+    const ageMs = this.#context.clock.wallMs() - this.#stamp.currentAtMs;
+    return ageMs < Math.max(this.#checked?.deleteRetentionMs ?? 0, readingRetentionMsMin);
+  }
+
+  onAdvanced(recordCount: number): void {
+    const lease = this.#lease;
+    if (!lease?.restore || lease.restore.hasReachedEnd) return;
+    lease.restore.advance(this.#stamp.nextOffset, recordCount);
+    this.#onRestoreChanged(lease);
+  }
+
+  onInterrupted(): void {
+    this.#checked = null;
+    this.#scheduleCheck(recheckDelayMs);
+  }
+
+  get #stamp(): CopyStamp {
+    return this.writer.stamp as CopyStamp;
+  }
+
+  get #isRestored(): boolean {
+    return this.#lease?.restore?.hasReachedEnd === true;
+  }
+
+  async #restore(lease: Lease): Promise<void> {
+    const { signal } = lease.released;
+    if (this.#nextCheck === null) this.#scheduleCheck(checkIntervalMs);
+    await abortable(this.writer.open(), signal);
+    const changelog = await this.#check(signal);
+    signal.throwIfAborted();
+    this.#beginRestore(lease, changelog);
+    await abortable(lease.restored.promise, signal);
+    await abortable(this.writer.flush(), signal);
+    signal.throwIfAborted();
+    lease.restore?.finish();
+  }
+
+  #beginRestore(lease: Lease, { endOffset }: Changelog): void {
+    const range = { ...this.#target, startOffset: this.#stamp.nextOffset, endOffset };
+    lease.restore?.cancel();
+    lease.restore = new Restore(this.#context, range);
+    lease.restore.start();
+    this.#onRestoreChanged(lease);
+  }
+
+  #onRestoreChanged(lease: Lease): void {
+    if (lease.restore?.hasReachedEnd) lease.restored.resolve();
+    this.#updateReader();
+  }
+
+  #storeFor({ released: { signal } }: Lease): LocalStore {
+    const { writer } = this;
+    const { copy } = writer;
+    // The error must stop the instance even if a callback catches it, or it becomes a dead letter.
+    const fail = (error: unknown): never => {
+      if (!signal.aborted) this.#context.onError(error);
+      throw error;
+    };
+    return {
+      get nextOffset() {
+        return copy.stamp?.nextOffset ?? 0;
+      },
+      get(key) {
+        try {
+          return copy.get(key);
+        } catch (error) {
+          return fail(error);
+        }
+      },
+      scan: (range) => copy.scan(range).catch(fail),
+      async apply(changes, nextOffset) {
+        if (!signal.aborted) await writer.apply(changes, nextOffset).catch(fail);
+      },
+    };
+  }
+
+  #endLease(lease: Lease, reason: unknown): void {
+    if (this.#lease !== lease) return;
+    this.#lease = null;
+    this.#unusedSinceMs = this.#context.clock.monotonicMs();
+    lease.restore?.cancel();
+    lease.released.abort(reason);
+    this.#updateReader();
+  }
+
+  #updateReader(): void {
+    const priority = this.#priority;
+    if (priority === null) this.#context.reader.remove(this);
+    else this.#context.reader.add(this, priority);
+  }
+
+  /** Null if the changelog must not be read. */
+  get #priority(): Priority | null {
+    if (this.#checked === null || this.#stopping.signal.aborted) return null;
+    const lease = this.#lease;
+    if (!lease?.restore) return this.#context.standby ? "background" : null;
+    if (this.#isRestored) return lease.user === "view" ? "normal" : null;
+    const { startOffset, endOffset } = lease.restore.range;
+    return endOffset - startOffset > acceptableLag ? "urgent" : "normal";
+  }
+
+  #scheduleCheck(delayMs: number): void {
+    if (this.#nextCheck === "running" || this.#stopping.signal.aborted) return;
+    this.#nextCheck?.cancel();
+    this.#nextCheck = this.#context.timers.after(delayMs, () => {
+      this.#maintain().catch(this.#context.onError);
+    });
+  }
+
+  /** Deletes a copy that has been unused for long. Otherwise records how current it is. */
+  async #maintain(): Promise<void> {
+    const { clock, standby, logger } = this.#context;
+    const isUsed = this.#lease !== null || standby === true;
+    if (!isUsed && clock.monotonicMs() - this.#unusedSinceMs >= cleanupDelayMs) {
+      logger?.info({ ...this.#target }, "Deleting a local store that is no longer used");
+      this.#nextCheck = null;
+      this.#checked = null;
+      return this.writer.delete();
+    }
+    this.#nextCheck = "running";
+    await this.writer.open();
+    await this.#check(this.#stopping.signal);
+    await this.writer.flush();
+    this.#nextCheck = null;
+    this.#scheduleCheck(this.#checked === null ? recheckDelayMs : checkIntervalMs);
+  }
+
+  /** Compares the copy with its changelog, and empties it if it cannot continue. */
+  async #check(signal: AbortSignal): Promise<Changelog> {
+    // The stamp is taken first, because the copy may pass the high watermark during the lookup.
+    let stamp: CopyStamp | null;
+    let changelog: Changelog;
+    let resets: number;
+    do {
+      ({ stamp, resets } = this.writer);
+      changelog = await this.#context.changelogs.describe(this.changelog, signal);
+      signal.throwIfAborted();
+    } while (resets !== this.writer.resets);
+    const reason = stamp === null ? null : this.#checkStamp(stamp, changelog);
+    if (stamp === null || reason !== null) this.#reset(changelog, reason);
+    else this.writer.confirm(changelog);
+    this.#checked = changelog;
+    this.#updateReader();
+    return changelog;
+  }
+
+  #checkStamp(stamp: CopyStamp, changelog: Changelog): string | null {
+    if (this.#isRestored && stamp.topicId !== changelog.topicId) {
+      throw deletedError(this.changelog.topic);
+    }
+    // A task's store is the source of the changelog's records, so it cannot have missed any.
+    if (this.#isRestored && this.#lease?.user === "task") return null;
+    const floorMs = this.#priority === null ? 0 : readingRetentionMsMin;
+    const deleteRetentionMs = Math.max(changelog.deleteRetentionMs, floorMs);
+    return checkStamp(stamp, this.#layout, { ...changelog, deleteRetentionMs });
+  }
+
+  #reset(changelog: Changelog, reason: string | null): void {
+    const { reader, logger, onError } = this.#context;
+    if (this.#isRestored) throw staleViewError(this.changelog, reason);
+    if (reason !== null) {
+      logger?.warn({ ...this.#target, reason }, "A local store will be rebuilt from its changelog");
+    }
+    reader.remove(this);
+    this.writer.reset(changelog, this.#layout).catch(onError);
+    if (this.#lease?.restore) this.#beginRestore(this.#lease, changelog);
+  }
+}
+
+function staleViewError({ topic, partition }: TopicPartition, reason: string | null): StreamsError {
+  return new StreamsError(
+    "QUERY_FAILED",
+    `The view's copy of ${topic}-${partition} is unusable: ${reason}. Open the view again.`,
+  );
+}

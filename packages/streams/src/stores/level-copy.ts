@@ -1,0 +1,203 @@
+// LevelDB skips the corrupt parts of its write-ahead log without an error (docs/adr/0006). To
+// detect that, batch n adds the marker n, which holds the stamp, and deletes the marker n - 1. The
+// marker 0 is added by the first batch and never deleted. If batches are lost and later ones
+// survive, either the marker 0 is missing or the marker before the gap remains.
+
+import { Buffer } from "node:buffer";
+import { writeFileSync } from "node:fs";
+import { mkdir, readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { Level } from "level";
+import type {
+  CopyStamp,
+  KeyRange,
+  StoreChanges,
+  StoreCopy,
+  StoreEntry,
+} from "../contracts/store.ts";
+import type { StreamsError } from "../errors.ts";
+import {
+  CorruptStoreError,
+  corruptError,
+  isCorruption,
+  reasonOf,
+  unusableError,
+} from "./failures.ts";
+import type { CacheSection, TextCache } from "./text-cache.ts";
+
+type Database = Level<string | Buffer>;
+
+interface LastBatch {
+  readonly number: number;
+  readonly stamp: CopyStamp | null;
+}
+
+export interface LevelCopyOptions {
+  readonly path: string;
+  readonly cache: TextCache;
+  /** The size of LevelDB's memtable. It has two of them while it writes one to disk. */
+  readonly writeBufferBytes: number;
+}
+
+/** LevelDB's cache of blocks is small, because the text cache and the page cache do that work. */
+const blockCacheBytes = 512 << 10;
+/** A file with this name makes the next start rebuild the store. */
+const corruptFlag = "CORRUPT";
+/** This byte never occurs in UTF-8, so markers sort after all keys and cannot collide with one. */
+const markerPrefix = 0xff;
+const binaryKey = { keyEncoding: "buffer" } as const;
+
+/** One store partition in one LevelDB database. Writes are not synced: the changelog is durable. */
+export class LevelCopy implements StoreCopy {
+  readonly #path: string;
+  readonly #database: Database;
+  readonly #cache: CacheSection;
+  #last: LastBatch;
+  #failure: StreamsError | null = null;
+
+  /** Opens or creates a copy. Use `isCorruption` on the error to tell whether to replace it. */
+  static async open(options: LevelCopyOptions): Promise<LevelCopy> {
+    const { path, writeBufferBytes } = options;
+    await mkdir(path, { recursive: true, mode: 0o700 });
+    checkFiles(await readdir(path));
+    const database: Database = new Level(path, {
+      cacheSize: blockCacheBytes,
+      writeBufferSize: writeBufferBytes,
+    });
+    try {
+      await database.open();
+      return new LevelCopy(options, database, await readLastBatch(database));
+    } catch (error) {
+      await database.close();
+      throw error;
+    }
+  }
+
+  private constructor({ path, cache }: LevelCopyOptions, database: Database, last: LastBatch) {
+    this.#path = path;
+    this.#database = database;
+    this.#cache = cache.openSection();
+    this.#last = last;
+  }
+
+  get stamp(): CopyStamp | null {
+    return this.#last.stamp;
+  }
+
+  get(key: string): string | undefined {
+    const cached = this.#cache.get(key);
+    if (cached !== undefined) return cached ?? undefined;
+    const value = this.#read(key);
+    this.#cache.add(key, value ?? null);
+    return value;
+  }
+
+  async scan({ from, to, limit }: KeyRange): Promise<StoreEntry[]> {
+    if (this.#failure !== null) throw this.#failure;
+    try {
+      return await this.#database.iterator<string, string>({ gte: from, lt: to, limit }).all();
+    } catch (error) {
+      throw this.#fail(error);
+    }
+  }
+
+  async write(changes: StoreChanges, stamp: CopyStamp): Promise<void> {
+    if (this.#failure !== null) throw this.#failure;
+    const number = this.#last.number + 1;
+    try {
+      const batch = this.#database.batch();
+      for (const [key, value] of changes) {
+        if (value === null) batch.del(key);
+        else batch.put(key, value);
+      }
+      if (number === 1) batch.put(markerOf(0), "", binaryKey);
+      else batch.del(markerOf(number - 1), binaryKey);
+      batch.put(markerOf(number), JSON.stringify(stamp), binaryKey);
+      await batch.write();
+    } catch (error) {
+      throw this.#fail(error);
+    }
+    // A read during the write may have cached an old value, so the cache is updated afterwards.
+    this.#cache.update(changes);
+    this.#last = { number, stamp };
+  }
+
+  async close(): Promise<void> {
+    this.#cache.close();
+    await this.#database.close();
+  }
+
+  #read(key: string): string | undefined {
+    if (this.#failure !== null) throw this.#failure;
+    try {
+      if (Buffer.byteLength(key) === key.length) return this.#database.getSync(key);
+      // classic-level 3.0.0 copies a text key into a reused buffer, and silently truncates the key
+      // if a multi-byte character crosses the end of that buffer.
+      return this.#database.getSync(Buffer.from(key), binaryKey);
+    } catch (error) {
+      throw this.#fail(error);
+    }
+  }
+
+  #fail(error: unknown): StreamsError {
+    this.#cache.close();
+    this.#failure ??= isCorruption(error)
+      ? this.#flagAsCorrupt(error)
+      : unusableError(this.#path, error);
+    return this.#failure;
+  }
+
+  /** The write is synchronous, because the process may end as soon as it sees the error. */
+  #flagAsCorrupt(error: unknown): StreamsError {
+    try {
+      writeFileSync(join(this.#path, corruptFlag), `${reasonOf(error)}\n`, { mode: 0o600 });
+      return corruptError(this.#path, error);
+    } catch {
+      // Without the flag a restart does not help, so the advice is to delete the directory.
+      return unusableError(this.#path, error);
+    }
+  }
+}
+
+function checkFiles(names: readonly string[]): void {
+  if (names.includes(corruptFlag)) {
+    throw new CorruptStoreError("corruption was found while it was last in use");
+  }
+  // Without the CURRENT file, LevelDB would create a new database over parts of the old one.
+  if (!names.includes("CURRENT") && names.some((name) => /^\d+\.(log|ldb)$/.test(name))) {
+    throw new CorruptStoreError("its CURRENT file is missing");
+  }
+}
+
+async function readLastBatch(database: Database): Promise<LastBatch> {
+  const range = { ...binaryKey, gte: markerOf(0), limit: 3 };
+  const markers = await database.iterator<Buffer, string>(range).all();
+  if (markers.length === 0 && (await database.keys({ limit: 1 }).all()).length === 0) {
+    return { number: 0, stamp: null };
+  }
+  const [first, last, extra] = markers;
+  if (!first?.[0].equals(markerOf(0)) || last === undefined || extra !== undefined) {
+    throw new CorruptStoreError("its numbered batches have a gap, so writes were lost");
+  }
+  const [key, text] = last;
+  const stamp = key.length === first[0].length ? parseStamp(text) : null;
+  if (stamp === null) throw new CorruptStoreError("its changelog offset is unreadable");
+  return { number: key.readUIntBE(1, 6), stamp };
+}
+
+function markerOf(number: number): Buffer {
+  const key = Buffer.alloc(7, markerPrefix);
+  key.writeUIntBE(number, 1, 6);
+  return key;
+}
+
+function parseStamp(text: string): CopyStamp | null {
+  try {
+    const { topicId, layout, nextOffset, currentAtMs } = JSON.parse(text) as CopyStamp;
+    const hasTexts = typeof topicId === "string" && typeof layout === "string";
+    const hasNumbers = Number.isSafeInteger(nextOffset) && Number.isFinite(currentAtMs);
+    return hasTexts && hasNumbers ? { topicId, layout, nextOffset, currentAtMs } : null;
+  } catch {
+    return null;
+  }
+}

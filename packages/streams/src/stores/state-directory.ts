@@ -1,0 +1,180 @@
+// The directory `<stateDir>/<app>` holds:
+//
+//   <store>/<partition>/   one LevelDB database
+//   .lock/                 locked while an instance runs
+//   .instance-id           the instance's id
+//   .quarantine/           the last corrupt database, for diagnosis
+//   .deleting/             a database that is being deleted
+
+import { randomUUID } from "node:crypto";
+import { chmod, mkdir, readdir, readFile, realpath, rename, rm, writeFile } from "node:fs/promises";
+import { join, resolve } from "node:path";
+import type { ClientLogger } from "@sordini/client";
+import type { StoreCopy, StorePartition, StoreProvider } from "../contracts/store.ts";
+import { type DirectoryLock, lockDirectory } from "./directory-lock.ts";
+import { codeOf, isCorruption, reasonOf, unusableError } from "./failures.ts";
+import { LevelCopy } from "./level-copy.ts";
+import { TextCache } from "./text-cache.ts";
+
+export interface StateDirectoryOptions {
+  readonly stateDir: string;
+  readonly app: string;
+  /** The memory for recently read entries, shared by all stores. Default: 64 MiB. */
+  readonly cacheBytes?: number | undefined;
+  readonly logger?: ClientLogger | undefined;
+}
+
+const cacheBytesDefault = 64 << 20;
+const writeBufferBytes = 4 << 20;
+
+/**
+ * Creates and locks `<stateDir>/<app>`, which only the current user may access. Rejects with
+ * STATE_DIRECTORY_LOCKED or STATE_DIRECTORY_UNUSABLE.
+ */
+export async function openStateDirectory(options: StateDirectoryOptions): Promise<StoreProvider> {
+  const given = resolve(options.stateDir, encodeName(options.app));
+  let lock: DirectoryLock | undefined;
+  try {
+    await mkdir(given, { recursive: true, mode: 0o700 });
+    // LevelDB creates files that everyone may read, so the directory's mode has to protect them.
+    await chmod(given, 0o700);
+    const path = await realpath(given);
+    lock = await lockDirectory(path);
+    await rm(join(path, ".deleting"), { recursive: true, force: true });
+    const instanceId = await loadInstanceId(join(path, ".instance-id"));
+    return new StateDirectory(options, { path, lock, instanceId });
+  } catch (error) {
+    await lock?.release();
+    throw unusableError(given, error);
+  }
+}
+
+interface LockedDirectory {
+  readonly path: string;
+  readonly lock: DirectoryLock;
+  readonly instanceId: string;
+}
+
+class StateDirectory implements StoreProvider {
+  readonly instanceId: string;
+  readonly #path: string;
+  readonly #lock: DirectoryLock;
+  readonly #cache: TextCache;
+  readonly #logger: ClientLogger | undefined;
+  /** The copy that was opened last at each path. Closing one again does nothing. */
+  readonly #copies = new Map<string, StoreCopy>();
+  #lastOperation: Promise<unknown> = Promise.resolve();
+  #closing: Promise<void> | null = null;
+
+  constructor(options: StateDirectoryOptions, { path, lock, instanceId }: LockedDirectory) {
+    this.instanceId = instanceId;
+    this.#path = path;
+    this.#lock = lock;
+    this.#cache = new TextCache(options.cacheBytes ?? cacheBytesDefault);
+    this.#logger = options.logger;
+  }
+
+  list(): Promise<StorePartition[]> {
+    return this.#run(async () => {
+      const found: StorePartition[] = [];
+      for (const name of await listDirectories(this.#path)) {
+        if (name.startsWith(".")) continue;
+        for (const partition of await listDirectories(join(this.#path, name))) {
+          if (!/^(0|[1-9]\d*)$/.test(partition)) continue;
+          found.push({ store: decodeName(name), partition: Number(partition) });
+        }
+      }
+      return found;
+    });
+  }
+
+  open(target: StorePartition): Promise<StoreCopy> {
+    const path = this.#pathOf(target);
+    const open = () => LevelCopy.open({ path, cache: this.#cache, writeBufferBytes });
+    return this.#run(async () => {
+      const copy = await open().catch(async (error: unknown) => {
+        if (!isCorruption(error)) throw error;
+        await this.#quarantine(target, reasonOf(error));
+        return open();
+      });
+      this.#copies.set(path, copy);
+      return copy;
+    });
+  }
+
+  delete(target: StorePartition): Promise<void> {
+    const path = this.#pathOf(target);
+    const deleting = join(this.#path, ".deleting");
+    return this.#run(async () => {
+      this.#copies.delete(path);
+      // A database that has lost only some of its files might open, so it is renamed first.
+      await rename(path, deleting).catch(ignoreMissing);
+      await rm(deleting, { recursive: true, force: true });
+    });
+  }
+
+  close(): Promise<void> {
+    this.#closing ??= this.#run(async () => {
+      try {
+        await Promise.all([...this.#copies.values()].map((copy) => copy.close()));
+      } finally {
+        await this.#lock.release();
+      }
+    });
+    return this.#closing;
+  }
+
+  /** Keeps only the last corrupt store, so that repeated failures cannot fill the disk. */
+  async #quarantine(target: StorePartition, cause: string): Promise<void> {
+    const quarantine = join(this.#path, ".quarantine");
+    await rm(quarantine, { recursive: true, force: true });
+    await rename(this.#pathOf(target), quarantine);
+    this.#logger?.warn(
+      { ...target, reason: `it is corrupt: ${cause}`, quarantine },
+      "A local store will be rebuilt from its changelog",
+    );
+  }
+
+  /** Runs one operation at a time, because they share directories and must end before `close`. */
+  async #run<T>(operation: () => Promise<T>): Promise<T> {
+    try {
+      if (this.#closing !== null) throw new Error("it is closed");
+      const result = this.#lastOperation.then(operation, operation);
+      this.#lastOperation = result;
+      return await result;
+    } catch (error) {
+      throw unusableError(this.#path, error);
+    }
+  }
+
+  #pathOf({ store, partition }: StorePartition): string {
+    return join(this.#path, encodeName(store), String(partition));
+  }
+}
+
+/** A crash can leave the file incomplete, but only before the id has been used. */
+async function loadInstanceId(path: string): Promise<string> {
+  const stored = (await readFile(path, "utf8").catch(ignoreMissing))?.trim() ?? "";
+  if (/^[\da-f-]{36}$/.test(stored)) return stored;
+  const instanceId = randomUUID();
+  await writeFile(path, `${instanceId}\n`, { mode: 0o600, flush: true });
+  return instanceId;
+}
+
+async function listDirectories(path: string): Promise<string[]> {
+  const entries = await readdir(path, { withFileTypes: true });
+  return entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
+}
+
+function ignoreMissing(error: unknown): undefined {
+  if (codeOf(error) !== "ENOENT") throw error;
+}
+
+/** Names consist of the characters of topic names. Only a leading dot, as in "..", is unsafe. */
+function encodeName(name: string): string {
+  return name.replace(/^\./, "%2E");
+}
+
+function decodeName(name: string): string {
+  return name.replace(/^%2E/, ".");
+}
