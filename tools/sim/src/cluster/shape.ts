@@ -103,6 +103,8 @@ export interface Shape extends MoveShape {
   readonly hasForeignRegistry: boolean;
   /** True if a run with the registry also has producers and a consumer with the Avro serde. */
   readonly usesSerdes: boolean;
+  /** True if a run with groups has one more, which uses the copartitioned assignor. */
+  readonly hasCopartitionedGroup: boolean;
 }
 
 /** Returns the rack of the node or reader with this number, or null if the run has no racks. */
@@ -189,13 +191,7 @@ function drawValues(chance: Chance): Shape {
     sdks: chance.pick([0, 0, 1]),
     thinkMs: chance.pick([20, 80, 150, 300]),
     recordsPerBatchMax: chance.pick([1, 3, 10]),
-    retention: chance.pick([
-      keepsAll,
-      keepsAll,
-      keepsAll,
-      { ...keepsAll, retentionBytes: chance.pick([1_000, 10_000]) },
-      { ...keepsAll, retentionMs: 1_000 }, // Many records have older timestamps.
-    ]),
+    retention: drawRetention(chance),
     segmentMs: chance.pick([dayMs, dayMs, 200, 2_000]),
     messageBytesMax: chance.pick([1 << 20, 1 << 20, 150]),
     timestampMsMax: drawTimestampLimits(chance),
@@ -226,6 +222,7 @@ function drawValues(chance: Chance): Shape {
     registryWriters: chance.isHit(0.125) ? 3 : 0,
     hasForeignRegistry: chance.isHit(0.3),
     usesSerdes: chance.isHit(0.4),
+    hasCopartitionedGroup: chance.between(1, 13) === 13,
   };
 }
 
@@ -367,6 +364,16 @@ function transactionConfigsOf(shape: Shape): readonly (readonly [string, string]
     ["transaction.state.log.min.isr", `${shape.minInsync}`],
     ["transactional.id.expiration.ms", `${shape.expiresTransactionalIds ? 400 : dayMs}`],
   ];
+}
+
+function drawRetention(chance: Chance): Shape["retention"] {
+  return chance.pick([
+    keepsAll,
+    keepsAll,
+    keepsAll,
+    { ...keepsAll, retentionBytes: chance.pick([1_000, 10_000]) },
+    { ...keepsAll, retentionMs: 1_000 }, // Many records have older timestamps.
+  ]);
 }
 
 function drawTimestampLimits(chance: Chance): Shape["timestampMsMax"] {

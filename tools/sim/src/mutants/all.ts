@@ -34,6 +34,8 @@ import forgedBrokerEpochAccepted from "./planted/forged-broker-epoch-accepted.ts
 import forgedIsrChangeAccepted from "./planted/forged-isr-change-accepted.ts";
 import fullDiskIgnored from "./planted/full-disk-ignored.ts";
 import groupAppendsUnderMinIsr from "./planted/group-appends-under-min-isr.ts";
+import groupAssignorForgetsOwners from "./planted/group-assignor-forgets-owners.ts";
+import groupAssignorSeparatesTopics from "./planted/group-assignor-separates-topics.ts";
 import groupCommitAnsweredTooEarly from "./planted/group-commit-answered-too-early.ts";
 import groupDeletedOffsetStays from "./planted/group-deleted-offset-stays.ts";
 import groupDeletionKeepsOffsets from "./planted/group-deletion-keeps-offsets.ts";
@@ -360,6 +362,8 @@ export const mutants: readonly Mutant[] = [
   groupTakeoverEndsSessions,
   groupSessionConfigIgnored,
   groupSessionNotRenewed,
+  groupAssignorForgetsOwners,
+  groupAssignorSeparatesTopics,
   groupGenerationUsedTwice,
   groupRebalanceDoesNotWait,
   groupTimerNeverFires,

@@ -44,6 +44,7 @@ const defaults: ShapeOverrides = {
   moveIntervalMs: 0,
   registryWriters: 0,
   usesSerdes: false,
+  hasCopartitionedGroup: false,
 };
 
 /** Returns a scenario with the ingredients of `focus`. The seed decides everything else. */

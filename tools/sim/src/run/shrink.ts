@@ -110,7 +110,8 @@ type Simplify = (scenario: Scenario) => readonly Scenario[];
 
 const simplifications: readonly Simplify[] = [
   shorter,
-  withoutSecurity,
+  without("isSecure"),
+  without("hasCopartitionedGroup"),
   disable("moveIntervalMs"),
   disable("spareBrokers"),
   fewer("registryWriters", 0),
@@ -135,9 +136,11 @@ function shorter(scenario: Scenario): Scenario[] {
   return lessThan(faultsMs, Math.ceil(lastMs) + 1).map((less) => ({ ...scenario, faultsMs: less }));
 }
 
-function withoutSecurity(scenario: Scenario): Scenario[] {
-  const { shape } = scenario;
-  return shape.isSecure ? [{ ...scenario, shape: { ...shape, isSecure: false } }] : [];
+function without(feature: "isSecure" | "hasCopartitionedGroup"): Simplify {
+  return (scenario) => {
+    const { shape } = scenario;
+    return shape[feature] ? [{ ...scenario, shape: { ...shape, [feature]: false } }] : [];
+  };
 }
 
 type Count =

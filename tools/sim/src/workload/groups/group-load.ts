@@ -7,6 +7,7 @@ import { ClusterClient } from "../cluster-client.ts";
 import { permanentTopic } from "../topics.ts";
 import { ClassicMember } from "./classic-member.ts";
 import { ConsumerMember } from "./consumer-member.ts";
+import { CopartitionedGroup } from "./copartitioned-group.ts";
 import { GroupAdmin } from "./group-admin.ts";
 import { LoneConsumer } from "./lone-consumer.ts";
 import type { GroupMember, GroupRecord } from "./member.ts";
@@ -95,9 +96,11 @@ class GroupLoad {
   }
 }
 
+type SharedGroup = GroupLoad | SdkGroup | CopartitionedGroup;
+
 /** All groups of a run. */
 export class GroupLoads {
-  readonly #groups: readonly (GroupLoad | SdkGroup)[];
+  readonly #groups: SharedGroup[];
   /** The workloads that have a group to themselves. */
   readonly #singles: readonly (StaticWorker | LoneConsumer | GroupAdmin | SilentMember)[];
   readonly #isLost: (state: PartitionState) => boolean;
@@ -109,6 +112,9 @@ export class GroupLoads {
       const groupId = `group-${i}`;
       return new GroupLoad(cluster, groupId, new Chance(cluster.world.stream(groupId)));
     });
+    if (cluster.shape.groups > 0 && cluster.shape.hasCopartitionedGroup) {
+      this.#groups.push(new CopartitionedGroup(cluster, truth));
+    }
     const newClient = () => new ClusterClient(cluster);
     // Runs with two groups have enough load without these.
     const others = cluster.shape.groups === 1 ? [StaticWorker, GroupAdmin] : [];
@@ -153,7 +159,7 @@ export class GroupLoads {
     for (const group of this.#available) group.check();
   }
 
-  get #available(): readonly (GroupLoad | SdkGroup)[] {
+  get #available(): readonly SharedGroup[] {
     return this.#groups.filter(
       ({ partition }) => partition === undefined || !this.#isLost(partition),
     );
