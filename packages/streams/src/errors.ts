@@ -24,3 +24,23 @@ export class StreamsError extends Error {
     this.code = code;
   }
 }
+
+/** A record could not be decoded, or a callback or a serde has thrown `cause` for it. */
+export class RecordFailedError extends StreamsError {
+  override readonly name = "RecordFailedError";
+  /** The record's topic, or null if a timer or the end of a window has failed. */
+  readonly topic: string | null;
+  readonly partition: number;
+  /** The record's offset, or null like `topic`. */
+  readonly offset: number | null;
+
+  constructor(
+    message: string,
+    details: Pick<RecordFailedError, "topic" | "partition" | "offset" | "cause">,
+  ) {
+    super("RECORD_FAILED", message, { cause: details.cause });
+    this.topic = details.topic;
+    this.partition = details.partition;
+    this.offset = details.offset;
+  }
+}

@@ -1,9 +1,10 @@
 export { type ResetOptions, type ResetSummary, resetApp } from "./admin/reset.ts";
-export { StreamsError, type StreamsErrorCode } from "./errors.ts";
-export { RecordFailedError } from "./task/record-failed.ts";
+export { testDriver } from "./driver/test-driver.ts";
+export { RecordFailedError, StreamsError, type StreamsErrorCode } from "./errors.ts";
 export { topology } from "./topology.ts";
 export { hopping, session, tumbling } from "./topology/windows.ts";
 export type * from "./types/app.ts";
+export type * from "./types/driver.ts";
 export type * from "./types/queries.ts";
 export type * from "./types/state.ts";
 export type * from "./types/stream.ts";

@@ -34,10 +34,7 @@ interface NodeBase {
   readonly inputs: readonly PlanNode[];
 }
 
-export type InputRecord = ConsumedRecord<unknown, unknown> & {
-  readonly rawKey: Uint8Array | null;
-  readonly rawValue: Uint8Array | null;
-};
+export type InputRecord = ConsumedRecord<unknown, unknown>;
 
 export interface SourceNode extends NodeBase {
   readonly kind: "source";

@@ -1,28 +1,17 @@
 import { quoted } from "@sordini/base";
 import { parseScheduledKey } from "../contracts/operator.ts";
 import type { DeadLetter, Origin } from "../contracts/task.ts";
-import { StreamsError } from "../errors.ts";
+import { RecordFailedError } from "../errors.ts";
 
-/** A record could not be decoded, or a callback or a serde has thrown `cause` for it. */
-export class RecordFailedError extends StreamsError {
-  override readonly name = "RecordFailedError";
-  /** The record's topic, or null if a timer or the end of a window has failed. */
-  readonly topic: string | null;
-  readonly partition: number;
-  /** The record's offset, or null like `topic`. */
-  readonly offset: number | null;
-
-  constructor({ origin, label, error }: DeadLetter, partition: number) {
-    super(
-      "RECORD_FAILED",
-      `${describeOrigin(origin, partition)} failed in ${label}: ${describeError(error)}. Fix ` +
-        "the cause, or set the deadLetter option to continue past such failures.",
-      { cause: error },
-    );
-    this.topic = origin.kind === "record" ? origin.record.topic : null;
-    this.partition = partition;
-    this.offset = origin.kind === "record" ? origin.record.offset : null;
-  }
+/** Returns the error that names a failed record, or a failed entry, of a task's partition. */
+export function recordFailed(failure: DeadLetter, partition: number): RecordFailedError {
+  const { origin, label, error } = failure;
+  const { topic = null, offset = null } = origin.kind === "record" ? origin.record : {};
+  return new RecordFailedError(
+    `${describeOrigin(origin, partition)} failed in ${label}: ${describeError(error)}. ` +
+      "Fix the cause, or set the deadLetter option to continue past such failures.",
+    { topic, partition, offset, cause: error },
+  );
 }
 
 function describeOrigin(origin: Origin, partition: number): string {

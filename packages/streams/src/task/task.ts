@@ -8,7 +8,7 @@ import { Executor } from "./executor.ts";
 import { buildGraph, type NodeSchedule } from "./graph.ts";
 import { Input } from "./input.ts";
 import type { Job } from "./job.ts";
-import { RecordFailedError } from "./record-failed.ts";
+import { recordFailed } from "./record-failed.ts";
 import { Results } from "./results.ts";
 import { JobQueue, type Outlet, RecordFeed, type ScheduledStore, Stage } from "./stage.ts";
 import { assignStages, outputStage } from "./stages.ts";
@@ -140,7 +140,7 @@ class StagedTask implements Task {
 
   #finish(job: Job): void {
     if (job.failure !== null && !this.#options.hasDeadLetterTopic) {
-      throw new RecordFailedError({ origin: job.origin, ...job.failure }, this.#options.partition);
+      throw recordFailed({ origin: job.origin, ...job.failure }, this.#options.partition);
     }
     this.#results.add(job);
   }

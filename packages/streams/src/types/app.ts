@@ -1,7 +1,7 @@
 import type { BatchingOptions, ClientLogger, Topic } from "@sordini/client";
 import type { Readers } from "./queries.ts";
 
-/** The options that `start` and `testDriver` have in common. */
+/** The options that affect the results of a topology. */
 export interface ProcessingOptions {
   /** An existing topic for records that fail. Without it, such a record stops the app. */
   readonly deadLetter?: Topic;

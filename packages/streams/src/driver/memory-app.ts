@@ -1,0 +1,137 @@
+import type { Plan, Subtopology } from "../contracts/plan.ts";
+import type { LocalStore, StateAccess, StorePartition } from "../contracts/store.ts";
+import type { Checkpoint, Origin } from "../contracts/task.ts";
+import { type RecordFailedError, StreamsError } from "../errors.ts";
+import { recordFailed } from "../task/record-failed.ts";
+import { addCounts, noCounts } from "../task/results.ts";
+import { resolvePartitionCounts } from "../topology/partition-counts.ts";
+import type { RecordCounts } from "../types/app.ts";
+import { MemoryTask } from "./memory-task.ts";
+import { MemoryTopic, type NewRecord } from "./memory-topic.ts";
+import type { Scenario } from "./scenario.ts";
+
+export interface MemoryAppOptions {
+  /** Returns the partition count of a topic that is not a repartition topic. */
+  readonly partitionCountOf: (topic: string) => number;
+  readonly deadLetterTopic: string | null;
+  readonly scenario: Scenario;
+}
+
+/** After this many turns of tasks for one input, the records are assumed to circle for ever. */
+const turnsMax = 100_000;
+
+/** All tasks of a plan, with their topics in memory. One task runs at a time, in a fixed order. */
+export class MemoryApp implements StateAccess {
+  readonly topics = new Map<string, MemoryTopic>();
+  readonly deadLetters: RecordFailedError[] = [];
+  readonly #options: MemoryAppOptions;
+  readonly #tasks: MemoryTask[] = [];
+  /** The tasks that hold each store, by partition. */
+  readonly #tasksByStore = new Map<string, readonly MemoryTask[]>();
+  #counts = noCounts;
+
+  constructor(plan: Plan, options: MemoryAppOptions) {
+    const { partitionCountOf, deadLetterTopic } = options;
+    this.#options = options;
+    const partitionCounts = resolvePartitionCounts(plan, partitionCountOf);
+    for (const subtopology of plan.subtopologies) {
+      this.#addTasks(subtopology, partitionCounts.get(subtopology) as number);
+    }
+    for (const node of plan.subtopologies.flatMap(({ nodes }) => nodes)) {
+      if (node.kind === "sink") this.#addTopic(node.topicName, partitionCountOf(node.topicName));
+    }
+    if (deadLetterTopic !== null) {
+      this.#addTopic(deadLetterTopic, partitionCountOf(deadLetterTopic));
+    }
+  }
+
+  get counts(): RecordCounts {
+    return this.#counts;
+  }
+
+  /** Runs tasks until all records are processed and committed. After an error, it has no tasks. */
+  async settle(): Promise<void> {
+    try {
+      for (let turns = 0; turns < turnsMax; turns++) {
+        const task = this.#tasks.find(({ hasWork }) => hasWork);
+        if (task === undefined) return;
+        await task.drain();
+      }
+      throw new StreamsError(
+        "INVALID_TOPOLOGY",
+        `The topology was still writing to its own source topics after ${turnsMax} rounds. ` +
+          "Filter the records that go around, so that the cycle ends.",
+      );
+    } catch (error) {
+      for (const task of this.#tasks) task.close();
+      throw error;
+    }
+  }
+
+  /** Advances one task at a time, so that it first receives what the earlier ones have emitted. */
+  async advanceTime(byMs: number): Promise<void> {
+    for (const task of this.#tasks) {
+      task.requestAdvance(byMs);
+      await this.settle();
+    }
+  }
+
+  async restart(): Promise<void> {
+    for (const task of this.#tasks) await task.restart();
+  }
+
+  partitionCountOf(store: string): number {
+    return (this.#tasksByStore.get(store) as MemoryTask[]).length;
+  }
+
+  readonly get: StateAccess["get"] = async (target, key) => this.#storeAt(target)?.get(key);
+
+  readonly scan: StateAccess["scan"] = async (target, range) =>
+    this.#storeAt(target)?.scan(range) ?? [];
+
+  #storeAt({ store, partition }: StorePartition): LocalStore | undefined {
+    return this.#tasksByStore.get(store)?.[partition]?.storeNamed(store);
+  }
+
+  #addTasks(subtopology: Subtopology, partitionCount: number): void {
+    for (const { topicName } of subtopology.sources) this.#addTopic(topicName, partitionCount);
+    const createAt = (partition: number) =>
+      new MemoryTask({
+        subtopology,
+        partition,
+        partitionCount,
+        hasDeadLetterTopic: this.#options.deadLetterTopic !== null,
+        scenario: this.#options.scenario,
+        recordsOf: (topic) => this.#topic(topic).recordsOf(partition),
+        publish: (checkpoint) => this.#publish(checkpoint, partition),
+      });
+    const tasks = Array.from({ length: partitionCount }, (_, partition) => createAt(partition));
+    this.#tasks.push(...tasks);
+    for (const { name } of subtopology.stores) this.#tasksByStore.set(name, tasks);
+  }
+
+  #addTopic(name: string, partitionCount: number): void {
+    if (!this.topics.has(name)) this.topics.set(name, new MemoryTopic(name, partitionCount));
+  }
+
+  #topic(name: string): MemoryTopic {
+    return this.topics.get(name) as MemoryTopic;
+  }
+
+  #publish({ outputs, deadLetters, counts }: Checkpoint, partition: number): void {
+    for (const { sink, record } of outputs) {
+      this.#topic(sink.topicName).append({ ...record, timestampMs: record.timestampMs ?? 0 });
+    }
+    for (const letter of deadLetters) {
+      this.#topic(this.#options.deadLetterTopic as string).append(copyOfOrigin(letter.origin));
+      this.deadLetters.push(recordFailed(letter, partition));
+    }
+    this.#counts = addCounts(this.#counts, counts);
+  }
+}
+
+function copyOfOrigin(origin: Origin): NewRecord {
+  if (origin.kind === "entry") return { key: origin.key, value: origin.value, timestampMs: 0 };
+  const { rawKey, rawValue, timestampMs } = origin.record;
+  return { key: rawKey, value: rawValue, timestampMs };
+}

@@ -1,0 +1,154 @@
+import type { Subtopology } from "../contracts/plan.ts";
+import type { LocalStore, StoreChanges } from "../contracts/store.ts";
+import type { Checkpoint, RunResult, Task } from "../contracts/task.ts";
+import { createTask } from "../task/task.ts";
+import type { StoredRecord } from "./memory-topic.ts";
+import { consumedRecord } from "./records.ts";
+import type { Scenario } from "./scenario.ts";
+
+export interface MemoryTaskOptions {
+  readonly subtopology: Subtopology;
+  readonly partition: number;
+  readonly partitionCount: number;
+  readonly hasDeadLetterTopic: boolean;
+  readonly scenario: Scenario;
+  /** Returns the committed records of a source topic in the task's partition. */
+  readonly recordsOf: (topic: string) => readonly StoredRecord[];
+  /** Writes the outputs and the dead letters of a checkpoint that is being committed. */
+  readonly publish: (checkpoint: Checkpoint) => void;
+}
+
+/** Does for one task what the runtime and the brokers do: feeds it, commits it and restores it. */
+export class MemoryTask {
+  readonly #options: MemoryTaskOptions;
+  #committedOffsets: ReadonlyMap<string, number>;
+  /** The changes of each commit, by store. The offset of a commit is its index. */
+  readonly #changelogs: ReadonlyMap<string, StoreChanges[]>;
+  readonly #stores = new Map<string, LocalStore>();
+  /** An advance of event time that has been requested, but not committed. */
+  #pendingAdvanceMs = 0;
+  #task: Task | null = null;
+  #ready = Promise.withResolvers<void>();
+
+  constructor(options: MemoryTaskOptions) {
+    const { sources, stores } = options.subtopology;
+    this.#options = options;
+    this.#committedOffsets = new Map(sources.map(({ topicName }) => [topicName, 0]));
+    this.#changelogs = new Map(stores.map(({ name }) => [name, []]));
+  }
+
+  get hasWork(): boolean {
+    for (const [topic, offset] of this.#committedOffsets) {
+      if (offset < this.#options.recordsOf(topic).length) return true;
+    }
+    return this.#pendingAdvanceMs > 0;
+  }
+
+  /** Returns a local store, or undefined if the task has never been started. */
+  storeNamed(name: string): LocalStore | undefined {
+    return this.#stores.get(name);
+  }
+
+  /** Makes the next `drain` advance the task's event time. */
+  requestAdvance(byMs: number): void {
+    this.#pendingAdvanceMs += byMs;
+  }
+
+  /** Discards the running task, and starts another one from what has been committed. */
+  async restart(): Promise<Task> {
+    const { subtopology, partition, partitionCount, hasDeadLetterTopic, scenario } = this.#options;
+    this.close();
+    for (const [name, changelog] of this.#changelogs) {
+      const store = scenario.openStore({ store: name, partition });
+      for (const changes of changelog.slice(store.nextOffset)) {
+        await store.apply(changes, store.nextOffset + 1);
+      }
+      this.#stores.set(name, store);
+    }
+    this.#task = createTask({
+      subtopology,
+      partition,
+      partitionCount,
+      hasDeadLetterTopic,
+      stores: this.#stores,
+      offsets: this.#committedOffsets,
+      scanLimit: scenario.scanLimit,
+      onReady: () => this.#ready.resolve(),
+    });
+    return this.#task;
+  }
+
+  close(): void {
+    this.#task?.close();
+    this.#task = null;
+  }
+
+  /**
+   * Processes and commits the records that the source topics have now. What the task writes to its
+   * own sources waits for the next call, so the input does not depend on when commits happen.
+   */
+  async drain(): Promise<void> {
+    const endOffsets = new Map<string, number>();
+    for (const topic of this.#committedOffsets.keys()) {
+      endOffsets.set(topic, this.#options.recordsOf(topic).length);
+    }
+    let task = this.#task ?? (await this.restart());
+    for (;;) {
+      this.#feed(task, endOffsets);
+      if ((await this.#play(task)) === "drained") return;
+      task = await this.restart();
+    }
+  }
+
+  #feed(task: Task, endOffsets: ReadonlyMap<string, number>): void {
+    if (this.#pendingAdvanceMs > 0) task.advanceTime(this.#pendingAdvanceMs);
+    for (const { topic, topicName } of this.#options.subtopology.sources) {
+      const nextOffset = endOffsets.get(topicName) as number;
+      const records = this.#options
+        .recordsOf(topicName)
+        .slice(this.#committedOffsets.get(topicName), nextOffset)
+        .map((stored) => consumedRecord(topic, stored));
+      task.append(topicName, Object.assign(records, { nextOffset, sizeBytes: 0 }));
+      task.setAtEnd(topicName, true);
+    }
+  }
+
+  /** Makes the scenario's moves until everything is committed, or until the task crashes. */
+  async #play(task: Task): Promise<"drained" | "crashed"> {
+    const { scenario } = this.#options;
+    let result: RunResult = "busy";
+    let commit: AsyncGenerator<void, void> | null = null;
+    while (result !== "idle" || commit !== null || task.hasChanges) {
+      const move = scenario.nextMove();
+      if (move === "crash") return "crashed";
+      if (move === "commit" || result === "idle") {
+        commit ??= this.#commit(task);
+        if ((await commit.next()).done) commit = null;
+        continue;
+      }
+      if (result === "waiting") await this.#ready.promise;
+      this.#ready = Promise.withResolvers();
+      result = task.run(scenario.stepsMax);
+    }
+    // An advance changes nothing in a task whose stores have no time yet.
+    this.#pendingAdvanceMs = 0;
+    return "drained";
+  }
+
+  /** Commits a checkpoint, and pauses wherever a real instance could crash or process more. */
+  async *#commit(task: Task): AsyncGenerator<void, void> {
+    const checkpoint = task.checkpoint();
+    yield;
+    this.#options.publish(checkpoint);
+    for (const [name, changes] of checkpoint.changes) this.#changelogs.get(name)?.push(changes);
+    this.#committedOffsets = checkpoint.offsets;
+    this.#pendingAdvanceMs = 0;
+    yield;
+    for (const [name, changes] of checkpoint.changes) {
+      const store = this.#stores.get(name) as LocalStore;
+      await store.apply(changes, store.nextOffset + 1);
+      yield;
+    }
+    checkpoint.release();
+  }
+}

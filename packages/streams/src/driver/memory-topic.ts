@@ -1,0 +1,66 @@
+import { utf8Encode } from "@sordini/base";
+import { type Bytes, partitionOfKey } from "@sordini/client";
+
+export type Header = readonly [name: string, value: Uint8Array | null];
+
+export interface NewRecord {
+  readonly key: Bytes | null;
+  readonly value: Bytes | null;
+  readonly timestampMs: number;
+  readonly headers?: readonly Header[];
+  readonly partition?: number | undefined;
+}
+
+export interface StoredRecord {
+  readonly topic: string;
+  readonly partition: number;
+  readonly offset: number;
+  readonly key: Uint8Array | null;
+  readonly value: Uint8Array | null;
+  readonly timestampMs: number;
+  readonly headers: readonly Header[];
+}
+
+/** The committed records of a topic. */
+export class MemoryTopic {
+  readonly name: string;
+  readonly #partitions: StoredRecord[][];
+  readonly #records: StoredRecord[] = [];
+
+  constructor(name: string, partitionCount: number) {
+    this.name = name;
+    this.#partitions = Array.from({ length: partitionCount }, () => []);
+  }
+
+  get partitionCount(): number {
+    return this.#partitions.length;
+  }
+
+  /** The records of all partitions, in the order in which they were appended. */
+  get records(): readonly StoredRecord[] {
+    return this.#records;
+  }
+
+  /** Returns the records of one partition. A record's offset is its index. */
+  recordsOf(partition: number): readonly StoredRecord[] {
+    return this.#partitions[partition] as StoredRecord[];
+  }
+
+  /** Appends a record to its key's partition. Records without a key go to each one in turn. */
+  append({ key, value, timestampMs, headers = [], partition: given }: NewRecord): void {
+    const count = this.partitionCount;
+    const partition =
+      given ?? (key === null ? this.#records.length % count : partitionOfKey(key, count));
+    const log = this.#partitions[partition] as StoredRecord[];
+    const content = { key: copyOf(key), value: copyOf(value), timestampMs, headers };
+    const record = { topic: this.name, partition, offset: log.length, ...content };
+    log.push(record);
+    this.#records.push(record);
+  }
+}
+
+/** Returns bytes that their sender or receiver may change without changing the topic. */
+export function copyOf(bytes: Bytes | null): Uint8Array | null {
+  if (bytes === null) return null;
+  return typeof bytes === "string" ? utf8Encode(bytes) : new Uint8Array(bytes);
+}

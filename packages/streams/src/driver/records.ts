@@ -1,0 +1,133 @@
+// Without a registry, records carry no schema ids. The driver skips a serde's `preparation`, and
+// its `deserialize` reads what its `serialize` has written.
+import { utf8Decode } from "@sordini/base";
+import {
+  type Bytes,
+  type HeadersInput,
+  type OutgoingRecord,
+  type RecordHeaders,
+  type RecordSide,
+  type Serde,
+  SerializationError,
+  type Topic,
+} from "@sordini/client";
+import type { InputRecord } from "../contracts/plan.ts";
+import { copyOf, type Header, type NewRecord, type StoredRecord } from "./memory-topic.ts";
+
+/** A record whose timestamp may still be missing. */
+export type EncodedRecord = Omit<NewRecord, "timestampMs"> & Pick<OutgoingRecord, "timestampMs">;
+
+const recordFields = ["key", "value", "headers", "timestampMs", "partition"];
+/** The producer ignores these, so that it can send a consumed record. */
+const ignoredFields = ["topic", "offset"];
+
+export function nameOf(topic: Topic): string {
+  return typeof topic === "string" ? topic : topic?.name;
+}
+
+/** Serializes a record. Throws `SerializationError` for one that the producer would refuse. */
+export function encodeRecord(
+  topic: Topic,
+  record: OutgoingRecord<unknown, unknown>,
+  partitionCount: number,
+): EncodedRecord {
+  try {
+    checkRecord(record, partitionCount);
+    return {
+      key: encode(topic, "key", record.key ?? null),
+      value: encode(topic, "value", record.value),
+      headers: encodeHeaders(record.headers ?? []),
+      timestampMs: record.timestampMs,
+      partition: record.partition,
+    };
+  } catch (cause) {
+    const message = `Cannot send a record to "${nameOf(topic)}": ${(cause as Error).message}`;
+    throw new SerializationError(message, { topic: nameOf(topic), cause });
+  }
+}
+
+function checkRecord(record: OutgoingRecord<unknown, unknown>, partitionCount: number): void {
+  if (record?.value === undefined) {
+    throw new TypeError("it must be an object with a value, which is null for a tombstone");
+  }
+  for (const field of Object.keys(record)) {
+    if (recordFields.includes(field) || ignoredFields.includes(field)) continue;
+    throw new TypeError(`it has the field "${field}", but may have ${recordFields.join(", ")}`);
+  }
+  const { timestampMs = 0, partition = 0 } = record;
+  if (!Number.isSafeInteger(timestampMs) || timestampMs < 0) {
+    throw new RangeError(`timestampMs must be a non-negative integer, got ${timestampMs}`);
+  }
+  if (!Number.isInteger(partition) || partition < 0 || partition >= partitionCount) {
+    throw new RangeError(`partition must be from 0 to ${partitionCount - 1}, got ${partition}`);
+  }
+}
+
+function encode(topic: Topic, side: RecordSide, value: unknown): Bytes | null {
+  if (value === null) return null;
+  const serde = serdeOf(topic, side);
+  const bytes = serde === undefined ? value : serde.serialize(value);
+  if (typeof bytes === "string" || bytes instanceof Uint8Array) return copyOf(bytes);
+  throw new TypeError(`its ${side} must be a string or bytes, or have a serde that returns one`);
+}
+
+function encodeHeaders(headers: HeadersInput): Header[] {
+  const pairs = Symbol.iterator in headers ? [...headers] : Object.entries(headers);
+  return pairs.map(([name, value]) => [name, copyOf(value)]);
+}
+
+function serdeOf(topic: Topic, side: RecordSide): Serde<unknown> | undefined {
+  return typeof topic === "string" ? undefined : topic[side];
+}
+
+/** Returns a record as a consumer of `topic` would, which decodes each side on first access. */
+export function consumedRecord(topic: Topic, stored: StoredRecord): InputRecord {
+  const decoded = new Map<RecordSide, unknown>();
+  const read = (side: RecordSide): unknown => {
+    if (!decoded.has(side)) decoded.set(side, decode(topic, side, stored));
+    return decoded.get(side);
+  };
+  return {
+    topic: stored.topic,
+    partition: stored.partition,
+    offset: stored.offset,
+    timestampMs: stored.timestampMs,
+    headers: headersOf(stored.headers),
+    rawKey: stored.key,
+    rawValue: stored.value,
+    get key() {
+      return read("key");
+    },
+    get value() {
+      return read("value");
+    },
+  };
+}
+
+function decode(topic: Topic, side: RecordSide, stored: StoredRecord): unknown {
+  const bytes = copyOf(stored[side]);
+  const serde = serdeOf(topic, side);
+  if (bytes === null || serde === undefined) return bytes;
+  try {
+    return serde.deserialize(bytes);
+  } catch (cause) {
+    const { partition, offset } = stored;
+    const where = `${side} of ${stored.topic}-${partition} at offset ${offset}`;
+    const message = `Cannot deserialize the ${where}: ${(cause as Error).message}`;
+    throw new SerializationError(message, { topic: stored.topic, partition, cause });
+  }
+}
+
+function headersOf(headers: readonly Header[]): RecordHeaders {
+  const getAll = (name: string) => headers.filter(([own]) => own === name).map(([, each]) => each);
+  return {
+    size: headers.length,
+    getAll,
+    get(name) {
+      const last = getAll(name).at(-1);
+      return last === undefined || last === null ? last : utf8Decode(last);
+    },
+    has: (name) => getAll(name).length > 0,
+    [Symbol.iterator]: () => headers.values(),
+  };
+}

@@ -1,0 +1,129 @@
+import {
+  type OutgoingRecord,
+  type ReceivedValue,
+  type RecordFor,
+  string,
+  type Topic,
+} from "@sordini/client";
+import type { Plan } from "../contracts/plan.ts";
+import { type RecordFailedError, StreamsError } from "../errors.ts";
+import { planOf } from "../topology/plans.ts";
+import type { RecordCounts } from "../types/app.ts";
+import type { TestDriver, TestDriverOptions, TestRecord } from "../types/driver.ts";
+import type { Readers } from "../types/queries.ts";
+import type { KeyOf, TopologyDefinition } from "../types/topology.ts";
+import { MemoryApp } from "./memory-app.ts";
+import type { MemoryTopic } from "./memory-topic.ts";
+import { invalid, listed, parseOptions, topicsOf } from "./options.ts";
+import { consumedRecord, encodeRecord, nameOf } from "./records.ts";
+
+/**
+ * Runs a topology on the same tasks as `start`, but without a broker, a disk or a clock. Serdes
+ * that use the schema registry work without it. There is nothing to close. Throws INVALID_OPTION,
+ * or PARTITION_COUNT_MISMATCH if joined topics get different partition counts.
+ *
+ * @example
+ * const test = testDriver(shop, { partitions: 3 });
+ * await test.send(orders, { key: "ann", value: { cents: 5 }, timestampMs: 1_000 });
+ * await test.crash();
+ * await test.advanceTime(60_000);
+ * expect(test.read(totals)).toMatchObject([{ key: "ann", value: 5 }]);
+ */
+export function testDriver<Tables>(
+  topology: TopologyDefinition<Tables>,
+  options: TestDriverOptions = {},
+): TestDriver<Tables> {
+  return new Driver(planOf(topology), options);
+}
+
+class Driver<Tables> implements TestDriver<Tables> {
+  readonly tables: Readers<Tables>;
+  readonly #app: MemoryApp;
+  readonly #sourceTopics: readonly string[];
+  /** How many records of each topic `read` has returned. */
+  readonly #readCounts = new Map<MemoryTopic, number>();
+  #timestampMs = 0;
+  /** Settles when all calls so far have finished. After one has failed, it stays rejected. */
+  #work = Promise.resolve();
+
+  constructor(plan: Plan, options: TestDriverOptions) {
+    const app = new MemoryApp(plan, parseOptions(plan, options));
+    const readers = Array.from(plan.tables, ([name, table]) => [name, table.createReader(app)]);
+    this.tables = Object.fromEntries(readers) as Readers<Tables>;
+    this.#app = app;
+    this.#sourceTopics = topicsOf(plan, ["source"]);
+  }
+
+  get counts(): RecordCounts {
+    return this.#app.counts;
+  }
+
+  get deadLetters(): readonly RecordFailedError[] {
+    return [...this.#app.deadLetters];
+  }
+
+  send<const T extends Topic>(topic: T, record: RecordFor<T>): Promise<void> {
+    return this.sendMany(topic, [record]);
+  }
+
+  async sendMany(topic: Topic, records: Iterable<OutgoingRecord<unknown, unknown>>): Promise<void> {
+    const log = this.#sourceTopic(nameOf(topic));
+    const encoded = Array.from(records, (each) => encodeRecord(topic, each, log.partitionCount));
+    await this.#enqueue(async () => {
+      for (const { timestampMs = this.#timestampMs, ...record } of encoded) {
+        this.#timestampMs = Math.max(this.#timestampMs, timestampMs);
+        log.append({ ...record, timestampMs });
+        await this.#app.settle();
+      }
+    });
+  }
+
+  read<const T extends Topic>(topic: T): TestRecord<KeyOf<T>, ReceivedValue<T>>[] {
+    const log = this.#anyTopic(nameOf(topic));
+    const given: Topic = topic;
+    const serdes = typeof given === "string" ? {} : given;
+    const definition = { key: string, ...serdes, name: log.name };
+    const records = log.records.slice(this.#readCounts.get(log)).map((stored) => {
+      const { key, value, timestampMs, partition } = consumedRecord(definition, stored);
+      return { key, value, timestampMs, partition } as TestRecord<KeyOf<T>, ReceivedValue<T>>;
+    });
+    this.#readCounts.set(log, log.records.length);
+    return records;
+  }
+
+  async advanceTime(byMs: number): Promise<void> {
+    if (!Number.isSafeInteger(byMs) || byMs < 0) {
+      throw invalid(`advanceTime takes a non-negative integer of milliseconds, got ${byMs}.`);
+    }
+    await this.#enqueue(() => {
+      this.#timestampMs += byMs;
+      return this.#app.advanceTime(byMs);
+    });
+  }
+
+  crash(): Promise<void> {
+    return this.#enqueue(() => this.#app.restart());
+  }
+
+  #enqueue(action: () => Promise<void>): Promise<void> {
+    this.#work = this.#work.then(action);
+    return this.#work;
+  }
+
+  #sourceTopic(name: string): MemoryTopic {
+    if (this.#sourceTopics.includes(name)) return this.#anyTopic(name);
+    throw new StreamsError(
+      "MISSING_TOPIC",
+      `The topology does not read "${name}". Send to one of ${listed(this.#sourceTopics)}.`,
+    );
+  }
+
+  #anyTopic(name: string): MemoryTopic {
+    const topic = this.#app.topics.get(name);
+    if (topic !== undefined) return topic;
+    throw new StreamsError(
+      "MISSING_TOPIC",
+      `The topology does not use "${name}". Read one of ${listed(this.#app.topics.keys())}.`,
+    );
+  }
+}

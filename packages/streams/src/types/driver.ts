@@ -1,0 +1,44 @@
+import type { ReceivedValue, RecordFor, Topic } from "@sordini/client";
+import type { RecordFailedError } from "../errors.ts";
+import type { ProcessingOptions, RecordCounts } from "./app.ts";
+import type { Readers } from "./queries.ts";
+import type { KeyOf } from "./topology.ts";
+
+/** The options of `testDriver`. It has no clock, so `advanceTime` takes the place of `idleMs`. */
+export interface TestDriverOptions extends Pick<ProcessingOptions, "deadLetter"> {
+  /** The partition count of all topics, or of each topic by name. Default: 1. */
+  readonly partitions?: number | Readonly<Record<string, number>>;
+}
+
+/**
+ * Runs a topology in memory. Each asynchronous method resolves once all of its consequences are
+ * committed, also those beyond repartitions, and calls take effect in the order they were made.
+ * Once a record has stopped the topology, they all reject with that record's error.
+ */
+export interface TestDriver<Tables> {
+  /**
+   * Writes a record to a source topic and processes it. Its default timestamp is the largest that
+   * was sent so far, which starts at 0 and also grows with `advanceTime`.
+   */
+  send<const T extends Topic>(topic: T, record: RecordFor<T>): Promise<void>;
+  /** Like `send` for each record in turn. If one cannot be serialized, none is sent. */
+  sendMany<const T extends Topic>(topic: T, records: Iterable<RecordFor<T>>): Promise<void>;
+  /** Returns the records that a topic has received since the last call, in the order written. */
+  read<const T extends Topic>(topic: T): TestRecord<KeyOf<T>, ReceivedValue<T>>[];
+  /** Advances the event time of every operator that has one, as `idleMs` does in a quiet app. */
+  advanceTime(byMs: number): Promise<void>;
+  /** Discards all tasks and local stores, and restores them from the changelogs. */
+  crash(): Promise<void>;
+  readonly tables: Readers<Tables>;
+  readonly counts: RecordCounts;
+  /** The failures that were written to the `deadLetter` topic, oldest first. */
+  readonly deadLetters: readonly RecordFailedError[];
+}
+
+/** A record that `TestDriver.read` returns. */
+export interface TestRecord<Key, Value> {
+  readonly key: Key | null;
+  readonly value: Value | null;
+  readonly timestampMs: number;
+  readonly partition: number;
+}
