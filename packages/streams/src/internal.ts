@@ -8,6 +8,7 @@ export type * from "./contracts/plan.ts";
 export * from "./contracts/store.ts";
 export type * from "./contracts/task.ts";
 export { MemoryStore } from "./memory/memory-store.ts";
+export { type InstanceOptions, startInstance } from "./runtime/instance.ts";
 export { addCounts, noCounts } from "./task/results.ts";
 export { checkStages } from "./task/stages.ts";
 export { createTask } from "./task/task.ts";

@@ -23,7 +23,7 @@ function describeOrigin(origin: Origin, partition: number): string {
   return `The timer or window ${quoted(id)} at time ${atMs} in ${where}`;
 }
 
-function describeError(error: unknown): string {
+export function describeError(error: unknown): string {
   if (error instanceof Error) return error.message.replace(/\.$/, "");
   // Converting an object to a string can itself throw.
   return typeof error === "object" && error !== null ? "an object was thrown" : String(error);

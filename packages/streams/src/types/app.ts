@@ -80,9 +80,16 @@ export interface App<Tables> extends AsyncDisposable {
   readonly tables: Readers<Tables>;
   readonly tasks: readonly TaskStatus[];
   readonly counts: RecordCounts;
-  /** Resolves after `close`. Rejects with the error that has stopped the instance. */
+  /**
+   * Resolves after `close`. Rejects with the error that has stopped the instance, once it has left
+   * its group and closed its stores. If nothing handles that rejection, it ends the process.
+   */
   readonly stopped: Promise<void>;
-  /** Commits, leaves the group and closes the stores. It does not close the client. */
+  /**
+   * Commits, leaves the group and closes the stores, but not the client. Work that is not committed
+   * within `timeoutMs` (default: 30 s) is done again by the next owner of its task. The first call
+   * rejects if the instance fails while it closes.
+   */
   close(options?: { readonly timeoutMs?: number }): Promise<void>;
 }
 

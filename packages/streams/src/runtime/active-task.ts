@@ -1,0 +1,193 @@
+import { type Clock, timeSliceMs } from "@sordini/base";
+import {
+  type ConsumedBatch,
+  type Consumer,
+  type PartitionProgress,
+  SordiniError,
+  type TopicPartition,
+} from "@sordini/client";
+import type { InputRecord, Subtopology } from "../contracts/plan.ts";
+import type { LocalStore } from "../contracts/store.ts";
+import type { Checkpoint, RunResult, Task, TaskOptions } from "../contracts/task.ts";
+import { createTask } from "../task/task.ts";
+import { stepsPerRunMax } from "./limits.ts";
+
+export interface ActiveTaskOptions extends TaskOptions {
+  readonly stores: ReadonlyMap<string, LocalStore>;
+  readonly consumer: Consumer;
+  readonly clock: Clock;
+}
+
+interface Input extends TopicPartition {
+  /** The offset after the last batch that the task has received. */
+  nextOffset: number;
+  /** Set while the partition is paused. It resumes once its queue is no larger than this. */
+  resumeAtBytes: number | null;
+}
+
+/**
+ * Connects a `Task` to its partitions and its local stores, for as long as the instance owns them.
+ * A task that is assigned again gets a new object, so a closed one can never commit or write.
+ */
+export class ActiveTask {
+  readonly subtopology: Subtopology;
+  readonly partition: number;
+  /** The next offset of each source topic, as of the last commit. */
+  committedOffsets: ReadonlyMap<string, number>;
+  readonly #options: ActiveTaskOptions;
+  readonly #task: Task;
+  readonly #inputs = new Map<string, Input>();
+  #state: "running" | "revoked" | "closed" = "running";
+  /** The first checkpoint is due even if it is empty, because its commit publishes the address. */
+  #hasCheckpoint = false;
+  #lastResult: RunResult = "waiting";
+  #stepsPerRun = 1;
+  #lastInputMs: number;
+  /** The time until which the wall clock has been added to the event time. */
+  #advancedUntilMs = Number.NEGATIVE_INFINITY;
+
+  constructor(options: ActiveTaskOptions) {
+    const { subtopology, partition, offsets } = options;
+    this.subtopology = subtopology;
+    this.partition = partition;
+    this.committedOffsets = offsets;
+    this.#options = options;
+    this.#task = createTask(options);
+    this.#lastInputMs = options.clock.monotonicMs();
+    for (const [topic, nextOffset] of offsets) {
+      this.#inputs.set(topic, { topic, partition, nextOffset, resumeAtBytes: null });
+    }
+  }
+
+  /** The consumer drops lost partitions before it calls `onLost`, so this asks the consumer. */
+  get isOwned(): boolean {
+    return this.#state !== "closed" && ownsAll(this.#options.consumer, this.#inputs.values());
+  }
+
+  get hasChanges(): boolean {
+    return this.#state !== "closed" && (this.#task.hasChanges || !this.#hasCheckpoint);
+  }
+
+  get uncommittedBytes(): number {
+    return this.#state === "closed" ? 0 : this.#task.uncommittedBytes;
+  }
+
+  store(name: string): LocalStore | undefined {
+    return this.#options.stores.get(name);
+  }
+
+  queuedBytes(topic: string): number {
+    return this.#task.queuedBytes(topic);
+  }
+
+  append(batch: ConsumedBatch<InputRecord>): void {
+    const input = this.#inputAt(batch.topic, batch.firstOffset);
+    input.nextOffset = batch.nextOffset;
+    this.#task.append(batch.topic, batch);
+    this.#lastResult = "busy";
+  }
+
+  onProgress({ topic, position, isAtEnd }: PartitionProgress): void {
+    const input = this.#inputAt(topic, position);
+    if (position > input.nextOffset) {
+      input.nextOffset = position;
+      const noRecords = () => [][Symbol.iterator]();
+      this.#task.append(topic, {
+        nextOffset: position,
+        sizeBytes: 0,
+        [Symbol.iterator]: noRecords,
+      });
+    }
+    this.#task.setAtEnd(topic, isAtEnd);
+    if (!isAtEnd && this.#lastResult === "idle") this.#lastResult = "waiting";
+  }
+
+  /** Stops fetching a topic until half of its queue is processed. The other inputs continue. */
+  pause(topic: string): void {
+    const input = this.#inputs.get(topic) as Input;
+    if (this.#state === "closed" || this.queuedBytes(topic) === 0) return;
+    input.resumeAtBytes = this.queuedBytes(topic) / 2;
+    this.#options.consumer.pause([input]);
+  }
+
+  /** Processes as many records as recently fitted into a time slice. Throws if a record fails. */
+  run(): RunResult {
+    if (this.#state !== "running") return "waiting";
+    const { clock, consumer } = this.#options;
+    const startMs = clock.monotonicMs();
+    const hadInput = [...this.#inputs.keys()].some((topic) => this.queuedBytes(topic) > 0);
+    const result = this.#task.run(this.#stepsPerRun);
+    const endMs = clock.monotonicMs();
+    if (endMs - startMs > timeSliceMs) this.#stepsPerRun = Math.ceil(this.#stepsPerRun / 4);
+    else if (result === "busy") this.#stepsPerRun = Math.min(this.#stepsPerRun * 2, stepsPerRunMax);
+    if (hadInput) this.#lastInputMs = endMs;
+    this.#lastResult = result;
+    for (const input of this.#inputs.values()) {
+      const { topic, resumeAtBytes } = input;
+      if (resumeAtBytes === null || this.queuedBytes(topic) > resumeAtBytes) continue;
+      input.resumeAtBytes = null;
+      consumer.resume([input]);
+    }
+    return result;
+  }
+
+  /** Adds the wall-clock time beyond `idleMs` to the event time. Returns false if there is none. */
+  advanceIfIdle(idleMs: number): boolean {
+    if (this.#state !== "running" || this.#lastResult !== "idle") return false;
+    const fromMs = Math.max(this.#lastInputMs + idleMs, this.#advancedUntilMs);
+    const byMs = Math.floor(this.#options.clock.monotonicMs() - fromMs);
+    if (byMs <= 0) return false;
+    this.#advancedUntilMs = fromMs + byMs;
+    this.#task.advanceTime(byMs);
+    return true;
+  }
+
+  checkpoint(): Checkpoint {
+    this.#hasCheckpoint = true;
+    return this.#task.checkpoint();
+  }
+
+  /**
+   * Writes a committed checkpoint to the stores. After `close`, they may belong to another task,
+   * which restores these changes from the changelogs.
+   */
+  async apply(checkpoint: Checkpoint, changelogEnds: ReadonlyMap<string, number>): Promise<void> {
+    this.committedOffsets = checkpoint.offsets;
+    if (this.#state === "closed") return;
+    const writes = [...checkpoint.changes].map(async ([store, changes]) => {
+      const nextOffset = changelogEnds.get(store);
+      if (nextOffset !== undefined) await this.store(store)?.apply(changes, nextOffset);
+    });
+    await Promise.all(writes);
+    if (this.isOwned) checkpoint.release();
+  }
+
+  /** Stops processing, so that the next checkpoint is the last one. */
+  revoke(): void {
+    if (this.#state === "running") this.#state = "revoked";
+  }
+
+  close(): void {
+    this.#state = "closed";
+    this.#task.close();
+  }
+
+  /** Throws if the consumer has moved back, because the state already contains those records. */
+  #inputAt(topic: string, offset: number): Input {
+    const input = this.#inputs.get(topic) as Input;
+    if (offset >= input.nextOffset) return input;
+    const { partition } = this;
+    throw new SordiniError(
+      "OFFSET_OUT_OF_RANGE",
+      `${topic}-${partition} now ends before offset ${input.nextOffset}, which the app has ` +
+        "reached, so the partition has lost records. Set the group's offset with `sordini group " +
+        "reset`, or start again from the beginning with `sordini streams reset`.",
+      { topic, partition },
+    );
+  }
+}
+
+export function ownsAll(consumer: Consumer, partitions: Iterable<TopicPartition>): boolean {
+  for (const partition of partitions) if (consumer.position(partition) === undefined) return false;
+  return true;
+}

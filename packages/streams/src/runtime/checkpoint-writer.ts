@@ -1,0 +1,132 @@
+import { itemsPerTickMax } from "@sordini/base";
+import {
+  deadLetterOf,
+  type OnDelivery,
+  type OutgoingRecord,
+  type Topic,
+  type Transaction,
+} from "@sordini/client";
+import type { StoreDefinition } from "../contracts/plan.ts";
+import type { StoreChanges } from "../contracts/store.ts";
+import type { Checkpoint, DeadLetter, Origin } from "../contracts/task.ts";
+import { describeError } from "../task/record-failed.ts";
+import type { InstanceContext } from "./context.ts";
+import type { RefusedRecord } from "./failures.ts";
+
+export interface CheckpointWriterOptions {
+  readonly deadLetterTopic: string | null;
+  /** Whether to find out which record the brokers have refused. */
+  readonly tracesRecords: boolean;
+}
+
+interface TaskCheckpoint {
+  readonly task: {
+    readonly partition: number;
+    readonly subtopology: { readonly stores: readonly StoreDefinition[] };
+  };
+  readonly checkpoint: Checkpoint;
+}
+
+/** A record to send, with what has caused it. */
+interface Write extends RefusedRecord {
+  readonly record: OutgoingRecord;
+  readonly onStored?: ((offset: number) => void) | undefined;
+}
+
+/** Adds the records of checkpoints to one transaction, without a promise for each record. */
+export class CheckpointWriter {
+  /** The first record that has failed, if records are traced. Later ones were only discarded. */
+  refused: RefusedRecord | null = null;
+  readonly #context: Pick<InstanceContext, "app" | "timers">;
+  readonly #options: CheckpointWriterOptions;
+  #recordsInTick = 0;
+
+  constructor(context: Pick<InstanceContext, "app" | "timers">, options: CheckpointWriterOptions) {
+    this.#context = context;
+    this.#options = options;
+  }
+
+  /** Resolves to the end of each changelog, by store. The map is complete after the commit. */
+  async write(tx: Transaction, source: TaskCheckpoint): Promise<ReadonlyMap<string, number>> {
+    const changelogEnds = new Map<string, number>();
+    for (const write of this.#writesOf(source, changelogEnds)) {
+      const { topic, record } = write;
+      const onDelivery = this.#callbackOf(write);
+      try {
+        while (!tx.enqueue(topic, record, onDelivery)) await tx.ready(topic);
+      } catch (error) {
+        this.refused ??= write;
+        throw error;
+      }
+      if (++this.#recordsInTick < itemsPerTickMax) continue;
+      this.#recordsInTick = 0;
+      await new Promise<void>((resolve) => this.#context.timers.soon(resolve));
+    }
+    return changelogEnds;
+  }
+
+  *#writesOf(
+    { task: { partition, subtopology }, checkpoint }: TaskCheckpoint,
+    changelogEnds: Map<string, number>,
+  ): Generator<Write> {
+    for (const store of subtopology.stores) {
+      const changes = checkpoint.changes.get(store.name);
+      const onLastStored = (offset: number) => changelogEnds.set(store.name, offset + 1);
+      if (changes === undefined) continue;
+      yield* changelogWrites(changes, { store, partition, onLastStored });
+    }
+    for (const { sink, record, origin } of checkpoint.outputs) {
+      yield { topic: sink.topic, record, origin };
+    }
+    for (const letter of checkpoint.deadLetters) {
+      // A task has dead letters only if the app has a topic for them.
+      const topic = this.#options.deadLetterTopic as Topic;
+      yield { topic, record: deadLetterRecordOf(this.#context.app, letter), origin: letter.origin };
+    }
+  }
+
+  #callbackOf(write: Write): OnDelivery | undefined {
+    if (write.onStored === undefined && !this.#options.tracesRecords) return undefined;
+    return (error, { offset }) => {
+      if (error === null) write.onStored?.(offset);
+      else this.refused ??= write;
+    };
+  }
+}
+
+interface Changelog {
+  readonly store: StoreDefinition;
+  readonly partition: number;
+  readonly onLastStored: (offset: number) => void;
+}
+
+function* changelogWrites(
+  changes: StoreChanges,
+  { store, partition, onLastStored }: Changelog,
+): Generator<Write> {
+  let remaining = changes.size;
+  for (const [key, value] of changes) {
+    const origin: Origin = { kind: "entry", store: store.name, key, value: value ?? "" };
+    const onStored = --remaining === 0 ? onLastStored : undefined;
+    yield { topic: store.changelogTopic, record: { key, value, partition }, origin, onStored };
+  }
+}
+
+const headerPrefix = "sordini.dead-letter.";
+const headerLengthMax = 1_000;
+
+/** An entry of a store has no topic to return to, so its dead letter names the store instead. */
+function deadLetterRecordOf(group: string, { origin, label, error }: DeadLetter): OutgoingRecord {
+  if (origin.kind === "record") {
+    const letter = deadLetterOf(origin.record, { group, error });
+    const headers = letter.headers as Iterable<readonly [string, Uint8Array | string | null]>;
+    return { ...letter, headers: [...headers, [`${headerPrefix}node`, label]] };
+  }
+  const name = error instanceof Error ? error.name : "Error";
+  const message = describeError(error);
+  const fields = { store: origin.store, group, error: name, message, node: label };
+  const headers = Object.entries(fields).map(
+    ([field, text]) => [headerPrefix + field, text.slice(0, headerLengthMax)] as const,
+  );
+  return { key: origin.key, value: origin.value, headers };
+}

@@ -1,0 +1,44 @@
+import { earlyCommitBurst, uncommittedBytesMax } from "./limits.ts";
+
+/** The work that no commit has taken yet. */
+export interface UncommittedWork {
+  /** When the oldest part of it was done. */
+  readonly sinceMs: number;
+  /** The size of its output and state changes. It is 0 if only offsets have moved. */
+  readonly bytes: number;
+  /** Whether all tasks are waiting for input. */
+  readonly isInputDry: boolean;
+}
+
+/**
+ * Decides when to commit. A commit is early if the input has run dry, so that a record crosses a
+ * repartition topic in milliseconds. A token bucket limits early commits to two per interval after
+ * a burst, because a steady trickle would otherwise cost one transaction for each record.
+ */
+export class CommitPolicy {
+  readonly #intervalMs: number;
+  /** The time at which the bucket is full again. */
+  #refilledAtMs = Number.NEGATIVE_INFINITY;
+
+  constructor(intervalMs: number) {
+    this.#intervalMs = intervalMs;
+  }
+
+  /** Returns the time of the next commit, which may have passed. */
+  dueAtMs({ sinceMs, bytes, isInputDry }: UncommittedWork): number {
+    if (bytes >= uncommittedBytesMax) return sinceMs;
+    const latestMs = sinceMs + this.#intervalMs;
+    // No reader waits for offsets alone, and every marker in an input moves one.
+    if (!isInputDry || bytes === 0) return latestMs;
+    return Math.min(latestMs, this.#refilledAtMs - (earlyCommitBurst - 1) * this.#refillMs);
+  }
+
+  onCommit(nowMs: number): void {
+    const emptyMs = nowMs + earlyCommitBurst * this.#refillMs;
+    this.#refilledAtMs = Math.min(Math.max(this.#refilledAtMs, nowMs) + this.#refillMs, emptyMs);
+  }
+
+  get #refillMs(): number {
+    return this.#intervalMs / 2;
+  }
+}

@@ -1,0 +1,99 @@
+// Turns the errors that stop an instance into sentences that say what to do.
+
+import { quoted } from "@sordini/base";
+import {
+  ProducerFencedError,
+  SordiniError,
+  type Topic,
+  TransactionAbortedError,
+  type TransactionalProducer,
+} from "@sordini/client";
+import type { Origin } from "../contracts/task.ts";
+import { StreamsError } from "../errors.ts";
+
+export interface RefusedRecord {
+  readonly topic: Topic;
+  readonly origin: Origin;
+}
+
+export function topicNameOf(topic: Topic): string {
+  return typeof topic === "string" ? topic : topic.name;
+}
+
+export function isMissingTopic({ code }: SordiniError): boolean {
+  return code === "UNKNOWN_TOPIC_OR_PARTITION" || code === "UNKNOWN_TOPIC_ID";
+}
+
+/** Returns the reason of an abort, and any other error unchanged. */
+export function causeOf(error: unknown): unknown {
+  return error instanceof TransactionAbortedError ? (error.cause ?? error) : error;
+}
+
+export function fencedError(
+  { transactionalId }: TransactionalProducer,
+  cause: ProducerFencedError,
+): ProducerFencedError {
+  return new ProducerFencedError(
+    `Another instance has taken over the transactional id "${transactionalId}". That id is ` +
+      "stored in the state directory, so the directory was probably copied. Give each instance " +
+      "a directory of its own, which may be empty.",
+    { cause },
+  );
+}
+
+/** Explains why a transaction can never commit. `refused` is the first record that failed. */
+export function refusedError(cause: unknown, refused: RefusedRecord | null): unknown {
+  if (refused === null || !(cause instanceof SordiniError)) return cause;
+  const topic = topicNameOf(refused.topic);
+  // Records are also discarded when something else has failed, such as the commit of the offsets.
+  if (cause.topic !== topic && cause.code !== "INVALID_TIMESTAMP") return cause;
+  const subject = `Cannot write ${describeOrigin(refused.origin)} to topic "${topic}"`;
+  if (isMissingTopic(cause)) {
+    const advice = "Create it again or, if it is an internal topic, run `sordini streams reset`.";
+    const message = `${subject}, because the topic no longer exists. ${advice}`;
+    return new StreamsError("MISSING_TOPIC", message, { cause });
+  }
+  const message = `${subject}: ${cause.message}`;
+  if (recordErrors.has(cause.code)) return new StreamsError("RECORD_FAILED", message, { cause });
+  return new SordiniError(cause.code, message, { topic, cause });
+}
+
+const recordErrors: ReadonlySet<string> = new Set([
+  "MESSAGE_TOO_LARGE",
+  "RECORD_LIST_TOO_LARGE",
+  "INVALID_RECORD",
+  "INVALID_TIMESTAMP",
+]);
+
+function describeOrigin(origin: Origin): string {
+  if (origin.kind === "entry") {
+    return `the record for entry ${quoted(origin.key)} of store "${origin.store}"`;
+  }
+  const { topic, partition, offset } = origin.record;
+  return `the result of offset ${offset} of ${topic}-${partition}`;
+}
+
+/** Explains an error that has ended the consumer's loop. */
+export function consumerError(app: string, cause: unknown): unknown {
+  if (!(cause instanceof SordiniError)) return cause;
+  if (cause.code === "UNSUPPORTED_ASSIGNOR") {
+    return new SordiniError(
+      cause.code,
+      `App "${app}" needs the "copartitioned" assignor, which its group's coordinator does not ` +
+        `offer. Upgrade all brokers. ${cause.message}`,
+      { cause },
+    );
+  }
+  return cause;
+}
+
+export function lostRecordsError(cause: SordiniError, offset: number): SordiniError {
+  const { topic, partition } = cause;
+  return new SordiniError(
+    cause.code,
+    `The repartition topic "${topic}" no longer has offset ${offset} of partition ${partition}, ` +
+      "so records were lost before they were processed. Only the app may delete its records. " +
+      "Run `sordini streams reset` to compute the results again.",
+    { topic, partition, cause },
+  );
+}

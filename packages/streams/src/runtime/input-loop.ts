@@ -1,0 +1,134 @@
+import { quickRetryMs } from "@sordini/base";
+import {
+  type Consumer,
+  type OutOfRangePolicy,
+  type PartitionPosition,
+  type PartitionProgress,
+  SordiniError,
+} from "@sordini/client";
+import type { SourceNode } from "../contracts/plan.ts";
+import { StreamsError } from "../errors.ts";
+import type { ActiveTask } from "./active-task.ts";
+import { type InstanceContext, sleep, within } from "./context.ts";
+import { consumerError, lostRecordsError } from "./failures.ts";
+import { partitionQueueBytes, queuedBytesMax, queueWaitMsMax } from "./limits.ts";
+import type { Scheduler } from "./scheduler.ts";
+import type { TaskManager } from "./task-manager.ts";
+
+export interface InputLoopOptions {
+  readonly sources: readonly SourceNode[];
+  readonly consumer: Consumer;
+  readonly tasks: TaskManager;
+  readonly scheduler: Scheduler;
+}
+
+/** Keeps the instance in its group, and passes what its consumer reads to the tasks. */
+export class InputLoop {
+  readonly #context: InstanceContext;
+  readonly #options: InputLoopOptions;
+  #membership = new AbortController();
+  /** The position in a repartition topic that has ended the current membership, if one has. */
+  #missing: PartitionPosition | null = null;
+
+  constructor(context: InstanceContext, options: InputLoopOptions) {
+    this.#context = context;
+    this.#options = options;
+  }
+
+  /** Resolves once the instance has joined its group, or has stopped. */
+  async start(): Promise<void> {
+    const { app, signal, fail } = this.#context;
+    this.#run().catch((error: unknown) => fail(consumerError(app, error)));
+    // No hook is called for a member that gets no partitions.
+    while (this.#options.consumer.member === undefined && !signal.aborted) {
+      await sleep(this.#context, quickRetryMs);
+    }
+  }
+
+  /** Closes all tasks and joins the group again, so that they start at the committed offsets. */
+  rejoin(): void {
+    this.#options.tasks.closeAll();
+    this.#membership.abort();
+  }
+
+  /** A user's topic may lose records to retention. A repartition topic must never lose any. */
+  onOutOfRange(missing: PartitionPosition): OutOfRangePolicy {
+    const { app, logger } = this.#context;
+    const source = this.#options.sources.find(({ topicName }) => topicName === missing.topic);
+    if (source?.isRepartition) {
+      this.#missing ??= missing;
+      return "error";
+    }
+    logger?.warn({ app, ...missing }, "A source no longer has the next record of a streams app");
+    return "earliest";
+  }
+
+  async #run(): Promise<void> {
+    const { app, signal } = this.#context;
+    while (!signal.aborted) {
+      this.#membership = new AbortController();
+      this.#missing = null;
+      try {
+        await this.#read(this.#membership.signal);
+      } catch (error) {
+        if (error !== this.#membership.signal.reason) await this.#throwUnlessOvertaken(error);
+        continue;
+      }
+      if (signal.aborted) return;
+      const message = `The client of app "${app}" was closed. Close the app before its client.`;
+      throw new StreamsError("APP_CLOSED", message);
+    }
+  }
+
+  async #read(signal: AbortSignal): Promise<void> {
+    const { consumer, sources, tasks, scheduler } = this.#options;
+    const topics = sources.map(({ topic }) => topic);
+    const onProgress = (progress: PartitionProgress): void => {
+      const task = tasks.find(progress);
+      if (task === undefined) return;
+      task.onProgress(progress);
+      scheduler.wake(task);
+    };
+    for await (const batch of consumer.batches(topics, { signal, onProgress })) {
+      const task = tasks.find(batch);
+      if (task === undefined) continue;
+      task.append(batch);
+      scheduler.wake(task);
+      if (this.#isFull(task, batch.topic)) await this.#holdBack(task, batch.topic);
+    }
+  }
+
+  #isFull(task: ActiveTask, topic: string): boolean {
+    const { min, max } = partitionQueueBytes;
+    const shareBytes = queuedBytesMax / this.#options.tasks.inputCount;
+    return task.queuedBytes(topic) >= Math.max(min, Math.min(shareBytes, max));
+  }
+
+  /**
+   * Pausing a partition discards the batches that were fetched ahead, so the loop first waits
+   * briefly for a task that is making progress. It never waits for a task that needs another input.
+   */
+  async #holdBack(task: ActiveTask, topic: string): Promise<void> {
+    const { clock, timers } = this.#context;
+    const { scheduler } = this.#options;
+    const untilMs = clock.monotonicMs() + queueWaitMsMax;
+    while (task.isOwned && this.#isFull(task, topic)) {
+      const waitMs = Math.ceil(untilMs - clock.monotonicMs());
+      if (waitMs <= 0 || !scheduler.isReady(task)) return task.pause(topic);
+      await within(timers, scheduler.nextSlice(), waitMs);
+    }
+  }
+
+  /**
+   * A zombie can find that the task's new owner has trimmed a repartition topic before it learns
+   * that it has lost the task. No record is lost then.
+   */
+  async #throwUnlessOvertaken(error: unknown): Promise<void> {
+    const missing = this.#missing;
+    const isOutOfRange = error instanceof SordiniError && error.code === "OFFSET_OUT_OF_RANGE";
+    if (missing === null || !isOutOfRange) throw error;
+    const { topic, partition, position } = missing;
+    const [committed] = await this.#options.consumer.committed([{ topic, partition }]);
+    if ((committed?.offset ?? 0) <= position) throw lostRecordsError(error, position);
+  }
+}

@@ -1,0 +1,155 @@
+import type { Clock, Rng, Timers } from "@sordini/base";
+import type { ClientApi } from "@sordini/client";
+import { type PreparedApp, prepareApp } from "../admin/prepare.ts";
+import type { Plan } from "../contracts/plan.ts";
+import type { QueryService } from "../contracts/queries.ts";
+import type { CommittedStore, StorePartition, StoreProvider } from "../contracts/store.ts";
+import { LocalState } from "../restore/local-state.ts";
+import type { App, RecordCounts, StartOptions, TaskStatus } from "../types/app.ts";
+import type { InstanceContext } from "./context.ts";
+import { closeTimeoutMsDefault, failureCloseTimeoutMs } from "./limits.ts";
+import { checkCloseOptions } from "./options.ts";
+import { Worker } from "./worker.ts";
+
+export interface InstanceOptions extends Omit<StartOptions, "stateDir" | "cacheBytes" | "queries"> {
+  readonly client: ClientApi;
+  readonly clock: Clock;
+  readonly timers: Timers;
+  readonly rng: Rng;
+  /** The instance closes the provider when it stops, even if it fails to start. */
+  readonly stores: StoreProvider;
+  /** Returns an unguessable text, for an app that has no secret yet. */
+  readonly newSecret: () => string;
+  readonly startQueries: (source: QuerySource) => Promise<QueryService>;
+}
+
+export interface QuerySource extends PreparedApp {
+  /** Returns a store if its task is running in this instance. */
+  readonly local: (target: StorePartition) => CommittedStore | undefined;
+}
+
+/** Starts an instance, and resolves once it has joined its group. The options must be valid. */
+export async function startInstance(plan: Plan, options: InstanceOptions): Promise<App<unknown>> {
+  const instance = new Instance(plan, options);
+  await instance.start();
+  return instance;
+}
+
+/** Implements `App`. It owns the parts of an instance, and closes them in the right order. */
+class Instance implements App<unknown> {
+  tables: object = {};
+  readonly #plan: Plan;
+  readonly #options: InstanceOptions;
+  readonly #context: InstanceContext;
+  readonly #stopping = new AbortController();
+  readonly #stopped = Promise.withResolvers<void>();
+  #state: LocalState | null = null;
+  #queries: QueryService | null = null;
+  #worker: Worker | null = null;
+  #failure: { readonly error: unknown } | null = null;
+  /** Resolves once `start` opens nothing more. */
+  #opened: Promise<void> = Promise.resolve();
+  /** Null until the instance begins to stop. It never rejects. */
+  #shutdown: Promise<void> | null = null;
+
+  constructor(plan: Plan, options: InstanceOptions) {
+    const { clock, timers, rng, logger } = options;
+    this.#plan = plan;
+    this.#options = options;
+    this.#context = {
+      app: plan.name,
+      clock,
+      timers,
+      rng,
+      logger,
+      signal: this.#stopping.signal,
+      fail: (error) => this.#fail(error),
+    };
+  }
+
+  get tasks(): readonly TaskStatus[] {
+    return this.#worker?.tasks.statuses ?? [];
+  }
+
+  get counts(): RecordCounts {
+    return (this.#worker as Worker).counts;
+  }
+
+  get stopped(): Promise<void> {
+    return this.#stopped.promise;
+  }
+
+  async start(): Promise<void> {
+    this.#opened = this.#open().catch(this.#context.fail);
+    await this.#opened;
+    if (this.#failure !== null) await this.stopped;
+  }
+
+  async close(options: { readonly timeoutMs?: number } = {}): Promise<void> {
+    checkCloseOptions(options);
+    // An earlier failure is reported only through `stopped`, as an unhandled rejection if need be.
+    if (this.#shutdown !== null) return this.#shutdown;
+    this.#shutdown = this.#shutDown(options.timeoutMs ?? closeTimeoutMsDefault);
+    await this.stopped;
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
+  async #open(): Promise<void> {
+    const options = this.#options;
+    const plan = this.#plan;
+    const { logger, signal, fail } = this.#context;
+    const prepared = await prepareApp(options.client, plan, { ...options, logger });
+    const { partitionCounts } = prepared;
+    const state = new LocalState({ ...options, logger, partitionCounts, onError: fail });
+    this.#state = state;
+    await state.start();
+    const local = (target: StorePartition) => this.#worker?.tasks.storeOf(target);
+    const { address, access } = await this.#startQueries({ ...prepared, local });
+    const readers = Array.from(plan.tables, ([name, table]) => [name, table.createReader(access)]);
+    this.tables = Object.fromEntries(readers);
+    if (signal.aborted) return;
+    const { instanceId } = options.stores;
+    const parts = { partitionCounts, state, address, instanceId };
+    this.#worker = new Worker(this.#context, { ...options, ...parts });
+    await this.#worker.start();
+  }
+
+  async #startQueries(source: QuerySource): Promise<QueryService> {
+    this.#queries = await this.#options.startQueries(source);
+    return this.#queries;
+  }
+
+  #fail(error: unknown): void {
+    // Closing the parts makes their pending calls fail, which is not news.
+    if (this.#stopping.signal.aborted) return;
+    this.#failure = { error };
+    this.#stopping.abort();
+    this.#shutdown ??= this.#shutDown(failureCloseTimeoutMs);
+  }
+
+  async #shutDown(timeoutMs: number): Promise<void> {
+    const { clock } = this.#context;
+    const deadlineMs = clock.monotonicMs() + timeoutMs;
+    await this.#opened;
+    const steps = [
+      () => (this.#failure === null ? this.#worker?.drain(timeoutMs) : undefined),
+      async () => this.#stopping.abort(),
+      () => this.#worker?.close(Math.max(0, Math.ceil(deadlineMs - clock.monotonicMs()))),
+      () => this.#queries?.close(),
+      () => this.#state?.close(),
+      () => this.#options.stores.close(),
+    ];
+    for (const step of steps) {
+      try {
+        await step();
+      } catch (error) {
+        this.#failure ??= { error };
+      }
+    }
+    if (this.#failure === null) this.#stopped.resolve();
+    else this.#stopped.reject(this.#failure.error);
+  }
+}

@@ -1,0 +1,27 @@
+export const commitIntervalMsDefault = 100;
+export const closeTimeoutMsDefault = 30_000;
+/** How long an instance that has failed waits for brokers while it aborts and leaves its group. */
+export const failureCloseTimeoutMs = 2_000;
+
+/** Uncommitted output and state of this size start a commit, and stop processing until it does. */
+export const uncommittedBytesMax = 16 << 20;
+/** How many commits may follow each other without a pause when the input has run dry. */
+export const earlyCommitBurst = 16;
+export const commitBackoffMsMax = 1_000;
+
+/** The stored size of all queued input. Each partition gets an equal share, within bounds. */
+export const queuedBytesMax = 64 << 20;
+export const partitionQueueBytes = { min: 64 << 10, max: 4 << 20 } as const;
+/** How long the consumer waits for space in a full queue before it pauses that partition. */
+export const queueWaitMsMax = 100;
+export const fetchBytes = 8 << 20;
+
+/** The most records that one task processes before the next task has its turn. */
+export const stepsPerRunMax = 256;
+/** Bounds a time slice in the simulator, whose clock stands still during a tick. */
+export const runsPerSliceMax = 32;
+
+/** How often the event time of idle tasks advances. Each advance costs a commit. */
+export const idleTickMs = { min: 100, max: 1_000 } as const;
+export const topicCheckIntervalMs = 5_000;
+export const trimIntervalMs = 30_000;

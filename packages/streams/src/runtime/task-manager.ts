@@ -1,0 +1,260 @@
+import { type Consumer, SordiniError, type TopicPartition } from "@sordini/client";
+import type { TaskStores } from "../contracts/local-state.ts";
+import type { Subtopology } from "../contracts/plan.ts";
+import type { CommittedStore, LocalStore, StorePartition } from "../contracts/store.ts";
+import { StreamsError } from "../errors.ts";
+import type { TaskStatus } from "../types/app.ts";
+import { ActiveTask, ownsAll } from "./active-task.ts";
+import type { Committer } from "./committer.ts";
+import { backOff, type InstanceContext } from "./context.ts";
+import type { Scheduler } from "./scheduler.ts";
+import type { TopicWatcher } from "./topic-watcher.ts";
+
+export interface TaskManagerOptions {
+  readonly partitionCounts: ReadonlyMap<Subtopology, number>;
+  readonly consumer: Consumer;
+  readonly stores: TaskStores;
+  readonly topics: TopicWatcher;
+  readonly scheduler: Scheduler;
+  readonly committer: Committer;
+  readonly from: "earliest" | "latest";
+  readonly hasDeadLetterTopic: boolean;
+}
+
+/** One partition number of a subtopology, of which the member has at least one partition. */
+interface Assignment {
+  readonly subtopology: Subtopology;
+  readonly partition: number;
+  /** The offset at which the task starts in each source topic that is assigned. */
+  readonly offsets: Map<string, number>;
+  state:
+    | { readonly kind: "incomplete" }
+    | { readonly kind: "restoring"; readonly cancel: AbortController }
+    | { readonly kind: "running"; readonly task: ActiveTask };
+}
+
+/**
+ * Starts and closes tasks as the member's partitions change. A partition stays paused unless its
+ * task is running, and every task begins with a seek to the committed offsets. So no batch that was
+ * fetched for an earlier task can reach a later one.
+ */
+export class TaskManager {
+  readonly #context: InstanceContext;
+  readonly #options: TaskManagerOptions;
+  readonly #subtopologyByTopic = new Map<string, Subtopology>();
+  readonly #subtopologyByStore = new Map<string, Subtopology>();
+  readonly #assignments = new Map<Subtopology, Map<number, Assignment>>();
+  #isDraining = false;
+  /** The number of partitions that running tasks read. */
+  inputCount = 0;
+
+  constructor(context: InstanceContext, options: TaskManagerOptions) {
+    this.#context = context;
+    this.#options = options;
+    for (const subtopology of options.partitionCounts.keys()) {
+      this.#assignments.set(subtopology, new Map());
+      const { sources, stores } = subtopology;
+      for (const { topicName } of sources) this.#subtopologyByTopic.set(topicName, subtopology);
+      for (const { name } of stores) this.#subtopologyByStore.set(name, subtopology);
+    }
+  }
+
+  get statuses(): TaskStatus[] {
+    return this.#all.flatMap(({ subtopology, partition, state: { kind: state } }) => {
+      const topics = subtopology.sources.map(({ topicName }) => topicName);
+      return state === "incomplete" ? [] : [{ topics, partition, state }];
+    });
+  }
+
+  get running(): ActiveTask[] {
+    return this.#all.flatMap((assignment) => taskOf(assignment) ?? []);
+  }
+
+  /** Returns the running task that reads the partition. */
+  find({ topic, partition }: TopicPartition): ActiveTask | undefined {
+    return taskOf(this.#find(this.#subtopologyByTopic.get(topic), partition));
+  }
+
+  /** Returns a store for queries, if its task is running here. */
+  storeOf({ store, partition }: StorePartition): CommittedStore | undefined {
+    const task = taskOf(this.#find(this.#subtopologyByStore.get(store), partition));
+    return task?.isOwned ? task.store(store) : undefined;
+  }
+
+  onAssigned(partitions: readonly TopicPartition[]): void {
+    const { consumer } = this.#options;
+    consumer.pause(partitions);
+    if (this.#isDraining) return;
+    for (const assigned of partitions) {
+      const assignment = this.#assignmentFor(assigned);
+      const { offsets, subtopology } = assignment;
+      // The consumer has waited for pending offsets, so its position is the committed offset.
+      offsets.set(assigned.topic, consumer.position(assigned) as number);
+      if (offsets.size === subtopology.sources.length) void this.#start(assignment);
+    }
+  }
+
+  async onRevoked(partitions: readonly TopicPartition[]): Promise<void> {
+    const tasks = partitions.flatMap((partition) => this.find(partition) ?? []);
+    for (const task of tasks) task.revoke();
+    if (tasks.length > 0) await this.#options.committer.flush();
+    this.onLost(partitions);
+  }
+
+  onLost(partitions: readonly TopicPartition[]): void {
+    for (const { topic, partition } of partitions) {
+      const assignment = this.#find(this.#subtopologyByTopic.get(topic), partition);
+      if (assignment === undefined) continue;
+      this.#close(assignment);
+      assignment.offsets.delete(topic);
+      if (assignment.offsets.size > 0) continue;
+      this.#assignments.get(assignment.subtopology)?.delete(partition);
+    }
+  }
+
+  /** Stops all processing for good, and leaves the running tasks open for a last commit. */
+  drain(): void {
+    this.#isDraining = true;
+    for (const assignment of this.#all) {
+      if (assignment.state.kind === "running") assignment.state.task.revoke();
+      else this.#close(assignment);
+    }
+  }
+
+  /** Closes all tasks without a commit, and forgets the member's partitions. */
+  closeAll(): void {
+    this.onLost(this.#all.flatMap(partitionsOf));
+  }
+
+  get #all(): Assignment[] {
+    return [...this.#assignments.values()].flatMap((byPartition) => [...byPartition.values()]);
+  }
+
+  #find(subtopology: Subtopology | undefined, partition: number): Assignment | undefined {
+    return subtopology && this.#assignments.get(subtopology)?.get(partition);
+  }
+
+  #assignmentFor({ topic, partition }: TopicPartition): Assignment {
+    const subtopology = this.#subtopologyByTopic.get(topic) as Subtopology;
+    const count = this.#options.partitionCounts.get(subtopology) as number;
+    const canGrow = subtopology.stores.length === 0 && subtopology.sources.length === 1;
+    if (partition >= count && !canGrow) {
+      throw new StreamsError(
+        "PARTITION_COUNT_MISMATCH",
+        `Topic "${topic}" had ${count} partitions when app "${this.#context.app}" started, and ` +
+          "now has more, which moves keys away from their state. Restart the app: it then " +
+          "either adapts or says what to do.",
+      );
+    }
+    const assignment = this.#find(subtopology, partition) ?? {
+      subtopology,
+      partition,
+      offsets: new Map(),
+      state: { kind: "incomplete" },
+    };
+    this.#assignments.get(subtopology)?.set(partition, assignment);
+    return assignment;
+  }
+
+  async #start(assignment: Assignment): Promise<void> {
+    const { consumer, stores } = this.#options;
+    const { subtopology, partition } = assignment;
+    const cancel = new AbortController();
+    const { signal } = cancel;
+    assignment.state = { kind: "restoring", cancel };
+    // If the partitions are lost but this is not cancelled yet, `onLost` is about to be called.
+    const isObsolete = () => signal.aborted || !ownsAll(consumer, partitionsOf(assignment));
+    try {
+      const acquire = async ({ name: store }: { readonly name: string }) =>
+        [store, await stores.acquire({ store, partition }, signal)] as const;
+      const [acquired] = await Promise.all([
+        Promise.all(subtopology.stores.map(acquire)),
+        this.#checkSources(assignment, signal),
+      ]);
+      if (!isObsolete()) await this.#run(assignment, new Map(acquired));
+    } catch (error) {
+      if (!isObsolete()) this.#context.fail(error);
+    }
+  }
+
+  /** Checks that no topic was recreated, and applies `from`. Retries while brokers are away. */
+  async #checkSources(assignment: Assignment, signal: AbortSignal): Promise<void> {
+    for (let attempt = 1; !signal.aborted; attempt++) {
+      try {
+        await this.#options.topics.check();
+        if (this.#options.from === "latest") await this.#skipToLatest(assignment, signal);
+        return;
+      } catch (error) {
+        if (!(error instanceof SordiniError && error.retriable)) throw error;
+      }
+      await backOff({ ...this.#context, signal }, attempt);
+    }
+  }
+
+  /** The consumer itself starts at "earliest", because a repartition topic must not be skipped. */
+  async #skipToLatest(assignment: Assignment, signal: AbortSignal): Promise<void> {
+    const { consumer } = this.#options;
+    const { subtopology, partition, offsets } = assignment;
+    const partitions = subtopology.sources
+      .filter(({ isRepartition }) => !isRepartition)
+      .map(({ topicName: topic }) => ({ topic, partition }));
+    for (const { topic, offset } of await consumer.committed(partitions)) {
+      if (offset !== null || signal.aborted) continue;
+      await consumer.seek({ topic, partition, to: "latest" });
+      const position = consumer.position({ topic, partition });
+      if (!signal.aborted && position !== undefined) offsets.set(topic, position);
+    }
+  }
+
+  async #run(assignment: Assignment, stores: ReadonlyMap<string, LocalStore>): Promise<void> {
+    const { consumer, scheduler, committer, partitionCounts, hasDeadLetterTopic } = this.#options;
+    const { subtopology, partition } = assignment;
+    const offsets = new Map(assignment.offsets);
+    const task: ActiveTask = new ActiveTask({
+      subtopology,
+      partition,
+      partitionCount: Math.max(partitionCounts.get(subtopology) as number, partition + 1),
+      stores,
+      offsets,
+      hasDeadLetterTopic,
+      onReady: () => scheduler.wake(task),
+      consumer,
+      clock: this.#context.clock,
+    });
+    assignment.state = { kind: "running", task };
+    this.inputCount += offsets.size;
+    // A seek to an offset takes effect before it returns.
+    const seeks = Array.from(offsets, ([topic, to]) => consumer.seek({ topic, partition, to }));
+    consumer.resume(partitionsOf(assignment));
+    scheduler.wake(task);
+    // The first commit publishes this instance's query address.
+    committer.onRun(task);
+    void committer.flush();
+    await Promise.all(seeks);
+  }
+
+  #close(assignment: Assignment): void {
+    const { subtopology, partition, offsets, state } = assignment;
+    if (state.kind === "incomplete") return;
+    assignment.state = { kind: "incomplete" };
+    if (state.kind === "restoring") {
+      state.cancel.abort();
+    } else {
+      state.task.close();
+      this.inputCount -= offsets.size;
+      for (const [topic, offset] of state.task.committedOffsets) offsets.set(topic, offset);
+      this.#options.consumer.pause(partitionsOf(assignment));
+    }
+    for (const { name: store } of subtopology.stores) {
+      this.#options.stores.release({ store, partition });
+    }
+  }
+}
+
+function taskOf(assignment: Assignment | undefined): ActiveTask | undefined {
+  return assignment?.state.kind === "running" ? assignment.state.task : undefined;
+}
+
+function partitionsOf({ offsets, partition }: Assignment): TopicPartition[] {
+  return Array.from(offsets.keys(), (topic) => ({ topic, partition }));
+}

@@ -1,0 +1,81 @@
+import { type Admin, SordiniError, type TopicDescription } from "@sordini/client";
+import { StreamsError } from "../errors.ts";
+import { type InstanceContext, repeat } from "./context.ts";
+import { isMissingTopic } from "./failures.ts";
+import { topicCheckIntervalMs } from "./limits.ts";
+
+/**
+ * Stops the instance if one of its sources or changelogs is deleted or recreated. The group would
+ * silently take a deleted topic away, and would start a recreated one at its beginning.
+ */
+export class TopicWatcher {
+  readonly #context: InstanceContext;
+  readonly #admin: Admin;
+  readonly #names: readonly string[];
+  readonly #topicIds = new Map<string, string>();
+  #running: Promise<readonly string[]> | null = null;
+
+  constructor(context: InstanceContext, admin: Admin, names: readonly string[]) {
+    this.#context = context;
+    this.#admin = admin;
+    this.#names = names;
+  }
+
+  /** Learns the topics' ids, and then checks them periodically. */
+  async start(): Promise<void> {
+    let missingBefore = await this.check();
+    repeat(this.#context, topicCheckIntervalMs, async () => {
+      const missing = await this.check().catch((error: unknown) => {
+        if (error instanceof SordiniError && error.retriable) return [];
+        throw error;
+      });
+      // A broker whose metadata is behind can deny a new topic once.
+      const deleted = missing.find((name) => missingBefore.includes(name));
+      if (deleted !== undefined) throw this.#errorFor(deleted, "deleted");
+      missingBefore = missing;
+    });
+  }
+
+  /**
+   * Resolves to the topics that do not exist, and rejects if one has a new id. Tasks that start in
+   * the same tick share one request.
+   */
+  check(): Promise<readonly string[]> {
+    this.#running ??= Promise.resolve().then(() => {
+      this.#running = null;
+      return this.#check();
+    });
+    return this.#running;
+  }
+
+  async #check(): Promise<readonly string[]> {
+    const topics = await this.#describe();
+    for (const { name, topicId } of topics) {
+      const known = this.#topicIds.get(name) ?? topicId;
+      if (known !== topicId) throw this.#errorFor(name, "deleted and created again");
+      this.#topicIds.set(name, topicId);
+    }
+    const found = new Set(topics.map(({ name }) => name));
+    return this.#names.filter((name) => !found.has(name));
+  }
+
+  async #describe(): Promise<TopicDescription[]> {
+    try {
+      return await this.#admin.describeTopics(this.#names);
+    } catch (failure) {
+      if (!(failure instanceof SordiniError) || failure.items === undefined) throw failure;
+      return failure.items.flatMap(({ error, value }) => {
+        if (error !== null && !isMissingTopic(error)) throw error;
+        return error === null ? [value as TopicDescription] : [];
+      });
+    }
+  }
+
+  #errorFor(topic: string, change: string): StreamsError {
+    return new StreamsError(
+      "MISSING_TOPIC",
+      `Topic "${topic}" was ${change} while app "${this.#context.app}" was running, so the ` +
+        "app's state no longer matches it. Run `sordini streams reset` before you start it again.",
+    );
+  }
+}

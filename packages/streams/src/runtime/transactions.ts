@@ -1,0 +1,128 @@
+import {
+  type Consumer,
+  ProducerFencedError,
+  SordiniError,
+  type Transaction,
+  TransactionAbortedError,
+  type TransactionalProducer,
+  TransactionOutcomeUnknownError,
+} from "@sordini/client";
+import type { Checkpoint } from "../contracts/task.ts";
+import type { ActiveTask } from "./active-task.ts";
+import { CheckpointWriter } from "./checkpoint-writer.ts";
+import { backOff, type InstanceContext } from "./context.ts";
+import { causeOf, fencedError, isMissingTopic, refusedError } from "./failures.ts";
+
+export interface TransactionsOptions {
+  readonly producer: TransactionalProducer;
+  readonly consumer: Consumer;
+  readonly deadLetterTopic: string | null;
+  /** The instance's query address, which is the metadata of its offsets. */
+  readonly address: string;
+  /** Called if the outcome of a commit cannot be found out. All tasks must then start again. */
+  readonly onOutcomeLost: () => void;
+}
+
+export interface PendingCheckpoint {
+  readonly task: ActiveTask;
+  readonly checkpoint: Checkpoint;
+}
+
+export interface CommittedCheckpoint extends PendingCheckpoint {
+  /** The offset after the last changelog record of each store that has changed. */
+  readonly changelogEnds: ReadonlyMap<string, number>;
+}
+
+/** Commits checkpoints in one transaction, and repeats it until it succeeds (docs/adr/0063). */
+export class Transactions {
+  readonly #context: InstanceContext;
+  readonly #options: TransactionsOptions;
+
+  constructor(context: InstanceContext, options: TransactionsOptions) {
+    this.#context = context;
+    this.#options = options;
+  }
+
+  /** Aborts what an earlier run of this instance has left open, which would delay the restore. */
+  async fencePredecessor(): Promise<void> {
+    const tx = await this.#options.producer.transaction();
+    await tx.abort();
+  }
+
+  /**
+   * Resolves to the checkpoints that were committed, which excludes those of tasks that were lost
+   * first. Rejects with an error that retrying cannot fix.
+   */
+  async commit(checkpoints: readonly PendingCheckpoint[]): Promise<CommittedCheckpoint[]> {
+    const { app, logger, signal } = this.#context;
+    const { producer, deadLetterTopic, onOutcomeLost } = this.#options;
+    // Finding the refused record costs a callback for each record, so only a retry does it.
+    let tracesRecords = false;
+    for (let attempt = 1; ; attempt++) {
+      const pending = checkpoints.filter(({ task }) => task.isOwned);
+      if (pending.length === 0 || signal.aborted) return [];
+      const writer = new CheckpointWriter(this.#context, { deadLetterTopic, tracesRecords });
+      try {
+        const committed = await this.#attempt(pending, writer);
+        if (committed !== null) return committed;
+      } catch (error) {
+        if (signal.aborted) return [];
+        const cause = causeOf(error);
+        if (cause instanceof ProducerFencedError) throw fencedError(producer, cause);
+        if (error instanceof TransactionOutcomeUnknownError) {
+          logger?.warn({ app, err: error }, "Restarting all tasks after a commit with no outcome");
+          onOutcomeLost();
+          return [];
+        }
+        if (isPermanent(error) && pending.every(({ task }) => task.isOwned)) {
+          if (tracesRecords) throw refusedError(cause, writer.refused);
+          tracesRecords = true;
+        }
+        logger?.warn({ app, attempt, err: error }, "Retrying a transaction of a streams app");
+      }
+      await backOff(this.#context, attempt);
+    }
+  }
+
+  /** Returns null if a task was lost before the commit. The transaction is then aborted. */
+  async #attempt(
+    pending: readonly PendingCheckpoint[],
+    writer: CheckpointWriter,
+  ): Promise<CommittedCheckpoint[] | null> {
+    const { producer, consumer, address: metadata } = this.#options;
+    const isOwned = (): boolean => pending.every(({ task }) => task.isOwned);
+    await using tx = await producer.transaction();
+    // The consumer would accept the offsets of a closed task whose partitions have come back.
+    if (!isOwned()) return null;
+    const offsets = pending.flatMap(({ task: { partition }, checkpoint }) =>
+      Array.from(checkpoint.offsets, ([topic, offset]) => ({ topic, partition, offset, metadata })),
+    );
+    // If this fails, so does the commit. The offsets carry the member epoch, which fences a zombie.
+    void tx.sendOffsets(consumer, offsets);
+    const committed: CommittedCheckpoint[] = [];
+    for (const each of pending) {
+      committed.push({ ...each, changelogEnds: await writer.write(tx, each) });
+    }
+    if (!isOwned()) return null;
+    await this.#commitUntilKnown(tx);
+    return committed;
+  }
+
+  async #commitUntilKnown(tx: Transaction): Promise<void> {
+    for (let attempt = 1; ; attempt++) {
+      try {
+        return await tx.commit();
+      } catch (error) {
+        const mayBecomeKnown = error instanceof TransactionOutcomeUnknownError && error.retriable;
+        if (!mayBecomeKnown || this.#context.signal.aborted) throw error;
+      }
+      await backOff(this.#context, attempt);
+    }
+  }
+}
+
+/** Whether another transaction with the same content would fail too. */
+function isPermanent(error: unknown): boolean {
+  if (error instanceof TransactionAbortedError) return !error.retriable;
+  return !(error instanceof SordiniError) || !error.retriable || isMissingTopic(error);
+}

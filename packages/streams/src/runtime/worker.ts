@@ -1,0 +1,152 @@
+import type { Admin, ClientApi, Consumer, TransactionalProducer } from "@sordini/client";
+import type { TaskStores } from "../contracts/local-state.ts";
+import type { Subtopology } from "../contracts/plan.ts";
+import type { RecordCounts, StartOptions } from "../types/app.ts";
+import { Committer } from "./committer.ts";
+import { type InstanceContext, repeat, within } from "./context.ts";
+import { topicNameOf } from "./failures.ts";
+import { InputLoop } from "./input-loop.ts";
+import { commitIntervalMsDefault, fetchBytes, idleTickMs } from "./limits.ts";
+import { RepartitionTrimmer } from "./repartition-trimmer.ts";
+import { Scheduler } from "./scheduler.ts";
+import { TaskManager } from "./task-manager.ts";
+import { TopicWatcher } from "./topic-watcher.ts";
+import { Transactions } from "./transactions.ts";
+
+type Settings = "deadLetter" | "idleMs" | "from" | "commitIntervalMs" | "producer";
+
+export interface WorkerOptions extends Pick<StartOptions, Settings> {
+  readonly client: ClientApi;
+  readonly partitionCounts: ReadonlyMap<Subtopology, number>;
+  readonly state: TaskStores;
+  readonly instanceId: string;
+  /** The address at which the instance serves queries. */
+  readonly address: string;
+}
+
+/**
+ * Wires the parts that process records, around one group member and one transactional producer.
+ *
+ *     InputLoop -> ActiveTask <- Scheduler -> Committer -> Transactions
+ *                      ^
+ *                 TaskManager
+ */
+export class Worker {
+  readonly tasks: TaskManager;
+  readonly #context: InstanceContext;
+  readonly #options: WorkerOptions;
+  readonly #producer: TransactionalProducer;
+  readonly #consumer: Consumer;
+  readonly #admin: Admin;
+  readonly #transactions: Transactions;
+  readonly #committer: Committer;
+  readonly #scheduler: Scheduler;
+  readonly #topics: TopicWatcher;
+  readonly #trimmer: RepartitionTrimmer;
+  readonly #input: InputLoop;
+
+  constructor(context: InstanceContext, options: WorkerOptions) {
+    const { client, partitionCounts, deadLetter } = options;
+    const subtopologies = [...partitionCounts.keys()];
+    const sources = subtopologies.flatMap((each) => each.sources);
+    const stores = subtopologies.flatMap((each) => each.stores);
+    const transactionalId = `${context.app}-${options.instanceId}`;
+    this.#context = context;
+    this.#options = options;
+    this.#producer = client.producer({ ...options.producer, transactionalId });
+    this.#consumer = this.#newConsumer();
+    this.#admin = client.admin();
+    const consumer = this.#consumer;
+    this.#topics = new TopicWatcher(context, this.#admin, [
+      ...sources.map(({ topicName }) => topicName),
+      ...stores.map(({ changelogTopic }) => changelogTopic),
+    ]);
+    this.#trimmer = new RepartitionTrimmer(context, this.#admin);
+    this.#transactions = new Transactions(context, {
+      producer: this.#producer,
+      consumer,
+      deadLetterTopic: deadLetter === undefined ? null : topicNameOf(deadLetter),
+      address: options.address,
+      onOutcomeLost: () => this.#input.rejoin(),
+    });
+    this.#committer = new Committer(context, {
+      transactions: this.#transactions,
+      commitIntervalMs: options.commitIntervalMs ?? commitIntervalMsDefault,
+      onTaken: () => this.#scheduler.resume(),
+      onCommitted: (task) => this.#trimmer.onCommitted(task),
+    });
+    const scheduler = new Scheduler(context, this.#committer);
+    this.#scheduler = scheduler;
+    this.tasks = new TaskManager(context, {
+      partitionCounts,
+      consumer,
+      stores: options.state,
+      topics: this.#topics,
+      scheduler,
+      committer: this.#committer,
+      from: options.from ?? "earliest",
+      hasDeadLetterTopic: deadLetter !== undefined,
+    });
+    this.#input = new InputLoop(context, { sources, consumer, tasks: this.tasks, scheduler });
+    context.signal.addEventListener("abort", () => {
+      this.tasks.drain();
+      this.tasks.closeAll();
+    });
+  }
+
+  get counts(): RecordCounts {
+    return this.#committer.counts;
+  }
+
+  /** Resolves once the member has joined its group, or the instance has failed. */
+  async start(): Promise<void> {
+    await Promise.all([this.#transactions.fencePredecessor(), this.#topics.start()]);
+    this.#trimmer.start();
+    const { idleMs } = this.#options;
+    if (idleMs !== undefined) {
+      const tickMs = Math.max(idleTickMs.min, Math.min(idleMs, idleTickMs.max));
+      repeat(this.#context, tickMs, () => this.#advanceIdleTasks(idleMs));
+    }
+    await this.#input.start();
+  }
+
+  /** Stops processing, and commits what has been processed. */
+  async drain(timeoutMs: number): Promise<void> {
+    const { app, timers, logger } = this.#context;
+    this.tasks.drain();
+    if (await within(timers, this.#committer.flush(), timeoutMs)) return;
+    logger?.warn({ app, timeoutMs }, "Closing a streams app without its last commit");
+  }
+
+  /** Leaves the group and aborts an open transaction. The context's signal must be aborted. */
+  async close(timeoutMs: number): Promise<void> {
+    await Promise.all([
+      this.#consumer.close({ timeoutMs }),
+      this.#producer.close({ timeoutMs }),
+      this.#admin[Symbol.asyncDispose](),
+    ]);
+    await this.#committer.settled();
+  }
+
+  #newConsumer(): Consumer {
+    const { client, state } = this.#options;
+    return client.consumer({
+      group: this.#context.app,
+      assignor: "copartitioned",
+      preferredPartitions: () => state.warmPartitions(),
+      autoCommitMs: false,
+      from: "earliest",
+      outOfRange: (missing) => this.#input.onOutOfRange(missing),
+      fetchBytes,
+      onAssigned: (partitions) => this.tasks.onAssigned(partitions),
+      onRevoked: (partitions) => this.tasks.onRevoked(partitions),
+      onLost: (partitions) => this.tasks.onLost(partitions),
+    });
+  }
+
+  #advanceIdleTasks(idleMs: number): void {
+    for (const task of this.tasks.running) {
+      if (task.advanceIfIdle(idleMs)) this.#scheduler.wake(task);
+    }
+  }
+}

@@ -1,0 +1,32 @@
+import { randomBytes } from "node:crypto";
+import type { ClientApi } from "@sordini/client";
+import type { Plan } from "./contracts/plan.ts";
+import { startQueryService } from "./queries/service.ts";
+import { startInstance } from "./runtime/instance.ts";
+import { checkStartArguments, guardedLogger } from "./runtime/options.ts";
+import { openStateDirectory } from "./stores/state-directory.ts";
+import { systemClock, systemRng, systemTimers } from "./system.ts";
+import type { App, StartOptions } from "./types/app.ts";
+
+/** Implements `Topology.start`: it gives an instance the real clock, disk and network. */
+export async function startApp(
+  plan: Plan,
+  client: ClientApi,
+  options: StartOptions,
+): Promise<App<unknown>> {
+  checkStartArguments(client, options);
+  const { stateDir, cacheBytes, queries: listener, ...settings } = options;
+  const logger = options.logger && guardedLogger(options.logger);
+  const stores = await openStateDirectory({ stateDir, app: plan.name, cacheBytes, logger });
+  return startInstance(plan, {
+    ...settings,
+    ...(logger && { logger }),
+    client,
+    clock: systemClock,
+    timers: systemTimers,
+    rng: systemRng,
+    stores,
+    newSecret: () => randomBytes(32).toString("base64url"),
+    startQueries: (source) => startQueryService({ ...source, client, plan, listener }),
+  });
+}

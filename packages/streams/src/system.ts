@@ -1,0 +1,19 @@
+import { type Clock, type Rng, type Timers, withLongWaits } from "@sordini/base";
+
+export const systemClock: Clock = {
+  monotonicMs: () => performance.now(),
+  wallMs: () => Date.now(),
+};
+
+export const systemTimers: Timers = withLongWaits({
+  after: (delayMs, callback) => {
+    const timer = setTimeout(callback, delayMs);
+    return { cancel: () => clearTimeout(timer) };
+  },
+  soon: (callback) => {
+    setImmediate(callback);
+  },
+});
+
+/** Only adds jitter to retries, so it need not be unpredictable. */
+export const systemRng: Rng = { uint32: () => Math.floor(Math.random() * 2 ** 32) };
