@@ -164,6 +164,16 @@ describe("an invalid topology is refused", () => {
     ["must be a stream or a table", (s) => s.stream(a).join(wrong, same)],
     ["needs the options", (s) => s.stream(a).join(s.stream(b), same, wrong)],
     ["withinMs", (s) => s.stream(a).join(s.stream(b), same, { ...within, withinMs: -1 })],
+    [
+      "both before and after a mapAsync",
+      (s) => {
+        const table = s.table(a);
+        table
+          .changes()
+          .mapAsync(async () => 1)
+          .join(table, same);
+      },
+    ],
     ["concurrency", (s) => s.stream(a).mapAsync(async () => 1, { concurrency: 0 })],
     ["result of tumbling", (s) => s.stream(a).window(wrong)],
     ["sizeMs", () => tumbling({ sizeMs: 0.5, graceMs: 0 })],

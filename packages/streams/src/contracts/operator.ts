@@ -26,6 +26,11 @@ export interface Operator {
  */
 export interface Schedule {
   readonly delayMs: number;
+  /**
+   * Deletes the other state that belongs to a due entry, and returns the entry for `onDue`. Unlike
+   * `onDue`, it is not undone if the entry becomes a dead letter, so it must not call user code.
+   */
+  readonly take?: ((entry: ScheduledEntry) => ScheduledEntry) | undefined;
   onDue(entry: ScheduledEntry): void;
 }
 

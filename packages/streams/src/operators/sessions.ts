@@ -42,8 +42,12 @@ export class SessionOperator implements Operator {
     this.#aggregation = aggregation;
     this.#store = context.store(aggregation.definition.name);
     const { gapMs, graceMs } = aggregation.windows;
-    // A session can still grow when the time equals its end plus the gap and the grace period.
-    this.schedule = { delayMs: gapMs + graceMs + 1, onDue: (entry) => this.#close(entry) };
+    this.schedule = {
+      // A session can still grow when the time equals its end plus the gap and the grace period.
+      delayMs: gapMs + graceMs + 1,
+      take: (entry) => this.#take(entry),
+      onDue: (entry) => this.#close(entry),
+    };
   }
 
   process(message: Message): void {
@@ -89,14 +93,17 @@ export class SessionOperator implements Operator {
     return checkedResult(add(aggregate, value, key), "add");
   }
 
-  #close({ atMs, id }: ScheduledEntry): void {
-    const { keys, values } = this.#aggregation;
-    const sessions = parseSessions(this.#store.get(stateKey(id)));
-    const closed = sessions.find((session) => session.endMs === atMs);
-    assert(closed !== undefined, "a scheduled key must have its session");
-    // Earlier sessions are only left if their results have become dead letters.
-    const open = sessions.filter((session) => session.endMs > atMs);
+  /** Moves the session that has closed from its key's entry into the scheduled entry. */
+  #take({ atMs, id }: ScheduledEntry): ScheduledEntry {
+    const [closed, ...open] = parseSessions(this.#store.get(stateKey(id)));
+    assert(closed?.endMs === atMs, "the sessions of a key must close in order");
     this.#save(id, open);
+    return { atMs, id, value: formatSession(closed) };
+  }
+
+  #close({ id, value }: ScheduledEntry): void {
+    const { keys, values } = this.#aggregation;
+    const closed = parseSession(value);
     const update = updateOf(keys.decode(id), values.decode(closed.text), closed);
     const result: WindowMessage = { ...update, isFinal: true };
     this.#context.emit(result);

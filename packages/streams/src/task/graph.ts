@@ -25,6 +25,7 @@ export interface NodeSchedule {
   readonly store: string;
   readonly stage: number;
   readonly delayMs: number;
+  readonly take: Schedule["take"];
   readonly onDue: (entry: ScheduledEntry) => void;
 }
 
@@ -49,7 +50,8 @@ export function buildGraph(nodes: readonly PlanNode[], options: GraphOptions): G
     const { schedule } = operator;
     if (node.kind === "operator" && node.store !== null && schedule !== undefined) {
       const onDue = guardSchedule(schedule, node.label, executor);
-      schedules.unshift({ store: node.store, stage, delayMs: schedule.delayMs, onDue });
+      const { delayMs, take } = schedule;
+      schedules.unshift({ store: node.store, stage, delayMs, take, onDue });
     }
     for (const [position, input] of [...node.inputs.entries()].reverse()) {
       const receiver = guardInput(operator, { label: node.label, position }, executor);

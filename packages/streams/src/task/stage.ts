@@ -1,5 +1,5 @@
 import { Fifo } from "@sordini/base";
-import type { ScheduledEntry } from "../contracts/operator.ts";
+import type { Schedule, ScheduledEntry } from "../contracts/operator.ts";
 import type { SourceNode } from "../contracts/plan.ts";
 import type { BufferedStore } from "./buffered-store.ts";
 import type { DueEntries, DueEntry } from "./due-entries.ts";
@@ -12,6 +12,7 @@ export interface ScheduledStore {
   readonly name: string;
   readonly store: BufferedStore;
   readonly entries: DueEntries;
+  readonly take: Schedule["take"];
   readonly onDue: (entry: ScheduledEntry) => void;
 }
 
@@ -71,12 +72,17 @@ export class Stage {
     return this.#options.feed.runNext();
   }
 
-  #expire({ name, store, onDue }: ScheduledStore, entry: DueEntry): Job {
+  #expire({ name, store, take, onDue }: ScheduledStore, entry: DueEntry): Job {
     const { executor } = this.#options;
     const job = new Job({ kind: "entry", store: name, key: entry.key, value: entry.value });
+    let taken: ScheduledEntry = entry;
+    const remove = (key: string): void => {
+      store.delete(key);
+      if (take !== undefined) taken = take(entry);
+    };
     // The deletion is a step of its own, so that an entry that fails does not come due again.
-    executor.run(job, (key) => store.delete(key), entry.key);
-    executor.run(job, onDue, entry);
+    executor.run(job, remove, entry.key);
+    executor.run(job, onDue, taken);
     return job;
   }
 }

@@ -173,7 +173,7 @@ class StagedTask implements Task {
     this.#stages.push(new Stage({ executor, schedules: schedulesOf(0), feed, outlet }));
   }
 
-  #schedule({ store: name, delayMs, onDue }: NodeSchedule): ScheduledStore {
+  #schedule({ store: name, delayMs, take, onDue }: NodeSchedule): ScheduledStore {
     const store = required(this.#stores, name);
     const entries = new DueEntries(store, {
       delayMs,
@@ -184,7 +184,7 @@ class StagedTask implements Task {
         this.#onReady();
       },
     });
-    return { name, store, entries, onDue };
+    return { name, store, entries, take, onDue };
   }
 }
 

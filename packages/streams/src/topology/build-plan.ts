@@ -1,6 +1,7 @@
 import type { Topic } from "@sordini/client";
 import type { Plan, QueryableTable } from "../contracts/plan.ts";
 import { formatValue } from "../operators/checks.ts";
+import { checkStages } from "../task/stages.ts";
 import type { Sources } from "../types/topology.ts";
 import { Graph } from "./graph.ts";
 import { type AnySourceOptions, SourceBuilder } from "./sources.ts";
@@ -29,7 +30,9 @@ export function buildPlan(name: string, define: (sources: Sources) => unknown): 
   graph.seal();
   const tables = queryableTablesOf(graph, result);
   checkTopics(graph);
-  return { name, subtopologies: splitIntoSubtopologies(graph, builder.finish()), tables };
+  const subtopologies = splitIntoSubtopologies(graph, builder.finish());
+  for (const subtopology of subtopologies) checkStages(subtopology);
+  return { name, subtopologies, tables };
 }
 
 function queryableTablesOf(graph: Graph, result: unknown): Map<string, QueryableTable> {

@@ -31,8 +31,7 @@ export type SinkFor<T extends Topic, K, V> = [K] extends [SentKey<T> | null]
     : { readonly value: { readonly serialize: (value: Exclude<V, null>) => unknown } }
   : { readonly key: { readonly serialize: (key: Exclude<K, null>) => unknown } };
 
-/** A stream whose keys have the type `K`, apart from null. */
-export type StreamWithKey<K, V> = Stream<NonNullable<K>, V> | Stream<NonNullable<K> | null, V>;
+declare const keyType: unique symbol;
 
 /**
  * An unbounded sequence of records. To branch, use a stream twice.
@@ -43,7 +42,9 @@ export type StreamWithKey<K, V> = Stream<NonNullable<K>, V> | Stream<NonNullable
  * A `name` identifies an operator's state and its internal topic, so it must stay the same across
  * deployments. It consists of ASCII letters, digits, ".", "_" and "-".
  */
-export interface Stream<in out K, V, out M extends Meta = Meta> {
+export interface Stream<K, V, M extends Meta = Meta> {
+  /** Only the compiler sees this property. It makes both sides of a join agree on the key. */
+  readonly [keyType]?: (key: NonNullable<K>) => NonNullable<K>;
   /** Replaces each value. The key and the event time stay the same. */
   map<R>(mapper: Callback<K, V, M, R>): Stream<K, R, M>;
   /** Keeps the records whose value has a narrower type. */
@@ -118,7 +119,7 @@ export interface Stream<in out K, V, out M extends Meta = Meta> {
    * has the larger of their event times.
    */
   join<T, R>(
-    other: StreamWithKey<K, T>,
+    other: Stream<K | null, T>,
     joiner: (value: NonNullable<V>, other: NonNullable<T>, key: NonNullable<K>) => R,
     options: JoinOptions<NonNullable<V>, NonNullable<T>>,
   ): Stream<NonNullable<K>, R>;
@@ -132,7 +133,7 @@ export interface Stream<in out K, V, out M extends Meta = Meta> {
    * buffer. That happens at once if its key is null, or if its window has already closed.
    */
   leftJoin<T, R>(
-    other: StreamWithKey<K, T>,
+    other: Stream<K | null, T>,
     joiner: (value: NonNullable<V>, other: NonNullable<T> | null, key: K) => R,
     options: JoinOptions<NonNullable<V>, NonNullable<T>>,
   ): Stream<K, R>;
@@ -181,7 +182,9 @@ export interface JoinWindow {
  * The latest value of each key. `map`, `filter` and joins store nothing: their callbacks run again
  * for each lookup and query, so they must be pure and synchronous.
  */
-export interface Table<in out K, V> {
+export interface Table<K, V> {
+  /** Only the compiler sees this property. It makes both sides of a join agree on the key. */
+  readonly [keyType]?: (key: K) => K;
   /** Replaces each value. A null result removes the key. */
   map<R extends Defined>(mapper: (value: V, key: K) => R | null): Table<K, R>;
   /** Keeps the keys whose value has a narrower type. */
@@ -260,7 +263,7 @@ export interface SessionStream<K, V> {
 }
 
 /** The aggregate of each key in each open window. */
-export interface WindowedTable<in out K, V> {
+export interface WindowedTable<K, V> {
   /**
    * Returns every update. A null value means that `add` has deleted the aggregate, or that a longer
    * session replaces this one. Closing a window is not an update.
