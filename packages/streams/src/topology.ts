@@ -1,7 +1,9 @@
+import type { ClientApi } from "@sordini/client";
 import { buildPlan } from "./topology/build-plan.ts";
 import { describePlan } from "./topology/describe.ts";
 import { withPlan } from "./topology/plans.ts";
-import type { App } from "./types/app.ts";
+import type { App, View, ViewOptions } from "./types/app.ts";
+import type { ReaderOf } from "./types/queries.ts";
 import type { Sources, Topology, TopologyResult } from "./types/topology.ts";
 
 /**
@@ -14,15 +16,23 @@ import type { Sources, Topology, TopologyResult } from "./types/topology.ts";
 export function topology<Tables extends TopologyResult<Tables> = void>(
   name: string,
   define: (sources: Sources) => Tables,
-): Omit<Topology<Tables>, "view"> {
+): Topology<Tables> {
   const plan = buildPlan(name, define);
-  const definition: Omit<Topology<Tables>, "view"> = {
+  const definition: Topology<Tables> = {
     name,
     describe: () => describePlan(plan),
     async start(client, options) {
       // The import is dynamic, so that the test driver never loads `level` or the runtime.
       const { startApp } = await import("./start.ts");
       return (await startApp(plan, client, options)) as App<Tables>;
+    },
+    async view<Name extends keyof Tables & string>(
+      client: ClientApi,
+      table: Name,
+      options: ViewOptions = {},
+    ) {
+      const { openView } = await import("./view.ts");
+      return (await openView(plan, client, { table, options })) as View<ReaderOf<Tables[Name]>>;
     },
   };
   return withPlan(definition, plan);

@@ -13,6 +13,8 @@ export interface LocalStateOptions {
   readonly partitionCounts: ReadonlyMap<Subtopology, number>;
   /** Whether to follow the changelogs of all store partitions that are not acquired. */
   readonly standby?: boolean | undefined;
+  /** A copy that lags by this many offsets is nearly current (`acceptable.recovery.lag`). */
+  readonly acceptableLag?: number | undefined;
   /** How long a changelog may be unknown to the brokers before it counts as deleted. */
   readonly topicTimeoutMs?: number | undefined;
   readonly onRestore?: ((progress: RestoreProgress) => void) | undefined;

@@ -8,6 +8,7 @@ import { Changelogs } from "./changelogs.ts";
 import { cleanupDelayMs, StoreReplica } from "./store-replica.ts";
 
 const topicTimeoutMsDefault = 30_000;
+const acceptableLagDefault = 10_000;
 
 /** The local copies of an app's stores, which it restores, follows and deletes when unused. */
 export class LocalState implements TaskStores {
@@ -24,7 +25,8 @@ export class LocalState implements TaskStores {
     const onError = (error: unknown): void => this.#fail(error);
     const reader = new ChangelogReader({ client, timers, onError });
     const changelogs = new Changelogs({ ...options, admin: client.admin(), topicTimeoutMs });
-    const context = { ...options, reader, changelogs, onError };
+    const acceptableLag = options.acceptableLag ?? acceptableLagDefault;
+    const context = { ...options, acceptableLag, reader, changelogs, onError };
     this.#options = options;
     this.#reader = reader;
     for (const [{ stores }, partitionCount] of partitionCounts) {

@@ -12,6 +12,7 @@ import { checkStamp } from "./stamps.ts";
 import { abortable } from "./waiting.ts";
 
 export interface ReplicaContext extends LocalStateOptions {
+  readonly acceptableLag: number;
   readonly changelogs: Changelogs;
   readonly reader: ChangelogReader;
 }
@@ -32,8 +33,6 @@ interface Lease {
 export const cleanupDelayMs = 3_600_000;
 const checkIntervalMs = 30_000;
 const recheckDelayMs = 100;
-/** A copy that lags by no more offsets than this is nearly current (`acceptable.recovery.lag`). */
-const acceptableLag = 10_000;
 /** With a shorter `delete.retention.ms`, a long restore would start again forever. */
 const readingRetentionMsMin = 3_600_000;
 
@@ -68,7 +67,7 @@ export class StoreReplica implements Follower {
     const { stamp } = this.writer;
     if (stamp === null) return false;
     const endOffset = this.#checked?.endOffset ?? 0;
-    return endOffset - stamp.nextOffset <= Math.max(acceptableLag, endOffset / 10);
+    return endOffset - stamp.nextOffset <= Math.max(this.#context.acceptableLag, endOffset / 10);
   }
 
   /** Opens the copy, and starts to check it and, on a standby, to follow its changelog. */
@@ -208,7 +207,7 @@ export class StoreReplica implements Follower {
     if (!lease?.restore) return this.#context.standby ? "background" : null;
     if (this.#isRestored) return lease.user === "view" ? "normal" : null;
     const { startOffset, endOffset } = lease.restore.range;
-    return endOffset - startOffset > acceptableLag ? "urgent" : "normal";
+    return endOffset - startOffset > this.#context.acceptableLag ? "urgent" : "normal";
   }
 
   #scheduleCheck(delayMs: number): void {

@@ -1,7 +1,7 @@
 import { nearestNames, quoted } from "@sordini/base";
 import type { ClientLogger, LogMethod } from "@sordini/client";
 import { StreamsError } from "../errors.ts";
-import type { StartOptions } from "../types/app.ts";
+import type { StartOptions, ViewOptions } from "../types/app.ts";
 
 interface Rule {
   /** Completes the sentence "The option must be ...". */
@@ -49,6 +49,14 @@ const startRules: Readonly<Record<keyof StartOptions, Rule>> = {
   },
 };
 
+const viewRules: Readonly<Record<keyof ViewOptions, Rule>> = {
+  stateDir: startRules.stateDir,
+  cacheBytes: startRules.cacheBytes,
+  signal: { expected: "an AbortSignal", accepts: (value) => value instanceof AbortSignal },
+  onRestore: startRules.onRestore,
+  logger: startRules.logger,
+};
+
 /** Throws INVALID_OPTION for an option that is missing, unknown or invalid. */
 export function checkStartArguments(client: unknown, options: StartOptions): void {
   if (!isObject(client) || typeof client.consumer !== "function") {
@@ -58,6 +66,14 @@ export function checkStartArguments(client: unknown, options: StartOptions): voi
     throw invalid('stateDir is required. Example: start(client, { stateDir: "state" })');
   }
   checkFields(options, startRules, "");
+}
+
+export function checkViewArguments(client: unknown, options: ViewOptions): void {
+  if (!isObject(client) || typeof client.consumer !== "function") {
+    throw invalid('view takes a Client first. Example: view(client, "counts")');
+  }
+  if (!isObject(options)) throw invalid(`The options must be an object, got ${show(options)}`);
+  checkFields(options, viewRules, "");
 }
 
 export function checkCloseOptions(options: unknown): void {

@@ -25,7 +25,8 @@ export interface StateDirectoryOptions {
 }
 
 const cacheBytesDefault = 64 << 20;
-const writeBufferBytes = 4 << 20;
+/** A large memtable saves compaction work, but an app with many stores cannot afford one each. */
+const memtables = { largeBytes: 4 << 20, largeCountMax: 16, smallBytes: 1 << 20 };
 
 /**
  * Creates and locks `<stateDir>/<app>`, which only the current user may access. Rejects with
@@ -90,8 +91,10 @@ class StateDirectory implements StoreProvider {
 
   open(target: StorePartition): Promise<StoreCopy> {
     const path = this.#pathOf(target);
-    const open = () => LevelCopy.open({ path, cache: this.#cache, writeBufferBytes });
     return this.#run(async () => {
+      const isLarge = this.#copies.size < memtables.largeCountMax;
+      const writeBufferBytes = isLarge ? memtables.largeBytes : memtables.smallBytes;
+      const open = () => LevelCopy.open({ path, cache: this.#cache, writeBufferBytes });
       const copy = await open().catch(async (error: unknown) => {
         if (!isCorruption(error)) throw error;
         await this.#quarantine(target, reasonOf(error));

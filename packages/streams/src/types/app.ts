@@ -97,9 +97,17 @@ export interface App<Tables> extends AsyncDisposable {
 export interface ViewOptions {
   /** A directory for the copy, so that it may exceed memory and resumes after a restart. */
   readonly stateDir?: string;
+  /** The memory for recently read entries of a copy in `stateDir`. Default: 64 MiB. */
+  readonly cacheBytes?: number;
+  /** Aborts the wait for the copy to catch up. It has no effect on a view that is open. */
+  readonly signal?: AbortSignal;
   readonly onRestore?: (progress: RestoreProgress) => void;
   readonly logger?: ClientLogger;
 }
 
-/** A local, read-only copy of a table that follows its changelogs. */
+/**
+ * A local, read-only copy of a table that follows its changelogs. It holds only committed data, but
+ * may show part of a transaction before the rest, and lags while brokers are unreachable. After an
+ * error that it cannot recover from, such as a reset of the app, every read rejects with it.
+ */
 export type View<Reader> = Reader & AsyncDisposable & { close(): Promise<void> };

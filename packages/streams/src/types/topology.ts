@@ -74,7 +74,14 @@ export interface TopologyDefinition<Tables> {
 export interface Topology<Tables> extends TopologyDefinition<Tables> {
   /** Creates the internal topics, starts an instance and resolves once it has joined the group. */
   start(client: ClientApi, options: StartOptions): Promise<App<Tables>>;
-  /** Resolves to a local copy of one table once the copy has caught up. */
+  /**
+   * Resolves to a local copy of one table once the copy has caught up. It joins no group, and needs
+   * only Read on the table's changelogs. Rejects with MISSING_TOPIC if the app has never run.
+   *
+   * With Read on `<app>-metadata`, which also allows queries of all tables, it rejects with
+   * TOPOLOGY_CHANGED if the app's topology differs. With DescribeConfigs on the changelogs, it uses
+   * their `delete.retention.ms` to decide whether a stored copy is too old, instead of one day.
+   */
   view<Name extends keyof Tables & string>(
     client: ClientApi,
     table: Name,

@@ -191,6 +191,31 @@ test(
 );
 
 test(
+  "a copy that lags far behind is not warm, and its restore comes before the standbys",
+  withChangelog(async (f) => {
+    await f.commit({ a: "1", b: "2", c: "3", d: "4" });
+    await f.stores.open(target);
+    const stopped = await f.start({ acceptableLag: 3 });
+    await f.sleep(500);
+    expect(stopped.warmPartitions()).toEqual([]);
+    await stopped.close();
+
+    const { transaction } = await f.begin({ last: "1" });
+    const state = await f.start({ standby: true, acceptableLag: 3 });
+    const restoring = state.acquire(target, never);
+    await f.sleep(500);
+    await f.cluster.sdk.producer().send(changelog, { key: "b", value: "2", partition: 1 });
+    await f.sleep(500);
+    const standby = await f.stores.open({ ...target, partition: 1 });
+    expect(standby.get("b")).toBeUndefined();
+    await transaction.commit();
+    expect((await restoring).get("last")).toBe("1");
+    await f.cluster.until(() => standby.get("b") === "2");
+    expect(state.warmPartitions()).toHaveLength(2);
+  }),
+);
+
+test(
   "a standby and a task take turns writing a store, however quickly it changes hands",
   withChangelog(async (f) => {
     const copy = await f.stores.open(target);

@@ -1,0 +1,147 @@
+import type { ClientApi } from "@sordini/client";
+import { findTopics, recoverFrom } from "./admin/cluster.ts";
+import { listed } from "./admin/manifest.ts";
+import { describeApp } from "./admin/prepare.ts";
+import type { Plan, QueryableTable, Subtopology } from "./contracts/plan.ts";
+import type { CommittedStore, StateAccess, StorePartition } from "./contracts/store.ts";
+import { StreamsError } from "./errors.ts";
+import { MemoryStoreProvider } from "./memory/memory-provider.ts";
+import { LocalState } from "./restore/local-state.ts";
+import { checkViewArguments, guardedLogger } from "./runtime/options.ts";
+import { openStateDirectory } from "./stores/state-directory.ts";
+import { systemClock, systemTimers } from "./system.ts";
+import type { View, ViewOptions } from "./types/app.ts";
+
+/** This is shorter than for an instance, because a view serves stale reads in the meantime. */
+const topicTimeoutMs = 1_000;
+
+/** Implements `Topology.view`. */
+export async function openView(
+  plan: Plan,
+  client: ClientApi,
+  { table: name, options }: { readonly table: string; readonly options: ViewOptions },
+): Promise<View<object>> {
+  checkViewArguments(client, options);
+  const { stateDir, cacheBytes, onRestore, signal } = options;
+  const logger = options.logger && guardedLogger(options.logger);
+  const table = tableOf(plan, name);
+  const counts = await findPartitionCounts(plan, client, table);
+  // No app has an "@" in its name, so a view can share its stateDir with instances and other views.
+  const app = `${plan.name}@${encodeURIComponent(name)}`;
+  const stores =
+    stateDir === undefined
+      ? new MemoryStoreProvider(app)
+      : await openStateDirectory({ stateDir, app, cacheBytes, logger });
+  const access = new ViewAccess(counts);
+  const state = new LocalState({
+    client,
+    clock: systemClock,
+    timers: systemTimers,
+    stores,
+    partitionCounts: bySubtopology(plan, counts),
+    topicTimeoutMs,
+    logger,
+    onRestore,
+    onError: (error) => {
+      logger?.warn({ app: plan.name, table: name, err: error }, "A view has stopped");
+      access.fail(error);
+    },
+  });
+  const close = async (): Promise<void> => {
+    access.fail(new StreamsError("APP_CLOSED", "The view is closed"));
+    try {
+      await state.close();
+    } finally {
+      await stores.close();
+    }
+  };
+  try {
+    await state.start();
+    await access.load(state, signal ?? new AbortController().signal);
+  } catch (error) {
+    await close();
+    throw error;
+  }
+  return Object.assign(table.createReader(access), { close, [Symbol.asyncDispose]: close });
+}
+
+/** Reads the local copies until the view fails or is closed. */
+class ViewAccess implements StateAccess {
+  readonly #counts: ReadonlyMap<string, number>;
+  readonly #stores = new Map<string, CommittedStore[]>();
+  #failure: { readonly error: unknown } | null = null;
+
+  constructor(counts: ReadonlyMap<string, number>) {
+    this.#counts = counts;
+  }
+
+  async load(state: LocalState, signal: AbortSignal): Promise<void> {
+    const loading = [...this.#counts].map(async ([store, length]) => {
+      // Each restore gets its own signal, because Node warns about many listeners on one.
+      const follow = (partition: number) =>
+        state.follow({ store, partition }, AbortSignal.any([signal]));
+      this.#stores.set(store, await Promise.all(Array.from({ length }, (_, i) => follow(i))));
+    });
+    await Promise.all(loading);
+  }
+
+  fail(error: unknown): void {
+    this.#failure ??= { error };
+  }
+
+  partitionCountOf(store: string): number {
+    return this.#counts.get(store) as number;
+  }
+
+  readonly get: StateAccess["get"] = async (target, key) => this.#storeOf(target).get(key);
+
+  readonly scan: StateAccess["scan"] = async (target, range) => this.#storeOf(target).scan(range);
+
+  #storeOf({ store, partition }: StorePartition): CommittedStore {
+    if (this.#failure !== null) throw this.#failure.error;
+    return this.#stores.get(store)?.[partition] as CommittedStore;
+  }
+}
+
+function tableOf({ name, tables }: Plan, table: string): QueryableTable {
+  const found = tables.get(table);
+  if (found !== undefined) return found;
+  const advice =
+    tables.size === 0
+      ? "Return the table from the function that defines the topology."
+      : `Its tables are ${listed([...tables.keys()])}.`;
+  throw new StreamsError("INVALID_OPTION", `App "${name}" has no table "${table}". ${advice}`);
+}
+
+/** Returns the partition count of each of the table's stores. */
+async function findPartitionCounts(
+  plan: Plan,
+  client: ClientApi,
+  { stores }: QueryableTable,
+): Promise<Map<string, number>> {
+  // This compares the layouts with the app's. The metadata topic also holds the secret that allows
+  // queries of all tables, so a view must work without access to it.
+  await describeApp(client, plan).catch(recoverFrom("TOPIC_AUTHORIZATION_FAILED"));
+  const changelogs = stores.map(({ changelogTopic }) => changelogTopic);
+  const counts = await findTopics(client, changelogs);
+  return new Map(
+    stores.map(({ name, changelogTopic }) => {
+      const count = counts.get(changelogTopic);
+      if (count !== undefined) return [name, count];
+      throw new StreamsError(
+        "MISSING_TOPIC",
+        `The changelog "${changelogTopic}" does not exist, because app "${plan.name}" has never ` +
+          "run with this topology or was reset. Start an instance first.",
+      );
+    }),
+  );
+}
+
+function bySubtopology(plan: Plan, counts: ReadonlyMap<string, number>): Map<Subtopology, number> {
+  return new Map(
+    plan.subtopologies.map((subtopology) => {
+      const ofStores = subtopology.stores.map(({ name }) => counts.get(name) ?? 0);
+      return [subtopology, Math.max(0, ...ofStores)];
+    }),
+  );
+}
