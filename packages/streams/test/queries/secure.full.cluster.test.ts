@@ -1,0 +1,128 @@
+import { Client, type ClientApi, json, type NewAcl, string } from "@sordini/client";
+import { type Cluster, startCluster } from "@sordini/testing";
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
+import { describeApp } from "../../src/admin/prepare.ts";
+import { resetApp, topology } from "../../src/index.ts";
+import { startQueryService } from "../../src/queries/service.ts";
+import { planOf } from "../../src/topology/plans.ts";
+import { createTopics, runningTasks, stateDirectory, tenWords, until } from "../runtime/support.ts";
+
+type Permission = Omit<NewAcl, "principal">;
+
+const lines = { name: "lines", key: string, value: string } as const;
+const totals = { name: "totals", key: string, value: json<number>() } as const;
+const shop = topology("shop", ({ stream }) => {
+  const words = stream(lines)
+    .keyBy("by-word", (word) => word)
+    .count("words");
+  words.to(totals);
+  return { words };
+});
+
+const internal = { resourceType: "topic", resourceName: "shop-", patternType: "prefixed" } as const;
+const group = { resourceType: "group", resourceName: "shop" } as const;
+const repartition = { resourceType: "topic", resourceName: "shop-by-word-repartition" } as const;
+const readsMetadata = {
+  resourceType: "topic",
+  resourceName: "shop-metadata",
+  operation: "read",
+} as const;
+
+const instanceAcls: readonly Permission[] = [
+  { resourceType: "topic", resourceName: lines.name, operation: "read" },
+  { resourceType: "topic", resourceName: totals.name, operation: "write" },
+  { ...internal, operation: "create" },
+  { ...internal, operation: "read" },
+  { ...internal, operation: "write" },
+  { ...internal, operation: "describeConfigs" },
+  { ...repartition, operation: "delete" },
+  { ...group, operation: "read" },
+  { ...internal, resourceType: "transactionalId", operation: "write" },
+];
+
+const resetAcls: readonly Permission[] = [
+  readsMetadata,
+  { ...internal, operation: "delete" },
+  { ...group, operation: "delete" },
+];
+
+let cluster: Cluster;
+let root: Client;
+
+beforeAll(async () => {
+  cluster = await startCluster({
+    brokers: 1,
+    secure: true,
+    settings: { "offsets.topic.num.partitions": "1", "transaction.state.log.num.partitions": "1" },
+  });
+  root = new Client(cluster.clientOptions);
+  await createTopics(root, 4, [lines, totals]);
+});
+afterAll(async () => {
+  await root?.close();
+  await cluster?.close();
+});
+
+async function connectAs(name: string, acls: readonly Permission[]): Promise<Client> {
+  const user = await cluster.security.createUser(name, { acls });
+  const client = new Client(user.clientOptions);
+  onTestFinished(() => client.close());
+  return client;
+}
+
+test("instances with minimal ACLs query each other, and others need the secret", async () => {
+  const client = await connectAs("shop", instanceAcls);
+  const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn() };
+  const start = (through: ClientApi) => shop.start(through, { stateDir: stateDirectory(), logger });
+  await using first = await start(client);
+  await using second = await start(client);
+  await until(() => runningTasks(first) === 4 && runningTasks(second) === 4);
+  await using producer = root.producer();
+  await producer.sendMany(lines, tenWords(100));
+
+  const words = tenWords(10).map(({ value }) => value);
+  const countsAt = (app: typeof first) =>
+    Promise.all(words.map((word) => app.tables.words.get(word)));
+  await until(async () => (await countsAt(first)).every((count) => count === 10));
+  expect(await countsAt(second)).toEqual(words.map(() => 10));
+  const keys: string[] = [];
+  for await (const { key } of second.tables.words.entries()) keys.push(key);
+  expect(keys.sort()).toEqual(words);
+
+  // This principal can find the instances in the group's offsets, but cannot read the secret.
+  const outsider = await connectAs("outsider", [
+    ...instanceAcls,
+    { ...readsMetadata, permission: "deny" },
+  ]);
+  const denied = { code: "TOPIC_AUTHORIZATION_FAILED" };
+  await expect(start(outsider)).rejects.toMatchObject(denied);
+  await expect(describeApp(outsider, planOf(shop))).rejects.toMatchObject(denied);
+  const { partitionCounts, secret } = await describeApp(client, planOf(shop));
+  const queryWith = async (guess: string) => {
+    const service = await startQueryService({
+      client: outsider,
+      plan: planOf(shop),
+      partitionCounts,
+      secret: guess,
+      listener: { timeoutMs: 3_000 },
+      local: () => undefined,
+    });
+    onTestFinished(() => service.close());
+    return service.access.get({ store: "words", partition: 0 }, "absent");
+  };
+  await expect(queryWith("a guess")).rejects.toThrow("does not have the app's secret");
+  await expect(queryWith(secret)).resolves.toBeUndefined();
+
+  // A query waits while the tasks of a stopped instance move and are restored.
+  await first.close();
+  expect(await countsAt(second)).toEqual(words.map(() => 10));
+  const trimmed = { topic: repartition.resourceName, partition: 0, beforeOffset: 0 };
+  expect(await client.admin().deleteRecords([trimmed])).toMatchObject([{ error: null }]);
+  await second.close();
+  expect(logger.warn).not.toHaveBeenCalled();
+
+  await resetApp(await connectAs("operator", resetAcls), shop.name);
+  const names = (await root.admin().listTopics()).map(({ name }) => name);
+  expect(names.filter((name) => name.startsWith("shop-"))).toEqual([]);
+  expect(await root.admin().listGroupOffsets(shop.name)).toEqual([]);
+});
