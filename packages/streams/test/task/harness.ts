@@ -1,0 +1,74 @@
+import { utf8Encode } from "@sordini/base";
+import { string } from "@sordini/client";
+import type { Subtopology } from "../../src/contracts/plan.ts";
+import type { Checkpoint, Task, TaskOptions } from "../../src/contracts/task.ts";
+import { consumedRecord } from "../../src/driver/records.ts";
+import type { Sources } from "../../src/index.ts";
+import { MemoryStore } from "../../src/memory/memory-store.ts";
+import { createTask } from "../../src/task/task.ts";
+import { buildPlan } from "../../src/topology/build-plan.ts";
+
+export const text = (name: string) => ({ name, key: string, value: string }) as const;
+
+/** A record's key, value and timestamp. */
+export type Row = readonly [key: string, value: string | null, timestampMs?: number];
+
+/** One task of a topology without repartitions. All of its inputs start at their ends. */
+export class TaskHarness {
+  readonly task: Task;
+  readonly stores: ReadonlyMap<string, MemoryStore>;
+  readyCount = 0;
+  readonly #nextOffsets = new Map<string, number>();
+
+  constructor(define: (sources: Sources) => void, options: Partial<TaskOptions> = {}) {
+    const subtopology = buildPlan("test", define).subtopologies[0] as Subtopology;
+    this.stores = new Map(subtopology.stores.map(({ name }) => [name, new MemoryStore()]));
+    this.task = createTask({
+      subtopology,
+      partition: 0,
+      partitionCount: 1,
+      stores: this.stores,
+      offsets: new Map(subtopology.sources.map(({ topicName }) => [topicName, 0])),
+      hasDeadLetterTopic: false,
+      onReady: () => this.readyCount++,
+      ...options,
+    });
+    for (const { topicName } of subtopology.sources) this.task.setAtEnd(topicName, true);
+  }
+
+  /** Appends a batch of ten bytes for each record. */
+  append(topic: string, rows: readonly Row[]): void {
+    const first = this.#nextOffsets.get(topic) ?? 0;
+    const records = rows.map(([key, value, timestampMs = 0], index) => {
+      const content = { key: utf8Encode(key), value: value === null ? null : utf8Encode(value) };
+      const position = { topic, partition: 0, offset: first + index };
+      return consumedRecord(text(topic), { ...position, ...content, timestampMs, headers: [] });
+    });
+    const nextOffset = first + rows.length;
+    this.#nextOffsets.set(topic, nextOffset);
+    this.task.append(topic, Object.assign(records, { nextOffset, sizeBytes: 10 * rows.length }));
+  }
+
+  /** Runs the task until it is idle, or waits for something that only the test can do. */
+  async run(): Promise<string> {
+    for (;;) {
+      const result = this.task.run(Number.POSITIVE_INFINITY);
+      const { readyCount } = this;
+      await new Promise(setImmediate);
+      if (this.readyCount === readyCount) return result;
+    }
+  }
+
+  async commit(): Promise<Checkpoint> {
+    const checkpoint = this.task.checkpoint();
+    for (const [name, changes] of checkpoint.changes) {
+      await this.stores.get(name)?.apply(changes, 0);
+    }
+    checkpoint.release();
+    return checkpoint;
+  }
+}
+
+export function valuesOf({ outputs }: Checkpoint): unknown[] {
+  return outputs.map(({ record }) => record.value);
+}
