@@ -1,0 +1,47 @@
+// The recording has what Kafka Streams emitted for the first seeds and for the examples of the
+// differences, so that `npm test` needs no Java. It is JSON, compressed to a tenth of its size.
+
+import { createHash } from "node:crypto";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { brotliCompressSync, brotliDecompressSync } from "node:zlib";
+import { recordingsDirectory } from "../diff/recordings.ts";
+import type { Case, Runner, Trace } from "./cases.ts";
+
+/** The recording has the cases of the seeds from 1 to this number. */
+export const recordedCases = 200;
+
+const path = join(recordingsDirectory, "streams.json.br");
+
+/** Wraps a runner. `save` replaces the recording with all traces that `run` has returned. */
+export function startRecording(kafka: Runner): { readonly run: Runner; save(): void } {
+  const traces = new Map<string, Trace>();
+  return {
+    async run(testCase) {
+      const trace = await kafka(testCase);
+      traces.set(digestOf(testCase), trace);
+      return trace;
+    },
+    save() {
+      const sorted = [...traces].sort(([a], [b]) => (a < b ? -1 : 1));
+      writeFileSync(path, brotliCompressSync(JSON.stringify(sorted)));
+    },
+  };
+}
+
+/** Returns a runner that replays the recording, and rejects for a case that is not in it. */
+export function replayRecording(): Runner {
+  const json = brotliDecompressSync(readFileSync(path)).toString();
+  const traces = new Map(JSON.parse(json) as [string, Trace][]);
+  return async (testCase) => {
+    const trace = traces.get(digestOf(testCase));
+    if (trace !== undefined) return trace;
+    throw new Error(
+      "This case is not recorded, so an operator or the generator has changed. Run npm run compat:streams -- --record to see which.",
+    );
+  };
+}
+
+function digestOf(testCase: Case): string {
+  return createHash("sha256").update(JSON.stringify(testCase)).digest("base64url").slice(0, 12);
+}
