@@ -3,16 +3,14 @@
 //
 //   k<list>                 the list's header
 //   r<list>\0<number>       a record
-//   @<time><list>\0<number> the scheduled key that expires the record
+//   @<time><list>\0<number> the scheduled key that expires the record, at its time plus the span
 
-import { assert } from "@sordini/base";
 import { type Store, scheduledKey } from "../contracts/operator.ts";
+import { checkedTime } from "./checks.ts";
 import { stateKey } from "./codecs.ts";
 
 export interface BufferedRecord {
   readonly timeMs: number;
-  /** Whether a left join still owes a result for this record. */
-  readonly isUnmatched: boolean;
   /** The encoded value. */
   readonly text: string;
 }
@@ -31,18 +29,23 @@ const numberDigits = 12;
 /** Buffers the records of a join of two streams, and needs only point reads to search them. */
 export class JoinBuffer {
   readonly #store: Store;
+  readonly #spanMs: number;
 
-  constructor(store: Store) {
+  /** `spanMs` is the sum of the join's two bounds. */
+  constructor(store: Store, spanMs: number) {
     this.#store = store;
+    this.#spanMs = spanMs;
   }
 
-  add(list: string, record: BufferedRecord): void {
+  /** Returns the id of the new record. It begins with the name of the list. */
+  add(list: string, { timeMs, text }: BufferedRecord): string {
     const [number, count, timeMsMax] = this.#headerOf(list);
-    const { timeMs, isUnmatched, text } = record;
     const id = idOf(list, number);
-    this.#write({ id, timeMs, earlierTimeMsMax: timeMsMax, isUnmatched, text });
-    this.#store.put(scheduledKey(timeMs, id), String(number));
+    const endMs = checkedTime(timeMs + this.#spanMs, "The end of a join window");
+    this.#store.put(recordKey(id), `[${timeMs},${timeMsMax}]\n${text}`);
+    this.#store.put(scheduledKey(endMs, id), String(number));
     this.#writeHeader(list, [number + 1, count + 1, Math.max(timeMsMax, timeMs)]);
+    return id;
   }
 
   /** Returns the records with a time in `[fromMs, toMs]`, by time and then by arrival. */
@@ -60,20 +63,13 @@ export class JoinBuffer {
     return found.reverse().sort(byTime);
   }
 
-  markMatched(record: StoredRecord): void {
-    if (record.isUnmatched) this.#write({ ...record, isUnmatched: false });
-  }
-
   /** Removes the record whose scheduled key has come due. */
-  remove(id: string): { readonly list: string; readonly record: BufferedRecord } {
-    const record = this.#read(id);
-    assert(record !== undefined, "a scheduled key must have its buffered record");
-    const list = id.slice(0, -numberDigits - 1);
+  remove(id: string): void {
+    const list = listOf(id);
     const [nextNumber, count, timeMsMax] = this.#headerOf(list);
     this.#store.delete(recordKey(id));
     if (count === 1) this.#store.delete(stateKey(list));
     else this.#writeHeader(list, [nextNumber, count - 1, timeMsMax]);
-    return { list, record };
   }
 
   #headerOf(list: string): Header {
@@ -89,14 +85,13 @@ export class JoinBuffer {
     const entry = this.#store.get(recordKey(id));
     if (entry === undefined) return undefined;
     const lineEnd = entry.indexOf("\n");
-    const fields = JSON.parse(entry.slice(0, lineEnd)) as [number, number, boolean];
-    const [timeMs, earlierTimeMsMax, isUnmatched] = fields;
-    return { id, timeMs, earlierTimeMsMax, isUnmatched, text: entry.slice(lineEnd + 1) };
+    const [timeMs, earlierTimeMsMax] = JSON.parse(entry.slice(0, lineEnd)) as [number, number];
+    return { id, timeMs, earlierTimeMsMax, text: entry.slice(lineEnd + 1) };
   }
+}
 
-  #write({ id, timeMs, earlierTimeMsMax, isUnmatched, text }: StoredRecord): void {
-    this.#store.put(recordKey(id), `[${timeMs},${earlierTimeMsMax},${isUnmatched}]\n${text}`);
-  }
+export function listOf(id: string): string {
+  return id.slice(0, -numberDigits - 1);
 }
 
 /** Ids sort by list and then by number, so records of the same time expire in that order. */

@@ -1,14 +1,15 @@
-import type {
-  Message,
-  Operator,
-  OperatorContext,
-  Schedule,
-  ScheduledEntry,
-  Store,
+import {
+  type Message,
+  type Operator,
+  type OperatorContext,
+  type Schedule,
+  type ScheduledEntry,
+  type Store,
+  scheduledKey,
 } from "../contracts/operator.ts";
 import { dropsNullKey, dropsNullValue } from "./checks.ts";
-import type { Codec, KeyCodec } from "./codecs.ts";
-import { JoinBuffer } from "./join-buffer.ts";
+import { type Codec, decodeTimed, encodeTimed, type KeyCodec } from "./codecs.ts";
+import { JoinBuffer, listOf, type StoredRecord } from "./join-buffer.ts";
 import type { Joiner } from "./tables.ts";
 
 export interface StreamJoin {
@@ -28,6 +29,10 @@ export interface StreamJoin {
 const leftSide = "L";
 const rightSide = "R";
 
+// A left record without a partner also has a scheduled key at the end of its window, with a copy of
+// the record. The id of that key is this letter and the id of the record.
+const unmatched = "U";
+
 /** Joins a left stream (input 0) and a right stream (input 1) within a time window. */
 export class StreamJoinOperator implements Operator {
   readonly schedule: Schedule;
@@ -40,9 +45,9 @@ export class StreamJoinOperator implements Operator {
     this.#context = context;
     this.#join = join;
     this.#store = context.store(join.store);
-    this.#buffer = new JoinBuffer(this.#store);
-    const delayMs = join.beforeMs + join.afterMs + join.graceMs + 1;
-    this.schedule = { delayMs, onDue: (entry) => this.#expire(entry) };
+    this.#buffer = new JoinBuffer(this.#store, join.beforeMs + join.afterMs);
+    // The bounds are inclusive, so a window is still open at its end plus the grace period.
+    this.schedule = { delayMs: join.graceMs + 1, onDue: (entry) => this.#expire(entry) };
   }
 
   process(message: Message, input: number): void {
@@ -57,20 +62,17 @@ export class StreamJoinOperator implements Operator {
   }
 
   #processLeft(message: Message): void {
-    const { keys, leftValues, rightValues, beforeMs, afterMs, graceMs, joiner } = this.#join;
+    const { keys, leftValues, rightValues, beforeMs, afterMs, joiner } = this.#join;
     const { key, value } = message;
     const { timeMs } = message.meta;
     const encodedKey = keys.encode(key);
-    const range = { fromMs: timeMs - beforeMs, toMs: timeMs + afterMs };
-    const partners = this.#buffer.find(rightSide + encodedKey, range);
-    const isUnmatched = this.#join.isLeftJoin && partners.length === 0;
-    const hasClosed = range.toMs + graceMs < this.#store.timeMs;
-    if (this.#admits(timeMs)) {
-      const text = leftValues.encode(value);
-      const record = { timeMs, isUnmatched: isUnmatched && !hasClosed, text };
-      this.#buffer.add(leftSide + encodedKey, record);
+    const partners = this.#find(rightSide + encodedKey, timeMs - beforeMs, timeMs + afterMs);
+    const id = this.#add(leftSide + encodedKey, leftValues, message);
+    if (this.#join.isLeftJoin && partners.length === 0) {
+      const unmatchedKey = id === null ? null : this.#unmatchedKey({ id, timeMs });
+      if (unmatchedKey === null) this.#emitUnmatched(message);
+      else this.#store.put(unmatchedKey, encodeTimed(leftValues, timeMs, value));
     }
-    if (isUnmatched && hasClosed) this.#emitUnmatched(message);
     for (const partner of partners) {
       const result = joiner(value, rightValues.decode(partner.text), key);
       const meta = { timeMs: Math.max(timeMs, partner.timeMs) };
@@ -78,35 +80,57 @@ export class StreamJoinOperator implements Operator {
     }
   }
 
-  #processRight({ key, value, meta: { timeMs } }: Message): void {
+  #processRight(message: Message): void {
     const { keys, leftValues, rightValues, beforeMs, afterMs, joiner } = this.#join;
+    const { key, value } = message;
+    const { timeMs } = message.meta;
     const encodedKey = keys.encode(key);
-    if (this.#admits(timeMs)) {
-      const text = rightValues.encode(value);
-      this.#buffer.add(rightSide + encodedKey, { timeMs, isUnmatched: false, text });
-    }
-    const range = { fromMs: timeMs - afterMs, toMs: timeMs + beforeMs };
-    for (const partner of this.#buffer.find(leftSide + encodedKey, range)) {
-      this.#buffer.markMatched(partner);
+    this.#add(rightSide + encodedKey, rightValues, message);
+    for (const partner of this.#find(leftSide + encodedKey, timeMs - afterMs, timeMs + beforeMs)) {
+      if (this.#join.isLeftJoin) this.#markMatched(partner);
       const result = joiner(leftValues.decode(partner.text), value, key);
       const meta = { timeMs: Math.max(timeMs, partner.timeMs) };
       this.#context.emit({ key, value: result, meta });
     }
   }
 
-  /** Returns whether a record is recent enough to be buffered. Otherwise it is counted as late. */
-  #admits(timeMs: number): boolean {
-    if (timeMs + this.schedule.delayMs > this.#store.timeMs) return true;
-    this.#context.drop("late");
-    return false;
+  /** The time of the oldest record that has not expired. */
+  get #oldestMs(): number {
+    const { beforeMs, afterMs, graceMs } = this.#join;
+    return this.#store.timeMs - beforeMs - afterMs - graceMs;
   }
 
-  #expire({ id }: ScheduledEntry): void {
-    const { list, record } = this.#buffer.remove(id);
-    if (!record.isUnmatched) return;
-    const key = this.#join.keys.decode(list.slice(leftSide.length));
-    const value = this.#join.leftValues.decode(record.text);
-    this.#emitUnmatched({ key, value, meta: { timeMs: record.timeMs } });
+  /** Buffers a record and returns its id, or counts it as late and returns null. */
+  #add(list: string, values: Codec, { value, meta: { timeMs } }: Message): string | null {
+    if (timeMs >= this.#oldestMs) {
+      return this.#buffer.add(list, { timeMs, text: values.encode(value) });
+    }
+    this.#context.drop("late");
+    return null;
+  }
+
+  /** Leaves out expired records, which stay in the buffer until the current input record is done. */
+  #find(list: string, fromMs: number, toMs: number): StoredRecord[] {
+    return this.#buffer.find(list, { fromMs: Math.max(fromMs, this.#oldestMs), toMs });
+  }
+
+  #markMatched(record: StoredRecord): void {
+    const key = this.#unmatchedKey(record);
+    if (key !== null && this.#store.get(key) !== undefined) this.#store.delete(key);
+  }
+
+  /** Returns null if the window of the left record has closed. */
+  #unmatchedKey({ id, timeMs }: Pick<StoredRecord, "id" | "timeMs">): string | null {
+    const endMs = timeMs + this.#join.afterMs;
+    const hasClosed = endMs + this.schedule.delayMs <= this.#store.timeMs;
+    return hasClosed ? null : scheduledKey(endMs, unmatched + id);
+  }
+
+  #expire(entry: ScheduledEntry): void {
+    if (!entry.id.startsWith(unmatched)) return this.#buffer.remove(entry.id);
+    const encodedKey = listOf(entry.id).slice(unmatched.length + leftSide.length);
+    const { timeMs, value } = decodeTimed(this.#join.leftValues, entry.value);
+    this.#emitUnmatched({ key: this.#join.keys.decode(encodedKey), value, meta: { timeMs } });
   }
 
   #emitUnmatched({ key, value, meta: { timeMs } }: Message): void {

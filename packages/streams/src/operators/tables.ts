@@ -1,7 +1,7 @@
 // Only `toTable` and aggregations store a table. The tables that `map`, `filter` and joins return
 // are computed from those stores whenever a key is looked up.
 
-import type { OperatorContext } from "../contracts/operator.ts";
+import type { Message, OperatorContext } from "../contracts/operator.ts";
 import type { StoreDefinition } from "../contracts/plan.ts";
 import { checkedResult, dropsNull, dropsNullKey, dropsNullValue } from "./checks.ts";
 import {
@@ -31,6 +31,12 @@ export interface TableLookup {
 /** Returns the entry that a store has for a key. */
 export type EntryReader = (store: KeyedStore, key: unknown) => string | undefined;
 
+/** What the node of a table emits. */
+interface Change extends Message {
+  /** Computes the value before the change, or null. It is only needed to omit needless deletions. */
+  readonly oldValue: () => unknown;
+}
+
 export interface Aggregator {
   readonly initial: () => unknown;
   readonly add: (aggregate: unknown, value: unknown, key: unknown) => unknown;
@@ -54,10 +60,12 @@ export function storeLatest({ definition, keys, values }: KeyedStore): OperatorF
     return {
       process(message) {
         if (dropsNullKey(context, message)) return;
-        const entryKey = stateKey(keys.encode(message.key));
-        if (message.value === null) store.delete(entryKey);
-        else store.put(entryKey, encodeTimed(values, message.meta.timeMs, message.value));
-        context.emit(message);
+        const { key, value, meta } = message;
+        const entryKey = stateKey(keys.encode(key));
+        const entry = store.get(entryKey);
+        if (value === null) store.delete(entryKey);
+        else store.put(entryKey, encodeTimed(values, meta.timeMs, value));
+        emitChange(context, { key, value, meta, oldValue: () => valueIn(values, entry) });
       },
     };
   };
@@ -81,7 +89,8 @@ export function aggregateByKey(
         const timeMs = Math.max(message.meta.timeMs, old?.timeMs ?? 0);
         if (value === null) store.delete(entryKey);
         else store.put(entryKey, encodeTimed(values, timeMs, value));
-        context.emit({ key, value, meta: { timeMs } });
+        const oldValue = () => valueIn(values, entry);
+        emitChange(context, { key, value, meta: { timeMs }, oldValue });
       },
     };
   };
@@ -97,10 +106,17 @@ export function storedLookup(store: KeyedStore): TableLookup {
   };
 }
 
-export function transformChanges(transform: Transform): OperatorFactory {
+/** A filter omits the deletion of a key that it did not have. As in Kafka Streams, a map does not. */
+export function transformChanges(transform: Transform, kind: "map" | "filter"): OperatorFactory {
   return (context) => ({
-    process({ key, value, meta }) {
-      context.emit({ key, value: value === null ? null : transform(value, key), meta });
+    process(message) {
+      const change = message as Change;
+      const { key, meta } = change;
+      const resultOf = (input: unknown) => (input === null ? null : transform(input, key));
+      const value = resultOf(change.value);
+      const oldValue = () => resultOf(change.oldValue());
+      if (kind === "filter" && value === null && oldValue() === null) return;
+      emitChange(context, { key, value, meta, oldValue });
     },
   });
 }
@@ -122,18 +138,26 @@ export function joinChanges({ left, right, joiner, isLeftJoin }: TableJoin): Ope
   return (context) => {
     const read = entryReaderOf(context);
     return {
-      process({ key, value, meta }, input) {
+      process(message, input) {
+        const { key, value, meta, oldValue } = message as Change;
         const isLeft = input === 0;
         const other = (isLeft ? right : left).get(key, read);
-        if (other === undefined && !(isLeft && isLeftJoin)) return;
+        if (other === undefined) {
+          if (!(isLeft && isLeftJoin)) return;
+          if (value === null && oldValue() === null) return;
+        }
         const otherValue = other === undefined ? null : other.value;
-        const leftValue = isLeft ? value : otherValue;
-        const rightValue = isLeft ? otherValue : value;
-        const hasResult = leftValue !== null && (rightValue !== null || isLeftJoin);
-        context.emit({
+        const resultOf = (own: unknown): unknown => {
+          const leftValue = isLeft ? own : otherValue;
+          const rightValue = isLeft ? otherValue : own;
+          if (leftValue === null || (rightValue === null && !isLeftJoin)) return null;
+          return checkedResult(joiner(leftValue, rightValue, key), "join");
+        };
+        emitChange(context, {
           key,
-          value: hasResult ? checkedResult(joiner(leftValue, rightValue, key), "join") : null,
+          value: resultOf(value),
           meta: { timeMs: Math.max(meta.timeMs, other?.timeMs ?? 0) },
+          oldValue: () => resultOf(oldValue()),
         });
       },
     };
@@ -174,6 +198,14 @@ export function joinWithTable({
       },
     };
   };
+}
+
+function emitChange(context: OperatorContext, change: Change): void {
+  context.emit(change);
+}
+
+function valueIn(values: Codec, entry: string | undefined): unknown {
+  return entry === undefined ? null : decodeTimed(values, entry).value;
 }
 
 function entryReaderOf(context: OperatorContext): EntryReader {

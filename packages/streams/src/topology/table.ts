@@ -63,8 +63,9 @@ export class TableBuilder {
     addSink(this.outlet, topic, { keepsLastOnly: true });
   }
 
-  #transform(label: string, transform: Transform): TableBuilder {
-    const outlet = addOperator([this.outlet], { label, create: transformChanges(transform) });
+  #transform(label: "map" | "filter", transform: Transform): TableBuilder {
+    const create = transformChanges(transform, label);
+    const outlet = addOperator([this.outlet], { label, create });
     return new TableBuilder(outlet, transformedLookup(this.lookup, transform), this.#toStream);
   }
 

@@ -129,8 +129,8 @@ export interface Stream<K, V, M extends Meta = Meta> {
     joiner: (value: NonNullable<V>, other: T | null, key: K) => R,
   ): Stream<K, R, M>;
   /**
-   * Like `join`, but a record that has found no partner is joined with null when it leaves the
-   * buffer. That happens at once if its key is null, or if its window has already closed.
+   * Like `join`, but a record that has found no partner is joined with null once event time exceeds
+   * its own by `after + graceMs`. That happens at once if its key is null.
    */
   leftJoin<T, R>(
     other: Stream<K | null, T>,
@@ -189,7 +189,10 @@ export interface Table<K, V> {
   map<R extends Defined>(mapper: (value: V, key: K) => R | null): Table<K, R>;
   /** Keeps the keys whose value has a narrower type. */
   filter<R extends V>(predicate: (value: V, key: K) => value is R): Table<K, R>;
-  /** Keeps the keys for which `predicate` returns true. Any other update becomes a deletion. */
+  /**
+   * Keeps the keys for which `predicate` returns true. Any other update becomes a deletion if the
+   * key was kept before, and has no effect otherwise.
+   */
   filter(predicate: (value: V, key: K) => boolean): Table<K, V>;
   /**
    * Joins the keys that are in both tables. A change of either table updates the result, with the
