@@ -124,7 +124,17 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   compat: {
     purity: "edge",
-    imports: ["base", "records", "wire", "compression", "security", "client", "streams", "testing", "sim"],
+    imports: [
+      "base",
+      "records",
+      "wire",
+      "compression",
+      "security",
+      "client",
+      "streams",
+      "testing",
+      "sim",
+    ],
   },
   release: { purity: "edge", imports: ["console"] },
   bench: { purity: "edge", imports: "anything" },

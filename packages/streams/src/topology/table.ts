@@ -2,6 +2,7 @@ import type { Topic } from "@sordini/client";
 import type { QueryableTable } from "../contracts/plan.ts";
 import { checkedResult, formatValue } from "../operators/checks.ts";
 import { tableReader } from "../operators/readers.ts";
+import { forwardAll } from "../operators/stateless.ts";
 import {
   type Joiner,
   joinChanges,
@@ -56,7 +57,8 @@ export class TableBuilder {
   }
 
   changes(): object {
-    return this.#toStream(this.outlet);
+    // As in Kafka Streams, branches receive a change in the order in which they were created.
+    return this.#toStream(addOperator([this.outlet], { label: "changes", create: forwardAll }));
   }
 
   to(topic: Topic): void {

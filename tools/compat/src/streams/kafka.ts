@@ -22,7 +22,8 @@ export async function startKafkaStreams(): Promise<KafkaStreams> {
     async run(testCase) {
       java.stdin.write(`${JSON.stringify(testCase)}\n`);
       const line = await lines.next();
-      if (line.done) throw new Error(`Java exited while it ran this case:\n${formatCase(testCase)}`);
+      if (line.done)
+        throw new Error(`Java exited while it ran this case:\n${formatCase(testCase)}`);
       return JSON.parse(line.value) as Trace;
     },
     [Symbol.dispose]: () => void java.kill(),

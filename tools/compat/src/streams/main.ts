@@ -124,7 +124,7 @@ async function runCases({ first, count }: Seeds, runners: Runners): Promise<numb
   print(`\nOf ${count} cases, ${totals.identical} are identical and ${totals.failed} failed.`);
   print(`The other ${explained} differ only in the deliberate ways.`);
   print(`${totals.records} input records led to ${totals.compared} compared outputs.`);
-  print(`${totals.skipped} outputs in ${totals.partial} cases had reordered inputs, and were skipped.`);
+  print(`${totals.skipped} outputs in ${totals.partial} cases were skipped after a reordering.`);
   return totals.failed;
 }
 
@@ -132,11 +132,14 @@ async function runCases({ first, count }: Seeds, runners: Runners): Promise<numb
 async function* compareAll({ first, count }: Seeds, runners: Runners) {
   for (let done = 0; done < count; done += casesPerBatch) {
     if (done > 0 && done % progressInterval === 0) print(`${done} of ${count} cases`);
-    const batch = Array.from({ length: Math.min(casesPerBatch, count - done) }, async (_, index) => {
-      const seed = first + done + index;
-      const testCase = generateCase(seed);
-      return { seed, testCase, verdict: await compare(testCase, runners) };
-    });
+    const batch = Array.from(
+      { length: Math.min(casesPerBatch, count - done) },
+      async (_, index) => {
+        const seed = first + done + index;
+        const testCase = generateCase(seed);
+        return { seed, testCase, verdict: await compare(testCase, runners) };
+      },
+    );
     yield* await Promise.all(batch);
   }
 }

@@ -173,7 +173,9 @@ class Builder {
     }
     const { sizeMs, advanceMs } = node;
     const windows = stream.window(
-      advanceMs === sizeMs ? tumbling({ sizeMs, graceMs }) : hopping({ sizeMs, advanceMs, graceMs }),
+      advanceMs === sizeMs
+        ? tumbling({ sizeMs, graceMs })
+        : hopping({ sizeMs, advanceMs, graceMs }),
     );
     if (aggregator === "count") return windows.count(id);
     return windows.aggregate<string>(id, () => "", add);
