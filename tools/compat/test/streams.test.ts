@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { type Case, formatCase, type Output, type Trace } from "../src/streams/cases.ts";
+import type { Case, InputRecord, Output, Trace } from "../src/streams/cases.ts";
 import { checkExample, compare } from "../src/streams/compare.ts";
 import { Coverage } from "../src/streams/coverage.ts";
-import { differences } from "../src/streams/differences.ts";
+import { type Difference, differences } from "../src/streams/differences.ts";
 import { generateCase } from "../src/streams/generate.ts";
 import { recordedCases, replayRecording } from "../src/streams/recording.ts";
 import { shrink } from "../src/streams/shrink.ts";
@@ -16,15 +16,16 @@ describe("@sordini/streams and the recorded results of Kafka Streams", () => {
     for (let seed = 1; seed <= recordedCases; seed++) {
       const testCase = generateCase(seed);
       const verdict = await compare(testCase, runners);
-      expect(verdict.mismatch, `seed ${seed}\n${formatCase(testCase)}`).toBeNull();
+      expect({ seed, mismatch: verdict.mismatch }).toEqual({ seed, mismatch: null });
       coverage.add(testCase, verdict.compared);
     }
     expect(coverage.operators.size).toBe(27);
-    for (const [operator, counts] of coverage.operators) {
-      expect(counts["with output"], operator).toBeGreaterThanOrEqual(10);
-      if (!/^(tumbling|hopping|session|streamJoin)/.test(operator)) continue;
-      expect(Math.min(counts.late, counts.boundary), operator).toBeGreaterThanOrEqual(10);
-    }
+    const poorlyCovered = [...coverage.operators].filter(([operator, counts]) => {
+      const hasWindows = /^(tumbling|hopping|session|streamJoin)/.test(operator);
+      const edgeCases = hasWindows ? [counts.late, counts.boundary] : [];
+      return Math.min(counts["with output"], ...edgeCases) < 10;
+    });
+    expect(poorlyCovered).toEqual([]);
   });
 
   test.each(differences)("show the difference $name in its example", async (difference) => {
@@ -33,7 +34,7 @@ describe("@sordini/streams and the recorded results of Kafka Streams", () => {
 });
 
 describe("the comparison of a left join", () => {
-  const { example } = differences.find(({ name }) => name === "unmatched-order") ?? expect.fail();
+  const { example } = differences.find(({ name }) => name === "unmatched-order") as Difference;
   const first: Output = [2, "a", "0?out", 0];
   const second: Output = [2, "c", "1?out", 1];
   const matched: Output = [2, "b", "2&1", 3];
@@ -60,7 +61,7 @@ describe("the comparison of a left join", () => {
 
 test("shrinking leaves only the node and the record that make a case fail", async () => {
   const testCase = generateCase(1);
-  const culprit = testCase.records[7] ?? expect.fail();
+  const culprit = testCase.records[7] as InputRecord;
   const smallest = await shrink(testCase, async ({ records }: Case) => records.includes(culprit));
   expect(smallest.records).toEqual([culprit]);
   expect(smallest.nodes.map(({ id }) => id)).toEqual([culprit[0]]);

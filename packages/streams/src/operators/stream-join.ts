@@ -109,7 +109,7 @@ export class StreamJoinOperator implements Operator {
     return null;
   }
 
-  /** Leaves out expired records, which stay in the buffer until the current input record is done. */
+  /** Leaves out expired records, which the task deletes only between input records. */
   #find(list: string, fromMs: number, toMs: number): StoredRecord[] {
     return this.#buffer.find(list, { fromMs: Math.max(fromMs, this.#oldestMs), toMs });
   }

@@ -33,7 +33,7 @@ export type EntryReader = (store: KeyedStore, key: unknown) => string | undefine
 
 /** What the node of a table emits. */
 interface Change extends Message {
-  /** Computes the value before the change, or null. It is only needed to omit needless deletions. */
+  /** Computes the value before the change, or null. It serves only to omit needless deletions. */
   readonly oldValue: () => unknown;
 }
 
@@ -106,7 +106,7 @@ export function storedLookup(store: KeyedStore): TableLookup {
   };
 }
 
-/** A filter omits the deletion of a key that it did not have. As in Kafka Streams, a map does not. */
+/** As in Kafka Streams, only a filter omits the deletion of a key that it did not have. */
 export function transformChanges(transform: Transform, kind: "map" | "filter"): OperatorFactory {
   return (context) => ({
     process(message) {

@@ -1,4 +1,4 @@
-// Coverage shows that the cases exercise every operator, with the inputs that are easy to get wrong.
+// Coverage shows that the cases exercise every operator, also with difficult inputs.
 
 import type { Case, CaseNode, Output, Trace } from "./cases.ts";
 

@@ -1,5 +1,5 @@
-// The deliberate differences between Kafka Streams and `@sordini/streams`. A rule is used only after
-// a node to which it applies has disagreed with the unchanged Kafka Streams.
+// The deliberate differences between Kafka Streams and `@sordini/streams`. A rule is used only
+// after a node to which it applies has disagreed with the unchanged Kafka Streams.
 
 import { isDeepStrictEqual } from "node:util";
 import { unmatchedSuffix } from "./callbacks.ts";

@@ -14,8 +14,8 @@ import { recordedCases, startRecording } from "./recording.ts";
 import { shrink } from "./shrink.ts";
 import { runInSordini } from "./sordini.ts";
 
-const help = `Runs generated topologies in the TopologyTestDriver of Kafka Streams ${kafkaVersion} and in
-@sordini/streams, and compares what every operator emits after every record.
+const help = `Runs generated topologies in the TopologyTestDriver of Kafka Streams ${kafkaVersion}
+and in @sordini/streams, and compares what every operator emits after every record.
 
 Usage: npm run compat:streams -- [options]
 

@@ -1,5 +1,5 @@
 // The recording has what Kafka Streams emitted for the first seeds and for the examples of the
-// differences, so that `npm test` needs no Java. It is JSON, compressed to a tenth of its size.
+// differences, so that `npm test` needs no Java. It is JSON, compressed with Brotli.
 
 import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -37,7 +37,8 @@ export function replayRecording(): Runner {
     const trace = traces.get(digestOf(testCase));
     if (trace !== undefined) return trace;
     throw new Error(
-      "This case is not recorded, so an operator or the generator has changed. Run npm run compat:streams -- --record to see which.",
+      "This case is not recorded, so an operator or the generator has changed. " +
+        "Run npm run compat:streams -- --record, which prints any mismatch.",
     );
   };
 }

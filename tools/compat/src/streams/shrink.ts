@@ -7,7 +7,7 @@ export async function shrink(
   fails: (candidate: Case) => Promise<boolean>,
 ): Promise<Case> {
   for (const candidate of smallerCases(testCase)) {
-    if (await fails(candidate)) return await shrink(candidate, fails);
+    if (await fails(candidate)) return shrink(candidate, fails);
   }
   return testCase;
 }
