@@ -14,7 +14,7 @@ import { protocolDifferencesPage } from "./docs/protocol-differences.ts";
 import { computedMessages, messagesIn, serverSources } from "./docs/log-messages.ts";
 import { metricsPage } from "./docs/metrics-reference.ts";
 import { isForUsers, parsePage, readPage, readPages, root } from "./docs/pages.ts";
-import { sdkPage, testingPage } from "./docs/sdk-reference.ts";
+import { sdkPage, streamsPage, testingPage } from "./docs/sdk-reference.ts";
 import { sections } from "./docs/sidebar.ts";
 import { commandsIn } from "./docs/source-advice.ts";
 import { Terminal } from "./docs/terminal.ts";
@@ -54,6 +54,7 @@ test("the references are what `npm run gen` writes", () => {
   expect(read("docs/reference/errors.md")).toBe(errorsPage());
   expect(read("docs/reference/metrics.md")).toBe(metricsPage());
   expect(read("docs/reference/sdk.md")).toBe(sdkPage());
+  expect(read("docs/reference/streams.md")).toBe(streamsPage());
   expect(read("docs/reference/testing.md")).toBe(testingPage());
   expect(read("docs/migrate/protocol-differences.md")).toBe(protocolDifferencesPage());
   expect(read("docs/compatibility.md")).toBe(compatibilityPage(readResults()));
@@ -121,6 +122,20 @@ test("docs/operations/events.md lists every type of event with its level", () =>
   const rows = [...read("docs/operations/events.md").matchAll(/^\| `([a-z.]+)` \| (\w+) \|/gm)];
   const expected = Object.entries(eventTypes).map(([type, { level }]) => [type, level]);
   expect(rows.map(([, type, level]) => [type, level])).toEqual(expected);
+});
+
+test("docs/streams/running.md lists every error code and warning of Streams", () => {
+  const page = read("docs/streams/running.md");
+  const rowsOf = (heading: string): string[] => {
+    const section = page.split("\n## ").find((text) => text.startsWith(heading));
+    return (section?.match(/(?<=^\| `)[^`]+/gm) ?? []).toSorted();
+  };
+  const codes = read("packages/streams/src/errors.ts").match(/(?<=\| ")\w+/g) ?? [];
+  expect(rowsOf("Errors")).toEqual(codes.toSorted());
+  const warnings = globSync("packages/streams/src/**/*.ts", { cwd: root }).flatMap((path) =>
+    Array.from(read(path).matchAll(/\.warn\([^;]*?\},\s*"([^"]+)"/g), ([, message]) => message),
+  );
+  expect(new Set(rowsOf("Warnings"))).toEqual(new Set(warnings));
 });
 
 describe("docs/operations/log-messages.md", () => {

@@ -1,4 +1,4 @@
-// Generates the API references of the SDK and the testing package from their exported declarations
+// Generates the API references of the published libraries from their exported declarations
 // and docstrings. TypeDoc needs the JavaScript compiler API, which TypeScript 7 does not have.
 
 import { readFileSync } from "node:fs";
@@ -13,6 +13,13 @@ const sdkIntro = `# SDK reference
 This page lists everything that \`@sordini/client\` exports. Your editor shows the same text.
 For an introduction, read the [SDK guide](../sdk/guide.md). Options that end in \`Ms\` are in
 milliseconds, and [Errors](errors.md) explains the error codes.
+`;
+
+const streamsIntro = `# Streams reference
+
+This page lists everything that \`@sordini/streams\` exports. For an introduction, read the
+[Streams guide](../streams/index.md). [Running a Streams app](../streams/running.md#errors) explains
+the error codes.
 `;
 
 const testingIntro = `# Testing reference
@@ -53,6 +60,21 @@ export function sdkPage(): string {
     Events: ["./types/event-admin.ts", "./types/batch-admin.ts"],
     "Logging and tracing": ["./types/diagnostics.ts"],
     "Dead letters": ["./redrive/redrive.ts", "./run/dead-letters.ts", "./types/redrive.ts"],
+    Errors: ["./errors.ts"],
+  });
+}
+
+/** Returns docs/reference/streams.md. */
+export function streamsPage(): string {
+  return referencePage("packages/streams", streamsIntro, {
+    "Defining a topology": ["./topology.ts", "./types/topology.ts"],
+    "Streams and tables": ["./types/stream.ts"],
+    Windows: ["./topology/windows.ts"],
+    "State and processors": ["./types/state.ts"],
+    "Running an app": ["./types/app.ts"],
+    Queries: ["./types/queries.ts"],
+    Testing: ["./driver/test-driver.ts", "./types/driver.ts"],
+    "Resetting an app": ["./admin/reset.ts"],
     Errors: ["./errors.ts"],
   });
 }

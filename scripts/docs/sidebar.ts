@@ -20,6 +20,11 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Moving replicas": "sdk/moving-replicas",
     Testing: "sdk/testing",
   },
+  Streams: {
+    Guide: "streams/index",
+    "Running an app": "streams/running",
+    "From Kafka Streams": "streams/from-kafka-streams",
+  },
   "Schema registry": {
     Guide: "schemas/index",
     "Kafka clients": "schemas/clients",
@@ -67,6 +72,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
   Reference: {
     "Command line": "reference/cli",
     "SDK API": "reference/sdk",
+    "Streams API": "reference/streams",
     "Testing API": "reference/testing",
     "Schema registry API": "reference/schema-registry",
     Configuration: "configuration",

@@ -167,6 +167,14 @@ export const directoryLayers: Readonly<Record<string, readonly (readonly string[
     ["runtime"],
     ["types"],
   ],
+  streams: [
+    ["runtime", "driver"],
+    ["admin", "restore", "queries", "stores", "memory"],
+    ["topology"],
+    ["task", "operators"],
+    ["contracts"],
+    ["types"],
+  ],
 };
 
 /** An example may import only what users can install. */
