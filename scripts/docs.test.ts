@@ -130,7 +130,7 @@ test("docs/streams/running.md lists every error code and warning of Streams", ()
     const section = page.split("\n## ").find((text) => text.startsWith(heading));
     return (section?.match(/(?<=^\| `)[^`]+/gm) ?? []).toSorted();
   };
-  const codes = read("packages/streams/src/errors.ts").match(/(?<=\| ")\w+/g) ?? [];
+  const codes = read("packages/streams/src/errors.ts").match(/(?<=^ +\| ")\w+/gm) ?? [];
   expect(rowsOf("Errors")).toEqual(codes.toSorted());
   const warnings = globSync("packages/streams/src/**/*.ts", { cwd: root }).flatMap((path) =>
     Array.from(read(path).matchAll(/\.warn\([^;]*?\},\s*"([^"]+)"/g), ([, message]) => message),
