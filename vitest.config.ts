@@ -48,7 +48,7 @@ export function configOf(tier: Tier): ViteUserConfig {
   };
   const unit = {
     name: "unit",
-    include: ["{packages,tools}/*/test/**/*.test.ts"],
+    include: ["{packages,tools,examples}/*/test/**/*.test.ts"],
     exclude: ["tools/sim/**", "**/*.{cluster,docker,packed,timers}.test.ts", ...otherTier],
   };
   const timers = {

@@ -1,10 +1,9 @@
 // The entry point of `npm run demo`.
 
-import { parseArgs } from "node:util";
+import { runDemoCommand } from "./demo-command.ts";
 import { type DemoReport, runDemo } from "./demo-run.ts";
 import type { DemoTransactionsReport } from "./demo-transactions.ts";
 import { rowsOfVerdict } from "./groups/groups-report.ts";
-import { LiveView } from "./live-view.ts";
 
 const help = `Produces 20,000 flights to a three-node cluster, half with the Sordini SDK and
 half with kafkajs, and kills a partition leader during each half. Then checks every record, and
@@ -19,65 +18,29 @@ Usage: npm run demo [-- --json]
 Exits with 0 if every flight was read back unchanged and the totals are exact, and with 1 otherwise.
 `;
 
-const violationsShownMax = 20;
+process.exitCode = await runDemoCommand({
+  name: "demo",
+  help,
+  run: runDemo,
+  rowsOf,
+  jsonOf: (report) => report,
+  passed: "Passed: every flight was stored exactly once, unchanged and in order, and was consumed.",
+});
 
-process.exitCode = await main(process.argv.slice(2));
-
-async function main(args: readonly string[]): Promise<number> {
-  const values = parse(args);
-  if (values === null) return 2;
-  if (values.help === true) {
-    process.stdout.write(help);
-    return 0;
-  }
-  try {
-    const report = await runDemo(new LiveView(process.stdout));
-    process.stdout.write(`${describe(report)}\n`);
-    if (values.json === true) process.stdout.write(`${JSON.stringify(report)}\n`);
-    return report.violations.length === 0 ? 0 : 1;
-  } catch (error) {
-    process.stderr.write(`demo: ${(error as Error).message}\n`);
-    return 1;
-  }
-}
-
-function parse(args: readonly string[]) {
-  try {
-    const options = { json: { type: "boolean" }, help: { type: "boolean", short: "h" } } as const;
-    return parseArgs({ args: [...args], options }).values;
-  } catch (error) {
-    process.stderr.write(`demo: ${(error as Error).message}\n\n${help}`);
-    return null;
-  }
-}
-
-function describe(report: DemoReport): string {
-  const { violations, transactions } = report;
-  const row = (name: string, value: number | string): string => `  ${name.padEnd(14)}${value}`;
-  const hasPassed = violations.length === 0;
+function rowsOf(report: DemoReport): (readonly [string, string | number])[] {
   return [
-    "",
-    "Results",
-    row("acknowledged", `${report.acknowledged} of ${report.flights} flights`),
-    row("read", report.read),
-    row("lost", report.lost),
-    row("reordered", report.reordered),
-    row("duplicated", String(report.duplicated)),
-    row("corrupted", report.different),
-    row("startup", `${report.startMs} ms until the first acknowledgement`),
-    ...report.failovers.map(({ client, ms }) => row("failover", `${ms} ms with ${client}`)),
-    ...rowsOfVerdict(report.group).map(([name, value]) => row(name, value)),
-    row("takeover", `${report.group.takeoverMs} ms`),
-    row("totals", describeTotals(transactions)),
-    "",
-    hasPassed
-      ? "Passed: every flight was stored exactly once, unchanged and in order, and was consumed."
-      : "Failed: these guarantees were violated:",
-    ...violations.slice(0, violationsShownMax).map((text) => `  ${text}`),
-    ...(violations.length > violationsShownMax
-      ? [`  and ${violations.length - violationsShownMax} more`]
-      : []),
-  ].join("\n");
+    ["acknowledged", `${report.acknowledged} of ${report.flights} flights`],
+    ["read", report.read],
+    ["lost", report.lost],
+    ["reordered", report.reordered],
+    ["duplicated", report.duplicated],
+    ["corrupted", report.different],
+    ["startup", `${report.startMs} ms until the first acknowledgement`],
+    ...report.failovers.map(({ client, ms }) => ["failover", `${ms} ms with ${client}`] as const),
+    ...rowsOfVerdict(report.group),
+    ["takeover", `${report.group.takeoverMs} ms`],
+    ["totals", describeTotals(report.transactions)],
+  ];
 }
 
 function describeTotals({ miles, flights, airports, violations }: DemoTransactionsReport): string {
