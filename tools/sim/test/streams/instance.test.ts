@@ -1,0 +1,89 @@
+import { json, string } from "@sordini/client";
+import { type App, topology } from "@sordini/streams";
+import { MemoryStoreProvider, planOf, startInstance } from "@sordini/streams/internal";
+import { expect, test } from "vitest";
+import { createSdk } from "../../src/workload/sdk-client.ts";
+import { type GroupFixture, orders, withCluster } from "../sdk-groups/fixture.ts";
+
+const counts = { name: "counts", key: string, value: json<number>() } as const;
+const counter = topology("counter", ({ stream }) => {
+  stream(orders)
+    .keyBy("by-digit", (value) => value.slice(-1))
+    .count("digits")
+    .changes()
+    .to(counts);
+});
+
+async function start({ small: { cluster } }: GroupFixture, instanceId: string) {
+  const process = cluster.newClient();
+  const unused = (): never => expect.unreachable("The topology has no table to query");
+  const access = { partitionCountOf: unused, get: unused, scan: unused };
+  const app = await startInstance(planOf(counter), {
+    client: createSdk(cluster, process),
+    clock: process,
+    timers: process,
+    rng: { uint32: () => 0 },
+    stores: new MemoryStoreProvider(instanceId),
+    standby: true,
+    // The simulated brokers accept very few unwritten bytes from one connection.
+    producer: { batchBytes: 256, bufferBytes: 1_024 },
+    replicationFactor: 3,
+    newSecret: () => "secret",
+    startQueries: async () => ({ address: `${instanceId}:1`, access, close: async () => {} }),
+  });
+  return { app, process };
+}
+
+function runs(app: App<unknown>, count: number): boolean {
+  return app.tasks.filter(({ state }) => state === "running").length === count;
+}
+
+/** Checks that the counts of each digit are 1, 2, 3 and so on, up to a tenth of `total`. */
+async function expectExactCounts(f: GroupFixture, total: number): Promise<void> {
+  await f.process.sleep(3_000);
+  const byDigit = new Map<string | null, (number | null)[]>();
+  const consumer = f.sdk.consumer({ from: "earliest", stopAtEnd: true });
+  for await (const { key, value } of consumer.subscribe(counts)) {
+    byDigit.set(key, [...(byDigit.get(key) ?? []), value]);
+  }
+  const expected = Array.from({ length: total / 10 }, (_, index) => index + 1);
+  expect([...byDigit.values()]).toEqual(Array.from({ length: 10 }, () => expected));
+}
+
+test.each([0, 8])("a standby takes over within a second of a kill after %i ms", (delayMs) =>
+  withCluster(2, async (f) => {
+    await f.create(counts.name);
+    const [survivor, victim] = [await start(f, "a"), await start(f, "b")];
+    await f.until(() => runs(survivor.app, 2) && runs(victim.app, 2));
+    await f.send(100);
+    await f.until(() => survivor.app.counts.processed + victim.app.counts.processed === 200);
+    // A new transaction coordinator gives producers a longer grace period at first.
+    await f.process.sleep(3_000);
+    await f.send(100);
+    await f.process.sleep(delayMs);
+    victim.process.kill();
+    f.small.cluster.network.ended(victim.process, "reset");
+    const tookMs = await f.until(() => runs(survivor.app, 4));
+    expect(tookMs).toBeLessThan(1_000);
+    await expectExactCounts(f, 200);
+  })(),
+);
+
+test(
+  "results stay exact if a broker is killed, and an idle app stops committing",
+  withCluster(2, async (f) => {
+    await f.create(counts.name);
+    const { app } = await start(f, "a");
+    await f.until(() => runs(app, 4));
+    await f.send(100);
+    f.small.cluster.kill(f.small.cluster.node(f.small.cluster.brokerIds[0] as number));
+    await f.send(100);
+    await f.until(() => app.counts.processed === 400);
+    await expectExactCounts(f, 200);
+    // Each commit replaces this object.
+    const before = app.counts;
+    await f.process.sleep(3_000);
+    expect(app.counts).toBe(before);
+    await app.close();
+  }),
+);
