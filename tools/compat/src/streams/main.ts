@@ -4,8 +4,8 @@ import { parseArgs } from "node:util";
 import { refuse, wholeNumber } from "@sordini/sim";
 import { MissingRuntimeError } from "../adapter.ts";
 import { kafkaVersion } from "../clients/java.ts";
-import { formatCase } from "./cases.ts";
-import { checkExample, compare, countOutputs, type Runners } from "./compare.ts";
+import { type Case, formatCase } from "./cases.ts";
+import { checkExample, compare, countOutputs, type Runners, type Verdict } from "./compare.ts";
 import { Coverage } from "./coverage.ts";
 import { differences } from "./differences.ts";
 import { generateCase } from "./generate.ts";
@@ -103,6 +103,10 @@ async function runCases({ first, count }: Seeds, runners: Runners): Promise<numb
   const affected = new Map(differences.map(({ name }) => [name, 0]));
   const totals = { identical: 0, failed: 0, partial: 0, records: 0, compared: 0, skipped: 0 };
   for await (const { seed, testCase, verdict } of compareAll({ first, count }, runners)) {
+    if (verdict === "refused") {
+      print(`Seed ${seed} uses a table on both sides of a mapAsync. Another seed replaces it.`);
+      continue;
+    }
     if (verdict.mismatch !== null) {
       print(`FAILED: --seed ${seed} --cases 1`);
       if (++totals.failed <= shrunkCasesMax) await printShrunk(seed, runners);
@@ -130,23 +134,37 @@ async function runCases({ first, count }: Seeds, runners: Runners): Promise<numb
 
 /** Compares several cases at a time, so that Java and Node do not wait for each other. */
 async function* compareAll({ first, count }: Seeds, runners: Runners) {
-  for (let done = 0; done < count; done += casesPerBatch) {
-    if (done > 0 && done % progressInterval === 0) print(`${done} of ${count} cases`);
-    const batch = Array.from(
-      { length: Math.min(casesPerBatch, count - done) },
-      async (_, index) => {
-        const seed = first + done + index;
+  let nextSeed = first;
+  for (let done = 0; done < count; ) {
+    const length = Math.min(casesPerBatch - (done % casesPerBatch), count - done);
+    const batch = await Promise.all(
+      Array.from({ length }, async () => {
+        const seed = nextSeed++;
         const testCase = generateCase(seed);
-        return { seed, testCase, verdict: await compare(testCase, runners) };
-      },
+        return { seed, testCase, verdict: await verdictOf(testCase, runners) };
+      }),
     );
-    yield* await Promise.all(batch);
+    yield* batch;
+    const compared = batch.filter(({ verdict }) => verdict !== "refused").length;
+    done += compared;
+    if (compared > 0 && done % progressInterval === 0) print(`${done} of ${count} cases`);
+  }
+}
+
+/** Unlike Kafka Streams, `topology` refuses a table that is needed before and after a mapAsync. */
+async function verdictOf(testCase: Case, runners: Runners): Promise<Verdict | "refused"> {
+  try {
+    return await compare(testCase, runners);
+  } catch (cause) {
+    if (String(cause).includes("is used both before and after a mapAsync")) return "refused";
+    throw new Error(`This case could not run:\n${formatCase(testCase)}`, { cause });
   }
 }
 
 async function printShrunk(seed: number, runners: Runners): Promise<void> {
   const smallest = await shrink(generateCase(seed), async (candidate) => {
-    return (await compare(candidate, runners)).mismatch !== null;
+    const verdict = await verdictOf(candidate, runners);
+    return verdict !== "refused" && verdict.mismatch !== null;
   });
   print(`${formatCase(smallest)}\n${(await compare(smallest, runners)).mismatch}\n`);
 }
