@@ -31,7 +31,7 @@ export interface TaskStores {
   /** Opens the copies that an earlier run has left. Call it once, before anything else. */
   start(): Promise<void>;
   /**
-   * Restores a store up to its changelog's high watermark, and makes the caller its only writer.
+   * Restores a store up to the end of its changelog, and makes the caller its only writer.
    * Call it only after the task's stable committed offsets have been fetched. It retries while
    * brokers are unavailable, and rejects with `signal.reason` if the signal is aborted first.
    */

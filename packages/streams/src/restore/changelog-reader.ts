@@ -6,6 +6,7 @@ import {
   SordiniError,
   type TopicPartition,
 } from "@sordini/client";
+import { barrierKey } from "./changelogs.ts";
 import type { CopyWriter } from "./copy-writer.ts";
 
 /** A store partition, as the reader sees it. */
@@ -175,7 +176,9 @@ export class ChangelogReader {
     let recordCount = 0;
     for (const { key, value } of batch) {
       if (key === null) continue;
-      writer.stage(utf8Decode(key), value === null ? null : utf8Decode(value));
+      const text = utf8Decode(key);
+      if (text === barrierKey) continue;
+      writer.stage(text, value === null ? null : utf8Decode(value));
       bytes += changeBytes + key.length + (value?.length ?? 0);
       recordCount++;
     }

@@ -1,5 +1,12 @@
 import type { Clock, Timers } from "@sordini/base";
-import { type Admin, type ClientLogger, SordiniError, type TopicPartition } from "@sordini/client";
+import {
+  type Admin,
+  type ClientApi,
+  type ClientLogger,
+  type Producer,
+  SordiniError,
+  type TopicPartition,
+} from "@sordini/client";
 import { StreamsError } from "../errors.ts";
 import { abortable, sleep } from "./waiting.ts";
 
@@ -7,10 +14,7 @@ import { abortable, sleep } from "./waiting.ts";
 export interface Changelog {
   readonly topicId: string;
   readonly startOffset: number;
-  /**
-   * The high watermark. The last stable offset would be too low, because the marker of the
-   * previous owner's committed transaction may not have reached this partition yet.
-   */
+  /** The high watermark. It may be stale, because a deposed leader also reports one. */
   readonly endOffset: number;
   /** The topic's `delete.retention.ms`. */
   readonly deleteRetentionMs: number;
@@ -19,7 +23,7 @@ export interface Changelog {
 }
 
 export interface ChangelogsOptions {
-  readonly admin: Admin;
+  readonly client: ClientApi;
   readonly clock: Clock;
   readonly timers: Timers;
   readonly logger?: ClientLogger | undefined;
@@ -27,43 +31,73 @@ export interface ChangelogsOptions {
   readonly topicTimeoutMs: number;
 }
 
+/** The key of the tombstones that `writeBarrier` appends. No store has an entry with this key. */
+export const barrierKey = "!barrier";
+
 /** The value with which changelogs are created. */
 const deleteRetentionMsDefault = 24 * 3_600_000;
 const retryMsMin = 50;
 const retryMsMax = 1_000;
 
-/** Looks up changelog partitions. */
+/** Finds where changelog partitions begin and end. */
 export class Changelogs {
   readonly #options: ChangelogsOptions;
+  readonly #admin: Admin;
+  /** A view never writes, so the producer is created on first use. */
+  #producer: Producer | null = null;
   /** The topics whose settings the client may not read, as is usual for a view. */
   readonly #denied = new Set<string>();
 
   constructor(options: ChangelogsOptions) {
     this.#options = options;
+    this.#admin = options.client.admin();
   }
 
   /** Retries for as long as brokers are unavailable. Rejects if the topic has been deleted. */
-  async describe(target: TopicPartition, signal: AbortSignal): Promise<Changelog> {
+  describe(target: TopicPartition, signal: AbortSignal): Promise<Changelog> {
+    return this.#retry(target, signal, () => this.#lookUp(target));
+  }
+
+  /**
+   * Appends a record, and returns its offset. Every record that an earlier owner has written is
+   * below that offset, because only the current leader can acknowledge a write. Retries like
+   * `describe`.
+   */
+  writeBarrier(target: TopicPartition, signal: AbortSignal): Promise<number> {
+    return this.#retry(target, signal, async () => {
+      // A repeated barrier is harmless, so the request for a producer id can be saved.
+      this.#producer ??= this.#options.client.producer({ idempotent: false });
+      const barrier = { key: barrierKey, value: null, partition: target.partition };
+      const { offset } = await this.#producer.send(target.topic, barrier);
+      return offset;
+    });
+  }
+
+  async close(): Promise<void> {
+    await this.#producer?.close({ timeoutMs: 0 });
+  }
+
+  async #retry<T>(target: TopicPartition, signal: AbortSignal, call: () => Promise<T>): Promise<T> {
     const { clock, timers, logger, topicTimeoutMs } = this.#options;
     let unknownSinceMs = Infinity;
     for (let delayMs = retryMsMin; ; delayMs = Math.min(2 * delayMs, retryMsMax)) {
       signal.throwIfAborted();
       try {
-        return await abortable(this.#lookUp(target), signal);
+        return await abortable(call(), signal);
       } catch (error) {
         if (!(error instanceof SordiniError && error.retriable)) throw error;
         const nowMs = clock.monotonicMs();
         unknownSinceMs = isUnknownTopic(error) ? Math.min(unknownSinceMs, nowMs) : Infinity;
         if (nowMs - unknownSinceMs >= topicTimeoutMs) throw deletedError(target.topic, error);
-        logger?.debug({ ...target, err: error }, "Retrying the lookup of a changelog");
+        logger?.debug({ ...target, err: error }, "Retrying a request for a changelog");
       }
       await sleep(timers, delayMs, signal);
     }
   }
 
   async #lookUp(target: TopicPartition): Promise<Changelog> {
-    const { admin, clock } = this.#options;
-    const atMs = clock.wallMs();
+    const admin = this.#admin;
+    const atMs = this.#options.clock.wallMs();
     const [[topic], [start], [end], deleteRetentionMs] = await Promise.all([
       admin.describeTopics([target.topic]),
       admin.listOffsets([target], "earliest"),
@@ -82,7 +116,7 @@ export class Changelogs {
   async #deleteRetentionMsOf(name: string): Promise<number> {
     if (this.#denied.has(name)) return deleteRetentionMsDefault;
     try {
-      const [described] = await this.#options.admin.describeConfigs([{ type: "topic", name }]);
+      const [described] = await this.#admin.describeConfigs([{ type: "topic", name }]);
       const entry = described?.entries.find(({ key }) => key === "delete.retention.ms");
       return Number(entry?.value ?? deleteRetentionMsDefault);
     } catch (error) {

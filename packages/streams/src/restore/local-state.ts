@@ -14,6 +14,7 @@ const acceptableLagDefault = 10_000;
 export class LocalState implements TaskStores {
   readonly #options: LocalStateOptions;
   readonly #reader: ChangelogReader;
+  readonly #changelogs: Changelogs;
   /** Has an entry for every store partition of the app, whether or not there is a copy. */
   readonly #replicas = new Map<string, StoreReplica>();
   #isStopped = false;
@@ -24,11 +25,12 @@ export class LocalState implements TaskStores {
     const { client, timers, partitionCounts, topicTimeoutMs = topicTimeoutMsDefault } = options;
     const onError = (error: unknown): void => this.#fail(error);
     const reader = new ChangelogReader({ client, timers, onError });
-    const changelogs = new Changelogs({ ...options, admin: client.admin(), topicTimeoutMs });
+    const changelogs = new Changelogs({ ...options, topicTimeoutMs });
     const acceptableLag = options.acceptableLag ?? acceptableLagDefault;
     const context = { ...options, acceptableLag, reader, changelogs, onError };
     this.#options = options;
     this.#reader = reader;
+    this.#changelogs = changelogs;
     for (const [{ stores }, partitionCount] of partitionCounts) {
       for (const definition of stores) {
         for (let partition = 0; partition < partitionCount; partition++) {
@@ -84,7 +86,8 @@ export class LocalState implements TaskStores {
   async close(): Promise<void> {
     this.#stop(new StreamsError("APP_CLOSED", "The stores are closed"));
     const writers = [...this.#replicas.values()].map(({ writer }) => writer);
-    await Promise.all([this.#reader.close(), this.#cleanup, ...writers.map((w) => w.close())]);
+    const parts = [this.#reader, this.#changelogs, ...writers];
+    await Promise.all([this.#cleanup, ...parts.map((part) => part.close())]);
   }
 
   async #deleteAll(copies: readonly StorePartition[]): Promise<void> {

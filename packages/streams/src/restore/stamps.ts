@@ -25,7 +25,7 @@ export function checkStamp(stamp: CopyStamp, layout: string, changelog: Changelo
 /**
  * Returns true if a copy at `nextOffset` has every tombstone that matters to it and was committed
  * at the time of the lookup. An empty copy has nothing to delete. The last offset does not count,
- * because changelogs are written in transactions: it is a marker, or is not committed yet.
+ * because it is a marker, a barrier, or a record that is not committed yet.
  */
 export function lacksNoTombstone(nextOffset: number, { endOffset }: Changelog): boolean {
   return nextOffset === 0 || nextOffset >= endOffset - 1;

@@ -25,7 +25,7 @@ interface Lease {
   readonly user: User;
   readonly released: AbortController;
   readonly restored: PromiseWithResolvers<void>;
-  /** Null until the changelog's high watermark is known. */
+  /** Null until the offset at which the restore ends is known. */
   restore: Restore | null;
 }
 
@@ -138,15 +138,20 @@ export class StoreReplica implements Follower {
     if (this.#nextCheck === null) this.#scheduleCheck(checkIntervalMs);
     await abortable(this.writer.open(), signal);
     const changelog = await this.#check(signal);
+    // A view that starts a little behind catches up, but a task would build on stale state.
+    const endOffset =
+      lease.user === "task"
+        ? await this.#context.changelogs.writeBarrier(this.changelog, signal)
+        : changelog.endOffset;
     signal.throwIfAborted();
-    this.#beginRestore(lease, changelog);
+    this.#beginRestore(lease, endOffset);
     await abortable(lease.restored.promise, signal);
     await abortable(this.writer.flush(), signal);
     signal.throwIfAborted();
     lease.restore?.finish();
   }
 
-  #beginRestore(lease: Lease, { endOffset }: Changelog): void {
+  #beginRestore(lease: Lease, endOffset: number): void {
     const range = { ...this.#target, startOffset: this.#stamp.nextOffset, endOffset };
     lease.restore?.cancel();
     lease.restore = new Restore(this.#context, range);
@@ -272,9 +277,14 @@ export class StoreReplica implements Follower {
     if (reason !== null) {
       logger?.warn({ ...this.#target, reason }, "A local store will be rebuilt from its changelog");
     }
+    const isRecreated = this.writer.stamp?.topicId !== changelog.topicId;
     reader.remove(this);
     this.writer.reset(changelog, this.#layout).catch(onError);
-    if (this.#lease?.restore) this.#beginRestore(this.#lease, changelog);
+    const lease = this.#lease;
+    if (!lease?.restore) return;
+    // A task's barrier still applies, unless it was written to a topic that has been deleted.
+    const keepsEnd = lease.user === "task" && !isRecreated;
+    this.#beginRestore(lease, keepsEnd ? lease.restore.range.endOffset : changelog.endOffset);
   }
 }
 

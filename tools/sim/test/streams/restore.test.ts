@@ -73,6 +73,31 @@ describe("a restore", () => {
   );
 
   test(
+    "includes the records that a deposed leader of the changelog has missed",
+    withChangelog(async (f) => {
+      await f.commit({ a: "1" });
+      const state = await f.start();
+      await state.acquire(target, never);
+      state.release(target);
+      // The instance can still reach the old leader, which does not know that it was replaced.
+      const { cluster } = f.cluster.small;
+      const leaderOf = () => topicByName(cluster.image, changelog.name)?.partitions.get(0)?.leader;
+      const deposed = leaderOf() as number;
+      for (const { nodeId } of [...cluster.nodes(), f.cluster.process]) {
+        cluster.network.block(deposed, nodeId);
+        cluster.network.block(nodeId, deposed);
+      }
+      await f.cluster.until(() => leaderOf() !== deposed);
+      await f.cluster.sdk.producer().send(changelog, { key: "a", value: "2", partition: 0 });
+      const entries = state.acquire(target, never).then(entriesOf);
+      await f.sleep(1_000);
+      cluster.network.unblockAll();
+      expect(await entries).toEqual({ a: "2" });
+      await state.close();
+    }),
+  );
+
+  test(
     "ends when it is aborted, released or closed",
     withChangelog(async (f) => {
       await f.begin({ a: "open" });
@@ -129,7 +154,7 @@ describe("a copy is rebuilt", () => {
         expect(await f.restore()).toEqual({ c: "3" });
         expect(f.rebuilds).toEqual([
           expect.stringContaining("offset 99 is outside the changelog"),
-          expect.stringContaining("is outside the changelog (4 to"),
+          expect.stringContaining(`is outside the changelog (${beforeOffset} to`),
         ]);
       },
       { "cleanup.policy": "compact,delete" },
@@ -200,7 +225,7 @@ test(
     expect(stopped.warmPartitions()).toEqual([]);
     await stopped.close();
 
-    const { transaction } = await f.begin({ last: "1" });
+    const { transaction } = await f.begin({ e: "5", f: "6", g: "7", last: "1" });
     const state = await f.start({ standby: true, acceptableLag: 3 });
     const restoring = state.acquire(target, never);
     await f.sleep(500);
