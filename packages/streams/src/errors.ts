@@ -25,13 +25,13 @@ export class StreamsError extends Error {
   }
 }
 
-/** A record could not be decoded, or a callback or a serde has thrown `cause` for it. */
+/** A record could not be decoded, or a callback or a serde threw an error, which is `cause`. */
 export class RecordFailedError extends StreamsError {
   override readonly name = "RecordFailedError";
-  /** The record's topic, or null if a timer or the end of a window has failed. */
+  /** The record's topic, or null if the failure was in a timer or in closing a window. */
   readonly topic: string | null;
   readonly partition: number;
-  /** The record's offset, or null like `topic`. */
+  /** The record's offset, or null if `topic` is null. */
   readonly offset: number | null;
 
   constructor(
@@ -43,4 +43,13 @@ export class RecordFailedError extends StreamsError {
     this.partition = details.partition;
     this.offset = details.offset;
   }
+}
+
+export function invalidOption(message: string): StreamsError {
+  return new StreamsError("INVALID_OPTION", message);
+}
+
+/** Formats names for a message: `"a", "b"`. */
+export function listed(names: Iterable<string>): string {
+  return Array.from(names, (name) => `"${name}"`).join(", ");
 }

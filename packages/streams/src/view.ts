@@ -1,10 +1,9 @@
 import type { ClientApi } from "@sordini/client";
 import { findTopics, recoverFrom } from "./admin/cluster.ts";
-import { listed } from "./admin/manifest.ts";
 import { describeApp } from "./admin/prepare.ts";
 import type { Plan, QueryableTable, Subtopology } from "./contracts/plan.ts";
 import type { CommittedStore, StateAccess, StorePartition } from "./contracts/store.ts";
-import { StreamsError } from "./errors.ts";
+import { listed, StreamsError } from "./errors.ts";
 import { MemoryStoreProvider } from "./memory/memory-provider.ts";
 import { LocalState } from "./restore/local-state.ts";
 import { checkViewArguments, guardedLogger } from "./runtime/options.ts";
@@ -109,7 +108,7 @@ function tableOf({ name, tables }: Plan, table: string): QueryableTable {
   const advice =
     tables.size === 0
       ? "Return the table from the function that defines the topology."
-      : `Its tables are ${listed([...tables.keys()])}.`;
+      : `Its tables are ${listed(tables.keys())}.`;
   throw new StreamsError("INVALID_OPTION", `App "${name}" has no table "${table}". ${advice}`);
 }
 

@@ -3,12 +3,11 @@
 import { counted } from "@sordini/base";
 import type { ClientApi, Topic } from "@sordini/client";
 import type { Plan } from "../contracts/plan.ts";
-import { StreamsError } from "../errors.ts";
+import { listed, StreamsError } from "../errors.ts";
 import { describeSettings, findTopics } from "./cluster.ts";
 import {
   compareManifests,
   type InternalTopic,
-  listed,
   type Manifest,
   type ManifestChanges,
 } from "./manifest.ts";

@@ -3,6 +3,7 @@
 
 import { counted } from "@sordini/base";
 import type { Plan, PlanNode, Subtopology } from "../contracts/plan.ts";
+import { listed } from "../errors.ts";
 
 export interface Manifest {
   readonly sources: readonly SourceManifest[];
@@ -156,9 +157,4 @@ function compareRepartitions(
     .filter(({ topic }) => !recorded.some((each) => each.topic === topic))
     .map(({ topic }) => `The keyBy of topic "${topic}" is new.`);
   return { conflicts, additions };
-}
-
-/** Formats names for a message: `"a", "b"`. */
-export function listed(names: readonly string[]): string {
-  return names.map((name) => `"${name}"`).join(", ");
 }

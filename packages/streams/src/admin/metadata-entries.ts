@@ -18,7 +18,7 @@ export interface AppMetadata {
   readonly app: string;
   /** Authenticates the queries between instances. */
   readonly secret: string;
-  /** The internal topics that the app has created or has been about to create. */
+  /** The internal topics that the app has created or was about to create. */
   readonly claimed: ReadonlySet<string>;
   /** The number of accepted manifests. */
   readonly revision: number;
@@ -39,7 +39,8 @@ export function decodeEntry(app: string, text: string): MetadataEntry | null {
   if (isCount(entry.version) && entry.version > formatVersion) {
     throw new StreamsError(
       "INVALID_INTERNAL_TOPIC",
-      `A newer version of @sordini/streams has written the metadata of app "${app}". Upgrade.`,
+      `A newer version of @sordini/streams wrote the metadata of app "${app}". ` +
+        "Upgrade the package.",
     );
   }
   return entry.version === formatVersion && isEntry(app, entry) ? entry : null;

@@ -70,12 +70,12 @@ export async function rereadMetadata(client: ClientApi, app: string): Promise<Ap
  * with store "b-c" and app "a-b" with store "c" have the same changelog topic. An app whose
  * metadata the client may not read is not found.
  */
-export async function findRivalClaims(
+export async function findConflictingClaims(
   client: ClientApi,
   app: string,
   topics: readonly string[],
 ): Promise<Map<string, string>> {
-  const rivals = new Map<string, string>();
+  const conflicts = new Map<string, string>();
   for (const name of (await listTopics(client)).keys()) {
     const other = name.slice(0, -suffix.length);
     if (!name.endsWith(suffix) || other === app) continue;
@@ -85,9 +85,9 @@ export async function findRivalClaims(
       recoverFrom("TOPIC_AUTHORIZATION_FAILED", "UNKNOWN_TOPIC_OR_PARTITION", "UNKNOWN_TOPIC_ID"),
     );
     if (typeof metadata !== "object") continue;
-    for (const topic of candidates) if (metadata.claimed.has(topic)) rivals.set(topic, other);
+    for (const topic of candidates) if (metadata.claimed.has(topic)) conflicts.set(topic, other);
   }
-  return rivals;
+  return conflicts;
 }
 
 async function replay(client: ClientApi, app: string): Promise<AppMetadata | "empty" | "foreign"> {
@@ -110,6 +110,6 @@ function foreignTopicError(app: string): StreamsError {
   return new StreamsError(
     "INVALID_INTERNAL_TOPIC",
     `Topic "${metadataTopicOf(app)}" does not hold the metadata of a Streams app, so it was left ` +
-      `unchanged. Use another name than "${app}" for the app, or delete the topic if it is unused.`,
+      `unchanged. Rename the app, or delete the topic if it is unused.`,
   );
 }

@@ -21,7 +21,7 @@ import { type InternalTopic, internalTopicsOf, type Manifest, manifestOf } from 
 import type { AppMetadata } from "./metadata-entries.ts";
 import {
   appendEntry,
-  findRivalClaims,
+  findConflictingClaims,
   metadataTopicOf,
   openMetadata,
   readMetadata,
@@ -33,7 +33,7 @@ export interface PrepareOptions {
   /** The replication factor of new internal topics. Default: the brokers' default. */
   readonly replicationFactor?: number | undefined;
   readonly deadLetter?: Topic | undefined;
-  /** Returns an unguessable text. It is called only if the app has no secret yet. */
+  /** Returns a random secret. It is called only if the app has no secret yet. */
   readonly newSecret: () => string;
   readonly logger?: ClientLogger | undefined;
 }
@@ -45,7 +45,7 @@ export interface PreparedApp {
   readonly secret: string;
 }
 
-/** An attempt fails only if an instance with a different topology has recorded its manifest. */
+/** Recording the manifest takes another attempt if an instance with another topology wins. */
 const attemptsMax = 5;
 
 /**
@@ -198,13 +198,13 @@ async function claimTopics(
   }
   if (unclaimed.length > 0) await appendEntry(client, app, { kind: "claim", topics: unclaimed });
   // Each app writes its claim before it reads the other's, so at least one sees the collision.
-  const [collision] = await findRivalClaims(client, app, names);
+  const [collision] = await findConflictingClaims(client, app, names);
   if (collision === undefined) return;
-  const [topic, rival] = collision;
+  const [topic, other] = collision;
   throw new StreamsError(
     "INVALID_INTERNAL_TOPIC",
-    `Apps "${app}" and "${rival}" both need the internal topic "${topic}". Rename the store or ` +
-      `the keyBy in app "${app}", or reset app "${rival}" if it is unused.`,
+    `Apps "${app}" and "${other}" both need the internal topic "${topic}". Rename the store or ` +
+      `the keyBy in app "${app}", or reset app "${other}" if it is unused.`,
   );
 }
 

@@ -10,7 +10,7 @@ import {
 } from "./cluster.ts";
 import { internalTopicsOf } from "./manifest.ts";
 import type { AppMetadata } from "./metadata-entries.ts";
-import { findRivalClaims, metadataTopicOf, readMetadata } from "./metadata-topic.ts";
+import { findConflictingClaims, metadataTopicOf, readMetadata } from "./metadata-topic.ts";
 
 /** The options of `resetApp`. */
 export interface ResetOptions {
@@ -75,10 +75,10 @@ async function findOwnTopics(client: ClientApi, metadata: AppMetadata): Promise<
   const pending = [...metadata.claimed].filter(
     (name) => existing.has(name) && !recorded.includes(name),
   );
-  const rivals = await findRivalClaims(client, metadata.app, pending);
+  const conflicts = await findConflictingClaims(client, metadata.app, pending);
   for (const name of pending) {
     const ends = await client.admin().listOffsets([name], "latest");
-    if (!rivals.has(name) && ends.every(({ offset }) => offset === 0)) own.push(name);
+    if (!conflicts.has(name) && ends.every(({ offset }) => offset === 0)) own.push(name);
   }
   return own.sort();
 }

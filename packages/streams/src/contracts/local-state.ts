@@ -13,7 +13,7 @@ export interface LocalStateOptions {
   readonly partitionCounts: ReadonlyMap<Subtopology, number>;
   /** Whether to follow the changelogs of all store partitions that are not acquired. */
   readonly standby?: boolean | undefined;
-  /** A copy that lags by this many offsets is nearly current (`acceptable.recovery.lag`). */
+  /** A copy that lags by at most this many offsets is warm (`acceptable.recovery.lag`). */
   readonly acceptableLag?: number | undefined;
   /** How long a changelog may be unknown to the brokers before it counts as deleted. */
   readonly topicTimeoutMs?: number | undefined;
@@ -31,7 +31,9 @@ export interface TaskStores {
   /** Opens the copies that an earlier run has left. Call it once, before anything else. */
   start(): Promise<void>;
   /**
-   * Restores a store up to the end of its changelog, and makes the caller its only writer.
+   * Appends a barrier record to the changelog, restores the store up to that record, and makes the
+   * caller its only writer.
+   *
    * Call it only after the task's stable committed offsets have been fetched. It retries while
    * brokers are unavailable, and rejects with `signal.reason` if the signal is aborted first.
    */
@@ -42,7 +44,7 @@ export interface TaskStores {
    * acquired again at once.
    */
   release(target: StorePartition): void;
-  /** Returns the source partitions of the tasks whose stores are present and nearly current. */
+  /** Returns the source partitions of the tasks whose stores are present and warm. */
   warmPartitions(): TopicPartition[];
   /** Cancels all restores, waits for running writes and closes the copies. */
   close(): Promise<void>;

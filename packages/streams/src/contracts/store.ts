@@ -59,7 +59,7 @@ export interface CopyStamp {
   /** The `layout` of the store's definition. */
   readonly layout: string;
   readonly nextOffset: number;
-  /** The last wall-clock time at which the copy is known to have lacked no committed tombstone. */
+  /** The last wall-clock time at which the copy is known to have had all committed tombstones. */
   readonly currentAtMs: number;
 }
 

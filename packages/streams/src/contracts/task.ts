@@ -90,7 +90,7 @@ export interface DeadLetter {
   readonly origin: Origin;
   /** The label of the node that failed. */
   readonly label: string;
-  /** What the callback or the serde has thrown. */
+  /** The error that the callback or the serde threw. */
   readonly error: unknown;
 }
 

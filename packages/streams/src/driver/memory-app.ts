@@ -17,7 +17,7 @@ export interface MemoryAppOptions {
   readonly scenario: Scenario;
 }
 
-/** After this many turns of tasks for one input, the records are assumed to circle for ever. */
+/** If one input causes this many task runs, the topology is assumed to loop forever. */
 const turnsMax = 100_000;
 
 /** All tasks of a plan, with their topics in memory. One task runs at a time, in a fixed order. */
@@ -60,7 +60,7 @@ export class MemoryApp implements StateAccess {
       throw new StreamsError(
         "INVALID_TOPOLOGY",
         `The topology was still writing to its own source topics after ${turnsMax} rounds. ` +
-          "Filter the records that go around, so that the cycle ends.",
+          "Filter the records that it writes back, so that the cycle ends.",
       );
     } catch (error) {
       for (const task of this.#tasks) task.close();

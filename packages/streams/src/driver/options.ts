@@ -1,8 +1,8 @@
 import type { Plan } from "../contracts/plan.ts";
-import { StreamsError } from "../errors.ts";
+import { invalidOption, listed } from "../errors.ts";
+import { topicNameOf } from "../topics.ts";
 import type { TestDriverOptions } from "../types/driver.ts";
 import type { MemoryAppOptions } from "./memory-app.ts";
-import { nameOf } from "./records.ts";
 import { undisturbed } from "./scenario.ts";
 
 const partitionCountMax = 1000;
@@ -12,19 +12,19 @@ export function parseOptions(plan: Plan, options: TestDriverOptions): MemoryAppO
   const { partitions = 1, deadLetter, ...others } = options;
   const [unknown] = Object.keys(others);
   if (unknown === "idleMs") {
-    throw invalid("testDriver has no clock, so it has no idleMs. Call advanceTime instead.");
+    throw invalidOption("testDriver has no clock, so it has no idleMs. Call advanceTime instead.");
   }
   if (unknown !== undefined) {
-    throw invalid(`testDriver has no option "${unknown}". It has partitions and deadLetter.`);
+    throw invalidOption(`testDriver has no option "${unknown}". It has partitions and deadLetter.`);
   }
-  const deadLetterTopic = deadLetter === undefined ? null : nameOf(deadLetter);
+  const deadLetterTopic = deadLetter === undefined ? null : topicNameOf(deadLetter);
   if (deadLetter !== undefined && (typeof deadLetterTopic !== "string" || deadLetterTopic === "")) {
-    throw invalid("deadLetter must be the name or the definition of a topic.");
+    throw invalidOption("deadLetter must be the name or the definition of a topic.");
   }
   if (deadLetterTopic !== null && topicsOf(plan, ["source"]).includes(deadLetterTopic)) {
-    throw invalid(
+    throw invalidOption(
       `The dead-letter topic "${deadLetterTopic}" is a source of the topology, so a failed ` +
-        "record would fail for ever. Choose another topic.",
+        "record would fail forever. Choose another topic.",
     );
   }
   const known = topicsOf(plan, ["source", "sink"]);
@@ -43,14 +43,6 @@ export function topicsOf(plan: Plan, kinds: readonly ("source" | "sink")[]): str
   return [...new Set(names)];
 }
 
-export function invalid(message: string): StreamsError {
-  return new StreamsError("INVALID_OPTION", message);
-}
-
-export function listed(topics: Iterable<string>): string {
-  return Array.from(topics, (name) => `"${name}"`).join(", ");
-}
-
 function parsePartitions(partitions: unknown, known: readonly string[]): (topic: string) => number {
   if (typeof partitions !== "object" || partitions === null) {
     const count = parseCount("partitions", partitions);
@@ -59,7 +51,7 @@ function parsePartitions(partitions: unknown, known: readonly string[]): (topic:
   const counts = new Map<string, number>();
   for (const [topic, count] of Object.entries(partitions)) {
     if (!known.includes(topic)) {
-      throw invalid(`partitions names "${topic}", but the topics are ${listed(known)}.`);
+      throw invalidOption(`partitions names "${topic}", but the topics are ${listed(known)}.`);
     }
     counts.set(topic, parseCount(`The partition count of "${topic}"`, count));
   }
@@ -70,5 +62,7 @@ function parseCount(subject: string, count: unknown): number {
   const isInteger = typeof count === "number" && Number.isInteger(count);
   if (isInteger && count >= 1 && count <= partitionCountMax) return count;
   const given = typeof count === "string" ? `"${count}"` : String(count);
-  throw invalid(`${subject} must be an integer from 1 to ${partitionCountMax}, got ${given}.`);
+  throw invalidOption(
+    `${subject} must be an integer from 1 to ${partitionCountMax}, got ${given}.`,
+  );
 }

@@ -12,6 +12,7 @@ import {
   type Topic,
 } from "@sordini/client";
 import type { InputRecord } from "../contracts/plan.ts";
+import { topicNameOf } from "../topics.ts";
 import { copyOf, type Header, type NewRecord, type StoredRecord } from "./memory-topic.ts";
 
 /** A record whose timestamp may still be missing. */
@@ -20,10 +21,6 @@ export type EncodedRecord = Omit<NewRecord, "timestampMs"> & Pick<OutgoingRecord
 const recordFields = ["key", "value", "headers", "timestampMs", "partition"];
 /** The producer ignores these, so that it can send a consumed record. */
 const ignoredFields = ["topic", "offset"];
-
-export function nameOf(topic: Topic): string {
-  return typeof topic === "string" ? topic : topic?.name;
-}
 
 /** Serializes a record. Throws `SerializationError` for one that the producer would refuse. */
 export function encodeRecord(
@@ -41,8 +38,8 @@ export function encodeRecord(
       partition: record.partition,
     };
   } catch (cause) {
-    const message = `Cannot send a record to "${nameOf(topic)}": ${(cause as Error).message}`;
-    throw new SerializationError(message, { topic: nameOf(topic), cause });
+    const message = `Cannot send a record to "${topicNameOf(topic)}": ${(cause as Error).message}`;
+    throw new SerializationError(message, { topic: topicNameOf(topic), cause });
   }
 }
 

@@ -6,7 +6,8 @@ import {
   type Topic,
 } from "@sordini/client";
 import type { Plan } from "../contracts/plan.ts";
-import { type RecordFailedError, StreamsError } from "../errors.ts";
+import { invalidOption, listed, type RecordFailedError, StreamsError } from "../errors.ts";
+import { topicNameOf } from "../topics.ts";
 import { planOf } from "../topology/plans.ts";
 import type { RecordCounts } from "../types/app.ts";
 import type { TestDriver, TestDriverOptions, TestRecord } from "../types/driver.ts";
@@ -14,8 +15,8 @@ import type { Readers } from "../types/queries.ts";
 import type { KeyOf, TopologyDefinition } from "../types/topology.ts";
 import { MemoryApp } from "./memory-app.ts";
 import type { MemoryTopic } from "./memory-topic.ts";
-import { invalid, listed, parseOptions, topicsOf } from "./options.ts";
-import { consumedRecord, encodeRecord, nameOf } from "./records.ts";
+import { parseOptions, topicsOf } from "./options.ts";
+import { consumedRecord, encodeRecord } from "./records.ts";
 
 /**
  * Runs a topology on the same tasks as `start`, but without a broker, a disk or a clock. Serdes
@@ -67,7 +68,7 @@ class Driver<Tables> implements TestDriver<Tables> {
   }
 
   async sendMany(topic: Topic, records: Iterable<OutgoingRecord<unknown, unknown>>): Promise<void> {
-    const log = this.#sourceTopic(nameOf(topic));
+    const log = this.#sourceTopic(topicNameOf(topic));
     const encoded = Array.from(records, (each) => encodeRecord(topic, each, log.partitionCount));
     await this.#enqueue(async () => {
       for (const { timestampMs = this.#timestampMs, ...record } of encoded) {
@@ -79,7 +80,7 @@ class Driver<Tables> implements TestDriver<Tables> {
   }
 
   read<const T extends Topic>(topic: T): TestRecord<KeyOf<T>, ReceivedValue<T>>[] {
-    const log = this.#anyTopic(nameOf(topic));
+    const log = this.#anyTopic(topicNameOf(topic));
     const given: Topic = topic;
     const serdes = typeof given === "string" ? {} : given;
     const definition = { key: string, ...serdes, name: log.name };
@@ -93,7 +94,7 @@ class Driver<Tables> implements TestDriver<Tables> {
 
   async advanceTime(byMs: number): Promise<void> {
     if (!Number.isSafeInteger(byMs) || byMs < 0) {
-      throw invalid(`advanceTime takes a non-negative integer of milliseconds, got ${byMs}.`);
+      throw invalidOption(`advanceTime takes a non-negative integer of milliseconds, got ${byMs}.`);
     }
     await this.#enqueue(() => {
       this.#timestampMs += byMs;

@@ -14,7 +14,7 @@ export interface Codec {
   decode(text: string): unknown;
 }
 
-/** The texts of keys sort like their bytes. */
+/** Encoded keys sort in the same order as their serialized bytes. */
 export interface KeyCodec extends Codec {
   /** Returns the key as a record carries it, which determines its partition. */
   serialize(key: unknown): Bytes;

@@ -126,7 +126,7 @@ export class QueryRouter implements StateAccess {
     const page = response.status === 200 ? parsePage(response.body) : null;
     if (page !== null) return page;
     const problem = response.status === 200 ? "an invalid response" : bounded(response.body);
-    throw queryFailed(query, `Its owner at ${address} has responded with: ${problem}.`);
+    throw queryFailed(query, `Its owner at ${address} responded with: ${problem}.`);
   }
 
   #subtopologyOf(store: string): Subtopology {

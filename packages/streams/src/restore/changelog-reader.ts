@@ -71,7 +71,7 @@ export class ChangelogReader {
     this.#scheduleUpdate();
   }
 
-  /** Stages nothing more for the follower, from the moment of this call. */
+  /** Stops reading for the follower. No further change is staged for it after this call. */
   remove(follower: Follower): void {
     if (!this.#priorities.delete(follower)) return;
     this.#session?.followers.delete(nameOf(follower.changelog));

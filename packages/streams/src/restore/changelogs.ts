@@ -8,7 +8,8 @@ import {
   type TopicPartition,
 } from "@sordini/client";
 import { StreamsError } from "../errors.ts";
-import { abortable, sleep } from "./waiting.ts";
+import { isMissingTopic } from "../topics.ts";
+import { abortable, sleep } from "../waiting.ts";
 
 /** The state of one changelog partition. */
 export interface Changelog {
@@ -34,12 +35,12 @@ export interface ChangelogsOptions {
 /** The key of the tombstones that `writeBarrier` appends. No store has an entry with this key. */
 export const barrierKey = "!barrier";
 
-/** The value with which changelogs are created. */
+/** The `delete.retention.ms` with which changelogs are created. */
 const deleteRetentionMsDefault = 24 * 3_600_000;
 const retryMsMin = 50;
 const retryMsMax = 1_000;
 
-/** Finds where changelog partitions begin and end. */
+/** Looks up the offsets and settings of changelog partitions, and writes their barriers. */
 export class Changelogs {
   readonly #options: ChangelogsOptions;
   readonly #admin: Admin;
@@ -65,7 +66,7 @@ export class Changelogs {
    */
   writeBarrier(target: TopicPartition, signal: AbortSignal): Promise<number> {
     return this.#retry(target, signal, async () => {
-      // A repeated barrier is harmless, so the request for a producer id can be saved.
+      // A repeated barrier is harmless, so the producer does not need a producer id.
       this.#producer ??= this.#options.client.producer({ idempotent: false });
       const barrier = { key: barrierKey, value: null, partition: target.partition };
       const { offset } = await this.#producer.send(target.topic, barrier);
@@ -87,11 +88,11 @@ export class Changelogs {
       } catch (error) {
         if (!(error instanceof SordiniError && error.retriable)) throw error;
         const nowMs = clock.monotonicMs();
-        unknownSinceMs = isUnknownTopic(error) ? Math.min(unknownSinceMs, nowMs) : Infinity;
+        unknownSinceMs = isMissingTopic(error) ? Math.min(unknownSinceMs, nowMs) : Infinity;
         if (nowMs - unknownSinceMs >= topicTimeoutMs) throw deletedError(target.topic, error);
         logger?.debug({ ...target, err: error }, "Retrying a request for a changelog");
       }
-      await sleep(timers, delayMs, signal);
+      await sleep({ timers, signal }, delayMs);
     }
   }
 
@@ -127,12 +128,7 @@ export class Changelogs {
   }
 }
 
-export function isUnknownTopic(error: unknown): boolean {
-  if (!(error instanceof SordiniError)) return false;
-  return error.code === "UNKNOWN_TOPIC_OR_PARTITION" || error.code === "UNKNOWN_TOPIC_ID";
-}
-
-export function isDenied(error: unknown): boolean {
+function isDenied(error: unknown): boolean {
   return error instanceof SordiniError && error.code === "TOPIC_AUTHORIZATION_FAILED";
 }
 

@@ -7,7 +7,7 @@ import type {
   StoreProvider,
 } from "../contracts/store.ts";
 import type { Changelog } from "./changelogs.ts";
-import { lacksNoTombstone } from "./stamps.ts";
+import { hasAllTombstones } from "./stamps.ts";
 
 /**
  * The only writer of one copy. Its methods change `stamp` at once and reach the disk in the order
@@ -75,7 +75,7 @@ export class CopyWriter {
     assert(stamp !== null, "A new copy must be reset before it is written");
     const nextOffset = Math.max(offset, stamp.nextOffset);
     let { currentAtMs } = stamp;
-    if (this.#goal !== null && lacksNoTombstone(nextOffset, this.#goal)) {
+    if (this.#goal !== null && hasAllTombstones(nextOffset, this.#goal)) {
       currentAtMs = this.#goal.atMs;
       this.#goal = null;
     }
@@ -89,7 +89,7 @@ export class CopyWriter {
    */
   confirm(changelog: Changelog): void {
     const nextOffset = this.#stamp?.nextOffset ?? 0;
-    if (this.#goal === null || lacksNoTombstone(nextOffset, changelog)) this.#goal = changelog;
+    if (this.#goal === null || hasAllTombstones(nextOffset, changelog)) this.#goal = changelog;
     this.advance(nextOffset);
   }
 

@@ -15,7 +15,7 @@ export function checkStamp(stamp: CopyStamp, layout: string, changelog: Changelo
     return `its offset ${nextOffset} is outside the changelog (${startOffset} to ${endOffset})`;
   }
   const ageMs = changelog.atMs - stamp.currentAtMs;
-  if (ageMs < deleteRetentionMs || lacksNoTombstone(nextOffset, changelog)) return null;
+  if (ageMs < deleteRetentionMs || hasAllTombstones(nextOffset, changelog)) return null;
   return (
     `it may have missed tombstones, because it was last current ${ageMs} ms ago and ` +
     `delete.retention.ms is ${deleteRetentionMs}`
@@ -27,6 +27,6 @@ export function checkStamp(stamp: CopyStamp, layout: string, changelog: Changelo
  * at the time of the lookup. An empty copy has nothing to delete. The last offset does not count,
  * because it is a marker, a barrier, or a record that is not committed yet.
  */
-export function lacksNoTombstone(nextOffset: number, { endOffset }: Changelog): boolean {
+export function hasAllTombstones(nextOffset: number, { endOffset }: Changelog): boolean {
   return nextOffset === 0 || nextOffset >= endOffset - 1;
 }

@@ -4,12 +4,12 @@ import type { LocalStateOptions } from "../contracts/local-state.ts";
 import type { StoreDefinition } from "../contracts/plan.ts";
 import type { CopyStamp, LocalStore, StorePartition } from "../contracts/store.ts";
 import { StreamsError } from "../errors.ts";
+import { abortable } from "../waiting.ts";
 import type { ChangelogReader, Follower, Priority } from "./changelog-reader.ts";
 import { type Changelog, type Changelogs, deletedError } from "./changelogs.ts";
 import { CopyWriter } from "./copy-writer.ts";
 import { Restore } from "./restore.ts";
 import { checkStamp } from "./stamps.ts";
-import { abortable } from "./waiting.ts";
 
 export interface ReplicaContext extends LocalStateOptions {
   readonly acceptableLag: number;
@@ -38,7 +38,7 @@ const readingRetentionMsMin = 3_600_000;
 
 /**
  * This instance's replica of one store partition. `#updateReader` derives from its state whether
- * the changelog is read. That is never so while a task may write, so the two cannot overlap.
+ * the changelog is read. It is never read while a task may write, so the two cannot overlap.
  */
 export class StoreReplica implements Follower {
   readonly changelog: TopicPartition;
@@ -223,7 +223,7 @@ export class StoreReplica implements Follower {
     });
   }
 
-  /** Deletes a copy that has been unused for long. Otherwise records how current it is. */
+  /** Deletes a copy that is unused for `cleanupDelayMs`. Otherwise records how current it is. */
   async #maintain(): Promise<void> {
     const { clock, standby, logger } = this.#context;
     const isUsed = this.#lease !== null || standby === true;

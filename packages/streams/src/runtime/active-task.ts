@@ -110,7 +110,7 @@ export class ActiveTask {
     this.#options.consumer.pause([input]);
   }
 
-  /** Processes as many records as recently fitted into a time slice. Throws if a record fails. */
+  /** Processes as many records as recently fit into a time slice. Throws if a record fails. */
   run(): RunResult {
     if (this.#state !== "running") return "waiting";
     const { clock, consumer } = this.#options;

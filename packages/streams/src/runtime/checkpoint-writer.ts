@@ -27,7 +27,7 @@ interface TaskCheckpoint {
   readonly checkpoint: Checkpoint;
 }
 
-/** A record to send, with what has caused it. */
+/** A record to send, and the input record or store entry that caused it. */
 interface Write extends RefusedRecord {
   readonly record: OutgoingRecord;
   readonly onStored?: ((offset: number) => void) | undefined;

@@ -6,12 +6,12 @@ export interface UncommittedWork {
   readonly sinceMs: number;
   /** The size of its output and state changes. It is 0 if only offsets have moved. */
   readonly bytes: number;
-  /** Whether all tasks are waiting for input. */
-  readonly isInputDry: boolean;
+  /** Whether all tasks are waiting for input, a scan or a `mapAsync` call. */
+  readonly isCaughtUp: boolean;
 }
 
 /**
- * Decides when to commit. A commit is early if the input has run dry, so that a record crosses a
+ * Decides when to commit. A commit is early if the tasks have caught up, so that a record crosses a
  * repartition topic in milliseconds. A token bucket limits early commits to two per interval after
  * a burst, because a steady trickle would otherwise cost one transaction for each record.
  */
@@ -25,11 +25,11 @@ export class CommitPolicy {
   }
 
   /** Returns the time of the next commit, which may have passed. */
-  dueAtMs({ sinceMs, bytes, isInputDry }: UncommittedWork): number {
+  dueAtMs({ sinceMs, bytes, isCaughtUp }: UncommittedWork): number {
     if (bytes >= uncommittedBytesMax) return sinceMs;
     const latestMs = sinceMs + this.#intervalMs;
-    // No reader waits for offsets alone, and every marker in an input moves one.
-    if (!isInputDry || bytes === 0) return latestMs;
+    // A commit of only offsets is not urgent, and every transaction marker would cause one.
+    if (!isCaughtUp || bytes === 0) return latestMs;
     return Math.min(latestMs, this.#refilledAtMs - (earlyCommitBurst - 1) * this.#refillMs);
   }
 

@@ -25,7 +25,7 @@ export class Committer {
   readonly #changed = new Map<ActiveTask, number>();
   #changedSinceMs = 0;
   #bytes = 0;
-  #isInputDry = false;
+  #isCaughtUp = false;
   /** Set if the next commit must start as soon as possible. It resolves when that has ended. */
   #request: PromiseWithResolvers<void> | null = null;
   #running: Promise<void> | null = null;
@@ -51,8 +51,8 @@ export class Committer {
     this.#changed.set(task, bytes);
   }
 
-  onSliceEnd({ isInputDry }: { readonly isInputDry: boolean }): void {
-    this.#isInputDry = isInputDry;
+  onSliceEnd({ isCaughtUp }: { readonly isCaughtUp: boolean }): void {
+    this.#isCaughtUp = isCaughtUp;
     this.#plan();
   }
 
@@ -106,7 +106,7 @@ export class Committer {
   get #dueAtMs(): number {
     if (this.#changed.size === 0) return Infinity;
     const sinceMs = this.#changedSinceMs;
-    return this.#policy.dueAtMs({ sinceMs, bytes: this.#bytes, isInputDry: this.#isInputDry });
+    return this.#policy.dueAtMs({ sinceMs, bytes: this.#bytes, isCaughtUp: this.#isCaughtUp });
   }
 
   async #commit(): Promise<void> {

@@ -1,5 +1,6 @@
 import { type Clock, quickRetryMs, type Rng, type Timers } from "@sordini/base";
 import type { ClientLogger } from "@sordini/client";
+import { sleep, type Waiter } from "../waiting.ts";
 import { commitBackoffMsMax } from "./limits.ts";
 
 /** What all parts of one instance share. */
@@ -16,41 +17,10 @@ export interface InstanceContext {
   readonly fail: (error: unknown) => void;
 }
 
-type Waiter = Pick<InstanceContext, "timers" | "signal">;
-
-/** Resolves after `delayMs`, or as soon as the signal is aborted. */
-export function sleep({ timers, signal }: Waiter, delayMs: number): Promise<void> {
-  if (signal.aborted) return Promise.resolve();
-  return new Promise((resolve) => {
-    const finish = (): void => {
-      timer.cancel();
-      signal.removeEventListener("abort", finish);
-      resolve();
-    };
-    const timer = timers.after(delayMs, finish);
-    signal.addEventListener("abort", finish);
-  });
-}
-
 /** Sleeps before retry number `attempt`, counted from 1. The delay doubles, and has jitter. */
 export function backOff(context: Waiter & { readonly rng: Rng }, attempt: number): Promise<void> {
   const delayMs = Math.min(quickRetryMs * 2 ** (attempt - 1), commitBackoffMsMax);
   return sleep(context, delayMs * (0.75 + context.rng.uint32() / 2 ** 34));
-}
-
-/** Resolves to true once `promise` resolves, or to false after `timeoutMs`. */
-export async function within(
-  timers: Timers,
-  promise: Promise<unknown>,
-  timeoutMs: number,
-): Promise<boolean> {
-  const timeout = Promise.withResolvers<boolean>();
-  const timer = timers.after(timeoutMs, () => timeout.resolve(false));
-  try {
-    return await Promise.race([promise.then(() => true), timeout.promise]);
-  } finally {
-    timer.cancel();
-  }
 }
 
 /** Calls `action` with a pause of `intervalMs` before each call. An error stops the instance. */

@@ -10,18 +10,11 @@ import {
 } from "@sordini/client";
 import type { Origin } from "../contracts/task.ts";
 import { StreamsError } from "../errors.ts";
+import { isMissingTopic, topicNameOf } from "../topics.ts";
 
 export interface RefusedRecord {
   readonly topic: Topic;
   readonly origin: Origin;
-}
-
-export function topicNameOf(topic: Topic): string {
-  return typeof topic === "string" ? topic : topic.name;
-}
-
-export function isMissingTopic({ code }: SordiniError): boolean {
-  return code === "UNKNOWN_TOPIC_OR_PARTITION" || code === "UNKNOWN_TOPIC_ID";
 }
 
 /** Returns the reason of an abort, and any other error unchanged. */

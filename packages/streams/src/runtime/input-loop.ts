@@ -8,8 +8,9 @@ import {
 } from "@sordini/client";
 import type { SourceNode } from "../contracts/plan.ts";
 import { StreamsError } from "../errors.ts";
+import { resolvesWithin, sleep } from "../waiting.ts";
 import type { ActiveTask } from "./active-task.ts";
-import { type InstanceContext, sleep, within } from "./context.ts";
+import { type InstanceContext } from "./context.ts";
 import { consumerError, lostRecordsError } from "./failures.ts";
 import { partitionQueueBytes, queuedBytesMax, queueWaitMsMax } from "./limits.ts";
 import type { Scheduler } from "./scheduler.ts";
@@ -71,7 +72,7 @@ export class InputLoop {
       try {
         await this.#read(this.#membership.signal);
       } catch (error) {
-        if (error !== this.#membership.signal.reason) await this.#throwUnlessOvertaken(error);
+        if (error !== this.#membership.signal.reason) await this.#throwUnlessTakenOver(error);
         continue;
       }
       if (signal.aborted) return;
@@ -115,7 +116,7 @@ export class InputLoop {
     while (task.isOwned && this.#isFull(task, topic)) {
       const waitMs = Math.ceil(untilMs - clock.monotonicMs());
       if (waitMs <= 0 || !scheduler.isReady(task)) return task.pause(topic);
-      await within(timers, scheduler.nextSlice(), waitMs);
+      await resolvesWithin(timers, scheduler.nextSlice(), waitMs);
     }
   }
 
@@ -123,7 +124,7 @@ export class InputLoop {
    * A zombie can find that the task's new owner has trimmed a repartition topic before it learns
    * that it has lost the task. No record is lost then.
    */
-  async #throwUnlessOvertaken(error: unknown): Promise<void> {
+  async #throwUnlessTakenOver(error: unknown): Promise<void> {
     const missing = this.#missing;
     const isOutOfRange = error instanceof SordiniError && error.code === "OFFSET_OUT_OF_RANGE";
     if (missing === null || !isOutOfRange) throw error;

@@ -18,7 +18,7 @@ export interface InstanceOptions extends Omit<StartOptions, "stateDir" | "cacheB
   readonly rng: Rng;
   /** The instance closes the provider when it stops, even if it fails to start. */
   readonly stores: StoreProvider;
-  /** Returns an unguessable text, for an app that has no secret yet. */
+  /** Returns a random secret. It is called only if the app has none yet. */
   readonly newSecret: () => string;
   readonly startQueries: (source: QuerySource) => Promise<QueryService>;
 }
@@ -47,7 +47,7 @@ class Instance implements App<unknown> {
   #queries: QueryService | null = null;
   #worker: Worker | null = null;
   #failure: { readonly error: unknown } | null = null;
-  /** Resolves once `start` opens nothing more. */
+  /** Resolves once `start` has finished opening the parts, or has failed. */
   #opened: Promise<void> = Promise.resolve();
   /** Null until the instance begins to stop. It never rejects. */
   #shutdown: Promise<void> | null = null;
@@ -123,7 +123,7 @@ class Instance implements App<unknown> {
   }
 
   #fail(error: unknown): void {
-    // Closing the parts makes their pending calls fail, which is not news.
+    // Closing the parts makes their pending calls fail, and those errors are expected.
     if (this.#stopping.signal.aborted) return;
     this.#failure = { error };
     this.#stopping.abort();

@@ -3,9 +3,9 @@ export const closeTimeoutMsDefault = 30_000;
 /** How long an instance that has failed waits for brokers while it aborts and leaves its group. */
 export const failureCloseTimeoutMs = 2_000;
 
-/** Uncommitted output and state of this size start a commit, and stop processing until it does. */
+/** Uncommitted output and state of this size trigger a commit. Processing waits for it to begin. */
 export const uncommittedBytesMax = 16 << 20;
-/** How many commits may follow each other without a pause when the input has run dry. */
+/** How many commits may follow each other without a pause when the tasks have caught up. */
 export const earlyCommitBurst = 16;
 export const commitBackoffMsMax = 1_000;
 

@@ -1,6 +1,7 @@
 import { nearestNames, quoted } from "@sordini/base";
 import type { ClientLogger, LogMethod } from "@sordini/client";
-import { StreamsError } from "../errors.ts";
+import { invalidOption } from "../errors.ts";
+import { formatValue } from "../operators/checks.ts";
 import type { StartOptions, ViewOptions } from "../types/app.ts";
 
 interface Rule {
@@ -60,24 +61,28 @@ const viewRules: Readonly<Record<keyof ViewOptions, Rule>> = {
 /** Throws INVALID_OPTION for an option that is missing, unknown or invalid. */
 export function checkStartArguments(client: unknown, options: StartOptions): void {
   if (!isObject(client) || typeof client.consumer !== "function") {
-    throw invalid('start takes a Client first. Example: start(client, { stateDir: "state" })');
+    throw invalidOption(
+      'start takes a Client first. Example: start(client, { stateDir: "state" })',
+    );
   }
   if (!isObject(options) || options.stateDir === undefined) {
-    throw invalid('stateDir is required. Example: start(client, { stateDir: "state" })');
+    throw invalidOption('stateDir is required. Example: start(client, { stateDir: "state" })');
   }
   checkFields(options, startRules, "");
 }
 
 export function checkViewArguments(client: unknown, options: ViewOptions): void {
   if (!isObject(client) || typeof client.consumer !== "function") {
-    throw invalid('view takes a Client first. Example: view(client, "counts")');
+    throw invalidOption('view takes a Client first. Example: view(client, "counts")');
   }
-  if (!isObject(options)) throw invalid(`The options must be an object, got ${show(options)}`);
+  if (!isObject(options))
+    throw invalidOption(`The options must be an object, got ${formatValue(options)}`);
   checkFields(options, viewRules, "");
 }
 
 export function checkCloseOptions(options: unknown): void {
-  if (!isObject(options)) throw invalid(`close takes { timeoutMs }, got ${show(options)}`);
+  if (!isObject(options))
+    throw invalidOption(`close takes { timeoutMs }, got ${formatValue(options)}`);
   checkFields(options, { timeoutMs: integer(0) }, "");
 }
 
@@ -103,11 +108,11 @@ function checkFields(options: object, rules: Rules, prefix: string): void {
       const [nearest] = nearestNames(name, known);
       const hint = nearest === undefined ? "" : ` (did you mean ${nearest}?)`;
       const subject = `Unknown option ${quoted(prefix + name)}${hint}`;
-      throw invalid(`${subject}. Valid options: ${known.join(", ")}`);
+      throw invalidOption(`${subject}. Valid options: ${known.join(", ")}`);
     }
     if (value === undefined) continue;
     if (!rule.accepts(value)) {
-      throw invalid(`${prefix}${name} must be ${rule.expected}, got ${show(value)}`);
+      throw invalidOption(`${prefix}${name} must be ${rule.expected}, got ${formatValue(value)}`);
     }
     if (rule.fields !== undefined) checkFields(value, rule.fields, `${prefix}${name}.`);
   }
@@ -123,7 +128,7 @@ function integer(min: number, max = Number.MAX_SAFE_INTEGER): Rule {
 
 function oneOf(choices: readonly unknown[]): Rule {
   return {
-    expected: `one of ${choices.map(show).join(", ")}`,
+    expected: `one of ${choices.map(formatValue).join(", ")}`,
     accepts: (value) => choices.includes(value),
   };
 }
@@ -134,14 +139,4 @@ function object(fields: Rules): Rule {
 
 function isObject(value: unknown): value is Record<string, unknown> {
   return typeof value === "object" && value !== null;
-}
-
-function show(value: unknown): string {
-  if (typeof value === "string") return quoted(value);
-  if (typeof value === "function") return "a function";
-  return isObject(value) ? "an object" : String(value);
-}
-
-function invalid(message: string): StreamsError {
-  return new StreamsError("INVALID_OPTION", message);
 }

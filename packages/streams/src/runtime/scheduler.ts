@@ -49,7 +49,7 @@ export class Scheduler {
     if (this.#committer.isFull) return;
     try {
       this.#runTasks();
-      this.#committer.onSliceEnd({ isInputDry: this.#ready.size === 0 });
+      this.#committer.onSliceEnd({ isCaughtUp: this.#ready.size === 0 });
     } catch (error) {
       this.#context.fail(error);
     }

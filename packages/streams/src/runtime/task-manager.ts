@@ -112,7 +112,7 @@ export class TaskManager {
     }
   }
 
-  /** Stops all processing for good, and leaves the running tasks open for a last commit. */
+  /** Stops all processing permanently, and leaves the running tasks open for a last commit. */
   drain(): void {
     this.#isDraining = true;
     for (const assignment of this.#all) {
@@ -177,7 +177,7 @@ export class TaskManager {
     }
   }
 
-  /** Checks that no topic was recreated, and applies `from`. Retries while brokers are away. */
+  /** Checks that no topic was recreated, and applies `from`. Retries on retriable errors. */
   async #checkSources(assignment: Assignment, signal: AbortSignal): Promise<void> {
     for (let attempt = 1; !signal.aborted; attempt++) {
       try {

@@ -1,12 +1,12 @@
 import { type Admin, SordiniError, type TopicDescription } from "@sordini/client";
 import { StreamsError } from "../errors.ts";
+import { isMissingTopic } from "../topics.ts";
 import { type InstanceContext, repeat } from "./context.ts";
-import { isMissingTopic } from "./failures.ts";
 import { topicCheckIntervalMs } from "./limits.ts";
 
 /**
  * Stops the instance if one of its sources or changelogs is deleted or recreated. The group would
- * silently take a deleted topic away, and would start a recreated one at its beginning.
+ * silently unassign a deleted topic, and would start a recreated one at its beginning.
  */
 export class TopicWatcher {
   readonly #context: InstanceContext;
@@ -29,7 +29,7 @@ export class TopicWatcher {
         if (error instanceof SordiniError && error.retriable) return [];
         throw error;
       });
-      // A broker whose metadata is behind can deny a new topic once.
+      // A broker whose metadata is behind can report a new topic as missing once.
       const deleted = missing.find((name) => missingBefore.includes(name));
       if (deleted !== undefined) throw this.#errorFor(deleted, "deleted");
       missingBefore = missing;

@@ -8,10 +8,11 @@ import {
   TransactionOutcomeUnknownError,
 } from "@sordini/client";
 import type { Checkpoint } from "../contracts/task.ts";
+import { isMissingTopic } from "../topics.ts";
 import type { ActiveTask } from "./active-task.ts";
 import { CheckpointWriter } from "./checkpoint-writer.ts";
 import { backOff, type InstanceContext } from "./context.ts";
-import { causeOf, fencedError, isMissingTopic, refusedError } from "./failures.ts";
+import { causeOf, fencedError, refusedError } from "./failures.ts";
 
 export interface TransactionsOptions {
   readonly producer: TransactionalProducer;

@@ -31,7 +31,7 @@ export class Executor implements StoreJournal {
     else this.#undo(job, effectCount);
   }
 
-  /** Fails the running step and rethrows. The first node that reports an error is its source. */
+  /** Fails the running step and rethrows. The first node that reports an error is blamed. */
   fail(label: string, error: unknown): never {
     this.job.failure ??= { label, error };
     throw error;

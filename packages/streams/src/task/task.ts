@@ -21,7 +21,7 @@ export function createTask(options: TaskOptions): Task {
 const defaultScanLimit = 1024;
 
 /**
- * Moves jobs through a row of stages, of which there is only one without `mapAsync`. Jobs never
+ * Moves jobs through a pipeline of stages. Without `mapAsync` there is only one. Jobs never
  * overtake each other, so the finished ones are a prefix of the work of every stage. A checkpoint
  * contains exactly that prefix, and a task that is restored from it repeats the rest identically.
  */

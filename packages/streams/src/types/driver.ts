@@ -12,7 +12,7 @@ export interface TestDriverOptions extends Pick<ProcessingOptions, "deadLetter">
 
 /**
  * Runs a topology in memory. Each asynchronous method resolves once all of its consequences are
- * committed, also those beyond repartitions, and calls take effect in the order they were made.
+ * committed, even after a repartition, and calls take effect in the order they were made.
  * Once a record has stopped the topology, they all reject with that record's error.
  */
 export interface TestDriver<Tables> {

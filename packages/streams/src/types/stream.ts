@@ -84,7 +84,7 @@ export interface Stream<K, V, M extends Meta = Meta> {
   count(name: string): Table<NonNullable<K>, number>;
   /**
    * Folds the values of each key, starting from `initial()`. `add` is synchronous, and may modify
-   * and return `aggregate`. If it returns null, the key is deleted and starts afresh. The event
+   * and return `aggregate`. If it returns null, the key is deleted and starts over. The event
    * time of an aggregate is the largest of its records.
    */
   aggregate<A>(

@@ -2,18 +2,18 @@ import { expect, test } from "vitest";
 import { CommitPolicy } from "../../src/runtime/commit-policy.ts";
 import { earlyCommitBurst, uncommittedBytesMax } from "../../src/runtime/limits.ts";
 
-const work = { sinceMs: 1_000, bytes: 10, isInputDry: true };
+const work = { sinceMs: 1_000, bytes: 10, isCaughtUp: true };
 
 test("commits after the interval while input keeps arriving, or if only offsets have moved", () => {
   const policy = new CommitPolicy(100);
-  expect(policy.dueAtMs({ ...work, isInputDry: false })).toBe(1_100);
+  expect(policy.dueAtMs({ ...work, isCaughtUp: false })).toBe(1_100);
   expect(policy.dueAtMs({ ...work, bytes: 0 })).toBe(1_100);
 });
 
 test("commits at once when the input has run dry or the buffer is full", () => {
   const policy = new CommitPolicy(100);
   expect(policy.dueAtMs(work)).toBeLessThanOrEqual(1_000);
-  expect(policy.dueAtMs({ ...work, bytes: uncommittedBytesMax, isInputDry: false })).toBe(1_000);
+  expect(policy.dueAtMs({ ...work, bytes: uncommittedBytesMax, isCaughtUp: false })).toBe(1_000);
 });
 
 test("a steady trickle costs two commits per interval, and a pause restores early commits", () => {
