@@ -19,9 +19,9 @@ export function dropsNull(context: OperatorContext, message: Message): boolean {
   return dropsNullKey(context, message) || dropsNullValue(context, message);
 }
 
-/** Throws if a callback has returned a promise. */
-export function checkSynchronous(result: unknown, callback: string): void {
-  if (!(result instanceof Promise)) return;
+/** Returns the result of a callback, and throws if it is a promise. */
+export function checkSynchronous(result: unknown, callback: string): unknown {
+  if (!(result instanceof Promise)) return result;
   // The record fails with the error below, so a rejection must not also end the process.
   result.catch(() => {});
   throw new TypeError(

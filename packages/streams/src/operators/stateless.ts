@@ -1,7 +1,7 @@
 import type { Message, Operator, OperatorContext } from "../contracts/operator.ts";
 import type { AsyncNode } from "../contracts/plan.ts";
 import type { Callback, Meta } from "../types/stream.ts";
-import { formatValue } from "./checks.ts";
+import { checkSynchronous, formatValue } from "./checks.ts";
 
 /** Creates the operator of one task. */
 export type OperatorFactory = (context: OperatorContext) => Operator;
@@ -11,7 +11,7 @@ export type AnyCallback = Callback<unknown, unknown, Meta, unknown>;
 export function mapValues(mapper: AnyCallback): OperatorFactory {
   return (context) => ({
     process({ key, value, meta }) {
-      context.emit({ key, value: mapper(value, key, meta), meta });
+      context.emit({ key, value: checkSynchronous(mapper(value, key, meta), "map"), meta });
     },
   });
 }
@@ -19,7 +19,7 @@ export function mapValues(mapper: AnyCallback): OperatorFactory {
 export function filterMessages(accepts: (message: Message) => unknown): OperatorFactory {
   return (context) => ({
     process(message) {
-      if (accepts(message)) context.emit(message);
+      if (checkSynchronous(accepts(message), "filter")) context.emit(message);
     },
   });
 }

@@ -25,3 +25,5 @@ export const runsPerSliceMax = 32;
 export const idleTickMs = { min: 100, max: 1_000 } as const;
 export const topicCheckIntervalMs = 5_000;
 export const trimIntervalMs = 30_000;
+/** The shortest time between two warnings about late records. */
+export const lateWarningIntervalMs = 60_000;

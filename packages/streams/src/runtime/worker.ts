@@ -7,6 +7,7 @@ import { resolvesWithin } from "../waiting.ts";
 import { Committer } from "./committer.ts";
 import { type InstanceContext, repeat } from "./context.ts";
 import { InputLoop } from "./input-loop.ts";
+import { LateRecordReporter } from "./late-records.ts";
 import { commitIntervalMsDefault, fetchBytes, idleTickMs } from "./limits.ts";
 import { RepartitionTrimmer } from "./repartition-trimmer.ts";
 import { Scheduler } from "./scheduler.ts";
@@ -70,11 +71,15 @@ export class Worker {
       address: options.address,
       onOutcomeLost: () => this.#input.rejoin(),
     });
+    const lateRecords = new LateRecordReporter(context);
     this.#committer = new Committer(context, {
       transactions: this.#transactions,
       commitIntervalMs: options.commitIntervalMs ?? commitIntervalMsDefault,
       onTaken: () => this.#scheduler.resume(),
-      onCommitted: (task) => this.#trimmer.onCommitted(task),
+      onCommitted: (task) => {
+        this.#trimmer.onCommitted(task);
+        lateRecords.report(this.counts.late);
+      },
     });
     const scheduler = new Scheduler(context, this.#committer);
     this.#scheduler = scheduler;

@@ -102,7 +102,8 @@ export class Input {
         `partition ${expected} of ${partitionCount}, where its state is kept. Either its ` +
         "producer does not partition with murmur2 (librdkafka's default partitioner does not), " +
         "or the topic's partition count has changed. Use keyBy to repartition the records before " +
-        "the first stateful operator.",
+        "the first stateful operator. If the app has already run, its stores then have another " +
+        "source, which usually needs `sordini streams reset`.",
     );
   }
 }

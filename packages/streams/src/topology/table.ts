@@ -1,6 +1,6 @@
 import type { Topic } from "@sordini/client";
 import type { QueryableTable } from "../contracts/plan.ts";
-import { checkedResult, formatValue } from "../operators/checks.ts";
+import { checkedResult, checkSynchronous, formatValue } from "../operators/checks.ts";
 import { tableReader } from "../operators/readers.ts";
 import { forwardAll } from "../operators/stateless.ts";
 import {
@@ -45,7 +45,9 @@ export class TableBuilder {
 
   filter(predicate: Transform): TableBuilder {
     checkFunction(predicate, "The argument of filter");
-    return this.#transform("filter", (value, key) => (predicate(value, key) ? value : null));
+    return this.#transform("filter", (value, key) =>
+      checkSynchronous(predicate(value, key), "filter") ? value : null,
+    );
   }
 
   join(other: unknown, joiner: Joiner): TableBuilder {

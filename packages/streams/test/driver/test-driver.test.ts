@@ -167,12 +167,28 @@ describe("records that fail", () => {
     const partition = 1 - partitionOfKey("ann", 2);
     await expect(driver.send(orders, { ...order("ann", 1), partition })).rejects.toMatchObject({
       code: "WRONG_PARTITION",
-      message: expect.stringMatching(/offset 0 of orders-\d.*librdkafka.*count has changed.*keyBy/),
+      message: expect.stringMatching(
+        /offset 0 of orders-\d.*librdkafka.*count has changed.*keyBy.*streams reset/,
+      ),
     });
   });
 });
 
 describe("mistakes", () => {
+  test.each([
+    ["stream", "map"],
+    ["stream", "filter"],
+    ["table", "filter"],
+  ] as const)("an async callback of a %s's %s fails the record", async (source, operator) => {
+    const app = topology("async", (sources) => {
+      const input = sources[source](totals) as unknown as Record<string, (fn: unknown) => void>;
+      input[operator]?.(async () => false);
+    });
+    await expect(testDriver(app).send(totals, { key: "k", value: 1 })).rejects.toThrow(
+      `The ${operator} callback returned a promise`,
+    );
+  });
+
   test.each<[object, string]>([
     [{ partitions: 0 }, "partitions must be an integer from 1 to 1000, got 0."],
     [{ partitions: { orders: "2" } }, 'count of "orders" must be an integer from 1 to 1000'],

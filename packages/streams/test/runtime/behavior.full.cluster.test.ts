@@ -12,7 +12,7 @@ import {
   TransactionOutcomeUnknownError,
 } from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { topology, tumbling } from "../../src/index.ts";
 import { MemoryStoreProvider } from "../../src/memory/memory-provider.ts";
 import { startQueryService } from "../../src/queries/service.ts";
@@ -184,6 +184,25 @@ test("with idleMs, a window closes although no record follows", async () => {
   await send("idle-in", ["a"]);
   await using _app = await counter.start(client, { stateDir: stateDirectory(), idleMs: 50 });
   expect(await readAtLeast(client, totals, 1)).toMatchObject([{ key: "k", value: 1 }]);
+});
+
+test("a late record causes a warning", async () => {
+  const input = { name: "late-in", value: string } as const;
+  await createTopics(client, 1, [input]);
+  const windows = tumbling({ sizeMs: 100, graceMs: 0 });
+  const counter = topology("late", ({ stream }) => {
+    stream(input, { time: (text) => Number(text) })
+      .window(windows)
+      .count("n");
+  });
+  await send(input.name, ["500", "1"]);
+  const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn() };
+  await using app = await counter.start(client, { stateDir: stateDirectory(), logger });
+  await until(() => app.counts.late === 1);
+  expect(logger.warn).toHaveBeenCalledWith(
+    expect.objectContaining({ app: "late", count: 1 }),
+    "A streams app has dropped late records",
+  );
 });
 
 test("a join whose one input is far ahead pauses that input, and misses no record", async () => {

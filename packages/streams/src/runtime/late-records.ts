@@ -1,0 +1,26 @@
+import type { InstanceContext } from "./context.ts";
+import { lateWarningIntervalMs } from "./limits.ts";
+
+/** Warns about late records, at a limited rate, because the results silently lack them. */
+export class LateRecordReporter {
+  readonly #context: Pick<InstanceContext, "app" | "clock" | "logger">;
+  #reportedCount = 0;
+  #quietUntilMs = Number.NEGATIVE_INFINITY;
+
+  constructor(context: Pick<InstanceContext, "app" | "clock" | "logger">) {
+    this.#context = context;
+  }
+
+  /** Takes the instance's total of late records, and reports those that no warning has covered. */
+  report(total: number): void {
+    const { app, clock, logger } = this.#context;
+    const count = total - this.#reportedCount;
+    if (count === 0 || clock.monotonicMs() < this.#quietUntilMs) return;
+    this.#reportedCount = total;
+    this.#quietUntilMs = clock.monotonicMs() + lateWarningIntervalMs;
+    const advice =
+      "Raise graceMs, which after a keyBy must also cover the skew between partitions, " +
+      "and check the input for event times in the future.";
+    logger?.warn({ app, count, total, advice }, "A streams app has dropped late records");
+  }
+}
