@@ -30,7 +30,13 @@ function secondsIn(pid: number, ticksFields: readonly number[]): number | null {
 
 /** Returns the resident memory of a process in MB (10^6 bytes). */
 export function rssMbOf(pid: number): number | null {
-  const kibibytes = /^VmRSS:\s+(\d+) kB$/m.exec(readProc(`/proc/${pid}/status`) ?? "")?.[1];
+  return memoryMbOf(pid, "VmRSS");
+}
+
+/** Returns the current, the peak or the anonymous resident memory of a process in MB. */
+export function memoryMbOf(pid: number, field: "VmRSS" | "VmHWM" | "RssAnon"): number | null {
+  const status = readProc(`/proc/${pid}/status`) ?? "";
+  const kibibytes = new RegExp(`^${field}:\\s+(\\d+) kB$`, "m").exec(status)?.[1];
   return kibibytes === undefined ? null : (Number(kibibytes) * 1024) / 1e6;
 }
 
