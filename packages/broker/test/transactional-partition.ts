@@ -24,6 +24,7 @@ export interface Write {
   readonly id?: number;
   readonly epoch?: number;
   readonly sequence?: number;
+  readonly value?: string;
   readonly isTransactional?: boolean;
   /** Null sends a request without a transactional id. */
   readonly version?: TransactionVersion | null;
@@ -82,8 +83,8 @@ export class TransactionalPartition {
   send(write: Write = {}): Response {
     const { id = 1, epoch = 0, sequence = 0, isTransactional = true, version = 1 } = write;
     const { acks = -1, caller = "test", timeoutMs = 5_000 } = write;
-    const builder = new BatchBuilder({ bytesMax: 1000 });
-    builder.append({ value: "x" }, this.cluster.time.wallMs());
+    const builder = new BatchBuilder({ bytesMax: 4 << 20 });
+    builder.append({ value: write.value ?? "x" }, this.cluster.time.wallMs());
     const producer = { id, epoch, baseSequence: sequence, isTransactional };
     const batches = builder.build({ crc32c, producer });
     const response: Response = {};

@@ -25,6 +25,15 @@ describe("a transactional batch", () => {
     expect(await partition.outcomeOf(partition.send({ sequence: 3 }))).toBe(4);
   });
 
+  test("a first batch that exceeds the memory limit by itself can be recompressed", async () => {
+    const configs = { "compression.type": "gzip", "max.message.bytes": "4000000" };
+    const partition = await TransactionalPartition.start([1], configs);
+    const unchanged = (_codec: string, bytes: Uint8Array) => bytes;
+    const compression = { compress: unchanged, decompress: unchanged };
+    partition.cluster.inspector.decompression = { compression, bytesMax: 4_000_000 };
+    expect(await partition.write({ value: "x".repeat(3_000_000) })).toBe(0);
+  });
+
   test("the coordinator's refusal reaches the producer, and nothing is stored", async () => {
     const partition = await TransactionalPartition.start();
     const sent = [partition.send(), partition.send({ sequence: 1 })];

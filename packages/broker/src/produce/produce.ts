@@ -176,7 +176,8 @@ export class ProducePath {
     // Recompression can turn a few bytes into a megabyte, which must be accounted for (I47).
     const retain = (result: ValidationResult): ValidationResult => {
       if (isFailure<RecordSet>(result) || result.bytes === partition.batches) return result;
-      const error = this.#checkMemory(caller);
+      // The batches must not count against themselves, or large ones would fail in every retry.
+      const error = this.#checkMemory(caller, heldBytes);
       if (error !== null) return error;
       heldBytes += result.bytes.length;
       budget.acquire(caller, result.bytes.length);
@@ -200,10 +201,11 @@ export class ProducePath {
   }
 
   /** Returns an error if far more unwritten bytes are held than the budget allows. */
-  #checkMemory(caller: CallerId): Failure | null {
+  #checkMemory(caller: CallerId, ignoredBytes = 0): Failure | null {
     const { budget } = this.#options;
-    const { used, total, perClient } = budget;
-    const own = budget.usedBy(caller);
+    const { total, perClient } = budget;
+    const used = budget.used - ignoredBytes;
+    const own = budget.usedBy(caller) - ignoredBytes;
     if (own >= perClient * produceInFlightOverrunMax) {
       return failure(
         "THROTTLING_QUOTA_EXCEEDED",
