@@ -9,6 +9,7 @@ import { runOne } from "./cli/run-one.ts";
 import { parseScenario } from "./cli/scenario-file.ts";
 import { describeReport } from "./cli/summary.ts";
 import { Tally } from "./cli/tally.ts";
+import { drawStreamsScenario } from "./run/focus.ts";
 import { drawScenario, type Scenario } from "./run/scenario.ts";
 
 process.exitCode = await main(process.argv.slice(2));
@@ -55,7 +56,9 @@ async function one(options: OneOptions): Promise<RunOutcome> {
 }
 
 function scenarioOf({ source }: OneOptions): Scenario {
-  if (source.kind === "seed") return drawScenario(source.seed);
+  if (source.kind !== "file") {
+    return source.kind === "seed" ? drawScenario(source.seed) : drawStreamsScenario(source.seed);
+  }
   try {
     return parseScenario(readFileSync(source.path, "utf8"));
   } catch (error) {

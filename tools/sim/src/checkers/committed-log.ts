@@ -1,7 +1,13 @@
 import { assert, type Offset, recordBatchBytesMax } from "@sordini/base";
 import { nodeCompression } from "@sordini/compression";
 import type { PartitionRef } from "@sordini/metadata";
-import { iterateBatches, iterateRecords, recordBytesOf } from "@sordini/records";
+import {
+  type BatchHeader,
+  iterateBatches,
+  iterateRecords,
+  readMarker,
+  recordBytesOf,
+} from "@sordini/records";
 import type { AppendedBatches } from "./appended-batches.ts";
 import type { ReplicationChecker } from "./replication/replication-checker.ts";
 
@@ -14,37 +20,123 @@ export interface CommittedRecord {
 /** Returns the data batches that have committed since the previous call, in log order. */
 export type CommittedLog = () => (readonly CommittedRecord[])[];
 
+export interface LogSources {
+  readonly appended: AppendedBatches;
+  readonly replication: ReplicationChecker;
+}
+
+/** Returns undefined while the partition does not exist. */
+type FindPartition = () => PartitionRef | undefined;
+
+type NumberedRecord = CommittedRecord & { readonly offset: Offset };
+
+interface FollowedBatch {
+  readonly header: BatchHeader;
+  /** Set for a control batch, which has no records. */
+  readonly marker: "commit" | "abort" | undefined;
+  readonly records: readonly NumberedRecord[];
+}
+
 const decompression = { compression: nodeCompression, bytesMax: recordBatchBytesMax };
 
-/**
- * Follows a partition up to its true high watermark, as if it were never compacted. `find` returns
- * undefined while the partition does not exist.
- */
-export function followCommittedLog(
-  find: () => PartitionRef | undefined,
-  { appended, replication }: { appended: AppendedBatches; replication: ReplicationChecker },
-): CommittedLog {
+/** Follows a partition up to its true high watermark, as if it were never compacted. */
+export function followCommittedLog(find: FindPartition, sources: LogSources): CommittedLog {
+  const nextBatches = followBatches(find, sources);
+  return () => nextBatches().flatMap(({ header, records }) => (header.isControl ? [] : [records]));
+}
+
+/** Follows a partition in the same way, and keeps the records that no transaction hides. */
+export class TransactionalLog<T> {
+  readonly #nextBatches: () => FollowedBatch[];
+  readonly #parse: (record: NumberedRecord) => T | null;
+  /** The records of each producer's open transaction. */
+  readonly #open = new Map<number, NumberedRecord[]>();
+  readonly #visible: { readonly offset: Offset; readonly parsed: T }[] = [];
+  #records: readonly T[] = [];
+  #highWatermark: Offset = 0;
+
+  /** `parse` returns null for a record that is of no interest. */
+  constructor(
+    find: FindPartition,
+    sources: LogSources,
+    parse: (record: NumberedRecord) => T | null,
+  ) {
+    this.#nextBatches = followBatches(find, sources);
+    this.#parse = parse;
+  }
+
+  /** The records in offset order, including committed ones beyond the last stable offset. */
+  get records(): readonly T[] {
+    this.#catchUp();
+    return this.#records;
+  }
+
+  get hasOpenTransaction(): boolean {
+    this.#catchUp();
+    return this.#open.size > 0;
+  }
+
+  get highWatermark(): Offset {
+    this.#catchUp();
+    return this.#highWatermark;
+  }
+
+  #catchUp(): void {
+    for (const { header, marker, records } of this.#nextBatches()) {
+      const { producerId } = header;
+      const open = this.#open.get(producerId) ?? [];
+      this.#highWatermark = header.nextOffset;
+      if (header.isControl) {
+        this.#open.delete(producerId);
+        if (marker === "commit") this.#show(open);
+      } else if (header.isTransactional) {
+        this.#open.set(producerId, [...open, ...records]);
+      } else {
+        this.#show(records);
+      }
+    }
+    if (this.#records.length === this.#visible.length) return;
+    this.#records = this.#visible.sort((a, b) => a.offset - b.offset).map(({ parsed }) => parsed);
+  }
+
+  #show(records: readonly NumberedRecord[]): void {
+    for (const record of records) {
+      const parsed = this.#parse(record);
+      if (parsed !== null) this.#visible.push({ offset: record.offset, parsed });
+    }
+  }
+}
+
+/** Returns a function that returns the batches that have committed since its previous call. */
+function followBatches(
+  find: FindPartition,
+  { appended, replication }: LogSources,
+): () => FollowedBatch[] {
   let offset: Offset = 0;
   return () => {
     const ref = find();
     const committed = ref && replication.committedOf(ref);
     if (ref === undefined || committed === undefined) return [];
-    const batches: CommittedRecord[][] = [];
+    const batches: FollowedBatch[] = [];
     while (offset < committed.highWatermark) {
       const leaderEpoch = committed.epochs.epochOf(offset);
       const bytes = appended.get(ref, { leaderEpoch, baseOffset: offset });
       const [batch] = bytes === undefined ? [] : iterateBatches(bytes);
       assert(bytes !== undefined && batch !== undefined, `no batch was appended at ${offset}`);
-      offset += batch.header.lastOffsetDelta + 1;
-      if (batch.header.isControl) continue;
-      const records = iterateRecords(recordBytesOf(bytes, batch, decompression), batch.header);
-      batches.push(
-        Array.from(records, (record) => ({
-          key: record.key,
-          value: record.value,
-          headerNames: record.readHeaders().map(({ key }) => key),
-        })),
-      );
+      const { header } = batch;
+      offset += header.lastOffsetDelta + 1;
+      if (header.isControl) {
+        batches.push({ header, marker: readMarker(bytes, batch)?.result, records: [] });
+        continue;
+      }
+      const stored = iterateRecords(recordBytesOf(bytes, batch, decompression), header);
+      const records = Array.from(stored, (record) => ({
+        offset: record.offset,
+        key: record.key,
+        value: record.value,
+        headerNames: record.readHeaders().map(({ key }) => key),
+      }));
+      batches.push({ header, marker: undefined, records });
     }
     return batches;
   };

@@ -6,7 +6,7 @@ const seedMax = 2 ** 32 - 1;
 
 /** Where the scenario of a single run comes from. */
 export type Source =
-  | { readonly kind: "seed"; readonly seed: number }
+  | { readonly kind: "seed" | "streams seed"; readonly seed: number }
   | { readonly kind: "file"; readonly path: string };
 
 export interface OneOptions {
@@ -27,6 +27,8 @@ export interface ManyOptions {
   readonly jobs: number;
   /** True to run each seed twice and compare the results. */
   readonly twice: boolean;
+  /** True to give every seed a Streams app, and no other optional client. */
+  readonly streams?: boolean;
 }
 
 export type SimCommand = (
@@ -55,6 +57,7 @@ Many runs (prints a summary of violations and coverage):
   --jobs N          number of threads (default: 2)
   --twice           run each seed in two threads and check that the runs are identical
 
+  --streams         give each seed a Streams app, and no other optional client
   --json            print all results as one JSON object on the last line of stdout
   -h, --help        print this help
 
@@ -93,6 +96,7 @@ function parse(args: readonly string[]) {
         jobs: { type: "string" },
         trace: { type: "boolean" },
         "no-shrink": { type: "boolean" },
+        streams: { type: "boolean" },
         twice: { type: "boolean" },
         json: { type: "boolean" },
         help: { type: "boolean", short: "h" },
@@ -117,10 +121,11 @@ function oneOptions(values: Values): OneOptions {
 
 function sourceOf(values: Values): Source {
   if (values.scenario !== undefined) {
-    refuse(values, { names: ["seed"], reason: "cannot be combined with --scenario" });
+    refuse(values, { names: ["seed", "streams"], reason: "cannot be combined with --scenario" });
     return { kind: "file", path: values.scenario };
   }
-  if (values.seed !== undefined) return { kind: "seed", seed: parseSeed("--seed", values.seed) };
+  const kind = values.streams === true ? "streams seed" : "seed";
+  if (values.seed !== undefined) return { kind, seed: parseSeed("--seed", values.seed) };
   throw new UsageError("expected one of --seed N, --seeds FROM..TO, --minutes M, --scenario FILE");
 }
 
@@ -131,6 +136,7 @@ function manyOptions(values: Values, randomSeed: number): ManyOptions {
   const common = {
     jobs: wholeNumber(jobs, { option: "--jobs", min: 1, max: 256 }),
     twice: values.twice ?? false,
+    streams: values.streams ?? false,
   };
   if (values.seeds !== undefined) {
     const names = ["seed", "minutes"] as const;

@@ -1,5 +1,7 @@
+import { drawStreamsScenario } from "../run/focus.ts";
 import type { SeedResult } from "../run/run-seed.ts";
-import { runSeeds } from "../threads/seed-pool.ts";
+import { drawScenario } from "../run/scenario.ts";
+import { type PoolOptions, runSeeds } from "../threads/seed-pool.ts";
 import type { SeedThreadOptions } from "../threads/seed-thread.ts";
 import type { ManyOptions } from "./options.ts";
 import { type SimReport, Tally } from "./tally.ts";
@@ -17,9 +19,10 @@ export async function runMany(options: ManyOptions, context: ManyContext): Promi
   const tally = new Tally(options.from);
   const hashes = new Map<number, string>();
   const progress = new Progress(options, context);
+  const draw = options.streams === true ? drawStreamsScenario : drawScenario;
+  const pool = { ...context, jobs: options.jobs, draw };
   await runSeeds(seedsOf(options), {
-    ...context,
-    jobs: options.jobs,
+    ...pool,
     onResult: (result) => {
       tally.add(result);
       if (options.twice) hashes.set(result.seed, result.hash);
@@ -27,14 +30,13 @@ export async function runMany(options: ManyOptions, context: ManyContext): Promi
     },
   });
   if (options.twice) {
-    await runAgain(hashes, { ...context, jobs: options.jobs, tally, progress });
+    await runAgain(hashes, { ...pool, tally, progress });
   }
   const { user, system } = process.cpuUsage(startCpu);
   return tally.report((user + system) / 1_000);
 }
 
-interface RepeatOptions extends SeedThreadOptions {
-  readonly jobs: number;
+interface RepeatOptions extends Omit<PoolOptions, "onResult"> {
   readonly tally: Tally;
   readonly progress: Progress;
 }

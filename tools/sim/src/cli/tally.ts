@@ -4,7 +4,7 @@ import type { SeedResult } from "../run/run-seed.ts";
 /** A seed that broke an invariant. */
 export interface Violation {
   readonly seed: number;
-  /** I1 to I65, L1 to L14, the name of a checker, "crash", "hang" or "determinism". */
+  /** I1 to I70, L1 to L15, the name of a checker, "crash", "hang" or "determinism". */
   readonly invariant: string;
   readonly text: string;
 }
@@ -86,6 +86,15 @@ const activities: Readonly<Record<string, string>> = {
   "deletions of referenced schemas refused": "registry errors SCHEMA_STILL_REFERENCED",
   "changes refused after a foreign record": "registry errors REGISTRY_OPERATION_NOT_PERMITTED",
   "records decoded with a registered schema": "records decoded with a registered schema",
+  "Streams aggregates checked": "Streams totals checked",
+  "Streams windows checked": "Streams windows checked",
+  "Streams dead letters checked": "Streams dead letters checked",
+  "Streams transactions retried": "Retrying a transaction of a streams app",
+  "Streams instances closed": "Streams instances closed",
+  "Streams instances that lost unsynced state": "Streams instances hit by power loss",
+  "Streams instances that lost their disk": "Streams instances hit by lost disk",
+  "changelog records restored": "changelog records restored",
+  "repartition topics trimmed": "repartition topics trimmed",
   "moves started": "moves started",
   "moves redirected": "moves redirected",
   "moves cancelled": "moves cancelled",

@@ -34,6 +34,7 @@ import type { ListenerRole, Listeners } from "../network/listeners.ts";
 import { Network } from "../network/network.ts";
 import { SimProcess } from "../world/sim-process.ts";
 import type { World } from "../world/world.ts";
+import { isAppTopic } from "../checkers/streams/app.ts";
 import { AppendedBatches } from "../checkers/appended-batches.ts";
 import { Counts } from "./counts.ts";
 import { durableRaftOf } from "./durable-raft.ts";
@@ -71,9 +72,10 @@ export class SimCluster implements ClusterView, Listeners {
   readonly network: Network;
   readonly counts = new Counts();
   /** The batches of the topics whose committed records the checkers follow. */
-  readonly appended = new AppendedBatches(({ topicId }) =>
-    [offsetsTopic, schemasTopic].some((name) => this.image.topicIds.get(name) === topicId),
-  );
+  readonly appended = new AppendedBatches(({ topicId }) => {
+    const name = this.image.topics.get(topicId)?.name ?? "";
+    return name === offsetsTopic || name === schemasTopic || isAppTopic(name);
+  });
   readonly clusterId: Uuid;
   readonly machines = new Map<NodeId, SimNode>();
   /** The ids of voters and observers. */

@@ -144,6 +144,13 @@ import sdkRetriesWithNewSequence from "./planted/sdk-retries-with-new-sequence.t
 import segmentFileNotSynced from "./planted/segment-file-not-synced.ts";
 import snapshotPositionInWrongSegment from "./planted/snapshot-position-in-wrong-segment.ts";
 import staleLeaderAcknowledges from "./planted/stale-leader-acknowledges.ts";
+import streamsRestoresToLastStable from "./planted/streams-restores-to-last-stable.ts";
+import streamsRestoresAbortedChanges from "./planted/streams-restores-aborted-changes.ts";
+import streamsAppliesBeforeCommit from "./planted/streams-applies-before-commit.ts";
+import streamsDropsAbortedCheckpoint from "./planted/streams-drops-aborted-checkpoint.ts";
+import streamsCommitsWithoutMember from "./planted/streams-commits-without-member.ts";
+import streamsForgetsStoreTime from "./planted/streams-forgets-store-time.ts";
+import streamsTrimsUncommitted from "./planted/streams-trims-uncommitted.ts";
 import tombstoneDroppedImmediately from "./planted/tombstone-dropped-immediately.ts";
 import tombstoneIgnoresAbsentReplica from "./planted/tombstone-ignores-absent-replica.ts";
 import tombstoneLeavesItsValue from "./planted/tombstone-leaves-its-value.ts";
@@ -434,4 +441,11 @@ export const mutants: readonly Mutant[] = [
   moveThrottleNeverResumes,
   moveDrainNeverStarts,
   moveRunIgnoresLeaders,
+  streamsRestoresToLastStable,
+  streamsRestoresAbortedChanges,
+  streamsAppliesBeforeCommit,
+  streamsDropsAbortedCheckpoint,
+  streamsCommitsWithoutMember,
+  streamsForgetsStoreTime,
+  streamsTrimsUncommitted,
 ];

@@ -11,6 +11,7 @@ import { InvariantViolation } from "../checkers/cluster-view.ts";
 import { checkLogsAgree, findDivergence } from "../checkers/convergence.ts";
 import { checkHistory } from "../checkers/log-history.ts";
 import { checkProducerState } from "../checkers/producer-state.ts";
+import { isAppTopic } from "../checkers/streams/app.ts";
 import { checkAbortedIndexes } from "../checkers/transactions/aborted-index.ts";
 import { hasManyPartitions, rackOf } from "../cluster/shape.ts";
 import { readAllLogs } from "../faults/bit-rot.ts";
@@ -162,7 +163,7 @@ export class FinalChecks {
   #recordedPartitions(): readonly PartitionName[] {
     const { image, shape } = this.#simulation.cluster;
     const topics = topicsOf(image).filter(
-      ({ internal, name }) => !internal && !unrecordedTopics.has(name),
+      ({ internal, name }) => !internal && !unrecordedTopics.has(name) && !isAppTopic(name),
     );
     const all = topics.flatMap((topic) =>
       partitionsOf(topic).map(({ partition }) => ({ topic: topic.name, partition })),

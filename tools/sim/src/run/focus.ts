@@ -3,7 +3,7 @@ import { Chance } from "../chance.ts";
 import { drawShape, type ShapeOverrides } from "../cluster/shape.ts";
 import { drawActionsOf } from "../faults/index.ts";
 import { World } from "../world/world.ts";
-import { drawManyPartitionsScenario, type Scenario } from "./scenario.ts";
+import { drawManyPartitionsScenario, drawScenario, type Scenario } from "./scenario.ts";
 
 /**
  * The ingredients that a rare bug needs. Ordinary seeds combine them only by chance, so a search
@@ -24,28 +24,46 @@ const manyPartitionsFocus = "many partitions";
 
 const faultsMs = 3_000;
 
-/** A replicated cluster without the optional workloads, which would only make runs slower. */
-const defaults: ShapeOverrides = {
-  brokers: 3,
-  replicationFactor: 3,
-  durability: "fsync",
+/** Turns off the optional clients, which would only make runs slower. */
+const noClients: ShapeOverrides = {
   sdks: 0,
   recurs: false,
   groups: 0,
   idempotent: 0,
   deleters: 0,
   straggles: false,
-  cleanerBackoffMs: 0,
-  producerEntriesMax: 0,
   kafkaRounds: 0,
-  expiresProducers: false,
   transactionalWriters: 0,
   isSecure: false,
-  moveIntervalMs: 0,
   registryWriters: 0,
   usesSerdes: false,
   hasCopartitionedGroup: false,
+  streamsHosts: 0,
 };
+
+/** A replicated cluster without any optional workload. */
+const defaults: ShapeOverrides = {
+  ...noClients,
+  brokers: 3,
+  replicationFactor: 3,
+  durability: "fsync",
+  cleanerBackoffMs: 0,
+  producerEntriesMax: 0,
+  expiresProducers: false,
+  moveIntervalMs: 0,
+};
+
+/**
+ * Returns the scenario of a seed with a Streams app as its only optional workload. The cluster, its
+ * compaction, its moves and its faults are those of the ordinary scenario.
+ */
+export function drawStreamsScenario(seed: number): Scenario {
+  const streams = new World({ seed });
+  const load = { producers: 1, readers: 1, thinkMs: 300, streamsHosts: 2 + (seed % 2) };
+  const shape = drawShape(new Chance(streams.stream("shape")), { ...noClients, ...load });
+  const { faultsMs: durationMs, actions } = drawScenario(seed);
+  return { seed, shape, faultsMs: durationMs, actions };
+}
 
 /** Returns a scenario with the ingredients of `focus`. The seed decides everything else. */
 export function drawFocusedScenario(seed: number, focus: Focus): Scenario {

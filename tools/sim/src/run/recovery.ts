@@ -31,8 +31,10 @@ export class Recovery {
     );
     await this.#finishRecurringLoad();
     workloads.transactions?.stopChurn();
+    workloads.streams?.stopSoon();
     await this.#awaitStableGroups();
     await this.#awaitCommits();
+    await this.#finishStreams();
     if (moves !== null) {
       await moves.awaitBalancer();
       await this.awaitInSync();
@@ -112,6 +114,22 @@ export class Recovery {
     };
     const describeFailure = () => `${transactions.stalledIds.join(", ")} cannot commit`;
     await this.#simulation.runUntil(deadlines.transactions, hasCommitted, describeFailure);
+  }
+
+  /** Waits until the Streams app has caught up (L15), and checks its results. */
+  async #finishStreams(): Promise<void> {
+    const { cluster, workloads } = this.#simulation;
+    const { streams } = workloads;
+    if (streams === null) return;
+    const isOverloaded = watchOverload(cluster, deadlines.streams);
+    const onPoll = (): void => {
+      if (isOverloaded(this.#isAnyWaitingForDisk(streams.partitions)))
+        workloads.stopAllButCoordinated();
+    };
+    let isFinished = false;
+    void streams.finish(onPoll).then(() => (isFinished = true));
+    const isDone = () => isFinished;
+    await this.#simulation.runUntil(deadlines.streams, isDone, () => streams.outstanding);
   }
 
   #isAnyWaitingForDisk(partitions: readonly PartitionState[]): boolean {

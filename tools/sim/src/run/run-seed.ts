@@ -81,6 +81,10 @@ async function start(simulation: Simulation): Promise<void> {
     const prepared = workloads.transactions.prepare();
     await simulation.complete(prepared, () => "the topics for transactions were not created");
   }
+  if (workloads.streams !== null) {
+    const prepared = workloads.streams.prepare();
+    await simulation.complete(prepared, () => "the topics of the Streams app were not created");
+  }
   cluster.startSpares();
   workloads.start();
   void raiseProducerBound(cluster, scenario.faultsMs);

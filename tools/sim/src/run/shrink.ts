@@ -115,6 +115,7 @@ const simplifications: readonly Simplify[] = [
   disable("moveIntervalMs"),
   disable("spareBrokers"),
   fewer("registryWriters", 0),
+  fewer("streamsHosts", 0),
   fewer("sdks", 0),
   fewer("kafkaRounds", 0),
   fewer("transactionalWriters", 0),
@@ -145,6 +146,7 @@ function without(feature: "isSecure" | "hasCopartitionedGroup"): Simplify {
 
 type Count =
   | "registryWriters"
+  | "streamsHosts"
   | "sdks"
   | "kafkaRounds"
   | "transactionalWriters"

@@ -40,6 +40,8 @@ export const deadlines = {
   groups: { invariant: "L5", msMax: 30_000 },
   transactions: { invariant: "L6", msMax: 40_000 },
   registry: { invariant: "L14", msMax: 30_000 },
+  // A crashed instance may leave a transaction open until its timeout of 60 seconds.
+  streams: { invariant: "L15", msMax: 90_000 },
   moves: { invariant: "L7", msMax: 60_000 },
   removals: { invariant: "L11", msMax: 30_000 },
   drains: { invariant: "L12", msMax: 120_000 },

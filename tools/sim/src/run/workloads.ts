@@ -21,6 +21,7 @@ import { SdkLoad } from "../workload/sdk-load.ts";
 import type { ClusterSecurity } from "../workload/security/cluster-security.ts";
 import { SecurityLoad } from "../workload/security/security-load.ts";
 import { Stragglers } from "../workload/stragglers.ts";
+import { StreamsLoad } from "../workload/streams/streams-load.ts";
 import type { Topics } from "../workload/topics.ts";
 import { TransactionLoad } from "../workload/transactions/transaction-load.ts";
 import type { Exemptions } from "./exemptions.ts";
@@ -53,6 +54,7 @@ export class Workloads {
   readonly security: SecurityLoad | null;
   readonly operator: MoveOperator | null;
   readonly registry: RegistryLoad | null;
+  readonly streams: StreamsLoad | null;
   /** All but `recurring`, which ends by itself, and `operator`, which ends with the faults. */
   readonly #stoppable: readonly Workload[];
   #isStopped = false;
@@ -113,7 +115,9 @@ export class Workloads {
     ];
     this.operator = hasMoves(shape) ? new MoveOperator(cluster) : null;
     this.registry = shape.registryWriters > 0 ? new RegistryLoad(cluster, truth) : null;
-    this.#stoppable = [...stoppable, this.registry].filter((workload) => workload !== null);
+    const streamsOptions = { cluster, replication, isLost: truth.isLost };
+    this.streams = shape.streamsHosts > 0 ? new StreamsLoad(streamsOptions) : null;
+    this.#stoppable = [...stoppable, this.registry, this.streams].filter((each) => each !== null);
   }
 
   /** True once `stop` has been called. */

@@ -40,6 +40,13 @@ describe("parseSimCommand", () => {
     expect(parse("--minutes 0.5 --seed 5")).toMatchObject({ options: { from: 5, ...timed } });
   });
 
+  test("parses --streams", () => {
+    expect(parse("--seed 3 --streams")).toMatchObject({
+      options: { source: { kind: "streams seed", seed: 3 } },
+    });
+    expect(parse("--seeds 1..9 --streams")).toMatchObject({ options: { streams: true } });
+  });
+
   test("parses --help", () => {
     expect(parse("-h")).toMatchObject({ mode: "help" });
   });

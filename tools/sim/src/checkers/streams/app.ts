@@ -1,0 +1,57 @@
+// The names and records that the simulated Streams app shares with its model.
+
+export const appName = "meters";
+
+export const appTopics = {
+  readings: "meters-readings",
+  windows: "meters-windows",
+  totals: "meters-totals",
+  deadLetters: "meters-dead-letters",
+  repartition: "meters-accounts-repartition",
+} as const;
+
+export const storeNames = ["chains", "counts", "totals"] as const;
+export type StoreName = (typeof storeNames)[number];
+
+export function changelogOf(store: string): string {
+  return `${appName}-${store}-changelog`;
+}
+
+/** Every topic but the metadata topic has this many partitions. */
+export const appPartitions = [0, 1] as const;
+
+export const windowSettings = { sizeMs: 100, graceMs: 20 };
+
+/** The value of an input record. Its key names a meter. */
+export interface Reading {
+  readonly id: number;
+  readonly timeMs: number;
+  readonly account: string;
+  readonly amount: number;
+  /** The step of the topology that throws for this record. */
+  readonly failsIn: "process" | "mapAsync" | null;
+}
+
+/** An input value that cannot be decoded starts with this text. */
+export const malformedPrefix = "malformed";
+
+/** The state of a meter. It changes if any of the meter's records is lost or repeated. */
+export interface Chain {
+  readonly length: number;
+  readonly lastId: number;
+}
+
+export interface ChainedReading extends Reading {
+  readonly meter: string;
+  readonly previous: Chain | null;
+}
+
+/** The state of an account. */
+export interface Total {
+  readonly count: number;
+  readonly sum: number;
+}
+
+export function isAppTopic(name: string): boolean {
+  return name.startsWith(`${appName}-`);
+}

@@ -1,0 +1,17 @@
+import type { Mutant } from "../mutant.ts";
+import { streamsFocus } from "../streams-focus.ts";
+
+export default {
+  name: "streams-drops-aborted-checkpoint",
+  what: "The checkpoints of an aborted transaction are not sent again.",
+  focus: streamsFocus,
+  breaks: ["I67"],
+  edits: [
+    {
+      file: "packages/streams/src/runtime/transactions.ts",
+      fragment: '"Retrying a transaction of a streams app");',
+      replacement: `"Retrying a transaction of a streams app");
+        return pending.map((each) => ({ ...each, changelogEnds: new Map() }));`,
+    },
+  ],
+} satisfies Mutant;

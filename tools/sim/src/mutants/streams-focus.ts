@@ -1,0 +1,17 @@
+import type { Focus } from "../run/focus.ts";
+
+/** Three instances of a Streams app come and go, in a small cluster with little other load. */
+export const streamsFocus = {
+  shape: {
+    controllers: 1,
+    combined: false,
+    spareControllers: 0,
+    producers: 1,
+    readers: 1,
+    thinkMs: 300,
+    partitions: 1,
+    streamsHosts: 3,
+  },
+  faults: ["reset", "slow links", "late messages"],
+  intervalMs: 500,
+} satisfies Focus;

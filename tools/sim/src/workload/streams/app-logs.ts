@@ -1,0 +1,76 @@
+import { type Offset, utf8Decode } from "@sordini/base";
+import { coordinatorPartitionOf, offsetsTopic } from "@sordini/broker";
+import { decodeRecord } from "@sordini/coordinators";
+import { topicByName } from "@sordini/metadata";
+import { type LogSources, TransactionalLog } from "../../checkers/committed-log.ts";
+import {
+  appName,
+  appPartitions,
+  appTopics,
+  changelogOf,
+  storeNames,
+} from "../../checkers/streams/app.ts";
+import type { ReadCommitted, StoredRecord, TimedOffset } from "../../checkers/streams/results.ts";
+import type { SimCluster } from "../../cluster/sim-cluster.ts";
+
+const followedTopics = [...Object.values(appTopics), ...storeNames.map(changelogOf)];
+
+/** The committed records of the app's topics and of its group, without a read by any client. */
+export class AppLogs {
+  readonly #logs = new Map<string, TransactionalLog<StoredRecord>>();
+  readonly #group: TransactionalLog<TimedOffset & { readonly topic: string }>;
+
+  constructor(cluster: SimCluster, sources: LogSources) {
+    const partitionsOf = (topic: string) => topicByName(cluster.image, topic)?.partitions;
+    for (const topic of followedTopics) {
+      for (const partition of appPartitions) {
+        const find = () => partitionsOf(topic)?.get(partition);
+        const log = new TransactionalLog(find, sources, ({ offset, key, value }) => ({
+          offset,
+          key: key === null ? "" : utf8Decode(key),
+          value: value && utf8Decode(value),
+        }));
+        this.#logs.set(`${topic}-${partition}`, log);
+      }
+    }
+    const findGroup = () => {
+      const partitions = partitionsOf(offsetsTopic);
+      return partitions?.get(coordinatorPartitionOf(appName, partitions.size));
+    };
+    this.#group = new TransactionalLog(findGroup, sources, ({ offset, key, value }) => {
+      const record = key && decodeRecord({ key, value });
+      if (record?.kind !== "offsetCommit" || record.value === null) return null;
+      const { group, topic, partition } = record.key;
+      if (group !== appName) return null;
+      return { topic, partition, offset: record.value.offset, groupLogOffset: offset };
+    });
+  }
+
+  readonly read: ReadCommitted = (topic, partition) =>
+    this.#logs.get(`${topic}-${partition}`)?.records ?? [];
+
+  get groupHighWatermark(): Offset {
+    return this.#group.highWatermark;
+  }
+
+  /** Returns the group's commits for a topic, oldest first. */
+  commitsOf(topic: string): readonly TimedOffset[] {
+    return this.#group.records.filter((commit) => commit.topic === topic);
+  }
+
+  /** Describes a record that the app has not processed or committed yet, if there is one. */
+  get backlog(): string | undefined {
+    for (const topic of [appTopics.readings, appTopics.repartition]) {
+      for (const partition of appPartitions) {
+        const commit = this.commitsOf(topic).findLast((each) => each.partition === partition);
+        const committed = commit?.offset ?? 0;
+        const last = this.read(topic, partition).at(-1)?.offset ?? -1;
+        if (committed > last) continue;
+        return `the app is at offset ${committed} of ${topic}-${partition}, which has ${last}`;
+      }
+    }
+    const logs = [...this.#logs, [offsetsTopic, this.#group] as const];
+    const [name] = logs.find(([, log]) => log.hasOpenTransaction) ?? [];
+    return name && `a transaction is open in ${name}`;
+  }
+}

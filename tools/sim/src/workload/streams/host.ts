@@ -1,0 +1,107 @@
+import type { RecordDeletion } from "@sordini/client";
+import type { Chance } from "../../chance.ts";
+import type { LocalEntries } from "../../checkers/streams/results.ts";
+import type { SimCluster } from "../../cluster/sim-cluster.ts";
+import { AppInstance } from "./instance.ts";
+import { StateDirectory } from "./state-directory.ts";
+
+export interface HostOptions {
+  readonly cluster: SimCluster;
+  readonly chance: Chance;
+  readonly onWrite: (write: LocalEntries) => void;
+  readonly onDeletion: (deletion: RecordDeletion) => void;
+}
+
+const faults = [
+  "kill",
+  "power loss",
+  "lost disk",
+  "close",
+  "close",
+  "pause",
+  "pause",
+  "isolate",
+  "cut",
+  "reset",
+] as const;
+
+/** Pauses and cut links last up to this long, which is more than the group's session timeout. */
+const outageMsMax = 2_500;
+
+/** A machine with a state directory, on which one instance runs at a time. */
+export class Host {
+  /** The running instance, or the last one. */
+  instance: AppInstance | null = null;
+  readonly #options: HostOptions;
+  #directory: StateDirectory;
+
+  constructor(options: HostOptions) {
+    this.#options = options;
+    this.#directory = this.#newDirectory();
+  }
+
+  get isRunning(): boolean {
+    return this.instance?.hasEnded === false;
+  }
+
+  start(): void {
+    const { cluster, onDeletion } = this.#options;
+    this.instance = new AppInstance({ cluster, directory: this.#directory, onDeletion });
+    cluster.world.note(`instance ${this.instance.process.nodeId}: start`);
+  }
+
+  injectFault(): void {
+    const { cluster, chance } = this.#options;
+    const { instance } = this;
+    if (instance === null || instance.hasEnded) return;
+    const { nodeId } = instance.process;
+    const fault = chance.pick(faults);
+    cluster.world.note(`instance ${nodeId}: ${fault}`);
+    cluster.counts.add(`Streams instances hit by ${fault}`);
+    switch (fault) {
+      case "kill":
+        return instance.kill();
+      case "power loss":
+        instance.kill();
+        return this.#directory.loseUnsyncedWrites();
+      case "lost disk":
+        this.#directory = this.#newDirectory();
+        return instance.kill();
+      case "close":
+        return instance.close(chance.pick([10, 2_000]));
+      case "pause":
+        return this.#pause(instance);
+      case "isolate":
+        return this.#cut(cluster.brokerIds.map((brokerId) => [nodeId, brokerId]));
+      case "cut": {
+        const brokerId = chance.pick(cluster.brokerIds);
+        return this.#cut([chance.isHit(0.5) ? [nodeId, brokerId] : [brokerId, nodeId]]);
+      }
+      case "reset":
+        for (const brokerId of cluster.brokerIds) cluster.network.reset(nodeId, brokerId);
+    }
+  }
+
+  #pause({ process }: AppInstance): void {
+    const { cluster, chance } = this.#options;
+    if (process.isPaused) return;
+    process.pause();
+    cluster.world.after(chance.within(0, outageMsMax), "an instance resumes", () => {
+      process.resume();
+    });
+  }
+
+  #cut(links: readonly (readonly [from: number, to: number])[]): void {
+    const { cluster, chance } = this.#options;
+    const { world, network } = cluster;
+    for (const [from, to] of links) network.block(from, to);
+    world.after(chance.within(0, outageMsMax), "links are restored", () => {
+      for (const [from, to] of links) network.unblock(from, to);
+    });
+  }
+
+  #newDirectory(): StateDirectory {
+    const { chance, onWrite } = this.#options;
+    return new StateDirectory({ instanceId: chance.rng.uint32().toString(16), chance, onWrite });
+  }
+}

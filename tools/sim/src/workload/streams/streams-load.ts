@@ -1,0 +1,249 @@
+import { offsetsTopic, transactionStateTopic } from "@sordini/broker";
+import type { RecordDeletion } from "@sordini/client";
+import {
+  configsOf,
+  partitionsOf,
+  type PartitionState,
+  topicByName,
+  topicsOf,
+} from "@sordini/metadata";
+import type { StorePartition } from "@sordini/streams/internal";
+import type { ReplicationChecker } from "../../checkers/replication/replication-checker.ts";
+import {
+  appPartitions,
+  appTopics,
+  changelogOf,
+  isAppTopic,
+  storeNames,
+} from "../../checkers/streams/app.ts";
+import {
+  checkCopy,
+  checkDeletion,
+  checkResults,
+  checkWrite,
+  isCurrent,
+  type LocalEntries,
+  type TimedOffset,
+} from "../../checkers/streams/results.ts";
+import type { SimCluster } from "../../cluster/sim-cluster.ts";
+import { ClusterClient } from "../cluster-client.ts";
+import type { PartitionTruth } from "../groups/sdk-group.ts";
+import { AppLogs } from "./app-logs.ts";
+import { Feeder } from "./feeder.ts";
+import { Host } from "./host.ts";
+
+export interface StreamsLoadOptions {
+  readonly cluster: SimCluster;
+  readonly replication: ReplicationChecker;
+  readonly isLost: PartitionTruth["isLost"];
+}
+
+/** Some of the brokers' defaults would refuse or delete records that carry an event time. */
+const userTopicConfigs = {
+  "retention.ms": "-1",
+  "retention.bytes": "-1",
+  "max.message.bytes": "100000",
+  "message.timestamp.before.max.ms": `${Number.MAX_SAFE_INTEGER}`,
+  "message.timestamp.after.max.ms": `${Number.MAX_SAFE_INTEGER}`,
+};
+/** With the app's own settings, a run would end long before the first compaction. */
+const compactionConfigs = { "segment.ms": "50", "min.cleanable.dirty.ratio": "0.01" };
+const submitMs = 1_000;
+const pollMs = 50;
+const warmUpMs = 300;
+const closeMs = 10_000;
+
+const storePartitions = storeNames.flatMap((store) =>
+  appPartitions.map((partition): StorePartition => ({ store, partition })),
+);
+
+/** A Streams app whose instances come and go, its input, and its checks. */
+export class StreamsLoad {
+  readonly #options: StreamsLoadOptions;
+  readonly #client: ClusterClient;
+  readonly #feeder: Feeder;
+  readonly #hosts: readonly Host[];
+  readonly #logs: AppLogs;
+  readonly #writes: LocalEntries[] = [];
+  readonly #deletions: TimedOffset[] = [];
+  #phase: "churning" | "catching up" | "closing" = "churning";
+  /** Why `finish` has not resolved yet. */
+  outstanding = "";
+
+  constructor(options: StreamsLoadOptions) {
+    const { cluster, replication } = options;
+    this.#options = options;
+    this.#client = new ClusterClient(cluster);
+    this.#feeder = new Feeder(cluster);
+    this.#logs = new AppLogs(cluster, { appended: cluster.appended, replication });
+    const hostOptions = {
+      cluster,
+      chance: this.#client.chance,
+      onWrite: (write: LocalEntries) => void this.#writes.push(write),
+      onDeletion: (deletion: RecordDeletion) => this.#onDeletion(deletion),
+    };
+    this.#hosts = Array.from({ length: cluster.shape.streamsHosts }, () => new Host(hostOptions));
+  }
+
+  /** The partitions on which the app depends. */
+  get partitions(): readonly PartitionState[] {
+    const isUsed = (name: string) =>
+      isAppTopic(name) || name === offsetsTopic || name === transactionStateTopic;
+    return topicsOf(this.#options.cluster.image)
+      .filter(({ name }) => isUsed(name))
+      .flatMap(partitionsOf);
+  }
+
+  /**
+   * Creates the user's topics and starts the input. Call it before `start`, while there are no
+   * faults. In most runs it also lets the app build some state, which is rare under faults.
+   */
+  async prepare(): Promise<void> {
+    const { chance, process } = this.#client;
+    await this.#createUserTopics();
+    this.#feeder.start();
+    const [first] = this.#hosts;
+    if (first === undefined || chance.isHit(0.2)) return;
+    const isActive = (target: StorePartition) => first.instance?.isActive(target);
+    // The limit on producer state may keep the app from starting until the faults have begun.
+    for (let waitedMs = 0; waitedMs < 5_000; waitedMs += pollMs) {
+      if (storePartitions.every(isActive)) break;
+      if (!first.isRunning) first.start();
+      await process.sleep(pollMs);
+    }
+    await process.sleep(warmUpMs);
+  }
+
+  start(): void {
+    void this.#supervise();
+    if (this.#options.cluster.shape.cleanerBackoffMs > 0) void this.#speedUpCompaction();
+  }
+
+  /** Stops after a while, because tasks with new state rarely move while the cluster has faults. */
+  stopSoon(): void {
+    const { chance, process } = this.#client;
+    process.after(chance.pick([0, 2_000, 4_000]), () => this.stop());
+  }
+
+  /** Ends the input and the faults of the instances. They keep running until `finish`. */
+  stop(): void {
+    this.#feeder.stop();
+    if (this.#phase === "churning") this.#phase = "catching up";
+  }
+
+  /**
+   * Waits for `stop` and until the app has caught up (L15), checks it, and closes its instances.
+   * Nothing is checked if one of its partitions was lost with a disk. It calls `onPoll` while the
+   * app catches up, and rejects with a violation.
+   */
+  async finish(onPoll: () => void): Promise<void> {
+    const { process } = this.#client;
+    while (this.#phase === "churning") await process.sleep(pollMs);
+    const isAvailable = () => !this.partitions.some(this.#options.isLost);
+    while (isAvailable() && !this.#isCaughtUp()) {
+      onPoll();
+      await process.sleep(pollMs);
+    }
+    this.#phase = "closing";
+    if (!isAvailable()) {
+      for (const { instance } of this.#hosts) instance?.kill();
+      return;
+    }
+    this.#check();
+    this.outstanding = "an instance does not close";
+    for (const { instance } of this.#hosts) instance?.close(closeMs);
+    while (this.#hosts.some(({ isRunning }) => isRunning)) await process.sleep(pollMs);
+  }
+
+  #isCaughtUp(): boolean {
+    const stale = storePartitions.find((target) => !this.#hasCurrentTask(target));
+    const unowned = stale && `no task has the current state of ${stale.store}/${stale.partition}`;
+    const reason = this.#logs.backlog ?? unowned ?? (this.#feeder.isDone ? "" : "a send hangs");
+    if (reason !== this.outstanding) this.#options.cluster.world.note(`STREAMS ${reason}`);
+    this.outstanding = reason;
+    return reason === "";
+  }
+
+  #hasCurrentTask(target: StorePartition): boolean {
+    return this.#hosts.some(({ instance }) => {
+      if (instance?.isActive(target) !== true) return false;
+      const nextOffset = instance.directory.nextOffsetOf(target);
+      return isCurrent({ ...target, nextOffset }, this.#logs.read);
+    });
+  }
+
+  #check(): void {
+    const { counts } = this.#options.cluster;
+    const { read } = this.#logs;
+    checkResults(read);
+    for (const write of this.#writes) checkWrite(write, read);
+    const copies = this.#hosts.flatMap(({ instance }) => instance?.directory.copies ?? []);
+    for (const copy of copies) checkCopy(copy, read);
+    const commits = this.#logs.commitsOf(appTopics.repartition);
+    for (const deletion of this.#deletions) checkDeletion(deletion, commits);
+    for (const partition of appPartitions) {
+      counts.add("Streams totals checked", read(appTopics.totals, partition).length);
+      counts.add("Streams windows checked", read(appTopics.windows, partition).length);
+      counts.add("Streams dead letters checked", read(appTopics.deadLetters, partition).length);
+    }
+    counts.add("repartition topics trimmed", this.#deletions.length);
+  }
+
+  #onDeletion({ topic, partition, beforeOffset }: RecordDeletion): void {
+    const { cluster, replication } = this.#options;
+    const state = topicByName(cluster.image, topic)?.partitions.get(partition);
+    // The replication checker reports any other deletion as a violation of I43.
+    if (topic !== appTopics.repartition || state === undefined) return;
+    if (typeof beforeOffset !== "number") return;
+    replication.onDeletionRequested(state, beforeOffset);
+    const groupLogOffset = this.#logs.groupHighWatermark;
+    this.#deletions.push({ partition, offset: beforeOffset, groupLogOffset });
+  }
+
+  async #supervise(): Promise<void> {
+    const { chance, process } = this.#client;
+    while (this.#phase !== "closing") {
+      const isChurning = this.#phase === "churning";
+      if (isChurning && chance.isHit(0.5)) chance.pick(this.#hosts).injectFault();
+      for (const host of this.#hosts) {
+        if (!host.isRunning && (!isChurning || chance.isHit(0.6))) host.start();
+      }
+      await process.sleep(chance.within(20, 500));
+    }
+  }
+
+  async #createUserTopics(): Promise<void> {
+    const { cluster, process } = this.#client;
+    const settings = {
+      partitions: appPartitions.length,
+      replicationFactor: cluster.shape.replicationFactor,
+      assignments: [],
+      configs: Object.entries(userTopicConfigs).map(([key, value]) => ({ key, value })),
+    };
+    const names = Object.values(appTopics).filter((name) => name !== appTopics.repartition);
+    const missing = () => names.filter((name) => !cluster.image.topicIds.has(name));
+    while (missing().length > 0) {
+      const topics = missing().map((name) => ({ name, ...settings }));
+      await this.#client.submit({ kind: "createTopics", validateOnly: false, topics }, submitMs);
+      await process.sleep(pollMs);
+    }
+  }
+
+  async #speedUpCompaction(): Promise<void> {
+    const { cluster, process } = this.#client;
+    for (const name of storeNames.map(changelogOf)) {
+      const resource = { type: "topic", name } as const;
+      const changes = Object.entries(compactionConfigs).map(([key, value]) => ({
+        resource,
+        key,
+        value,
+      }));
+      const command = { kind: "alterConfigs", changes, validateOnly: false } as const;
+      const isSet = () => new Map(configsOf(cluster.image, resource)).has("segment.ms");
+      while (this.#phase === "churning" && !isSet()) {
+        if (cluster.image.topicIds.has(name)) await this.#client.submit(command, submitMs);
+        await process.sleep(pollMs);
+      }
+    }
+  }
+}

@@ -1,0 +1,58 @@
+import { json, string } from "@sordini/client";
+import { topology, tumbling } from "@sordini/streams";
+import { type Plan, planOf } from "@sordini/streams/internal";
+import {
+  appName,
+  appTopics,
+  type Chain,
+  type ChainedReading,
+  type Reading,
+  type Total,
+  windowSettings,
+} from "../../checkers/streams/app.ts";
+
+/**
+ * Builds the app that `checkers/streams/model.ts` describes. Its results depend only on the order
+ * of records within partitions. `wait` simulates a call to another service.
+ */
+export function planApp(wait: () => Promise<void>): Plan {
+  const jsonTopic = <T>(name: string) => ({ name, key: string, value: json<T>() });
+  const app = topology(appName, ({ stream }) => {
+    const readings = stream(jsonTopic<Reading>(appTopics.readings), {
+      time: ({ timeMs }) => timeMs,
+    })
+      .process<Chain, ChainedReading>("chains", {
+        onRecord(reading, context) {
+          const previous = context.get() ?? null;
+          context.set({ length: (previous?.length ?? 0) + 1, lastId: reading.id });
+          context.emit({ ...reading, meter: context.key, previous });
+          // The task must undo the two calls above.
+          if (reading.failsIn === "process") throw new Error("The processor rejects the reading");
+        },
+      })
+      .mapAsync(
+        async (reading) => {
+          await wait();
+          if (reading.failsIn === "mapAsync") throw new Error("The service rejects the reading");
+          return reading;
+        },
+        { concurrency: 3 },
+      );
+    readings
+      .window(tumbling(windowSettings))
+      .count("counts")
+      .closed()
+      .map((count, _meter, { endMs }) => ({ endMs, count }))
+      .to(jsonTopic<object>(appTopics.windows));
+    readings
+      .keyBy("accounts", ({ account }) => account)
+      .aggregate<Total>(
+        "totals",
+        () => ({ count: 0, sum: 0 }),
+        ({ count, sum }, { amount }) => ({ count: count + 1, sum: sum + amount }),
+      )
+      .changes()
+      .to(jsonTopic<Total>(appTopics.totals));
+  });
+  return planOf(app);
+}
