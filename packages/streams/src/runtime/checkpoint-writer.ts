@@ -76,12 +76,13 @@ export class CheckpointWriter {
       yield* changelogWrites(changes, { store, partition, onLastStored });
     }
     for (const { sink, record, origin } of checkpoint.outputs) {
-      yield { topic: sink.topic, record, origin };
+      yield { topic: sink.topic, record, origin, partition };
     }
     for (const letter of checkpoint.deadLetters) {
       // A task has dead letters only if the app has a topic for them.
       const topic = this.#options.deadLetterTopic as Topic;
-      yield { topic, record: deadLetterRecordOf(this.#context.app, letter), origin: letter.origin };
+      const record = deadLetterRecordOf(this.#context.app, letter);
+      yield { topic, record, origin: letter.origin, partition };
     }
   }
 
@@ -108,7 +109,8 @@ function* changelogWrites(
   for (const [key, value] of changes) {
     const origin: Origin = { kind: "entry", store: store.name, key, value: value ?? "" };
     const onStored = --remaining === 0 ? onLastStored : undefined;
-    yield { topic: store.changelogTopic, record: { key, value, partition }, origin, onStored };
+    const record = { key, value, partition };
+    yield { topic: store.changelogTopic, record, origin, partition, onStored };
   }
 }
 

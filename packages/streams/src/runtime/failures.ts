@@ -5,16 +5,19 @@ import {
   ProducerFencedError,
   SordiniError,
   type Topic,
+  type TopicPartition,
   TransactionAbortedError,
   type TransactionalProducer,
 } from "@sordini/client";
 import type { Origin } from "../contracts/task.ts";
-import { StreamsError } from "../errors.ts";
+import { RecordFailedError, StreamsError } from "../errors.ts";
 import { isMissingTopic, topicNameOf } from "../topics.ts";
 
 export interface RefusedRecord {
   readonly topic: Topic;
   readonly origin: Origin;
+  /** The partition of the task that has written the record. */
+  readonly partition: number;
 }
 
 /** Returns the reason of an abort, and any other error unchanged. */
@@ -47,8 +50,10 @@ export function refusedError(cause: unknown, refused: RefusedRecord | null): unk
     return new StreamsError("MISSING_TOPIC", message, { cause });
   }
   const message = `${subject}: ${cause.message}`;
-  if (recordErrors.has(cause.code)) return new StreamsError("RECORD_FAILED", message, { cause });
-  return new SordiniError(cause.code, message, { topic, cause });
+  if (!recordErrors.has(cause.code)) return new SordiniError(cause.code, message, { topic, cause });
+  const { origin, partition } = refused;
+  const { topic: source = null, offset = null } = origin.kind === "record" ? origin.record : {};
+  return new RecordFailedError(message, { topic: source, partition, offset, cause });
 }
 
 const recordErrors: ReadonlySet<string> = new Set([
@@ -78,6 +83,20 @@ export function consumerError(app: string, cause: unknown): unknown {
     );
   }
   return cause;
+}
+
+export function missingOffsetsError(
+  app: string,
+  partitions: readonly TopicPartition[],
+): StreamsError {
+  const names = partitions.map(({ topic, partition }) => `${topic}-${partition}`).join(", ");
+  return new StreamsError(
+    "MISSING_OFFSETS",
+    `App "${app}" has state but no committed offset for ${names}, so it cannot tell which ` +
+      "records the state contains. The offsets have expired (offsets.retention.minutes), or the " +
+      "group or the topic was deleted. Start over with `sordini streams reset`, or keep the " +
+      "state and set the offsets with `sordini group reset`.",
+  );
 }
 
 export function lostRecordsError(cause: SordiniError, offset: number): SordiniError {

@@ -7,6 +7,7 @@ import type { TaskStatus } from "../types/app.ts";
 import { ActiveTask, ownsAll } from "./active-task.ts";
 import type { Committer } from "./committer.ts";
 import { backOff, type InstanceContext } from "./context.ts";
+import { missingOffsetsError } from "./failures.ts";
 import type { Scheduler } from "./scheduler.ts";
 import type { TopicWatcher } from "./topic-watcher.ts";
 
@@ -169,26 +170,49 @@ export class TaskManager {
         [store, await stores.acquire({ store, partition }, signal)] as const;
       const [acquired] = await Promise.all([
         Promise.all(subtopology.stores.map(acquire)),
-        this.#checkSources(assignment, signal),
+        this.#retry(signal, () => this.#checkSources(assignment, signal)),
       ]);
-      if (!isObsolete()) await this.#run(assignment, new Map(acquired));
+      const restored = new Map(acquired);
+      await this.#retry(signal, () => this.#checkOffsets(assignment, restored));
+      if (!isObsolete()) await this.#run(assignment, restored);
     } catch (error) {
       if (!isObsolete()) this.#context.fail(error);
     }
   }
 
-  /** Checks that no topic was recreated, and applies `from`. Retries on retriable errors. */
-  async #checkSources(assignment: Assignment, signal: AbortSignal): Promise<void> {
+  /** Repeats the step after each retriable error. */
+  async #retry(signal: AbortSignal, step: () => Promise<void>): Promise<void> {
     for (let attempt = 1; !signal.aborted; attempt++) {
       try {
-        await this.#options.topics.check();
-        if (this.#options.from === "latest") await this.#skipToLatest(assignment, signal);
-        return;
+        return await step();
       } catch (error) {
         if (!(error instanceof SordiniError && error.retriable)) throw error;
       }
       await backOff({ ...this.#context, signal }, attempt);
     }
+  }
+
+  /** Checks that no topic was recreated, and applies `from`. */
+  async #checkSources(assignment: Assignment, signal: AbortSignal): Promise<void> {
+    await this.#options.topics.check();
+    if (this.#options.from === "latest") await this.#skipToLatest(assignment, signal);
+  }
+
+  /**
+   * State is always committed together with offsets. If they are gone, the task would add records
+   * to its state a second time. One offset is enough, because a source may be new.
+   */
+  async #checkOffsets(
+    assignment: Assignment,
+    stores: ReadonlyMap<string, LocalStore>,
+  ): Promise<void> {
+    const firstEntry = { from: "", to: "\u{10ffff}", limit: 1 };
+    const found = await Promise.all(Array.from(stores.values(), (store) => store.scan(firstEntry)));
+    if (found.flat().length === 0) return;
+    const partitions = partitionsOf(assignment);
+    const committed = await this.#options.consumer.committed(partitions);
+    if (committed.some(({ offset }) => offset !== null)) return;
+    throw missingOffsetsError(this.#context.app, partitions);
   }
 
   /** The consumer itself starts at "earliest", because a repartition topic must not be skipped. */

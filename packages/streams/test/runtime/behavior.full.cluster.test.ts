@@ -87,7 +87,8 @@ describe("an instance stops", () => {
     await using app = await startMapper("large", (size) => "x".repeat(Number(size)));
     void send("large-in", ["1", "2000000", "1"]);
     const expected = failure("RECORD_FAILED", 'offset 1 of large-in-0 to topic "large-out"');
-    await expect(app.stopped).rejects.toMatchObject(expected);
+    const origin = { name: "RecordFailedError", topic: "large-in", partition: 0, offset: 1 };
+    await expect(app.stopped).rejects.toMatchObject({ ...expected, ...origin });
     expect(await read(client, "large-out")).toEqual([]);
   });
 

@@ -87,3 +87,18 @@ test(
     await app.close();
   }),
 );
+
+test(
+  "an app whose offsets are gone stops, instead of counting its records twice",
+  withCluster(2, async (f) => {
+    await f.create(counts.name);
+    const first = await start(f, "a");
+    await f.send(20);
+    await f.until(() => first.app.counts.processed === 40);
+    await first.app.close();
+    await f.sdk.admin().deleteGroups(["counter"]);
+    const stopped = start(f, "b").then(({ app }) => app.stopped);
+    await expect(stopped).rejects.toMatchObject({ code: "MISSING_OFFSETS" });
+    await expectExactCounts(f, 20);
+  }),
+);
