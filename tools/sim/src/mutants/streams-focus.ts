@@ -11,6 +11,7 @@ export const streamsFocus = {
     thinkMs: 300,
     partitions: 1,
     streamsHosts: 3,
+    delayedCallShare: 0.15,
   },
   faults: ["reset", "slow links", "late messages"],
   intervalMs: 500,

@@ -34,6 +34,10 @@ export class Host {
   instance: AppInstance | null = null;
   readonly #options: HostOptions;
   #directory: StateDirectory;
+  #isChurning = true;
+  #hasShortTimeout = false;
+  /** True if the instance is hit by a fault during its next transaction. */
+  #isArmed = false;
 
   constructor(options: HostOptions) {
     this.#options = options;
@@ -45,15 +49,43 @@ export class Host {
   }
 
   start(): void {
-    const { cluster, onDeletion } = this.#options;
-    this.instance = new AppInstance({ cluster, directory: this.#directory, onDeletion });
+    const { cluster, chance, onDeletion } = this.#options;
+    this.#hasShortTimeout = this.#isChurning && chance.isHit(0.5);
+    this.instance = new AppInstance({
+      cluster,
+      directory: this.#directory,
+      transactionTimeoutMs: this.#hasShortTimeout ? chance.pick([30, 100, 300]) : null,
+      onTransaction: () => this.#onTransaction(),
+      onDeletion,
+    });
     cluster.world.note(`instance ${this.instance.process.nodeId}: start`);
   }
 
-  injectFault(): void {
+  /** Transactions are short, so most faults wait for one. Otherwise they would rarely hit any. */
+  scheduleFault(): void {
+    if (this.#options.chance.isHit(0.7)) this.#isArmed = true;
+    else this.#injectFault();
+  }
+
+  /** Ends the faults, and an instance whose timeout a slow cluster may never meet. */
+  stopChurn(): void {
+    this.#isChurning = false;
+    if (this.#hasShortTimeout) this.instance?.kill();
+    this.#hasShortTimeout = false;
+  }
+
+  #onTransaction(): void {
+    const { cluster, chance } = this.#options;
+    if (!this.#isArmed) return;
+    this.#isArmed = false;
+    const delayMs = chance.within(0, chance.pick([1, 10, 50]));
+    cluster.world.after(delayMs, "a fault hits a transaction", () => this.#injectFault());
+  }
+
+  #injectFault(): void {
     const { cluster, chance } = this.#options;
     const { instance } = this;
-    if (instance === null || instance.hasEnded) return;
+    if (instance === null || instance.hasEnded || !this.#isChurning) return;
     const { nodeId } = instance.process;
     const fault = chance.pick(faults);
     cluster.world.note(`instance ${nodeId}: ${fault}`);

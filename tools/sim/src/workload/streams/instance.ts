@@ -5,6 +5,7 @@ import {
   type LogMethod,
   type RecordDeletion,
   SordiniError,
+  type TransactionalProducerOptions,
 } from "@sordini/client";
 import type { App } from "@sordini/streams";
 import {
@@ -24,6 +25,10 @@ import { planApp } from "./topology.ts";
 export interface AppInstanceOptions {
   readonly cluster: SimCluster;
   readonly directory: StateDirectory;
+  /** Replaces the transaction timeout, so that a short delay aborts a transaction. */
+  readonly transactionTimeoutMs: number | null;
+  /** Called whenever the instance has begun a transaction. */
+  readonly onTransaction: () => void;
   /** Called before the instance sends a request to delete records. */
   readonly onDeletion: (deletion: RecordDeletion) => void;
 }
@@ -116,8 +121,17 @@ export class AppInstance {
   }
 
   #newClient(): ClientApi {
-    const { cluster, onDeletion } = this.#options;
+    const { cluster, transactionTimeoutMs, onTransaction, onDeletion } = this.#options;
     const sdk = createSdk(cluster, this.process, { requestTimeoutMs: 2_000 });
+    const newProducer = sdk.producer.bind(sdk);
+    sdk.producer = ((options?: TransactionalProducerOptions) => {
+      if (options?.transactionalId === undefined) return newProducer(options);
+      const timeout = transactionTimeoutMs === null ? {} : { transactionTimeoutMs };
+      const producer = newProducer({ ...options, ...timeout });
+      const begin = producer.transaction.bind(producer);
+      producer.transaction = (beginOptions) => begin(beginOptions).finally(onTransaction);
+      return producer;
+    }) as typeof sdk.producer;
     const newAdmin = sdk.admin.bind(sdk);
     sdk.admin = () => {
       const admin = newAdmin();

@@ -128,6 +128,7 @@ export class StreamsLoad {
   /** Ends the input and the faults of the instances. They keep running until `finish`. */
   stop(): void {
     this.#feeder.stop();
+    for (const host of this.#hosts) host.stopChurn();
     if (this.#phase === "churning") this.#phase = "catching up";
   }
 
@@ -204,7 +205,7 @@ export class StreamsLoad {
     const { chance, process } = this.#client;
     while (this.#phase !== "closing") {
       const isChurning = this.#phase === "churning";
-      if (isChurning && chance.isHit(0.5)) chance.pick(this.#hosts).injectFault();
+      if (isChurning && chance.isHit(0.7)) chance.pick(this.#hosts).scheduleFault();
       for (const host of this.#hosts) {
         if (!host.isRunning && (!isChurning || chance.isHit(0.6))) host.start();
       }
