@@ -112,6 +112,12 @@ describe("a local store", () => {
     expect(() => checkCopy(local(2, older), readerOf())).toThrow("I68: entry ka of a copy");
   });
 
+  test("has reached the end if it lacks only a barrier", () => {
+    const topic = changelogOf("totals");
+    const read = readerOf({ [topic]: [...(correct[topic] ?? []), ["!barrier", null]] });
+    expect(() => checkCopy(local(2, older), read)).toThrow("I68: entry ka of a copy");
+  });
+
   test("may only receive changes that committed below its offset", () => {
     expect(() => checkWrite(local(2, newer), readerOf())).not.toThrow();
     expect(() => checkWrite(local(1, newer), readerOf())).toThrow("did not commit below offset 1");

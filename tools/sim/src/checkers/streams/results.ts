@@ -67,9 +67,13 @@ export function checkResults(read: ReadCommitted): void {
   }
 }
 
-/** Returns true if the copy's stamp is beyond the last committed record of its changelog. */
+/**
+ * Returns true if the copy's stamp is beyond the last committed change in its changelog. A task's
+ * barrier is no change, so the task does not write it to its own copy.
+ */
 export function isCurrent(copy: Omit<LocalEntries, "entries">, read: ReadCommitted): boolean {
-  const last = read(changelogOf(copy.store), copy.partition).at(-1);
+  const changelog = read(changelogOf(copy.store), copy.partition);
+  const last = changelog.findLast(({ key }) => key !== "!barrier");
   return last === undefined || copy.nextOffset > last.offset;
 }
 
