@@ -120,7 +120,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   chaos: {
     purity: "edge",
-    imports: ["base", "records", "wire", "coordinators", "client", "testing", "sim"],
+    imports: ["base", "records", "wire", "coordinators", "client", "streams", "testing", "sim"],
   },
   compat: {
     purity: "edge",

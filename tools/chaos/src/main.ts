@@ -9,6 +9,7 @@ import { type ChaosCommand, help, parseChaosCommand } from "./options.ts";
 import { describeReport } from "./report.ts";
 import { describeScaleReport, runScale } from "./scale/scale-run.ts";
 import { describeSecurityReport, runSecurity } from "./security/security-run.ts";
+import { describeStreamsReport, runStreams } from "./streams/streams-run.ts";
 import { describeTimedReport } from "./timed/timed-report.ts";
 import { runTimed } from "./timed/timed-run.ts";
 import { describeTransactionsReport, runTransactions } from "./transactions/transactions-run.ts";
@@ -45,6 +46,8 @@ async function run({ mode, options }: ChaosCommand, view: LiveView) {
       return described(await runGroups(options, view), describeGroupsReport);
     case "transactions":
       return described(await runTransactions(options, view), describeTransactionsReport);
+    case "streams":
+      return described(await runStreams(options, view), describeStreamsReport);
     case "scale":
       return described(await runScale(options, view), describeScaleReport);
     case "security":

@@ -46,6 +46,11 @@ export interface ScaleOptions extends CommonOptions {
   readonly rounds: number;
 }
 
+export interface StreamsOptions extends CommonOptions {
+  /** The least number of processes to kill. The run completes its last round of faults. */
+  readonly kills: number;
+}
+
 export interface UpgradeOptions extends CommonOptions {
   /** The git ref of the version that the cluster starts with. */
   readonly from: string;
@@ -57,6 +62,7 @@ export type ChaosCommand = (
   | { readonly mode: "groups"; readonly options: GroupsOptions }
   | { readonly mode: "upgrade"; readonly options: UpgradeOptions }
   | { readonly mode: "scale"; readonly options: ScaleOptions }
+  | { readonly mode: "streams"; readonly options: StreamsOptions }
   | { readonly mode: "security"; readonly options: ChaosOptions }
   | { readonly mode: "kills"; readonly options: ChaosOptions }
   | { readonly mode: "timed"; readonly options: TimedOptions }
@@ -74,6 +80,7 @@ Usage: npm run chaos -- --minutes M [--faults LIST] [options]
        npm run chaos -- --workload groups [--minutes M] [--members LIST] [options]
        npm run chaos -- --workload transactions [--minutes M] [--faults LIST] [options]
        npm run chaos -- --workload scale [--rounds N] [options]
+       npm run chaos -- --workload streams [--kills N] [options]
        npm run chaos -- --upgrade-from REF [options]
        npm run chaos -- --workload security [--kills N] [--target ROLE] [options]
 
@@ -105,6 +112,10 @@ Timed run with transactional producers and read_committed readers:
 Growing from 3 brokers to 5 and shrinking again, with kills in the middle of moves:
   --workload scale
   --rounds N        Number of times to grow and shrink, about a minute each (default: 2)
+
+A streams app on three instances, with kills, wiped state, zombies and restarts:
+  --workload streams
+  --kills N         Least number of instances and brokers to kill, in rounds of 8 (default: 30)
 
 Rolling upgrade to this checkout:
   --upgrade-from REF  The commit, tag or branch that the cluster starts with
@@ -171,9 +182,12 @@ export function parseChaosCommand(args: readonly string[]): ChaosCommand {
     const options = { ...common, ...killOptions({ kills: "20", ...values }) };
     return { mode: "security", options, ...flags };
   }
+  if (values.workload === "streams") {
+    return { mode: "streams", options: { ...common, ...streamsOptions(values) }, ...flags };
+  }
   if (values.workload !== undefined) {
     throw new UsageError(
-      `--workload ${values.workload}: expected groups, transactions, scale or security`,
+      `--workload ${values.workload}: expected groups, transactions, streams, scale or security`,
     );
   }
   if (values["upgrade-from"] !== undefined) {
@@ -244,6 +258,12 @@ function scaleOptions(values: Values): Pick<ScaleOptions, "rounds"> {
   const names = [...faultOptions, "minutes", "members", "upgrade-from"] as const;
   refuse(values, { names, reason: "cannot be combined with --workload scale" });
   return { rounds: numberOr(values.rounds, { option: "--rounds", fallback: 2, ...upTo(20) }) };
+}
+
+function streamsOptions(values: Values): Pick<StreamsOptions, "kills"> {
+  const names = ["minutes", "faults", "report", "target", "upgrade-from", "secure"] as const;
+  refuse(values, { names, reason: "cannot be combined with --workload streams" });
+  return { kills: numberOr(values.kills, { option: "--kills", fallback: 30, ...upTo(1000) }) };
 }
 
 function groupsOptions(values: Values): Pick<GroupsOptions, "minutes" | "lineups"> {

@@ -88,6 +88,10 @@ test("--workload scale grows and shrinks twice by default", () => {
   expect(parse("--workload scale --rounds 1")).toMatchObject({ options: { rounds: 1 } });
 });
 
+test("--workload streams makes 30 kills by default", () => {
+  expect(parse("--workload streams")).toMatchObject({ mode: "streams", options: { kills: 30 } });
+});
+
 test("--workload security ends with 20 kills by default", () => {
   expect(parse("--workload security")).toMatchObject({ mode: "security", options: { kills: 20 } });
   expect(parse("--workload security --kills 2")).toMatchObject({ options: { kills: 2 } });
@@ -121,7 +125,11 @@ test.each([
   ["--minutes 1 --faults kil", '--faults kil: unknown fault "kil"; expected kill, kill-all, pause'],
   ["--minutes 1 --kills 3", "--kills cannot be combined with --minutes"],
   ["--faults kill", "--faults requires --minutes"],
-  ["--workload group", "--workload group: expected groups, transactions, scale or security"],
+  [
+    "--workload group",
+    "--workload group: expected groups, transactions, streams, scale or security",
+  ],
+  ["--workload streams --secure", "--secure cannot be combined with --workload streams"],
   ["--workload scale --kills 3", "--kills cannot be combined with --workload scale"],
   ["--rounds 3", "--rounds requires --workload scale"],
   ["--workload security --minutes 1", "--minutes cannot be combined with --workload security"],
