@@ -25,7 +25,8 @@ export async function buildProduct(product: Product, directory: string): Promise
   }
 }
 
-function manifestOf({ name, dependencies, optionalPeers, entryFields }: Product): object {
+function manifestOf(product: Product): object {
+  const { name, dependencies, entryFields } = product;
   const { version, description, license } = readManifest(installedDirectory(name));
   return {
     name,
@@ -38,14 +39,18 @@ function manifestOf({ name, dependencies, optionalPeers, entryFields }: Product)
     dependencies: Object.fromEntries(
       dependencies.map((each) => [each, readManifest(installedDirectory(each)).version]),
     ),
-    ...(optionalPeers && peerFields(optionalPeers)),
+    ...peerFields(product),
   };
 }
 
-function peerFields(names: readonly string[]): object {
+function peerFields({ peers = [], optionalPeers = [] }: Product): object {
+  const names = [...peers, ...optionalPeers];
+  if (names.length === 0) return {};
   const rangeOf = (name: string): string => `^${readManifest(installedDirectory(name)).version}`;
   return {
     peerDependencies: Object.fromEntries(names.map((name) => [name, rangeOf(name)])),
-    peerDependenciesMeta: Object.fromEntries(names.map((name) => [name, { optional: true }])),
+    peerDependenciesMeta: Object.fromEntries(
+      names.map((name) => [name, { optional: optionalPeers.includes(name) }]),
+    ),
   };
 }

@@ -3,7 +3,7 @@ import { buildAssets } from "@sordini/console/build";
 import { build, type InputOptions, type Plugin, type PreRenderedChunk } from "rolldown";
 import { root } from "./checkout.ts";
 import { nodeVersionCheck, oldestNode } from "./node-version.ts";
-import { isOptionalPeer, type Product } from "./products.ts";
+import { isPeer, type Product } from "./products.ts";
 import { relocation } from "./relocation.ts";
 
 /**
@@ -21,7 +21,7 @@ export async function bundle(product: Product, directory: string): Promise<strin
     // classic-level is bundled, except for the file that locates its binary (see `levelBinding`).
     external: (name) =>
       (product.dependencies.includes(name) && name !== "classic-level") ||
-      isOptionalPeer(product, name) ||
+      isPeer(product, name) ||
       name === "./code-cache.js",
     makeAbsoluteExternalsRelative: false,
     // This variant of the codecs embeds its WebAssembly instead of loading a separate file.

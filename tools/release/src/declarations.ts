@@ -6,7 +6,7 @@ import { build, type Plugin } from "rolldown";
 import { dts } from "rolldown-plugin-dts";
 import { failOnWarning } from "./bundle.ts";
 import { installedDirectory, root, workspaceEntries } from "./checkout.ts";
-import { isOptionalPeer, type Product } from "./products.ts";
+import { isPeer, type Product } from "./products.ts";
 
 /**
  * This reference defines `AsyncDisposable` regardless of the `lib` setting of the user's project.
@@ -39,7 +39,7 @@ export async function writeDeclarations(product: Product, directory: string): Pr
       Object.entries(entries).map(([name, path]) => [name, declared(path)]),
     ),
     platform: "node",
-    external: (name) => isOptionalPeer(product, name),
+    external: (name) => isPeer(product, name),
     plugins: [workspaces, dts({ dtsOnly: true, generator: "oxc", tsconfig: false })],
     checks: { pluginTimings: false },
     onLog: failOnWarning,

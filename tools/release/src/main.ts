@@ -7,7 +7,8 @@ import { buildTarballs } from "./tarballs.ts";
 
 const help = `Usage: npm run build [-- --standalone]
 
-Empties dist/, then builds and packs sordini, @sordini/client and @sordini/testing there.
+Empties dist/, then builds and packs sordini, @sordini/client, @sordini/streams and
+@sordini/testing there.
 
   --standalone  Build only dist/standalone: sordini and its native libraries, for the image
 `;

@@ -1,4 +1,4 @@
-/** A published package. Every import that is not listed in `dependencies` is bundled into it. */
+/** A published package. Every import that is neither a dependency nor a peer is bundled into it. */
 export interface Product {
   /** The npm name. The workspace of that name supplies the version, description and README. */
   readonly name: string;
@@ -10,6 +10,8 @@ export interface Product {
   readonly entries: Readonly<Record<string, string>>;
   /** The packages that npm installs with it, pinned to the versions in the lockfile. */
   readonly dependencies: readonly string[];
+  /** The packages of which it must use the same copy as the user's program. */
+  readonly peers?: readonly string[];
   /** The packages that users install themselves, if they import an entry that needs them. */
   readonly optionalPeers?: readonly string[];
   /** Maps each module that the package does not need to the source text that replaces it. */
@@ -79,11 +81,25 @@ export const testing: Product = {
   entryFields: libraryFields([]),
 };
 
-export const products: readonly Product[] = [sordini, client, testing];
+/** The stream processing library. It loads LevelDB only when an instance or a view starts. */
+export const streams: Product = {
+  name: "@sordini/streams",
+  directory: "streams",
+  kind: "library",
+  entries: { index: "packages/streams/src/index.ts" },
+  dependencies: ["classic-level"],
+  // It recognizes the errors of the user's client with `instanceof`.
+  peers: ["@sordini/client"],
+  stubs: {},
+  entryFields: libraryFields([]),
+};
 
-/** Returns true if `specifier` is one of the product's optional peers, or a path inside one. */
-export function isOptionalPeer({ optionalPeers = [] }: Product, specifier: string): boolean {
-  return optionalPeers.some((name) => specifier === name || specifier.startsWith(`${name}/`));
+export const products: readonly Product[] = [sordini, client, testing, streams];
+
+/** Returns true if `specifier` is one of the product's peers, or a path inside one. */
+export function isPeer({ peers = [], optionalPeers = [] }: Product, specifier: string): boolean {
+  const names = [...peers, ...optionalPeers];
+  return names.some((name) => specifier === name || specifier.startsWith(`${name}/`));
 }
 
 // There is no "import" condition, so `require` loads the same module and the same SordiniError.

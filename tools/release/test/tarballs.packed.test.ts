@@ -6,8 +6,9 @@ import { publint } from "publint";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { installedDirectory, readManifest } from "../src/checkout.ts";
 import { oldestNode } from "../src/node-version.ts";
-import { client, type Product, products, testing } from "../src/products.ts";
+import { client, type Product, products, streams, testing } from "../src/products.ts";
 import { buildTarballs, type Tarball } from "../src/tarballs.ts";
+import * as shop from "./streams-programs.ts";
 import * as programs from "./user-programs.ts";
 import { installNode, UserShell } from "./user-shell.ts";
 
@@ -19,6 +20,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(scratch, { recursive: true }));
 
+const tsc = join(installedDirectory("typescript"), "bin/tsc");
 const tarballOf = (wanted: Product) => tarballs.find(({ product }) => product === wanted)!;
 const pathsOf = (...wanted: Product[]) => wanted.map((product) => tarballOf(product).path);
 
@@ -39,20 +41,23 @@ test.each(products)("$name contains only built files and passes publint", async 
   expect(messages).toEqual([]);
 });
 
-test.each([client, testing])("the types of $name are found by every resolver", async (product) => {
-  const packed = createPackageFromTarballData(readFileSync(tarballOf(product).path));
-  // Every ESM-only package has this problem, because Node 16 could not `require` it.
-  const problem = { kind: "CJSResolvesToESM", resolutionKind: "node16-cjs" };
-  const problems = Object.keys(product.entries).map(() => problem);
-  expect(await checkPackage(packed)).toMatchObject({ types: { kind: "included" }, problems });
-});
+test.each([client, streams, testing])(
+  "the types of $name are found by every resolver",
+  async (product) => {
+    const packed = createPackageFromTarballData(readFileSync(tarballOf(product).path));
+    // Every ESM-only package has this problem, because Node 16 could not `require` it.
+    const problem = { kind: "CJSResolvesToESM", resolutionKind: "node16-cjs" };
+    const problems = Object.keys(product.entries).map(() => problem);
+    expect(await checkPackage(packed)).toMatchObject({ types: { kind: "included" }, problems });
+  },
+);
 
 describe.each([oldestNode, "24"])("on Node %s", (version) => {
   let shell: UserShell;
   beforeAll(() => {
     shell = newProject(`user-${version}`, { version });
     const types = `@types/node@${Number.parseInt(version)}`;
-    shell.runCleanly("npm", "install", ...pathsOf(...products), types, "@bufbuild/protobuf");
+    shell.runCleanly("npm", "install", ...pathsOf(...products), types, "@bufbuild/protobuf", "zod");
   });
 
   test("the CLI prints its version", () => {
@@ -79,7 +84,7 @@ describe.each([oldestNode, "24"])("on Node %s", (version) => {
   test("the serdes are typed, share the SDK's errors, and the CLI decodes their records", () => {
     shell.write("tsconfig.json", { ...programs.strictProject, files: ["serdes.mts"] });
     shell.write("serdes.mts", programs.serdesProgram);
-    shell.runCleanly(process.execPath, join(installedDirectory("typescript"), "bin/tsc"));
+    shell.runCleanly(process.execPath, tsc);
     const printed = 'true\n{"id":7}\n{"id":8}\n"9s"\n\n';
     expect(shell.runCleanly("node", "serdes.mjs")).toBe(printed);
   });
@@ -87,9 +92,18 @@ describe.each([oldestNode, "24"])("on Node %s", (version) => {
   test("strict TypeScript compiles and runs, as an ES module and as CommonJS", () => {
     shell.write("tsconfig.json", programs.strictProject);
     for (const file of programs.strictProject.files) shell.write(file, programs.typeScriptProgram);
-    shell.runCleanly(process.execPath, join(installedDirectory("typescript"), "bin/tsc"));
+    shell.runCleanly(process.execPath, tsc);
     expect(shell.runCleanly("node", "typed.mjs")).toBe("995.0\n");
     expect(shell.runCleanly("node", "typed.cjs")).toBe("995.0\n");
+  });
+
+  test("a topology runs in the test driver and in an instance, and the CLI resets it", () => {
+    const files = { "shop.mts": shop.topology, "driver.mts": shop.driver, "app.mts": shop.app };
+    shell.write("tsconfig.json", { ...programs.strictProject, files: Object.keys(files) });
+    for (const [name, text] of Object.entries(files)) shell.write(name, text);
+    shell.runCleanly(process.execPath, tsc);
+    expect(shell.runCleanly("node", "driver.mjs")).toBe(shop.driverOutput);
+    expect(shell.runCleanly("node", "app.mjs")).toBe(shop.appOutput);
   });
 });
 
@@ -102,6 +116,21 @@ test("the SDK can be installed alone, and its stack traces point to its sources"
   const load = (entry: string) => shell.run("node", "--eval", `require("${client.name}/${entry}")`);
   expect([load("avro").status, load("json-schema").status]).toEqual([0, 0]);
   expect(load("protobuf").stderr).toContain("Cannot find package '@bufbuild/protobuf'");
+});
+
+test("Streams needs only the SDK, checks sinks, and its test driver works without LevelDB", () => {
+  const shell = newProject("streams-alone", { version: "24" });
+  shell.runCleanly("npm", "install", ...pathsOf(client, streams), "@types/node@24", "zod");
+  shell.write("tsconfig.json", { ...programs.strictProject, files: ["driver.mts"] });
+  shell.write("driver.mts", shop.driver);
+  shell.write("shop.mts", shop.topology.replace(".to(totals)", ".to(customers)"));
+  expect(shell.run(process.execPath, tsc).stdout).toMatch(/^shop\.mts.*error TS2345.*customers/);
+  shell.write("shop.mts", shop.topology);
+  shell.runCleanly(process.execPath, tsc);
+  rmSync(join(scratch, "streams-alone/node_modules/classic-level"), { recursive: true });
+  expect(shell.runCleanly("node", "driver.mjs")).toBe(shop.driverOutput);
+  const { stderr } = shell.run("node", "--eval", `require("${streams.name}/internal")`);
+  expect(stderr).toContain("ERR_PACKAGE_PATH_NOT_EXPORTED");
 });
 
 test.each(["20", "22.14.0"])("Node %s is rejected with a one-line message", (version) => {
