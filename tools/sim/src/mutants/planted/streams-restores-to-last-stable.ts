@@ -8,6 +8,11 @@ export default {
   breaks: ["I67", "I68"],
   edits: [
     {
+      file: "packages/streams/src/restore/store-replica.ts",
+      fragment: "await this.#context.changelogs.writeBarrier(this.changelog, signal)",
+      replacement: "changelog.endOffset",
+    },
+    {
       file: "packages/streams/src/restore/changelogs.ts",
       fragment: 'isolation: "read_uncommitted"',
       replacement: 'isolation: "read_committed"',
