@@ -25,7 +25,7 @@ test.each([
   const { status, stdout, stderr } = shell.run("npm", "run", "demo");
   const printed = stdout.replaceAll(/^> .*$/gm, ""); // npm echoes the script, including its flags.
   expect(printed + stderr).not.toMatch(/warn/i);
-  expect({ status, stdout, stderr }).toMatchObject({ status: 0 });
+  expect(status === 0 ? "passed" : stdout + stderr).toBe("passed");
 });
 
 test("running the sources directly on Node 20 fails with a one-line message", () => {

@@ -54,7 +54,8 @@ export async function runStreamsDemo(view: LiveView): Promise<StreamsDemoReport>
   using _interruption = closeOnInterrupt({ close: () => stack.disposeAsync() });
   await Promise.all(cluster.nodes.map((node) => node.start()));
   const client = new Client({ bootstrap: cluster.bootstrap, clientId: "demo" });
-  stack.defer(() => client.close({ timeoutMs: 0 }));
+  // After a failure, the client must not wait for records that the cluster cannot acknowledge.
+  await using _client = { [Symbol.asyncDispose]: () => client.close({ timeoutMs: 0 }) };
   await createTopics(client);
   view.log(`Started ${brokers} nodes and created topic "flights" with ${partitions} partitions`);
 
