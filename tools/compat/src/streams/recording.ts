@@ -5,13 +5,12 @@ import { createHash } from "node:crypto";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync, brotliDecompressSync } from "node:zlib";
-import { recordingsDirectory } from "../diff/recordings.ts";
 import type { Case, Runner, Trace } from "./cases.ts";
 
 /** The recording has the cases of the seeds from 1 to this number. */
 export const recordedCases = 200;
 
-const path = join(recordingsDirectory, "streams.json.br");
+const path = join(import.meta.dirname, "../../testdata/streams.json.br");
 
 /** Wraps a runner. `save` replaces the recording with all traces that `run` has returned. */
 export function startRecording(kafka: Runner): { readonly run: Runner; save(): void } {
