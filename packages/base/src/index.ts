@@ -4,6 +4,7 @@ export * from "./budget.ts";
 export * from "./bytes.ts";
 export * from "./counted.ts";
 export * from "./crc32c.ts";
+export * from "./dead-letters.ts";
 export * from "./endpoints.ts";
 export * from "./epoch-history.ts";
 export * from "./errors.ts";

@@ -1,10 +1,8 @@
 // Option defaults and internal limits, in bytes and milliseconds.
 
 export const clientIdDefault = "sordini-client";
-/**
- * The maximum length of a client id, which is sent in a gRPC header, or of a dead-letter header.
- */
-export const headerTextLengthMax = 1_000;
+/** The maximum length of a client id, which is sent in a gRPC header. */
+export const clientIdLengthMax = 1_000;
 export const connectTimeoutMsDefault = 3_000;
 export const closeTimeoutMsDefault = 30_000;
 /**

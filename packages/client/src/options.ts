@@ -6,7 +6,7 @@ import {
   batchBytesDefault,
   batchBytesMax,
   bufferBytesDefault,
-  headerTextLengthMax,
+  clientIdLengthMax,
   closeTimeoutMsDefault,
   deliveryTimeoutMsDefault,
   fetchBytesDefault,
@@ -39,8 +39,8 @@ export function checkClientOptions(options: ClientOptions): void {
   checkOptionNames(options, { subject: "a client", known: clientOptionNames });
   checkTypes(options, { clientId: "string", onWaiting: "function" });
   const length = options.clientId?.length ?? 0;
-  if (length > headerTextLengthMax) {
-    throw invalid(`clientId must have at most ${headerTextLengthMax} characters, got ${length}`);
+  if (length > clientIdLengthMax) {
+    throw invalid(`clientId must have at most ${clientIdLengthMax} characters, got ${length}`);
   }
 }
 

@@ -176,7 +176,7 @@ export interface ConsumerHeartbeat {
    * partitions, or if nothing has changed.
    */
   readonly owned: readonly TopicPartitions[] | null;
-  /** The partitions whose state the member has. Kafka's protocol has no such field. */
+  /** The partitions that the member would like to get. Kafka's protocol has no such field. */
   readonly preferred?: readonly PreferredPartitions[];
 }
 

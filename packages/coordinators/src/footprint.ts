@@ -13,7 +13,7 @@ export function footprintOf(member: object | undefined): number {
   return member === undefined ? 0 : entryBytes + contentBytesOf(member);
 }
 
-/** Returns the estimated bytes of a set of partitions, whose topic ids the metadata owns. */
+/** Estimates the bytes of an assignment, without the topic ids, which the metadata shares. */
 export function footprintOfAssignment(assignment: Assignment): number {
   return [...assignment.values()].reduce((sum, { length }) => sum + 4 * fieldBytes + 8 * length, 0);
 }

@@ -90,7 +90,7 @@ export interface ConsumerSessions extends Schedule {
   readonly rebalanceDeadlines: PersistentMap<string, Millis>;
   /** The preferred partitions of each member that named any in its latest heartbeat. */
   readonly preferences: PersistentMap<string, Assignment>;
-  /** Index: the sum of the preferences' footprints. */
+  /** The estimated memory of `preferences`, in bytes. */
   readonly preferenceBytes: number;
 }
 

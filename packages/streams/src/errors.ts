@@ -1,4 +1,4 @@
-/** What went wrong. The message of each error also says what to do. */
+/** The `code` of a `StreamsError`. The error's message has the details, and says what to do. */
 export type StreamsErrorCode =
   | "INVALID_TOPOLOGY"
   | "INVALID_OPTION"

@@ -1,5 +1,5 @@
-// "@sordini/streams/internal" serves the simulator, which runs instances on its own clock and
-// stores, and the tests of other packages. It is not published.
+// "@sordini/streams/internal" is the entry point for the tests of other packages and for the
+// simulator, which runs instances with its own clock and stores. It is not published.
 
 export { prepareApp } from "./admin/prepare.ts";
 export type { LocalStateOptions } from "./contracts/local-state.ts";

@@ -15,5 +15,5 @@ export const systemTimers: Timers = withLongWaits({
   },
 });
 
-/** Only adds jitter to retries, so it need not be unpredictable. */
+/** This generator only adds jitter to retries, so it need not be cryptographically secure. */
 export const systemRng: Rng = { uint32: () => Math.floor(Math.random() * 2 ** 32) };

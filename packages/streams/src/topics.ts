@@ -1,6 +1,9 @@
 import { SordiniError, type Topic } from "@sordini/client";
 
-/** Does not throw for null or undefined, so that the caller can report an invalid argument. */
+/**
+ * Returns a topic's name. It tolerates null and undefined, so that the caller can report them as an
+ * invalid argument.
+ */
 export function topicNameOf(topic: Topic): string {
   return typeof topic === "string" ? topic : topic?.name;
 }

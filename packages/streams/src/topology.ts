@@ -10,7 +10,7 @@ import type { Sources, Topology, TopologyResult } from "./types/topology.ts";
  * Defines a stream processing application. `define` is called once, synchronously. It connects
  * sources, operators and sinks, and may return an object with the tables that can be queried.
  *
- * `name` names the consumer group, and begins the names of the internal topics. Throws a
+ * `name` is the id of the consumer group, and the prefix of the internal topics. Throws a
  * `StreamsError` with the code INVALID_TOPOLOGY.
  */
 export function topology<Tables extends TopologyResult<Tables> = void>(

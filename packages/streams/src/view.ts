@@ -11,7 +11,10 @@ import { openStateDirectory } from "./stores/state-directory.ts";
 import { systemClock, systemTimers } from "./system.ts";
 import type { View, ViewOptions } from "./types/app.ts";
 
-/** This is shorter than for an instance, because a view serves stale reads in the meantime. */
+/**
+ * How long a changelog may be missing before the view fails. It is shorter than an instance's
+ * timeout, because a view serves stale reads in the meantime.
+ */
 const topicTimeoutMs = 1_000;
 
 /** Implements `Topology.view`. */

@@ -1,4 +1,5 @@
 import type { Timers } from "@sordini/base";
+import { SordiniError } from "@sordini/client";
 
 /** Settles like `promise`, but rejects with `signal.reason` as soon as the signal is aborted. */
 export async function abortable<T>(promise: Promise<T>, signal: AbortSignal): Promise<T> {
@@ -45,4 +46,13 @@ export async function resolvesWithin(
   } finally {
     timer.cancel();
   }
+}
+
+/** Returns the delay before retry number `attempt`, counted from 1. It doubles up to `max`. */
+export function backoffMs(attempt: number, range: { min: number; max: number }): number {
+  return Math.min(range.min * 2 ** (attempt - 1), range.max);
+}
+
+export function isRetriable(error: unknown): error is SordiniError {
+  return error instanceof SordiniError && error.retriable;
 }

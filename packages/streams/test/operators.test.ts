@@ -102,7 +102,7 @@ describe("aggregations", () => {
     expect(app.driver.counts).toMatchObject({ nullKey: 1, nullValue: 1 });
   });
 
-  test("start afresh after a null result", async () => {
+  test("start from the initial value after a null result", async () => {
     expect(await run(define).a("k=x@5 k=!@1 k=y@2")).toBe("k=x@5 k=-@5 k=y@2");
   });
 });
@@ -134,7 +134,7 @@ describe("time windows", () => {
     expect(await app.a("k=x@130 k=x@131")).toBe("j=y[0,60]@5 k=xz[0,60]@9 i=w[60,120]@61");
   });
 
-  test("hop from 0, and judge each window separately", async () => {
+  test("start at 0 if they hop, and close independently of each other", async () => {
     const windows = hopping({ sizeMs: 10, advanceMs: 4, graceMs: 0 });
     const app = run(({ stream }) => withBounds(stream(a).window(windows).count("w").changes()));
     expect(await app.a("k=x@1")).toBe("k=1[0,10]@1");
@@ -180,7 +180,7 @@ describe("sessions", () => {
 });
 
 describe("tables", () => {
-  test("follow offsets, and turn refused values into deletions", async () => {
+  test("apply updates in offset order, and turn filtered values into deletions", async () => {
     const app = run(({ table }) =>
       table(a)
         .filter((value) => value !== "no")
@@ -190,7 +190,7 @@ describe("tables", () => {
     expect(await app.a("k=x@5 k=no@6 k=y@1 k=-@2 -=z@3")).toBe("k=xk@5 k=-@6 k=yk@1 k=-@2");
   });
 
-  test("do not trigger a join with a stream, which sees them as they are then", async () => {
+  test("give a stream's join their current value, and emit nothing when they change", async () => {
     const app = run(({ stream, table }) =>
       stream(a).join(
         table(b).map((v) => `${v}!`),

@@ -97,14 +97,14 @@ describe("partition counts", () => {
     ...resolvePartitionCounts(buildPlan("app", define), (topic) => counts[topic]!).values(),
   ];
 
-  test("a repartition topic follows the user's topic that it meets", () => {
+  test("a repartition topic gets the count of the topic that it is joined with", () => {
     const define: Define = ({ stream, table }) => {
       stream(a).keyBy("k", same).join(table(b), same);
     };
     expect(countsOf(define, { a: 8, b: 3 })).toEqual([8, 3]);
   });
 
-  test("otherwise it takes the largest upstream count, also through a cycle", () => {
+  test("any other repartition topic gets the largest upstream count, even in a cycle", () => {
     const define: Define = ({ stream }) => {
       const first = stream(a).keyBy("first", same);
       const second = first.keyBy("second", same);
@@ -143,7 +143,7 @@ describe("an invalid topology is refused", () => {
     ['"n" is used twice', (s) => s.stream(a).count("n").changes().toTable("n")],
     ["differ only in case", (s) => s.stream(a).count("n").changes().toTable("N")],
     ["differ only in case", (s) => s.stream(a).keyBy("a.b", same).keyBy("a_b", same)],
-    ["The topic of to needs a name", (s) => s.stream(a).to("no spaces")],
+    ["The topic passed to to() needs a name", (s) => s.stream(a).to("no spaces")],
     [
       "name of an internal topic",
       (s) => s.stream(a).count("n").changes().map(String).to("app-n-changelog"),

@@ -10,7 +10,7 @@ export interface Product {
   readonly entries: Readonly<Record<string, string>>;
   /** The packages that npm installs with it, pinned to the versions in the lockfile. */
   readonly dependencies: readonly string[];
-  /** The packages of which it must use the same copy as the user's program. */
+  /** Its peer dependencies, which it must share with the user's program. */
   readonly peers?: readonly string[];
   /** The packages that users install themselves, if they import an entry that needs them. */
   readonly optionalPeers?: readonly string[];

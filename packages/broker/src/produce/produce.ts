@@ -176,7 +176,8 @@ export class ProducePath {
     // Recompression can turn a few bytes into a megabyte, which must be accounted for (I47).
     const retain = (result: ValidationResult): ValidationResult => {
       if (isFailure<RecordSet>(result) || result.bytes === partition.batches) return result;
-      // The batches must not count against themselves, or large ones would fail in every retry.
+      // The check ignores the bytes that these batches already hold. Otherwise a large batch would
+      // exceed the limit by itself, and fail in every retry.
       const error = this.#checkMemory(caller, heldBytes);
       if (error !== null) return error;
       heldBytes += result.bytes.length;

@@ -21,20 +21,21 @@ export interface ProgressReporterOptions {
 }
 
 interface PartitionState {
-  /** Infinity while it is unknown. */
+  /** The high watermark, or Infinity while it is unknown. */
   highWatermark: number;
   reported: PartitionProgress | null;
 }
 
 /**
  * Implements `IterationOptions.onProgress`. Every response carries the high watermark. A broker
- * sends nothing for a partition without new records, so its end is looked up once per attachment.
+ * sends nothing for a partition without new records, so the reporter looks up its end offset when
+ * the partition is attached to a stream.
  */
 export class ProgressReporter {
   readonly #options: ProgressReporterOptions;
   readonly #states = new WeakMap<AssignedPartition, PartitionState>();
   readonly #changed = new Set<AssignedPartition>();
-  /** The partitions of the next lookup. */
+  /** The partitions whose end offset the next lookup requests. */
   readonly #unknown = new Set<AssignedPartition>();
 
   constructor(options: ProgressReporterOptions) {

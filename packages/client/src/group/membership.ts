@@ -295,7 +295,10 @@ export class Membership {
     void this.leave();
   }
 
-  /** Polls the application. After an exception the heartbeats go on, for a graceful leave. */
+  /**
+   * Calls the `preferredPartitions` option. An exception ends the iteration, but not the
+   * heartbeats, so that the member can still leave its group gracefully.
+   */
   #preferred(): PreferredPartitions[] {
     const { preferredPartitions } = this.#options.group;
     if (preferredPartitions === undefined || this.#left !== null) return [];

@@ -1,5 +1,4 @@
-import { utf8Decode } from "@sordini/base";
-import { deadLetterPrefix } from "../run/dead-letters.ts";
+import { deadLetterPrefix, utf8Decode } from "@sordini/base";
 import type { ConsumedRecord } from "../types/consumer.ts";
 
 /** Where a dead letter was consumed before it failed. */

@@ -1,7 +1,7 @@
 import { inspect } from "node:util";
+import { deadLetterHeaders, deadLetterPrefix } from "@sordini/base";
 import type { FetchedRecord } from "../consumer/record.ts";
 import { SordiniError } from "../errors.ts";
-import { headerTextLengthMax } from "../limits.ts";
 import type { ConsumedRecord } from "../types/consumer.ts";
 import type { DeadLetterReason } from "../types/group.ts";
 import type { OutgoingRecord, Producer, ProducerOptions } from "../types/producer.ts";
@@ -23,9 +23,6 @@ export interface HandlerFailure {
  */
 export const deadLetterOptions: ProducerOptions = { compression: "gzip" };
 
-/** The prefix of the headers that describe the origin and the failure of a dead letter. */
-export const deadLetterPrefix = "sordini.dead-letter.";
-
 /**
  * Returns the dead letter that `consumer.run` would send for a record: its stored key, value and
  * headers, plus the headers that `RunOptions.deadLetter` lists. Use it in a loop of your own, so
@@ -40,10 +37,10 @@ export function deadLetterOf(
   const { topic, partition, offset, timestampMs: timestamp } = record;
   const { name, message } = error instanceof Error ? error : new Error(inspect(error));
   const fields = { topic, partition, offset, timestamp, group, attempts, error: name, message };
-  const added = Object.entries(fields).map(([field, detail]) => {
-    const text = typeof detail === "string" ? detail : inspect(detail);
-    return [deadLetterPrefix + field, text.slice(0, headerTextLengthMax)] as const;
+  const texts = Object.entries(fields).map(([field, detail]) => {
+    return [field, typeof detail === "string" ? detail : inspect(detail)] as const;
   });
+  const added = deadLetterHeaders(Object.fromEntries(texts));
   // If the record was already a dead letter, replace the headers of its earlier failure.
   const own = [...record.headers].filter(([header]) => !header.startsWith(deadLetterPrefix));
   return { key: record.rawKey, value: record.rawValue, headers: [...own, ...added] };

@@ -66,7 +66,10 @@ export interface ConsumedRecord<Key = Uint8Array, Value = Uint8Array, Name exten
   /** The value, or null for a tombstone. Reading it can throw `SerializationError`, like `key`. */
   readonly value: Value | null;
   readonly headers: RecordHeaders;
-  /** The stored bytes of the key, even if the topic's serde rejects them. A spread omits it. */
+  /**
+   * The stored bytes of the key, even if the topic's serde rejects them. `{ ...record }` does not
+   * copy this property.
+   */
   readonly rawKey: Uint8Array | null;
   /** The stored bytes of the value, like `rawKey`. */
   readonly rawValue: Uint8Array | null;
@@ -131,8 +134,8 @@ export interface ConsumerOptions extends GroupOptions {
   readonly stopAtEnd?: boolean;
   /**
    * What to do if the offset is outside the log. Default: "error" without a group. In a group the
-   * default is "earliest", because an error would fail every member in turn. A function decides
-   * for each partition.
+   * default is "earliest", because an error would fail every member in turn. Pass a function to
+   * decide for each partition.
    */
   readonly outOfRange?: OutOfRangePolicy | ((missing: PartitionPosition) => OutOfRangePolicy);
   /** The maximum bytes of fetched but unread batches. Default: 16 MiB. */

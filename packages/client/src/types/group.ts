@@ -24,10 +24,10 @@ export interface GroupOptions {
    */
   readonly assignor?: "uniform" | "range" | "copartitioned";
   /**
-   * Returns the partitions whose state this consumer already has, for example on its disk. When a
-   * partition must move or has no owner, the coordinator gives it to a member that prefers it, if
-   * the balance allows. A preference never causes a rebalance. Requires the "copartitioned"
-   * assignor.
+   * Returns the partitions that this consumer would like to get, for example because their state is
+   * already on its disk. When a partition must move or has no owner, the coordinator gives it to a
+   * member that prefers it, if the balance allows. A preference never causes a rebalance. Requires
+   * the "copartitioned" assignor.
    *
    * It is called for every heartbeat, so it must be fast and synchronous. Only the first 10,000
    * partitions count. An exception ends the iteration.

@@ -19,7 +19,10 @@ export interface AssignorMember {
   readonly topics: ReadonlySet<TopicId>;
   /** The member's previous target assignment. */
   readonly target: Assignment;
-  /** The partitions whose state the member has. Only the copartitioned assignor considers them. */
+  /**
+   * The partitions that the member would like to get, usually because it has a local copy of their
+   * state. Only the copartitioned assignor considers them.
+   */
   readonly preferred: Assignment;
 }
 

@@ -76,9 +76,10 @@ interface ClassRoutes {
 }
 
 /**
- * States the goals as a minimum-cost flow. Each unit flows into one member's share of its class,
+ * Expresses the goals as a minimum-cost flow. Each unit flows into one member's share of its class,
  * either directly or through the class's pool. A share passes the rounded-down average to the sink
- * for free. It can pass one extra unit through its member, where each costs more than the last.
+ * for free. It can pass one extra unit through its member's node. Each extra unit of a member costs
+ * more than its previous one, which spreads them evenly.
  *
  *     source ─▶ unit ─┬─────────▶ share ─┬───────────▶ sink
  *                     └─▶ pool ─▶        └─▶ member ─▶

@@ -4,6 +4,7 @@ import { counted } from "@sordini/base";
 import type { ClientApi, Topic } from "@sordini/client";
 import type { Plan } from "../contracts/plan.ts";
 import { listed, StreamsError } from "../errors.ts";
+import { topicNameOf } from "../topics.ts";
 import { describeSettings, findTopics } from "./cluster.ts";
 import {
   compareManifests,
@@ -25,7 +26,7 @@ export async function checkUserTopics(
     .filter((node) => node.kind === "source" || node.kind === "sink");
   const names = new Set(nodes.filter((node) => !node.isRepartition).map((node) => node.topicName));
   if (deadLetter !== undefined) {
-    const name = typeof deadLetter === "string" ? deadLetter : deadLetter.name;
+    const name = topicNameOf(deadLetter);
     if (nodes.some(({ kind, topicName }) => kind === "source" && topicName === name)) {
       throw new StreamsError(
         "INVALID_OPTION",
@@ -75,7 +76,7 @@ export function checkCompatible(
   );
 }
 
-/** Checks that internal topics which have been created are still usable. */
+/** Checks that the internal topics exist and have the expected partition counts. */
 export async function checkInternalTopics(
   client: ClientApi,
   app: string,

@@ -1,4 +1,5 @@
-// These admin calls tolerate what other instances do at the same time.
+// These wrappers of admin calls tolerate other instances that create or delete the same topics
+// concurrently.
 
 import {
   type ClientApi,
@@ -42,7 +43,10 @@ export async function findTopics(
   return new Map(names.flatMap((name, i) => (counts[i] === undefined ? [] : [[name, counts[i]]])));
 }
 
-/** A broker may not know of a new topic yet. Unlike a listing, `listOffsets` waits for it. */
+/**
+ * Returns a topic's partition count, or undefined if it does not exist. A broker may not know of a
+ * new topic yet, so this calls `listOffsets`, which unlike `listTopics` waits for it.
+ */
 async function waitForTopic(client: ClientApi, name: string): Promise<number | undefined> {
   const offsets = await client.admin().listOffsets([name], "earliest").catch(ignoreMissingTopic);
   return offsets?.length;

@@ -128,7 +128,7 @@ function storeConflicts(before: StoreManifest, after: StoreManifest): string[] {
         `${after.partitions}, so its keys would be in the wrong partitions.`,
     );
   }
-  // With entirely different sources, such as after a new `keyBy`, the keys mean something else.
+  // If all sources have changed, as after a new `keyBy`, the stored keys have another meaning.
   if (!before.sources.some((topic) => after.sources.includes(topic))) {
     conflicts.push(
       `${store} was computed from ${listed(before.sources)}, but now reads ` +
@@ -145,7 +145,7 @@ function compareRepartitions(
   const conflicts = recorded.flatMap(({ topic, partitions }) => {
     const after = wanted.find((each) => each.topic === topic);
     if (after === undefined) {
-      return [`The keyBy of topic "${topic}" was removed or renamed.`];
+      return [`The keyBy that writes to "${topic}" was removed or renamed.`];
     }
     if (after.partitions === partitions) return [];
     return [
@@ -155,6 +155,6 @@ function compareRepartitions(
   });
   const additions = wanted
     .filter(({ topic }) => !recorded.some((each) => each.topic === topic))
-    .map(({ topic }) => `The keyBy of topic "${topic}" is new.`);
+    .map(({ topic }) => `The keyBy that writes to "${topic}" is new.`);
   return { conflicts, additions };
 }

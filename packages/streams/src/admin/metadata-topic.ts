@@ -44,7 +44,10 @@ export async function readMetadata(client: ClientApi, app: string): Promise<AppM
   throw foreignTopicError(app);
 }
 
-/** Appends an entry, and resolves to the metadata after it. An earlier entry may have won. */
+/**
+ * Appends an entry, and reads the metadata again. The entry has no effect if another instance has
+ * written a header, or a manifest with the same revision, first.
+ */
 export async function appendEntry(
   client: ClientApi,
   app: string,

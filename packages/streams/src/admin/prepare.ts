@@ -45,7 +45,7 @@ export interface PreparedApp {
   readonly secret: string;
 }
 
-/** Recording the manifest takes another attempt if an instance with another topology wins. */
+/** An attempt to record the manifest fails if an instance with another topology is first. */
 const attemptsMax = 5;
 
 /**
@@ -154,8 +154,9 @@ async function recordManifest(
   const { app, revision } = metadata;
   const memberCount = additions.length > 0 ? await countMembers(client, app) : 0;
   const existing = await listTopics(client);
-  // Another instance writes to the metadata before it creates a topic or joins the group. So this
-  // read, which follows the two calls above, explains everything that they have seen.
+  // Another instance writes to the metadata before it creates a topic or joins the group. This read
+  // follows the two calls above, so it includes the entries for every topic and member that they
+  // have found.
   const current = await rereadMetadata(client, app);
   if (current.revision !== revision) return current;
   if (memberCount > 0) throw oldInstancesError(app, { memberCount, additions });
@@ -174,7 +175,7 @@ async function recordManifest(
   if (additions.length > 0 && JSON.stringify(updated.manifest) === JSON.stringify(wanted)) {
     logger?.warn(
       { app, additions },
-      "The topology has additions, which start empty at the committed offsets",
+      "New parts of the topology will not see the records that were already processed",
     );
   }
   return updated;

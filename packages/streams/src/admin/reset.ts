@@ -55,8 +55,8 @@ export async function resetApp(
   const topics = metadata === null ? [] : await findOwnTopics(client, metadata);
   const offsets = await admin.listGroupOffsets(name);
   if (!dryRun) {
-    // In this order, an app refuses to start after an incomplete reset. If the offsets went first,
-    // it could add all records to its old state a second time.
+    // The topics are deleted first, so that the app refuses to start after an incomplete reset. If
+    // the offsets were deleted first, it could add all records to its old state a second time.
     if (topics.length > 0) await admin.deleteTopics(topics).catch(ignoreMissingTopic);
     await admin.deleteGroups([name]).catch(recoverFrom("GROUP_ID_NOT_FOUND"));
     await admin.deleteTopics([metadataTopic]).catch(ignoreMissingTopic);

@@ -9,7 +9,7 @@ const longMax = "9223372036854775807";
 
 const neverExpires: Settings = { "retention.ms": "-1", "retention.bytes": "-1" };
 
-/** The settings without which records would be lost. They are checked at every start. */
+/** The settings without which records would be lost. An instance checks them when it starts. */
 const requiredSettings: Readonly<Record<TopicKind, Settings>> = {
   changelog: { "cleanup.policy": "compact" },
   // The instances delete the records of a repartition topic once they have processed them.

@@ -11,9 +11,12 @@ export interface LocalStateOptions {
   /** The caller closes the provider, after it has closed the local state. */
   readonly stores: StoreProvider;
   readonly partitionCounts: ReadonlyMap<Subtopology, number>;
-  /** Whether to follow the changelogs of all store partitions that are not acquired. */
+  /** Whether to also keep up-to-date copies of the stores of tasks that run elsewhere. */
   readonly standby?: boolean | undefined;
-  /** A copy that lags by at most this many offsets is warm (`acceptable.recovery.lag`). */
+  /**
+   * A copy counts as warm if it lags by at most this many offsets, like `acceptable.recovery.lag`
+   * in Kafka Streams, or by at most a tenth of its changelog's end offset.
+   */
   readonly acceptableLag?: number | undefined;
   /** How long a changelog may be unknown to the brokers before it counts as deleted. */
   readonly topicTimeoutMs?: number | undefined;
@@ -39,12 +42,12 @@ export interface TaskStores {
    */
   acquire(target: StorePartition, signal: AbortSignal): Promise<LocalStore>;
   /**
-   * Ends the use of a store, or cancels its restore, and does nothing if there is neither. Later
-   * calls of `apply` are ignored, because the changelog has those changes. The store may be
+   * Ends the use of a store, or cancels its restore. It does nothing if the store is not acquired.
+   * Later calls of `apply` are ignored, because the changelog has those changes. The store may be
    * acquired again at once.
    */
   release(target: StorePartition): void;
-  /** Returns the source partitions of the tasks whose stores are present and warm. */
+  /** Returns the source partitions of the tasks whose local stores are nearly up to date. */
   warmPartitions(): TopicPartition[];
   /** Cancels all restores, waits for running writes and closes the copies. */
   close(): Promise<void>;

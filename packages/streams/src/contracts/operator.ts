@@ -1,7 +1,7 @@
 import type { DropReason } from "../types/app.ts";
 import type { Meta } from "../types/stream.ts";
 
-/** A record on its way through the operators of a task. */
+/** A decoded record, as the operators of a task pass it to each other. */
 export interface Message {
   readonly key: unknown;
   readonly value: unknown;
@@ -10,8 +10,9 @@ export interface Message {
 }
 
 /**
- * One step of a task. An operator is synchronous and keeps all of its state in its store, so the
- * task can undo a record that fails, and a restored task continues exactly where it stopped.
+ * Implements one node of a topology in one task. An operator is synchronous and keeps all of its
+ * state in its store, so the task can undo a record that fails, and a restored task continues
+ * exactly where it stopped.
  */
 export interface Operator {
   /** Handles a message from the node at position `input` of the node's `inputs`. */
@@ -20,9 +21,10 @@ export interface Operator {
 }
 
 /**
- * Handles the store's entries whose keys were made by `scheduledKey`. An entry is due once the
- * store's time reaches `atMs + delayMs`. Between two input records, the task deletes each due
- * entry and passes it to `onDue`, in key order.
+ * Implements everything that happens at an event time, such as closing a window or firing a timer.
+ * The operator stores an entry under a `scheduledKey(atMs, id)`. That entry is due once the store's
+ * time reaches `atMs + delayMs`. Between two input records, the task deletes each due entry and
+ * passes it to `onDue`, in key order.
  */
 export interface Schedule {
   readonly delayMs: number;
@@ -60,7 +62,7 @@ export interface Store {
   advanceTime(timeMs: number): void;
 }
 
-/** All scheduled keys are in this range. */
+/** The range that contains every result of `scheduledKey`. */
 export const scheduledKeys = { from: "@", to: "A" } as const;
 
 const timeDigits = 16;

@@ -6,13 +6,19 @@ import type { StateAccess } from "./store.ts";
 export interface Plan {
   readonly name: string;
   readonly subtopologies: readonly Subtopology[];
-  /** The tables that can be queried, by the names under which the topology has returned them. */
+  /** The tables that can be queried, by their names in the object that the topology returns. */
   readonly tables: ReadonlyMap<string, QueryableTable>;
 }
 
-/** Nodes that are connected without a topic. Each partition number of its sources is one task. */
+/**
+ * A part of the topology whose nodes pass records to each other in memory, or share a store. It
+ * runs as one task for each partition number of its source topics.
+ */
 export interface Subtopology {
-  /** Each topic has one source in the whole plan. Tables come first, so they win a tie in time. */
+  /**
+   * A topic has only one source node in the whole plan. The sources of tables come first, so that
+   * their records are processed first when event times are equal.
+   */
   readonly sources: readonly SourceNode[];
   /** All nodes including the sources, each after its inputs. */
   readonly nodes: readonly PlanNode[];
@@ -22,7 +28,10 @@ export interface Subtopology {
 export interface StoreDefinition {
   readonly name: string;
   readonly changelogTopic: string;
-  /** Describes what the entries mean. State that was written with another layout is unusable. */
+  /**
+   * Describes the format of the entries, such as "a count, with text keys and JSON values". State
+   * that was written with another layout is unusable.
+   */
   readonly layout: string;
 }
 
@@ -42,7 +51,10 @@ export interface SourceNode extends NodeBase {
   /** The topic as it is passed to the consumer, with its serdes. */
   readonly topic: Topic;
   readonly isRepartition: boolean;
-  /** Whether state depends on each key being in the partition that murmur2 gives it. */
+  /**
+   * Whether the records reach a store without a `keyBy`. Each key must then be in the partition
+   * that the default (murmur2) partitioner chooses, because queries and joins look for it there.
+   */
   readonly requiresKeyPartitioning: boolean;
   /** Decodes a record and finds its event time. Returns null to skip it, and throws if invalid. */
   read(record: InputRecord): Message | null;
@@ -66,7 +78,10 @@ export interface AsyncNode extends NodeBase {
 export interface SinkNode extends NodeBase {
   readonly kind: "sink";
   readonly topicName: string;
-  /** The topic as it is passed to the producer. Its serdes only add schema ids to the bytes. */
+  /**
+   * The topic as it is passed to the producer. `write` has already serialized the record, so these
+   * serdes pass the bytes through, and exist only so that the producer can add a schema id.
+   */
   readonly topic: Topic;
   readonly isRepartition: boolean;
   /** Whether a commit writes only the last record of each key. */

@@ -53,13 +53,19 @@ export interface StoreCopy extends CommittedStore {
   close(): Promise<void>;
 }
 
-/** Says which part of which changelog a copy contains. */
+/**
+ * The metadata that is stored with a copy. It identifies the changelog, and how much of it the copy
+ * contains.
+ */
 export interface CopyStamp {
   readonly topicId: string;
   /** The `layout` of the store's definition. */
   readonly layout: string;
   readonly nextOffset: number;
-  /** The last wall-clock time at which the copy is known to have had all committed tombstones. */
+  /**
+   * The last wall-clock time at which the copy was known to be up to date. Once that is more than
+   * `delete.retention.ms` ago, compaction may have removed tombstones that the copy still needs.
+   */
   readonly currentAtMs: number;
 }
 

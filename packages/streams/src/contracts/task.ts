@@ -19,15 +19,15 @@ export interface TaskOptions {
 }
 
 /**
- * Processes one partition number of a subtopology. It has no clock and does no I/O but reading its
+ * Processes one partition number of a subtopology. It has no clock, and its only I/O is reading its
  * stores. The runtime and the test driver feed it records, and commit its checkpoints.
  */
 export interface Task {
-  /** Queues the next records of a source topic. They are decoded when their turn comes. */
+  /** Queues the next records of a source topic. Only the first queued record is decoded. */
   append(topic: string, batch: InputBatch): void;
   /**
-   * Says whether the topic has no records beyond those appended. Until then, an empty queue blocks
-   * the other topics, because its next record may be the oldest (KIP-695).
+   * Sets whether all of the topic's current records have been appended. While that is false, an
+   * empty queue blocks the other topics, because its next record may be the oldest (KIP-695).
    */
   setAtEnd(topic: string, isAtEnd: boolean): void;
   /** Returns the size of the topic's queued batches. */
@@ -44,9 +44,9 @@ export interface Task {
   /** The approximate memory of the changes and outputs that are not in a checkpoint yet. */
   readonly uncommittedBytes: number;
   /**
-   * Takes everything since the last checkpoint, which must have been released. It never waits for
-   * `mapAsync`: records that are still in flight are left for a later checkpoint, with all their
-   * effects. Throws if a store cannot be read.
+   * Returns the work that was done since the last checkpoint, which must have been released. It
+   * never waits for `mapAsync`: records that are still in flight are left for a later checkpoint,
+   * with all their effects. Throws if a store cannot be read.
    */
   checkpoint(): Checkpoint;
   /** Aborts the signal of running `mapAsync` calls, and ignores their results. */
@@ -70,9 +70,9 @@ export interface InputBatch extends Iterable<InputRecord> {
 export interface Checkpoint {
   /** The next offset of every source topic. */
   readonly offsets: ReadonlyMap<string, number>;
-  /** By store name. */
+  /** The changes of each store that has any, by the store's name. */
   readonly changes: ReadonlyMap<string, StoreChanges>;
-  /** In the order in which they were produced. */
+  /** The records for sinks and repartition topics, in the order in which they were produced. */
   readonly outputs: readonly Output[];
   readonly deadLetters: readonly DeadLetter[];
   readonly counts: RecordCounts;
@@ -94,7 +94,10 @@ export interface DeadLetter {
   readonly error: unknown;
 }
 
-/** What started a step: an input record, or a store's entry that came due, such as a window. */
+/**
+ * The cause of an output or a failure: an input record, or a store entry that became due, such as a
+ * window that closed.
+ */
 export type Origin =
   | { readonly kind: "record"; readonly record: InputRecord }
   | {

@@ -18,7 +18,7 @@ export interface MemoryAppOptions {
 }
 
 /** If one input causes this many task runs, the topology is assumed to loop forever. */
-const turnsMax = 100_000;
+const taskRunsMax = 100_000;
 
 /** All tasks of a plan, with their topics in memory. One task runs at a time, in a fixed order. */
 export class MemoryApp implements StateAccess {
@@ -49,17 +49,17 @@ export class MemoryApp implements StateAccess {
     return this.#counts;
   }
 
-  /** Runs tasks until all records are processed and committed. After an error, it has no tasks. */
+  /** Runs tasks until all records are processed and committed. An error closes all tasks. */
   async settle(): Promise<void> {
     try {
-      for (let turns = 0; turns < turnsMax; turns++) {
+      for (let runs = 0; runs < taskRunsMax; runs++) {
         const task = this.#tasks.find(({ hasWork }) => hasWork);
         if (task === undefined) return;
         await task.drain();
       }
       throw new StreamsError(
         "INVALID_TOPOLOGY",
-        `The topology was still writing to its own source topics after ${turnsMax} rounds. ` +
+        `The topology was still writing to its own source topics after ${taskRunsMax} runs. ` +
           "Filter the records that it writes back, so that the cycle ends.",
       );
     } catch (error) {

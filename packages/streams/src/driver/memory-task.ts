@@ -95,7 +95,7 @@ export class MemoryTask {
     let task = this.#task ?? (await this.restart());
     for (;;) {
       this.#feed(task, endOffsets);
-      if ((await this.#play(task)) === "drained") return;
+      if ((await this.#runScenario(task)) === "drained") return;
       task = await this.restart();
     }
   }
@@ -113,15 +113,15 @@ export class MemoryTask {
     }
   }
 
-  /** Makes the scenario's moves until everything is committed, or until the task crashes. */
-  async #play(task: Task): Promise<"drained" | "crashed"> {
+  /** Performs the scenario's actions until everything is committed or the task crashes. */
+  async #runScenario(task: Task): Promise<"drained" | "crashed"> {
     const { scenario } = this.#options;
     let result: RunResult = "busy";
     let commit: AsyncGenerator<void, void> | null = null;
     while (result !== "idle" || commit !== null || task.hasChanges) {
-      const move = scenario.nextMove();
-      if (move === "crash") return "crashed";
-      if (move === "commit" || result === "idle") {
+      const action = scenario.nextAction();
+      if (action === "crash") return "crashed";
+      if (action === "commit" || result === "idle") {
         commit ??= this.#commit(task);
         if ((await commit.next()).done) commit = null;
         continue;

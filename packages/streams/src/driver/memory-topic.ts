@@ -46,7 +46,7 @@ export class MemoryTopic {
     return this.#partitions[partition] as StoredRecord[];
   }
 
-  /** Appends a record to its key's partition. Records without a key go to each one in turn. */
+  /** Appends a record to its key's partition. Records without a key are distributed round robin. */
   append({ key, value, timestampMs, headers = [], partition: given }: NewRecord): void {
     const count = this.partitionCount;
     const partition =
@@ -59,7 +59,7 @@ export class MemoryTopic {
   }
 }
 
-/** Returns bytes that their sender or receiver may change without changing the topic. */
+/** Copies bytes, so that a test that modifies them cannot change a stored record. */
 export function copyOf(bytes: Bytes | null): Uint8Array | null {
   if (bytes === null) return null;
   return typeof bytes === "string" ? utf8Encode(bytes) : new Uint8Array(bytes);

@@ -3,7 +3,7 @@ import { invalidOption, listed } from "../errors.ts";
 import { topicNameOf } from "../topics.ts";
 import type { TestDriverOptions } from "../types/driver.ts";
 import type { MemoryAppOptions } from "./memory-app.ts";
-import { undisturbed } from "./scenario.ts";
+import { noFaults } from "./scenario.ts";
 
 const partitionCountMax = 1000;
 
@@ -30,7 +30,7 @@ export function parseOptions(plan: Plan, options: TestDriverOptions): MemoryAppO
   const known = topicsOf(plan, ["source", "sink"]);
   if (deadLetterTopic !== null) known.push(deadLetterTopic);
   const partitionCountOf = parsePartitions(partitions, known);
-  return { partitionCountOf, deadLetterTopic, scenario: undisturbed };
+  return { partitionCountOf, deadLetterTopic, scenario: noFaults };
 }
 
 /** Returns the names of the topics that a plan reads or writes, without its repartition topics. */
@@ -51,7 +51,9 @@ function parsePartitions(partitions: unknown, known: readonly string[]): (topic:
   const counts = new Map<string, number>();
   for (const [topic, count] of Object.entries(partitions)) {
     if (!known.includes(topic)) {
-      throw invalidOption(`partitions names "${topic}", but the topics are ${listed(known)}.`);
+      throw invalidOption(
+        `The partitions option names "${topic}", but the topics are ${listed(known)}.`,
+      );
     }
     counts.set(topic, parseCount(`The partition count of "${topic}"`, count));
   }

@@ -1,5 +1,5 @@
-// Without a registry, records carry no schema ids. The driver skips a serde's `preparation`, and
-// its `deserialize` reads what its `serialize` has written.
+// The test driver has no schema registry, so its records carry no schema ids. It ignores a serde's
+// `preparation`, and calls only `serialize` and `deserialize`.
 import { utf8Decode } from "@sordini/base";
 import {
   type Bytes,
@@ -19,7 +19,7 @@ import { copyOf, type Header, type NewRecord, type StoredRecord } from "./memory
 export type EncodedRecord = Omit<NewRecord, "timestampMs"> & Pick<OutgoingRecord, "timestampMs">;
 
 const recordFields = ["key", "value", "headers", "timestampMs", "partition"];
-/** The producer ignores these, so that it can send a consumed record. */
+/** A producer ignores these fields, so that a consumed record can be sent again. */
 const ignoredFields = ["topic", "offset"];
 
 /** Serializes a record. Throws `SerializationError` for one that the producer would refuse. */

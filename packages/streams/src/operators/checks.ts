@@ -1,7 +1,7 @@
 import { quoted } from "@sordini/base";
 import type { Message, OperatorContext } from "../contracts/operator.ts";
 
-/** Counts a message without a key as dropped, and returns whether it has done so. */
+/** Returns true if the message has no key, and then counts it as dropped. */
 export function dropsNullKey(context: OperatorContext, message: Message): boolean {
   if (message.key !== null) return false;
   context.drop("nullKey");

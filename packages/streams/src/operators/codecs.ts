@@ -14,7 +14,7 @@ export interface Codec {
   decode(text: string): unknown;
 }
 
-/** Encoded keys sort in the same order as their serialized bytes. */
+/** A codec for keys. The encoded keys sort in the same order as their serialized bytes. */
 export interface KeyCodec extends Codec {
   /** Returns the key as a record carries it, which determines its partition. */
   serialize(key: unknown): Bytes;
@@ -84,10 +84,13 @@ export function decodeTimed(codec: Codec, text: string): Timed {
   return { timeMs: Number(text.slice(0, space)), value: codec.decode(text.slice(space + 1)) };
 }
 
-/** The keys of all entries that hold the state of one record key are in this range. */
+/** The range that contains every result of `stateKey`. */
 export const stateKeys = { from: "k", to: "l" } as const;
 
-/** Prefixes an encoded key, so that it cannot be taken for a reserved or a scheduled key. */
+/**
+ * Returns the store key for the state of a record key. The prefix keeps it distinct from reserved
+ * and scheduled keys.
+ */
 export function stateKey(encodedKey: string): string {
   return stateKeys.from + encodedKey;
 }

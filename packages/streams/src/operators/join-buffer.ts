@@ -37,7 +37,7 @@ export class JoinBuffer {
     this.#spanMs = spanMs;
   }
 
-  /** Returns the id of the new record. It begins with the name of the list. */
+  /** Appends a record to a list, and returns its id, which begins with the list's name. */
   add(list: string, { timeMs, text }: BufferedRecord): string {
     const [number, count, timeMsMax] = this.#headerOf(list);
     const id = idOf(list, number);
@@ -63,7 +63,7 @@ export class JoinBuffer {
     return found.reverse().sort(byTime);
   }
 
-  /** Removes the record whose scheduled key has come due. */
+  /** Removes the record whose scheduled key has become due. */
   remove(id: string): void {
     const list = listOf(id);
     const [nextNumber, count, timeMsMax] = this.#headerOf(list);

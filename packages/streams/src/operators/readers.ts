@@ -125,7 +125,7 @@ async function* scanAll(
       const last = page.at(-1);
       if (last === undefined) break;
       yield* page;
-      // No key is between a key and that key followed by the smallest character.
+      // Appending a zero byte gives the smallest key that is greater than the last one.
       from = `${last[0]}\0`;
     }
   }

@@ -25,12 +25,12 @@ export interface StreamJoin {
   readonly isLeftJoin: boolean;
 }
 
-// A list in the buffer is named by one of these letters and the encoded key.
+// The name of a list in the buffer is one of these prefixes, followed by the encoded key.
 const leftSide = "L";
 const rightSide = "R";
 
 // A left record without a partner also has a scheduled key at the end of its window, with a copy of
-// the record. The id of that key is this letter and the id of the record.
+// the record. The id of that key is this prefix, followed by the id of the record.
 const unmatched = "U";
 
 /** Joins a left stream (input 0) and a right stream (input 1) within a time window. */
@@ -94,7 +94,7 @@ export class StreamJoinOperator implements Operator {
     }
   }
 
-  /** The time of the oldest record that has not expired. */
+  /** The smallest event time that a record can have without being expired. */
   get #oldestMs(): number {
     const { beforeMs, afterMs, graceMs } = this.#join;
     return this.#store.timeMs - beforeMs - afterMs - graceMs;
@@ -109,7 +109,10 @@ export class StreamJoinOperator implements Operator {
     return null;
   }
 
-  /** Leaves out expired records, which the task deletes only between input records. */
+  /**
+   * Searches the buffer. It skips expired records, because the task deletes those only between
+   * input records.
+   */
   #find(list: string, fromMs: number, toMs: number): StoredRecord[] {
     return this.#buffer.find(list, { fromMs: Math.max(fromMs, this.#oldestMs), toMs });
   }
@@ -119,7 +122,7 @@ export class StreamJoinOperator implements Operator {
     if (key !== null && this.#store.get(key) !== undefined) this.#store.delete(key);
   }
 
-  /** Returns null if the window of the left record has closed. */
+  /** Returns the scheduled key of an unmatched left record, or null if its window has closed. */
   #unmatchedKey({ id, timeMs }: Pick<StoredRecord, "id" | "timeMs">): string | null {
     const endMs = timeMs + this.#join.afterMs;
     const hasClosed = endMs + this.schedule.delayMs <= this.#store.timeMs;

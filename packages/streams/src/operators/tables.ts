@@ -31,9 +31,12 @@ export interface TableLookup {
 /** Returns the entry that a store has for a key. */
 export type EntryReader = (store: KeyedStore, key: unknown) => string | undefined;
 
-/** What the node of a table emits. */
+/** An update of a table, as its node emits it. */
 interface Change extends Message {
-  /** Computes the value before the change, or null. It serves only to omit needless deletions. */
+  /**
+   * Computes the value before the change, or null. Operators use it only to avoid emitting a
+   * tombstone for a key that did not exist.
+   */
   readonly oldValue: () => unknown;
 }
 
@@ -44,7 +47,7 @@ export interface Aggregator {
 
 export type Joiner = (value: unknown, other: unknown, key: unknown) => unknown;
 
-/** Returns the new value of a key, or null to leave the key out. */
+/** Returns the new value of a key, or null to remove the key from the table. */
 export type Transform = (value: unknown, key: unknown) => unknown;
 
 export interface TableJoin {
@@ -106,7 +109,10 @@ export function storedLookup(store: KeyedStore): TableLookup {
   };
 }
 
-/** As in Kafka Streams, only a filter omits the deletion of a key that it did not have. */
+/**
+ * Implements `map` and `filter` for a table's updates. As in Kafka Streams, a filter emits no
+ * tombstone for a key that it had not kept, whereas `map` forwards every tombstone.
+ */
 export function transformChanges(transform: Transform, kind: "map" | "filter"): OperatorFactory {
   return (context) => ({
     process(message) {

@@ -4,38 +4,25 @@ import { StreamsError } from "../errors.ts";
 import type { QueryListenerOptions } from "../types/app.ts";
 
 export interface ListenerSettings extends Endpoint {
-  readonly advertised: Endpoint | undefined;
+  readonly advertised: Endpoint | null;
   readonly timeoutMs: number;
 }
 
-const timeoutMsMax = 2 ** 31 - 1;
-
-/** Validates the `queries` option, and fills in its defaults. */
+/** Fills in the defaults of the `queries` option, which `start` has validated. */
 export function listenerSettingsOf(options: QueryListenerOptions = {}): ListenerSettings {
-  const { host = "127.0.0.1", port = 0, advertised, timeoutMs = 30_000 } = options;
-  if (typeof host !== "string" || host === "") {
-    throw invalid("host", "a host name or an IP address", host);
-  }
-  if (!Number.isInteger(port) || port < 0 || port > 65_535) {
-    throw invalid("port", "an integer from 0 to 65535", port);
-  }
-  if (!Number.isInteger(timeoutMs) || timeoutMs < 1 || timeoutMs > timeoutMsMax) {
-    throw invalid("timeoutMs", `an integer from 1 to ${timeoutMsMax}`, timeoutMs);
-  }
-  const endpoint = advertised === undefined ? undefined : parseEndpoint(advertised);
-  if (endpoint === null || (endpoint !== undefined && isWildcard(endpoint.host))) {
-    throw invalid(
-      "advertised",
-      "the host:port at which other instances reach this one",
-      advertised,
-    );
-  }
-  return { host, port, advertised: endpoint, timeoutMs };
+  const { host = "127.0.0.1", port = 0, advertised = "", timeoutMs = 30_000 } = options;
+  return { host, port, advertised: parseAdvertised(advertised), timeoutMs };
+}
+
+/** Returns null unless the text is a `host:port` to which another instance can connect. */
+export function parseAdvertised(text: string): Endpoint | null {
+  const endpoint = parseEndpoint(text);
+  return endpoint === null || isWildcard(endpoint.host) ? null : endpoint;
 }
 
 /**
  * Returns the address of a listener that has no `advertised` option. For a wildcard, that is the
- * machine's only external address, as in a container. Throws if there is a choice.
+ * machine's only external address, as in a container. Throws if there are several.
  */
 export function reachableEndpoint(
   bound: Endpoint,
@@ -65,9 +52,4 @@ export function isLoopback(host: string): boolean {
 
 function isWildcard(host: string): boolean {
   return host === "0.0.0.0" || host === "::";
-}
-
-function invalid(option: string, expected: string, value: unknown): StreamsError {
-  const message = `queries.${option} must be ${expected}, got ${JSON.stringify(value)}`;
-  return new StreamsError("INVALID_OPTION", message);
 }

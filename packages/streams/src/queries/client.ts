@@ -12,8 +12,8 @@ import {
 } from "./protocol.ts";
 
 const connectionsPerInstanceMax = 16;
-/** After this long without a byte, a request fails, so that a new owner is found in time. */
-const silenceMsMax = 3_000;
+/** A request fails if it receives nothing for this long, which leaves time to find a new owner. */
+const socketTimeoutMs = 3_000;
 
 /** Sends queries to other instances, over connections that it keeps open. */
 export class QueryClient {
@@ -44,9 +44,9 @@ export class QueryClient {
     signal: AbortSignal,
   ): Promise<{ readonly status: number; readonly body: string }> {
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      const options = { host, port, method: "POST", path: queryPath, timeout: silenceMsMax };
+      const options = { host, port, method: "POST", path: queryPath, timeout: socketTimeoutMs };
       const sent = request({ ...options, agent: this.#agent, signal }, resolve);
-      sent.on("timeout", () => sent.destroy(new Error(`No response within ${silenceMsMax} ms`)));
+      sent.on("timeout", () => sent.destroy(new Error(`No response within ${socketTimeoutMs} ms`)));
       sent.on("error", reject);
       sent.end(JSON.stringify(query));
     });

@@ -20,7 +20,7 @@ export async function queryLocally(local: LocalStores, query: Query): Promise<Pa
     const page = await scanPage(store, query.range);
     return local(target) === undefined ? null : page;
   } catch (error) {
-    // The store is closed under a running scan when its task moves to another instance.
+    // If the task moves to another instance during the scan, its store is closed.
     if (local(target) !== store) return null;
     throw error;
   }

@@ -2,7 +2,7 @@ import { type Endpoint, parseEndpoint } from "@sordini/base";
 import type { Admin, GroupOffset } from "@sordini/client";
 import type { Subtopology } from "../contracts/plan.ts";
 
-/** However many queries fail, the offsets are fetched at most once in this time. */
+/** The shortest time between two fetches of the offsets, however many queries fail. */
 const refreshIntervalMs = 50;
 
 /** Finds the instance that runs a task, in the metadata of the task's committed offsets. */

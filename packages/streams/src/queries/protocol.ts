@@ -12,18 +12,18 @@ export type Query = StorePartition & ({ readonly key: string } | { readonly rang
 /** The response to a query. For a key, it has one entry or none. */
 export interface Page {
   readonly entries: StoreEntry[];
-  /** Whether the size limit has ended the page before the range's own limit or end. */
+  /** Whether the page ended because of `pageLengthMax`, so that more entries may follow. */
   readonly isTruncated: boolean;
 }
 
-/** The status with which an instance says that it does not run the partition's task. */
+/** An instance responds with 421 (Misdirected Request) if it does not run the task. */
 export const notOwnerStatus = 421;
 
 export const requestBytesMax = 1 << 20;
-/** A page ends with the entry that takes it above this many characters. */
+/** A page ends as soon as its keys and values exceed this many characters. */
 export const pageLengthMax = 1 << 20;
 export const pageEntriesMax = 1_000;
-/** This leaves space for a full page and the largest changelog record, both escaped as JSON. */
+/** This limit fits a full page plus the largest changelog record, both escaped as JSON. */
 export const responseBytesMax = 256 << 20;
 
 export const pskIdentity = "sordini-streams";

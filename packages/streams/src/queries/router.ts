@@ -1,10 +1,10 @@
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { bounded, type Endpoint, formatEndpoint, isSameEndpoint } from "@sordini/base";
-import { SordiniError } from "@sordini/client";
 import type { Subtopology } from "../contracts/plan.ts";
 import type { KeyRange, StateAccess, StoreEntry, StorePartition } from "../contracts/store.ts";
 import { StreamsError } from "../errors.ts";
+import { backoffMs, isRetriable } from "../waiting.ts";
 import { isLoopback } from "./address.ts";
 import type { QueryClient } from "./client.ts";
 import { type LocalStores, queryLocally, remainderOf } from "./local.ts";
@@ -21,7 +21,7 @@ export interface RouterOptions {
   readonly timeoutMs: number;
 }
 
-const retryDelayMs = { initial: 20, max: 250 };
+const retryDelayMs = { min: 20, max: 250 };
 
 /** Runs each query on the instance that has its partition, and retries while the task moves. */
 export class QueryRouter implements StateAccess {
@@ -77,13 +77,13 @@ export class QueryRouter implements StateAccess {
     this.#pending.add(controller);
     let reason = "Neither its owner nor the group's coordinator has responded.";
     try {
-      for (let attempt = 0; !signal.aborted; attempt++) {
+      for (let attempt = 1; !signal.aborted; attempt++) {
         const result = await Promise.race([this.#queryOwner(query, signal), aborted]);
         if (result === null || signal.aborted) break;
         if (typeof result !== "string") return result;
         reason = result;
         owners.invalidate();
-        const delayMs = Math.min(retryDelayMs.initial * 2 ** attempt, retryDelayMs.max);
+        const delayMs = backoffMs(attempt, retryDelayMs);
         await sleep(delayMs, undefined, { signal }).catch(() => undefined);
         this.#checkOpen();
         const page = await queryLocally(local, query);
@@ -107,7 +107,7 @@ export class QueryRouter implements StateAccess {
     try {
       owner = await owners.find(this.#subtopologyOf(query.store), query.partition);
     } catch (error) {
-      if (!(error instanceof SordiniError && error.retriable)) throw error;
+      if (!isRetriable(error)) throw error;
       return `Its owner could not be looked up: ${error.message}.`;
     }
     if (owner === undefined) return "No instance has restored it yet.";

@@ -99,7 +99,7 @@ async function respond(
     return { status: 400, body };
   }
   const page = await queryLocally(local, query);
-  if (page === null) return { status: notOwnerStatus, body: "It does not run the task" };
+  if (page === null) return { status: notOwnerStatus, body: "This instance does not run the task" };
   return { status: 200, body: JSON.stringify(page) };
 }
 

@@ -9,7 +9,7 @@ import {
 import { barrierKey } from "./changelogs.ts";
 import type { CopyWriter } from "./copy-writer.ts";
 
-/** A store partition, as the reader sees it. */
+/** A local copy that the reader keeps up to date with one changelog partition. */
 export interface Follower {
   readonly changelog: TopicPartition;
   readonly writer: CopyWriter;
@@ -21,7 +21,7 @@ export interface Follower {
   onInterrupted(): void;
 }
 
-/** While any follower is "urgent", those in the "background" are not read. */
+/** While any follower is "urgent", the reader pauses the "background" ones (standbys). */
 export type Priority = "urgent" | "normal" | "background";
 
 export interface ChangelogReaderOptions {
@@ -30,7 +30,10 @@ export interface ChangelogReaderOptions {
   readonly onError: (error: unknown) => void;
 }
 
-/** One consumer. Its partitions are fixed, so adding a follower starts a new session. */
+/**
+ * The lifetime of one consumer. Its partitions are fixed, so adding a follower starts a new
+ * session.
+ */
 interface Session {
   readonly consumer: Consumer;
   /** The followers that still take this session's records, by partition name. */
@@ -205,7 +208,7 @@ export class ChangelogReader {
   }
 }
 
-/** Returns true if a new lookup of the changelogs resolves or explains the error. */
+/** Returns true if the followers can handle the error by checking their changelogs again. */
 function isRecoverable(error: unknown): boolean {
   return error instanceof SordiniError && (error.retriable || error.code === "OFFSET_OUT_OF_RANGE");
 }

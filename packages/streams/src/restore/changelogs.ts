@@ -9,7 +9,7 @@ import {
 } from "@sordini/client";
 import { StreamsError } from "../errors.ts";
 import { isMissingTopic } from "../topics.ts";
-import { abortable, sleep } from "../waiting.ts";
+import { abortable, backoffMs, isRetriable, sleep } from "../waiting.ts";
 
 /** The state of one changelog partition. */
 export interface Changelog {
@@ -37,8 +37,7 @@ export const barrierKey = "!barrier";
 
 /** The `delete.retention.ms` with which changelogs are created. */
 const deleteRetentionMsDefault = 24 * 3_600_000;
-const retryMsMin = 50;
-const retryMsMax = 1_000;
+const retryDelayMs = { min: 50, max: 1_000 };
 
 /** Looks up the offsets and settings of changelog partitions, and writes their barriers. */
 export class Changelogs {
@@ -60,9 +59,9 @@ export class Changelogs {
   }
 
   /**
-   * Appends a record, and returns its offset. Every record that an earlier owner has written is
-   * below that offset, because only the current leader can acknowledge a write. Retries like
-   * `describe`.
+   * Appends a barrier record, and returns its offset. Every record that an earlier owner has
+   * written is below that offset, because only the current leader can acknowledge a write. Retries
+   * like `describe`.
    */
   writeBarrier(target: TopicPartition, signal: AbortSignal): Promise<number> {
     return this.#retry(target, signal, async () => {
@@ -81,18 +80,18 @@ export class Changelogs {
   async #retry<T>(target: TopicPartition, signal: AbortSignal, call: () => Promise<T>): Promise<T> {
     const { clock, timers, logger, topicTimeoutMs } = this.#options;
     let unknownSinceMs = Infinity;
-    for (let delayMs = retryMsMin; ; delayMs = Math.min(2 * delayMs, retryMsMax)) {
+    for (let attempt = 1; ; attempt++) {
       signal.throwIfAborted();
       try {
         return await abortable(call(), signal);
       } catch (error) {
-        if (!(error instanceof SordiniError && error.retriable)) throw error;
+        if (!isRetriable(error)) throw error;
         const nowMs = clock.monotonicMs();
         unknownSinceMs = isMissingTopic(error) ? Math.min(unknownSinceMs, nowMs) : Infinity;
         if (nowMs - unknownSinceMs >= topicTimeoutMs) throw deletedError(target.topic, error);
         logger?.debug({ ...target, err: error }, "Retrying a request for a changelog");
       }
-      await sleep({ timers, signal }, delayMs);
+      await sleep({ timers, signal }, backoffMs(attempt, retryDelayMs));
     }
   }
 

@@ -10,9 +10,9 @@ import type { Changelog } from "./changelogs.ts";
 import { hasAllTombstones } from "./stamps.ts";
 
 /**
- * The only writer of one copy. Its methods change `stamp` at once and reach the disk in the order
- * of their calls, so the copy can pass between a follower and a task without waiting. After a
- * failure, every later operation fails too, because it would leave a gap.
+ * The only writer of one copy. Its methods update `stamp` immediately and queue their disk writes
+ * in order, so a task can take the copy over from the changelog reader, or hand it back, without
+ * waiting. After a failure, every later operation fails too, because it would leave a gap.
  */
 export class CopyWriter {
   readonly #stores: StoreProvider;
@@ -20,7 +20,7 @@ export class CopyWriter {
   #copy: StoreCopy | null = null;
   #stamp: CopyStamp | null = null;
   #staged = new Map<string, string | null>();
-  /** The oldest lookup whose end offset the copy has not reached yet. */
+  /** The oldest lookup of the changelog whose end offset the copy has not reached yet. */
   #goal: Changelog | null = null;
   #lastOperation: Promise<void> = Promise.resolve();
   #resets = 0;
@@ -54,7 +54,7 @@ export class CopyWriter {
     });
   }
 
-  /** Makes the open copy an empty one at the start of `changelog`. */
+  /** Empties the open copy, and sets its offset to the start of `changelog`. */
   reset({ topicId, startOffset, atMs }: Changelog, layout: string): Promise<void> {
     this.#replaceStamp({ topicId, layout, nextOffset: startOffset, currentAtMs: atMs });
     return this.#enqueue(async () => {
@@ -84,8 +84,9 @@ export class CopyWriter {
   }
 
   /**
-   * Makes the copy count as current at the time of this lookup, once it reaches the end offset. A
-   * write alone proves nothing, because a task may have been taken over since its commit.
+   * Sets the stamp's `currentAtMs` to the time of this lookup, once the copy has reached the
+   * lookup's end offset. A task's own write does not prove that the copy is current, because
+   * another instance may have taken the task over since that commit.
    */
   confirm(changelog: Changelog): void {
     const nextOffset = this.#stamp?.nextOffset ?? 0;

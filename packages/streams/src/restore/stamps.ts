@@ -1,4 +1,4 @@
-// These rules decide whether a local copy can continue from its offset.
+// These rules decide whether a local copy can resume from its stored offset or must be rebuilt.
 
 import type { CopyStamp } from "../contracts/store.ts";
 import type { Changelog } from "./changelogs.ts";
@@ -23,9 +23,9 @@ export function checkStamp(stamp: CopyStamp, layout: string, changelog: Changelo
 }
 
 /**
- * Returns true if a copy at `nextOffset` has every tombstone that matters to it and was committed
- * at the time of the lookup. An empty copy has nothing to delete. The last offset does not count,
- * because it is a marker, a barrier, or a record that is not committed yet.
+ * Returns true if a copy at `nextOffset` has missed no tombstone that was committed at the time of
+ * the lookup. An empty copy needs no tombstones. The changelog's last offset is ignored, because it
+ * is a marker, a barrier, or a record that is not committed yet.
  */
 export function hasAllTombstones(nextOffset: number, { endOffset }: Changelog): boolean {
   return nextOffset === 0 || nextOffset >= endOffset - 1;

@@ -29,16 +29,19 @@ interface Lease {
   restore: Restore | null;
 }
 
-/** A copy that is neither used nor followed is deleted after this (`state.cleanup.delay.ms`). */
+/** How long an unused copy is kept, like `state.cleanup.delay.ms` in Kafka Streams. */
 export const cleanupDelayMs = 3_600_000;
 const checkIntervalMs = 30_000;
 const recheckDelayMs = 100;
-/** With a shorter `delete.retention.ms`, a long restore would start again forever. */
+/**
+ * While a copy is being restored or followed, `delete.retention.ms` counts as at least this long.
+ * Otherwise a restore that takes longer than that setting would start over forever.
+ */
 const readingRetentionMsMin = 3_600_000;
 
 /**
- * This instance's replica of one store partition. `#updateReader` derives from its state whether
- * the changelog is read. It is never read while a task may write, so the two cannot overlap.
+ * This instance's replica of one store partition. Either a task or the changelog reader writes to
+ * it, but never both: `#updateReader` stops the reader whenever a task may write.
  */
 export class StoreReplica implements Follower {
   readonly changelog: TopicPartition;
@@ -49,7 +52,10 @@ export class StoreReplica implements Follower {
   readonly #stopping = new AbortController();
   #lease: Lease | null = null;
   #unusedSinceMs: number;
-  /** The latest lookup that the copy agrees with, or null if it must be checked before reading. */
+  /**
+   * The changelog's state at the last successful check, or null if the copy must be checked before
+   * the reader may continue.
+   */
   #checked: Changelog | null = null;
   #nextCheck: Timer | "running" | null = null;
 
@@ -62,7 +68,10 @@ export class StoreReplica implements Follower {
     this.writer = new CopyWriter(context.stores, this.#target);
   }
 
-  /** A copy that has not been checked yet counts as warm, so a restart need not wait for that. */
+  /**
+   * Whether the copy is nearly up to date. A copy that has not been checked yet counts as warm, so
+   * that a restarted instance can ask for its old tasks immediately.
+   */
   get isWarm(): boolean {
     const { stamp } = this.writer;
     if (stamp === null) return false;
@@ -167,7 +176,8 @@ export class StoreReplica implements Follower {
   #storeFor({ released: { signal } }: Lease): LocalStore {
     const { writer } = this;
     const { copy } = writer;
-    // The error must stop the instance even if a callback catches it, or it becomes a dead letter.
+    // A store's error must stop the instance, even if a callback catches it. It must not turn the
+    // record into a dead letter.
     const fail = (error: unknown): never => {
       if (!signal.aborted) this.#context.onError(error);
       throw error;

@@ -38,12 +38,15 @@ export class ActiveTask {
   readonly #task: Task;
   readonly #inputs = new Map<string, Input>();
   #state: "running" | "revoked" | "closed" = "running";
-  /** The first checkpoint is due even if it is empty, because its commit publishes the address. */
+  /**
+   * The first checkpoint is committed even if it is empty, because that publishes the instance's
+   * query address.
+   */
   #hasCheckpoint = false;
   #lastResult: RunResult = "waiting";
   #stepsPerRun = 1;
   #lastInputMs: number;
-  /** The time until which the wall clock has been added to the event time. */
+  /** The monotonic time up to which idle time has been added to the event time. */
   #advancedUntilMs = Number.NEGATIVE_INFINITY;
 
   constructor(options: ActiveTaskOptions) {
@@ -59,7 +62,10 @@ export class ActiveTask {
     }
   }
 
-  /** The consumer drops lost partitions before it calls `onLost`, so this asks the consumer. */
+  /**
+   * Whether the instance still owns the task. This checks the consumer, because the consumer drops
+   * lost partitions before it calls `onLost`.
+   */
   get isOwned(): boolean {
     return this.#state !== "closed" && ownsAll(this.#options.consumer, this.#inputs.values());
   }
@@ -131,7 +137,10 @@ export class ActiveTask {
     return result;
   }
 
-  /** Adds the wall-clock time beyond `idleMs` to the event time. Returns false if there is none. */
+  /**
+   * If the task has been idle for longer than `idleMs`, adds the excess to its event time and
+   * returns true.
+   */
   advanceIfIdle(idleMs: number): boolean {
     if (this.#state !== "running" || this.#lastResult !== "idle") return false;
     const fromMs = Math.max(this.#lastInputMs + idleMs, this.#advancedUntilMs);
@@ -172,7 +181,10 @@ export class ActiveTask {
     this.#task.close();
   }
 
-  /** Throws if the consumer has moved back, because the state already contains those records. */
+  /**
+   * Returns a topic's input. Throws if `offset` is below its position, because the state already
+   * contains those records.
+   */
   #inputAt(topic: string, offset: number): Input {
     const input = this.#inputs.get(topic) as Input;
     if (offset >= input.nextOffset) return input;

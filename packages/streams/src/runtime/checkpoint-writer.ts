@@ -1,4 +1,4 @@
-import { itemsPerTickMax } from "@sordini/base";
+import { deadLetterHeaders, itemsPerTickMax } from "@sordini/base";
 import {
   deadLetterOf,
   type OnDelivery,
@@ -35,7 +35,10 @@ interface Write extends RefusedRecord {
 
 /** Adds the records of checkpoints to one transaction, without a promise for each record. */
 export class CheckpointWriter {
-  /** The first record that has failed, if records are traced. Later ones were only discarded. */
+  /**
+   * The first record that has failed, if records are traced. The later ones fail only because the
+   * transaction is aborted.
+   */
   refused: RefusedRecord | null = null;
   readonly #context: Pick<InstanceContext, "app" | "timers">;
   readonly #options: CheckpointWriterOptions;
@@ -114,21 +117,17 @@ function* changelogWrites(
   }
 }
 
-const headerPrefix = "sordini.dead-letter.";
-const headerLengthMax = 1_000;
-
-/** An entry of a store has no topic to return to, so its dead letter names the store instead. */
+/**
+ * Builds a dead letter. A store entry has no source topic, so its headers name the store instead.
+ */
 function deadLetterRecordOf(group: string, { origin, label, error }: DeadLetter): OutgoingRecord {
   if (origin.kind === "record") {
     const letter = deadLetterOf(origin.record, { group, error });
     const headers = letter.headers as Iterable<readonly [string, Uint8Array | string | null]>;
-    return { ...letter, headers: [...headers, [`${headerPrefix}node`, label]] };
+    return { ...letter, headers: [...headers, ...deadLetterHeaders({ node: label })] };
   }
   const name = error instanceof Error ? error.name : "Error";
   const message = describeError(error);
   const fields = { store: origin.store, group, error: name, message, node: label };
-  const headers = Object.entries(fields).map(
-    ([field, text]) => [headerPrefix + field, text.slice(0, headerLengthMax)] as const,
-  );
-  return { key: origin.key, value: origin.value, headers };
+  return { key: origin.key, value: origin.value, headers: deadLetterHeaders(fields) };
 }

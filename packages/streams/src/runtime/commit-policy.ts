@@ -1,6 +1,6 @@
 import { earlyCommitBurst, uncommittedBytesMax } from "./limits.ts";
 
-/** The work that no commit has taken yet. */
+/** The work that is not part of a commit yet. */
 export interface UncommittedWork {
   /** When the oldest part of it was done. */
   readonly sinceMs: number;
@@ -11,9 +11,10 @@ export interface UncommittedWork {
 }
 
 /**
- * Decides when to commit. A commit is early if the tasks have caught up, so that a record crosses a
- * repartition topic in milliseconds. A token bucket limits early commits to two per interval after
- * a burst, because a steady trickle would otherwise cost one transaction for each record.
+ * Decides when to commit. It commits before the interval has passed if the tasks have caught up, so
+ * that a record crosses a repartition topic in milliseconds. A token bucket limits early commits to
+ * two per interval after a burst, because a steady trickle would otherwise cost one transaction for
+ * each record.
  */
 export class CommitPolicy {
   readonly #intervalMs: number;

@@ -10,7 +10,7 @@ import type { Transactions } from "./transactions.ts";
 export interface CommitterOptions {
   readonly transactions: Pick<Transactions, "commit">;
   readonly commitIntervalMs: number;
-  /** Called when the tasks' work has been taken, so that `isFull` is false again. */
+  /** Called once the tasks' checkpoints have been taken, after which `isFull` is false again. */
   readonly onTaken: () => void;
   readonly onCommitted: (task: ActiveTask) => void;
 }

@@ -1,7 +1,7 @@
-import { type Clock, quickRetryMs, type Rng, type Timers } from "@sordini/base";
+import type { Clock, Rng, Timers } from "@sordini/base";
 import type { ClientLogger } from "@sordini/client";
-import { sleep, type Waiter } from "../waiting.ts";
-import { commitBackoffMsMax } from "./limits.ts";
+import { backoffMs, sleep, type Waiter } from "../waiting.ts";
+import { retryDelayMs } from "./limits.ts";
 
 /** What all parts of one instance share. */
 export interface InstanceContext {
@@ -19,7 +19,7 @@ export interface InstanceContext {
 
 /** Sleeps before retry number `attempt`, counted from 1. The delay doubles, and has jitter. */
 export function backOff(context: Waiter & { readonly rng: Rng }, attempt: number): Promise<void> {
-  const delayMs = Math.min(quickRetryMs * 2 ** (attempt - 1), commitBackoffMsMax);
+  const delayMs = backoffMs(attempt, retryDelayMs);
   return sleep(context, delayMs * (0.75 + context.rng.uint32() / 2 ** 34));
 }
 

@@ -1,4 +1,4 @@
-// Turns the errors that stop an instance into sentences that say what to do.
+// These functions convert the errors that stop an instance into ones that say what to do.
 
 import { quoted } from "@sordini/base";
 import {

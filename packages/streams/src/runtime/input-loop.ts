@@ -10,7 +10,7 @@ import type { SourceNode } from "../contracts/plan.ts";
 import { StreamsError } from "../errors.ts";
 import { resolvesWithin, sleep } from "../waiting.ts";
 import type { ActiveTask } from "./active-task.ts";
-import { type InstanceContext } from "./context.ts";
+import type { InstanceContext } from "./context.ts";
 import { consumerError, lostRecordsError } from "./failures.ts";
 import { partitionQueueBytes, queuedBytesMax, queueWaitMsMax } from "./limits.ts";
 import type { Scheduler } from "./scheduler.ts";
@@ -28,7 +28,10 @@ export class InputLoop {
   readonly #context: InstanceContext;
   readonly #options: InputLoopOptions;
   #membership = new AbortController();
-  /** The position in a repartition topic that has ended the current membership, if one has. */
+  /**
+   * Set if the consumer's loop has ended because this position in a repartition topic was out of
+   * range.
+   */
   #missing: PartitionPosition | null = null;
 
   constructor(context: InstanceContext, options: InputLoopOptions) {
@@ -60,7 +63,7 @@ export class InputLoop {
       this.#missing ??= missing;
       return "error";
     }
-    logger?.warn({ app, ...missing }, "A source no longer has the next record of a streams app");
+    logger?.warn({ app, ...missing }, "Input records were deleted before a streams app read them");
     return "earliest";
   }
 

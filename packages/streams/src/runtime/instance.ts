@@ -87,7 +87,7 @@ class Instance implements App<unknown> {
 
   async close(options: { readonly timeoutMs?: number } = {}): Promise<void> {
     checkCloseOptions(options);
-    // An earlier failure is reported only through `stopped`, as an unhandled rejection if need be.
+    // An earlier failure is reported only through `stopped`, even if nothing awaits that promise.
     if (this.#shutdown !== null) return this.#shutdown;
     this.#shutdown = this.#shutDown(options.timeoutMs ?? closeTimeoutMsDefault);
     await this.stopped;

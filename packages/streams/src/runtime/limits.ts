@@ -1,3 +1,5 @@
+import { quickRetryMs } from "@sordini/base";
+
 export const commitIntervalMsDefault = 100;
 export const closeTimeoutMsDefault = 30_000;
 /** How long an instance that has failed waits for brokers while it aborts and leaves its group. */
@@ -7,7 +9,8 @@ export const failureCloseTimeoutMs = 2_000;
 export const uncommittedBytesMax = 16 << 20;
 /** How many commits may follow each other without a pause when the tasks have caught up. */
 export const earlyCommitBurst = 16;
-export const commitBackoffMsMax = 1_000;
+/** The backoff between the attempts to commit, or to start a task. */
+export const retryDelayMs = { min: quickRetryMs, max: 1_000 } as const;
 
 /** The stored size of all queued input. Each partition gets an equal share, within bounds. */
 export const queuedBytesMax = 64 << 20;
@@ -16,9 +19,12 @@ export const partitionQueueBytes = { min: 64 << 10, max: 4 << 20 } as const;
 export const queueWaitMsMax = 100;
 export const fetchBytes = 8 << 20;
 
-/** The most records that one task processes before the next task has its turn. */
+/** The most records that one task processes before the scheduler runs the next task. */
 export const stepsPerRunMax = 256;
-/** Bounds a time slice in the simulator, whose clock stands still during a tick. */
+/**
+ * The most task runs in one time slice. It ends a slice in the simulator, whose clock does not
+ * advance during a tick.
+ */
 export const runsPerSliceMax = 32;
 
 /** How often the event time of idle tasks advances. Each advance costs a commit. */

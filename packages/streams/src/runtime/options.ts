@@ -2,6 +2,7 @@ import { nearestNames, quoted } from "@sordini/base";
 import type { ClientLogger, LogMethod } from "@sordini/client";
 import { invalidOption } from "../errors.ts";
 import { formatValue } from "../operators/checks.ts";
+import { parseAdvertised } from "../queries/address.ts";
 import type { StartOptions, ViewOptions } from "../types/app.ts";
 
 interface Rule {
@@ -34,8 +35,11 @@ const startRules: Readonly<Record<keyof StartOptions, Rule>> = {
   queries: object({
     host: text,
     port: integer(0, 65_535),
-    advertised: text,
-    timeoutMs: integer(1),
+    advertised: {
+      expected: "the host:port at which other instances reach this one",
+      accepts: (value) => typeof value === "string" && parseAdvertised(value) !== null,
+    },
+    timeoutMs: integer(1, 2 ** 31 - 1),
   }),
   producer: object({
     compression: oneOf(["none", "gzip", "snappy", "lz4", "zstd"]),

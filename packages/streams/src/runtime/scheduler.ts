@@ -20,20 +20,20 @@ export class Scheduler {
     this.#committer = committer;
   }
 
-  /** Gives the task a turn soon. */
+  /** Schedules the task to run. */
   wake(task: ActiveTask): void {
     this.#ready.add(task);
     this.resume();
   }
 
-  /** Continues after a pause for the committer. */
+  /** Schedules a time slice if a task is ready, such as after a commit has freed the buffer. */
   resume(): void {
     if (this.#isScheduled || this.#ready.size === 0) return;
     this.#isScheduled = true;
     this.#context.timers.soon(() => this.#runSlice());
   }
 
-  /** Whether the task will have a turn without waiting for input or a `mapAsync` call. */
+  /** Whether the task will run again without waiting for input or a `mapAsync` call. */
   isReady(task: ActiveTask): boolean {
     return this.#ready.has(task);
   }

@@ -1,9 +1,10 @@
-import { type Consumer, SordiniError, type TopicPartition } from "@sordini/client";
+import type { Consumer, TopicPartition } from "@sordini/client";
 import type { TaskStores } from "../contracts/local-state.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 import type { CommittedStore, LocalStore, StorePartition } from "../contracts/store.ts";
 import { StreamsError } from "../errors.ts";
 import type { TaskStatus } from "../types/app.ts";
+import { isRetriable } from "../waiting.ts";
 import { ActiveTask, ownsAll } from "./active-task.ts";
 import type { Committer } from "./committer.ts";
 import { backOff, type InstanceContext } from "./context.ts";
@@ -163,7 +164,7 @@ export class TaskManager {
     const cancel = new AbortController();
     const { signal } = cancel;
     assignment.state = { kind: "restoring", cancel };
-    // If the partitions are lost but this is not cancelled yet, `onLost` is about to be called.
+    // The consumer drops lost partitions shortly before `onLost` aborts the signal.
     const isObsolete = () => signal.aborted || !ownsAll(consumer, partitionsOf(assignment));
     try {
       const acquire = async ({ name: store }: { readonly name: string }) =>
@@ -186,7 +187,7 @@ export class TaskManager {
       try {
         return await step();
       } catch (error) {
-        if (!(error instanceof SordiniError && error.retriable)) throw error;
+        if (!isRetriable(error)) throw error;
       }
       await backOff({ ...this.#context, signal }, attempt);
     }
@@ -215,7 +216,10 @@ export class TaskManager {
     throw missingOffsetsError(this.#context.app, partitions);
   }
 
-  /** The consumer itself starts at "earliest", because a repartition topic must not be skipped. */
+  /**
+   * Implements `from: "latest"` for the user's topics. The consumer's own option stays "earliest",
+   * because the records of a repartition topic must never be skipped.
+   */
   async #skipToLatest(assignment: Assignment, signal: AbortSignal): Promise<void> {
     const { consumer } = this.#options;
     const { subtopology, partition, offsets } = assignment;

@@ -1,6 +1,7 @@
 import { type Admin, SordiniError, type TopicDescription } from "@sordini/client";
 import { StreamsError } from "../errors.ts";
 import { isMissingTopic } from "../topics.ts";
+import { isRetriable } from "../waiting.ts";
 import { type InstanceContext, repeat } from "./context.ts";
 import { topicCheckIntervalMs } from "./limits.ts";
 
@@ -26,7 +27,7 @@ export class TopicWatcher {
     let missingBefore = await this.check();
     repeat(this.#context, topicCheckIntervalMs, async () => {
       const missing = await this.check().catch((error: unknown) => {
-        if (error instanceof SordiniError && error.retriable) return [];
+        if (isRetriable(error)) return [];
         throw error;
       });
       // A broker whose metadata is behind can report a new topic as missing once.

@@ -1,7 +1,6 @@
 import {
   type Consumer,
   ProducerFencedError,
-  SordiniError,
   type Transaction,
   TransactionAbortedError,
   type TransactionalProducer,
@@ -9,6 +8,7 @@ import {
 } from "@sordini/client";
 import type { Checkpoint } from "../contracts/task.ts";
 import { isMissingTopic } from "../topics.ts";
+import { isRetriable } from "../waiting.ts";
 import type { ActiveTask } from "./active-task.ts";
 import { CheckpointWriter } from "./checkpoint-writer.ts";
 import { backOff, type InstanceContext } from "./context.ts";
@@ -44,7 +44,10 @@ export class Transactions {
     this.#options = options;
   }
 
-  /** Aborts what an earlier run of this instance has left open, which would delay the restore. */
+  /**
+   * Aborts any transaction that an earlier run of this instance has left open, because it would
+   * delay the restore.
+   */
   async fencePredecessor(): Promise<void> {
     const tx = await this.#options.producer.transaction();
     await tx.abort();
@@ -71,7 +74,10 @@ export class Transactions {
         const cause = causeOf(error);
         if (cause instanceof ProducerFencedError) throw fencedError(producer, cause);
         if (error instanceof TransactionOutcomeUnknownError) {
-          logger?.warn({ app, err: error }, "Restarting all tasks after a commit with no outcome");
+          logger?.warn(
+            { app, err: error },
+            "Restarting all tasks, because the outcome of a commit is unknown",
+          );
           onOutcomeLost();
           return [];
         }
@@ -93,7 +99,7 @@ export class Transactions {
     const { producer, consumer, address: metadata } = this.#options;
     const isOwned = (): boolean => pending.every(({ task }) => task.isOwned);
     await using tx = await producer.transaction();
-    // The consumer would accept the offsets of a closed task whose partitions have come back.
+    // If a closed task's partitions were assigned again, the consumer would accept its old offsets.
     if (!isOwned()) return null;
     const offsets = pending.flatMap(({ task: { partition }, checkpoint }) =>
       Array.from(checkpoint.offsets, ([topic, offset]) => ({ topic, partition, offset, metadata })),
@@ -125,5 +131,5 @@ export class Transactions {
 /** Whether another transaction with the same content would fail too. */
 function isPermanent(error: unknown): boolean {
   if (error instanceof TransactionAbortedError) return !error.retriable;
-  return !(error instanceof SordiniError) || !error.retriable || isMissingTopic(error);
+  return !isRetriable(error) || isMissingTopic(error);
 }

@@ -3,7 +3,10 @@ import { StreamsError } from "../errors.ts";
 /** Thrown when a store opens, but its contents show that LevelDB has lost some of them. */
 export class CorruptStoreError extends Error {}
 
-/** Each cause as Node's code or LevelDB's text (from strerror), and what to do about it. */
+/**
+ * The advice for each kind of error. A pattern matches both Node's error code and LevelDB's
+ * message, which comes from strerror.
+ */
 const advice: readonly (readonly [RegExp, string])[] = [
   [/ENOSPC|EDQUOT|No space left|quota exceeded/, "Free some space on its disk, and start again."],
   [

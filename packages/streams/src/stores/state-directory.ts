@@ -25,7 +25,9 @@ export interface StateDirectoryOptions {
 }
 
 const cacheBytesDefault = 64 << 20;
-/** A large memtable saves compaction work, but an app with many stores cannot afford one each. */
+/**
+ * A large memtable saves compaction work. To bound the memory, only the first few stores get one.
+ */
 const memtables = { largeBytes: 4 << 20, largeCountMax: 16, smallBytes: 1 << 20 };
 
 /**
@@ -155,7 +157,10 @@ class StateDirectory implements StoreProvider {
   }
 }
 
-/** A crash can leave the file incomplete, but only before the id has been used. */
+/**
+ * Reads the instance's id, or creates one. An incomplete file is replaced, which is safe because a
+ * crash can leave one only before the id has been used.
+ */
 async function loadInstanceId(path: string): Promise<string> {
   const stored = (await readFile(path, "utf8").catch(ignoreMissing))?.trim() ?? "";
   if (/^[\da-f-]{36}$/.test(stored)) return stored;

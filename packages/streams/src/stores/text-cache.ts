@@ -6,7 +6,7 @@ export interface CacheSection {
   get(key: string): string | null | undefined;
   /** Caches a key for which `get` has just returned undefined. */
   add(key: string, value: string | null): void;
-  /** Replaces the values of those keys that are cached. Writing alone does not make a key hot. */
+  /** Replaces the values of those keys that are cached. It adds no other keys. */
   update(changes: ReadonlyMap<string, string | null>): void;
   close(): void;
 }

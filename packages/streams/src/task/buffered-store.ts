@@ -101,8 +101,9 @@ export class BufferedStore implements Store {
   }
 
   /**
-   * Takes the changes as they were before `inFlight`, which must be this store's newest writes,
-   * oldest first. Those writes stay behind as the first changes of the next checkpoint.
+   * Removes and returns the changes for a checkpoint. `inFlight` has the writes of unfinished jobs,
+   * oldest first, and they must be this store's newest writes. They are left out, and become the
+   * first changes of the next checkpoint.
    */
   checkpoint(inFlight: readonly Write[]): StoreChanges {
     const taken = this.#changes;

@@ -25,7 +25,7 @@ export class CallQueue {
     this.#options = options;
   }
 
-  /** Returns a handoff that makes the call, and delivers its result or its error. */
+  /** Returns a handoff that calls the mapper, and passes its result or error to the next stage. */
   handoffFor(message: Message): Handoff {
     const { executor, emit, signal, onReady } = this.#options;
     let deliverOutcome: () => void;

@@ -16,7 +16,7 @@ export interface DueEntry extends ScheduledEntry {
   readonly key: string;
 }
 
-/** A place in the order of scheduled keys. */
+/** A parsed scheduled key, or a bound of the range of such keys. */
 interface Position {
   readonly key: string;
   readonly atMs: number;
@@ -29,16 +29,17 @@ const end: Position = { key: scheduledKeys.to, atMs: Number.POSITIVE_INFINITY, i
 /**
  * Finds the due entries of a store in key order, with only the first keys in memory.
  *
- * The invariant is that each scheduled key with a value is either a candidate, or is committed and
- * not before `#scanFrom`. A candidate is looked up in the store when its turn comes, so it does no
- * harm if it has been deleted, was undone, or comes from a scan that overlapped with a commit.
+ * The keys in memory are called candidates. Every scheduled key that has a value is either a
+ * candidate, or is in the committed store at or after `#scanFrom`. A candidate is looked up in the
+ * store again when it is due, so it may be stale: deleted, undone, or found by a scan that
+ * overlapped with a commit.
  */
 export class DueEntries {
   readonly #store: BufferedStore;
   readonly #options: DueEntriesOptions;
   readonly #candidates = new Heap<Position>(comparePositions);
   readonly #candidateKeys = new Set<string>();
-  /** A scan resumes here, and so never walks over the deleted keys that LevelDB still has. */
+  /** A scan resumes here, so it never iterates over LevelDB's tombstones for the earlier keys. */
   #scanFrom = start;
   #isScanning = false;
   #trimAboveSize: number;

@@ -14,7 +14,7 @@ export interface GraphOptions {
   readonly onReady: () => void;
 }
 
-/** The places at which a step can begin. */
+/** The entry points of a task's operators: its sources, and the handlers of due entries. */
 export interface Graph {
   readonly sources: ReadonlyMap<SourceNode, Receiver>;
   /** Upstream nodes come first. */
@@ -124,7 +124,10 @@ function fanOut(receivers: readonly Receiver[]): Receiver {
   };
 }
 
-/** Crosses one stage at a time, so that a message keeps its place among the job's other ones. */
+/**
+ * Returns a receiver that delivers a message `stageCount` stages later. The message crosses one
+ * stage at a time, so that all messages of a job stay in order.
+ */
 function delayed(receiver: Receiver, stageCount: number, executor: Executor): Receiver {
   if (stageCount === 0) return receiver;
   const next = delayed(receiver, stageCount - 1, executor);

@@ -12,7 +12,7 @@ export interface InputOptions {
   readonly offset: number;
 }
 
-/** The first record of an input that has not been started. */
+/** The next record of an input, which has been decoded but not processed. */
 export interface Head {
   readonly record: InputRecord;
   /** Null if the source skips the record, or has failed to read it. */
@@ -44,7 +44,7 @@ export class Input {
     return this.#queuedBytes;
   }
 
-  /** Every record below this offset has been started. */
+  /** The processing of every record below this offset has begun. */
   get position(): number {
     return this.#position;
   }
@@ -102,16 +102,17 @@ export class Input {
         `partition ${expected} of ${partitionCount}, where its state is kept. Either its ` +
         "producer does not partition with murmur2 (librdkafka's default partitioner does not), " +
         "or the topic's partition count has changed. Use keyBy to repartition the records before " +
-        "the first stateful operator. If the app has already run, its stores then have another " +
-        "source, which usually needs `sordini streams reset`.",
+        "the first stateful operator. If the app has already run, that changes the source of " +
+        "its stores, which usually needs `sordini streams reset`.",
     );
   }
 }
 
 /**
  * Returns the input whose head has the smallest event time, and the first such input on a tie. A
- * head without a time comes first. Returns null if all inputs are empty, or if an empty input is
- * not at its end, because its next record may be the oldest (KIP-695).
+ * record that is skipped or cannot be decoded has no time, and comes first. Returns null if all
+ * inputs are empty, or if an empty input is not at its end, because its next record may be the
+ * oldest (KIP-695).
  */
 export function chooseInput(inputs: readonly Input[]): Input | null {
   let chosen: Input | null = null;

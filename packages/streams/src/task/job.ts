@@ -6,16 +6,17 @@ import type { Write } from "./buffered-store.ts";
 export type Receiver = (message: Message) => void;
 
 /**
- * An input record or a due entry on its way through the stages of a task, with all that it has
- * done so far. Its arrays are created on demand, because most records need none of them.
+ * The processing of one input record or due entry. It collects the writes and outputs as it passes
+ * through the stages of a task. Its arrays are created on demand, because most records need none of
+ * them.
  */
 export class Job {
   readonly origin: Origin;
   /** The newest of the job's writes to stores, which links to the earlier ones. */
   lastWrite: Write | null = null;
-  /** What the job has sent to sinks, and what operators have dropped. */
+  /** The job's outputs, and the reason for each message that an operator has dropped. */
   effects: (Output | DropReason)[] | null = null;
-  /** What the next stage must deliver, in the order in which it was emitted. */
+  /** The messages for the next stage, in the order in which they were emitted. */
   handoffs: Handoff[] | null = null;
   /** The number of handoffs whose `mapAsync` call has not settled. */
   pendingCalls = 0;

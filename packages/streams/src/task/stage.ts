@@ -7,7 +7,7 @@ import type { Executor } from "./executor.ts";
 import { chooseInput, type Input } from "./input.ts";
 import { type Handoff, Job, type Receiver } from "./job.ts";
 
-/** A store whose entries come due, and the operator that handles them. */
+/** A store with scheduled entries, and the operator that handles them. */
 export interface ScheduledStore {
   readonly name: string;
   readonly store: BufferedStore;
@@ -23,7 +23,7 @@ export interface Feed {
 }
 
 /** Where a stage puts its jobs. */
-export interface Outlet {
+export interface Destination {
   readonly isFull: boolean;
   push(job: Job): void;
 }
@@ -32,7 +32,7 @@ export interface StageOptions {
   readonly executor: Executor;
   readonly schedules: readonly ScheduledStore[];
   readonly feed: Feed;
-  readonly outlet: Outlet;
+  readonly destination: Destination;
 }
 
 /**
@@ -54,11 +54,11 @@ export class Stage {
 
   /** Runs one step, and returns false if none is possible now. */
   step(): boolean {
-    const { outlet } = this.#options;
-    if (outlet.isFull) return false;
+    const { destination } = this.#options;
+    if (destination.isFull) return false;
     const job = this.#runNext();
     if (job === null) return false;
-    outlet.push(job);
+    destination.push(job);
     return true;
   }
 
@@ -80,7 +80,7 @@ export class Stage {
       store.delete(key);
       if (take !== undefined) taken = take(entry);
     };
-    // The deletion is a step of its own, so that an entry that fails does not come due again.
+    // The deletion is a step of its own, so that an entry that fails does not become due again.
     executor.run(job, remove, entry.key);
     executor.run(job, onDue, taken);
     return job;
@@ -120,7 +120,7 @@ export class RecordFeed implements Feed {
 }
 
 /** The jobs between two stages. A job leaves when all its calls, and all earlier jobs, are done. */
-export class JobQueue implements Feed, Outlet {
+export class JobQueue implements Feed, Destination {
   readonly jobs = new Fifo<Job>();
   readonly #lengthMax: number;
   readonly #executor: Executor;

@@ -1,7 +1,10 @@
 import type { OperatorNode, PlanNode, Subtopology } from "../contracts/plan.ts";
 import { StreamsError } from "../errors.ts";
 
-/** The stage in which each node receives its messages. Sources are in stage 0. */
+/**
+ * The stage in which each node receives its messages. Sources are in stage 0, and each `mapAsync`
+ * begins a new stage (docs/adr/0063).
+ */
 export type StageNumbers = ReadonlyMap<PlanNode, number>;
 
 /** Throws INVALID_TOPOLOGY if a store would be needed both before and after a `mapAsync`. */

@@ -10,7 +10,7 @@ import { Input } from "./input.ts";
 import type { Job } from "./job.ts";
 import { recordFailed } from "./record-failed.ts";
 import { Results } from "./results.ts";
-import { JobQueue, type Outlet, RecordFeed, type ScheduledStore, Stage } from "./stage.ts";
+import { JobQueue, type Destination, RecordFeed, type ScheduledStore, Stage } from "./stage.ts";
 import { assignStages, outputStage } from "./stages.ts";
 
 /** Creates a task that continues from its committed offsets and its restored stores. */
@@ -22,8 +22,9 @@ const defaultScanLimit = 1024;
 
 /**
  * Moves jobs through a pipeline of stages. Without `mapAsync` there is only one. Jobs never
- * overtake each other, so the finished ones are a prefix of the work of every stage. A checkpoint
- * contains exactly that prefix, and a task that is restored from it repeats the rest identically.
+ * overtake each other, so every stage has run all finished jobs before any unfinished one. A
+ * checkpoint contains exactly the finished jobs, and a task that is restored from it repeats the
+ * others with the same results.
  */
 class StagedTask implements Task {
   readonly #options: TaskOptions;
@@ -162,15 +163,15 @@ class StagedTask implements Task {
     const schedulesOf = (stage: number) =>
       graph.schedules.filter((each) => each.stage === stage).map((each) => this.#schedule(each));
     const lastStage = Math.max(...subtopology.nodes.map((node) => outputStage(node, stages)));
-    let outlet: Outlet = { isFull: false, push: (job) => this.#finish(job) };
+    let destination: Destination = { isFull: false, push: (job) => this.#finish(job) };
     for (let stage = lastStage; stage > 0; stage--) {
       const feed = new JobQueue(queueLengthOf(subtopology), executor);
-      this.#stages.push(new Stage({ executor, schedules: schedulesOf(stage), feed, outlet }));
+      this.#stages.push(new Stage({ executor, schedules: schedulesOf(stage), feed, destination }));
       this.#queues.push(feed);
-      outlet = feed;
+      destination = feed;
     }
     const feed = new RecordFeed([...this.#inputs.values()], graph.sources, executor);
-    this.#stages.push(new Stage({ executor, schedules: schedulesOf(0), feed, outlet }));
+    this.#stages.push(new Stage({ executor, schedules: schedulesOf(0), feed, destination }));
   }
 
   #schedule({ store: name, delayMs, take, onDue }: NodeSchedule): ScheduledStore {
@@ -189,8 +190,8 @@ class StagedTask implements Task {
 }
 
 /**
- * Returns how many jobs may wait for a stage. It exceeds the concurrency, so that the calls go on
- * behind a slow one, and behind records that need no call.
+ * Returns how many jobs may wait for a stage. It exceeds the concurrency, so that new calls can
+ * start while a slow one blocks the queue, even if some records need no call.
  */
 function queueLengthOf({ nodes }: Subtopology): number {
   return Math.max(256, ...nodes.map((node) => (node.kind === "async" ? 4 * node.concurrency : 0)));

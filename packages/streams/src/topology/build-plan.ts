@@ -39,7 +39,7 @@ function queryableTablesOf(graph: Graph, result: unknown): Map<string, Queryable
   const tables = new Map<string, QueryableTable>();
   if (result === undefined) return tables;
   if (result instanceof Promise) {
-    // The function fails at its next operator, but the error below already explains why.
+    // The promise rejects when the function adds its next operator. The error below is clearer.
     result.catch(() => {});
     throw invalidTopology(
       `The function of the topology "${graph.name}" returned a promise. ` +

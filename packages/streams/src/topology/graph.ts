@@ -29,7 +29,7 @@ export interface StoreSpec {
   /** The method that creates the store, such as "count". */
   readonly operator: string;
   readonly name: string;
-  /** Begins the store's layout, such as "a count". */
+  /** What the store holds, such as "a count". The store's `layout` begins with this text. */
   readonly contents: string;
   readonly serde: unknown;
 }
@@ -37,10 +37,10 @@ export interface StoreSpec {
 /** Collects the nodes and the internal topics of a topology while its function runs. */
 export class Graph {
   readonly name: string;
-  /** In the order of their creation, so each node comes after its inputs. */
+  /** The nodes in the order of their creation, so each comes after its inputs. */
   readonly nodes: PlanNode[] = [];
   readonly stores = new Map<string, StoreDefinition>();
-  /** The name that each internal topic was made from, by the topic's normalized name. */
+  /** Maps the normalized name of each internal topic to the name of its store or `keyBy`. */
   readonly #internalTopics = new Map<string, string>();
   #isSealed = false;
 

@@ -14,7 +14,8 @@ export function resolvePartitionCounts(
 ): Map<Subtopology, number> {
   const counts = new Map(plan.subtopologies.map((part) => [part, commonCountOf(part, countOf)]));
   const derived = plan.subtopologies.filter((part) => counts.get(part) === 0);
-  // Subtopologies can write to each other in a cycle. Each round carries a count one step further.
+  // Subtopologies can write to each other in a cycle. Each round propagates the counts through one
+  // more repartition topic.
   for (let round = 0; round < derived.length; round++) {
     for (const part of derived) {
       const writers = plan.subtopologies.filter((writer) => writesTo(writer, part));

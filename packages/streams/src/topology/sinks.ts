@@ -25,8 +25,8 @@ export function addSink(
     isRepartition: false,
     keepsLastOnly,
     write: ({ key, value, meta }) => ({
-      key: key === null ? null : owned(serializeWith(keySerde, key)),
-      value: value === null ? null : owned(serializeWith(valueSerde, value)),
+      key: key === null ? null : copied(serializeWith(keySerde, key)),
+      value: value === null ? null : copied(serializeWith(valueSerde, value)),
       timestampMs: meta.timeMs,
     }),
   });
@@ -49,7 +49,7 @@ export function addRepartition(input: Outlet, name: string, options?: Repartitio
     isRepartition: true,
     keepsLastOnly: false,
     write: ({ key, value, meta }) => ({
-      key: owned(keys.serialize(key)),
+      key: copied(keys.serialize(key)),
       value: encodeTimed(values, meta.timeMs, value),
       timestampMs: undefined,
     }),
@@ -71,7 +71,10 @@ export function addRepartition(input: Outlet, name: string, options?: Repartitio
   return { graph, node, keySerdes: [keySerde] };
 }
 
-/** Returns a serde for bytes that `serde` has serialized. The producer still adds a schema id. */
+/**
+ * Returns a serde that passes on the bytes that `serde` has already serialized. It keeps the
+ * `preparation`, so the producer still adds a schema id.
+ */
 function passThrough(serde: AnySerde | undefined): AnySerde {
   return {
     serialize: (bytes) => bytes as Uint8Array | string,
@@ -81,6 +84,6 @@ function passThrough(serde: AnySerde | undefined): AnySerde {
 }
 
 /** Copies bytes, because an output waits for its commit while a serde may reuse its buffer. */
-function owned(bytes: Uint8Array | string): Uint8Array | string {
+function copied(bytes: Uint8Array | string): Uint8Array | string {
   return typeof bytes === "string" ? bytes : new Uint8Array(bytes);
 }

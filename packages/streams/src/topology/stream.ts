@@ -1,4 +1,4 @@
-// The builders are untyped. `types/stream.ts` declares and documents what users see of them.
+// The builders are untyped. `types/stream.ts` has their public types and their documentation.
 
 import type { Topic } from "@sordini/client";
 import type { AsyncNode } from "../contracts/plan.ts";

@@ -61,8 +61,8 @@ export function checkedTopic(topic: Topic, operator: string): CheckedTopic {
     name !== "..";
   if (!isValid) {
     throw invalidTopology(
-      `The topic of ${operator} needs a name of 1 to ${topicNameLengthMax} ASCII letters, ` +
-        `digits, ".", "_" and "-", got ${formatValue(name)}.`,
+      `The topic passed to ${operator}() needs a name of 1 to ${topicNameLengthMax} ASCII ` +
+        `letters, digits, ".", "_" and "-", got ${formatValue(name)}.`,
     );
   }
   return {
@@ -72,7 +72,7 @@ export function checkedTopic(topic: Topic, operator: string): CheckedTopic {
   };
 }
 
-/** `subject` begins the error's message, here and in the following functions. */
+/** In this function and the next two, `subject` names the value in the error message. */
 export function checkFunction(callback: unknown, subject: string): void {
   if (typeof callback === "function") return;
   throw invalidTopology(`${subject} must be a function, got ${formatValue(callback)}.`);

@@ -20,7 +20,7 @@ export interface StartOptions extends ProcessingOptions {
   readonly from?: "earliest" | "latest";
   /** The longest time between commits while records keep arriving. Default: 100 ms. */
   readonly commitIntervalMs?: number;
-  /** Also follows the state of other instances, to take over quickly. Default: false. */
+  /** Also keeps copies of other instances' stores, for a fast takeover. Default: false. */
   readonly standby?: boolean;
   /** The memory for recently used state, shared by all stores. Default: 64 MiB. */
   readonly cacheBytes?: number;
@@ -28,15 +28,19 @@ export interface StartOptions extends ProcessingOptions {
   readonly replicationFactor?: number;
   /** Where this instance serves the queries of other instances. */
   readonly queries?: QueryListenerOptions;
+  /** Options for the producer that writes the results and the changelogs. */
   readonly producer?: Pick<BatchingOptions, "compression" | "batchBytes" | "bufferBytes">;
+  /** Called when the restore of a store partition begins, once a second, and when it ends. */
   readonly onRestore?: (progress: RestoreProgress) => void;
+  /** Receives the instance's log messages. Without it, warnings are discarded. */
   readonly logger?: ClientLogger;
 }
 
+/** The `queries` option of `Topology.start`. */
 export interface QueryListenerOptions {
   /** The address to listen on. Default: "127.0.0.1". */
   readonly host?: string;
-  /** Default: a free port. */
+  /** The port to listen on. Default: a free port. */
   readonly port?: number;
   /**
    * The `host:port` at which other instances reach this one. Default: the listening address or, if
@@ -67,7 +71,7 @@ export interface RecordCounts extends Readonly<Record<DropReason, number>> {
   readonly deadLettered: number;
 }
 
-/** One partition number of one subtopology. */
+/** A task of an instance. It processes the same partition of each of its `topics`. */
 export interface TaskStatus {
   readonly topics: readonly string[];
   readonly partition: number;
@@ -78,7 +82,9 @@ export interface TaskStatus {
 export interface App<Tables> extends AsyncDisposable {
   /** Reads any key, whichever instance holds it. */
   readonly tables: Readers<Tables>;
+  /** The tasks that are currently assigned to this instance. */
   readonly tasks: readonly TaskStatus[];
+  /** How many records this instance has processed, dropped and sent to the dead-letter topic. */
   readonly counts: RecordCounts;
   /**
    * Resolves after `close`. Rejects with the error that has stopped the instance, once it has left
@@ -101,7 +107,9 @@ export interface ViewOptions {
   readonly cacheBytes?: number;
   /** Aborts the wait for the copy to catch up. It has no effect on a view that is open. */
   readonly signal?: AbortSignal;
+  /** Receives the progress of each partition while the copy catches up. */
   readonly onRestore?: (progress: RestoreProgress) => void;
+  /** Receives the view's log messages. */
   readonly logger?: ClientLogger;
 }
 

@@ -25,7 +25,10 @@ export interface TestDriver<Tables> {
   sendMany<const T extends Topic>(topic: T, records: Iterable<RecordFor<T>>): Promise<void>;
   /** Returns the records that a topic has received since the last call, in the order written. */
   read<const T extends Topic>(topic: T): TestRecord<KeyOf<T>, ReceivedValue<T>>[];
-  /** Advances the event time of every operator that has one, as `idleMs` does in a quiet app. */
+  /**
+   * Advances the event time of windows, joins of two streams and timers, as `idleMs` does in an app
+   * without input.
+   */
   advanceTime(byMs: number): Promise<void>;
   /** Discards all tasks and local stores, and restores them from the changelogs. */
   crash(): Promise<void>;

@@ -1,6 +1,9 @@
 import type { Serde } from "@sordini/client";
 
-/** Accepts `T` if JSON can represent it, so not if it contains a Map, a Date or a bigint. */
+/**
+ * `T` is assignable to `Json<T>` only if JSON can represent it. For example, it must not contain a
+ * Map, a Date or a bigint.
+ */
 export type Json<T> = T extends string | number | boolean | null
   ? T
   : T extends bigint | symbol | undefined | ((...parameters: never[]) => unknown)
@@ -30,8 +33,9 @@ export interface Processor<K, V, State, Out> {
   /** Called for each record that has a key. */
   readonly onRecord: (value: V, context: ProcessorContext<K, State, Out>) => void;
   /**
-   * Called once for each timer, after the record with which event time has reached it. Timers fire
-   * in the order of their times and then their keys. `context.timeMs` is the time of the timer.
+   * Called once for each timer, after the record that advances the event time to the timer's time
+   * or beyond. Timers fire in the order of their times and then their keys. `context.timeMs` is the
+   * time of the timer.
    */
   readonly onTimer?: (context: ProcessorContext<K, State, Out>) => void;
 }

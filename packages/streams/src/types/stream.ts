@@ -36,18 +36,19 @@ declare const keyType: unique symbol;
 /**
  * An unbounded sequence of records. To branch, use a stream twice.
  *
- * Aggregations and joins drop the records whose key or value is null, and count them. A value that
- * is undefined is dropped there too, but fails its record if it would be stored or sent.
+ * Aggregations and joins drop and count the records whose key or value is null, except that
+ * `leftJoin` keeps a left record without a key. They treat an undefined value as null. Storing an
+ * undefined value or writing it to a topic fails the record.
  *
  * A `name` identifies an operator's state and its internal topic, so it must stay the same across
  * deployments. It consists of ASCII letters, digits, ".", "_" and "-".
  */
 export interface Stream<K, V, M extends Meta = Meta> {
-  /** Only the compiler sees this property. It makes both sides of a join agree on the key. */
+  /** This property exists only in the type. It requires equal key types in a join. */
   readonly [keyType]?: (key: NonNullable<K>) => NonNullable<K>;
   /** Replaces each value. The key and the event time stay the same. */
   map<R>(mapper: Callback<K, V, M, R>): Stream<K, R, M>;
-  /** Keeps the records whose value has a narrower type. */
+  /** Keeps the records that pass a type guard, and narrows the type of their values. */
   filter<R extends V>(predicate: (value: V, key: K, meta: M) => value is R): Stream<K, R, M>;
   /** Keeps the records for which `predicate` returns true. */
   filter(predicate: Callback<K, V, M, boolean>): Stream<K, V, M>;
@@ -84,8 +85,8 @@ export interface Stream<K, V, M extends Meta = Meta> {
   count(name: string): Table<NonNullable<K>, number>;
   /**
    * Folds the values of each key, starting from `initial()`. `add` is synchronous, and may modify
-   * and return `aggregate`. If it returns null, the key is deleted and starts over. The event
-   * time of an aggregate is the largest of its records.
+   * and return `aggregate`. If it returns null, the key is deleted and starts over. An aggregate
+   * has the largest event time of its records.
    */
   aggregate<A>(
     name: string,
@@ -107,8 +108,8 @@ export interface Stream<K, V, M extends Meta = Meta> {
   window(windows: SessionWindows): SessionStream<NonNullable<K>, NonNullable<V>>;
 
   /**
-   * Joins each record with the value that the table has for its key at that moment. A record
-   * without such a value has no result, and neither has a change of the table.
+   * Joins each record with the value that the table has for its key at that moment. A record whose
+   * key is not in the table has no result. A change of the table emits nothing.
    */
   join<T, R>(
     table: Table<NonNullable<K>, T>,
@@ -129,8 +130,8 @@ export interface Stream<K, V, M extends Meta = Meta> {
     joiner: (value: NonNullable<V>, other: T | null, key: K) => R,
   ): Stream<K, R, M>;
   /**
-   * Like `join`, but a record that has found no partner is joined with null once event time exceeds
-   * its own by `after + graceMs`. That happens at once if its key is null.
+   * Like `join`, but a record that has found no partner is joined with null once the join's event
+   * time is more than `after + graceMs` past the record's. That happens at once if its key is null.
    */
   leftJoin<T, R>(
     other: Stream<K | null, T>,
@@ -172,8 +173,9 @@ export interface JoinWindow {
   /** How much earlier or later than a left record a right record may be. Bounds are inclusive. */
   readonly withinMs: number | { readonly before: number; readonly after: number };
   /**
-   * A record is buffered until event time exceeds its own by `before + after + graceMs`. One that
-   * arrives after that is counted as late, and is only joined with what is still buffered.
+   * How long to wait for out-of-order records. A record is buffered until the join's event time is
+   * more than `before + after + graceMs` past the record's. One that arrives after that is counted
+   * as late, and is only joined with what is still buffered.
    */
   readonly graceMs: number;
 }
@@ -183,11 +185,11 @@ export interface JoinWindow {
  * for each lookup and query, so they must be pure and synchronous.
  */
 export interface Table<K, V> {
-  /** Only the compiler sees this property. It makes both sides of a join agree on the key. */
+  /** This property exists only in the type. It requires equal key types in a join. */
   readonly [keyType]?: (key: K) => K;
   /** Replaces each value. A null result removes the key. */
   map<R extends Defined>(mapper: (value: V, key: K) => R | null): Table<K, R>;
-  /** Keeps the keys whose value has a narrower type. */
+  /** Keeps the keys whose value passes a type guard, and narrows the type of the values. */
   filter<R extends V>(predicate: (value: V, key: K) => value is R): Table<K, R>;
   /**
    * Keeps the keys for which `predicate` returns true. Any other update becomes a deletion if the

@@ -62,7 +62,7 @@ declare const tables: unique symbol;
 
 /** The part of a topology that needs no cluster, which is all that `testDriver` uses. */
 export interface TopologyDefinition<Tables> {
-  /** Names the consumer group, and begins the names of the internal topics. */
+  /** The id of the consumer group, and the prefix of the internal topics. */
   readonly name: string;
   /** Only carries the type of the tables. It does not exist at run time. */
   readonly [tables]?: Tables;
@@ -78,9 +78,10 @@ export interface Topology<Tables> extends TopologyDefinition<Tables> {
    * Resolves to a local copy of one table once the copy has caught up. It joins no group, and needs
    * only Read on the table's changelogs. Rejects with MISSING_TOPIC if the app has never run.
    *
-   * With Read on `<app>-metadata`, which also allows queries of all tables, it rejects with
-   * TOPOLOGY_CHANGED if the app's topology differs. With DescribeConfigs on the changelogs, it uses
-   * their `delete.retention.ms` to decide whether a stored copy is too old, instead of one day.
+   * Two more permissions are optional. With Read on `<app>-metadata`, which also allows queries of
+   * all tables, it rejects with TOPOLOGY_CHANGED if the app's stores differ from this topology's.
+   * With DescribeConfigs on the changelogs, it rebuilds a stored copy that is older than their
+   * `delete.retention.ms`. Otherwise it assumes that this setting is one day.
    */
   view<Name extends keyof Tables & string>(
     client: ClientApi,

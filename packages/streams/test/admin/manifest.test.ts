@@ -47,7 +47,7 @@ describe("compareManifests", () => {
       additions: [
         'Store "totals" now also reads "refunds".',
         'Store "cities" is new.',
-        'The keyBy of topic "a-city-repartition" is new.',
+        'The keyBy that writes to "a-city-repartition" is new.',
       ],
     });
   });
@@ -58,7 +58,10 @@ describe("compareManifests", () => {
     [{ stores: [{ ...totals, layout: "table" }] }, 'has changed from "count" to "table".'],
     [{ stores: [{ ...totals, partitions: 4 }] }, "has 3 partitions, but its input now has 4"],
     [{ stores: [{ ...totals, sources: ["orders"] }] }, 'but now reads "orders".'],
-    [{ sources: [orders] }, 'The keyBy of topic "a-user-repartition" was removed or renamed.'],
+    [
+      { sources: [orders] },
+      'The keyBy that writes to "a-user-repartition" was removed or renamed.',
+    ],
     [{ sources: [{ ...byUser, partitions: 1 }] }, "read with it now have 1."],
   ])("refuses %j", (change, sentence) => {
     expect(compare(change).conflicts).toEqual([expect.stringContaining(sentence)]);
@@ -108,7 +111,7 @@ describe("metadata entries", () => {
     encodeEntry({ ...manifest, revision: 0.5 }),
     encodeEntry(manifest).replace(totals.changelogTopic, "a-orders"),
     encodeEntry(manifest).replace('"input"', '"repartition"'),
-  ])("are invalid like %s", (text) => {
+  ])("are rejected if invalid: %s", (text) => {
     expect(decodeEntry("a", text)).toBeNull();
   });
 

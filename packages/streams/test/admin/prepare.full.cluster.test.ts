@@ -234,14 +234,17 @@ describe.concurrent("resetApp", () => {
     expect((await prepare(counting("shop", ["renamed"]))).secret).not.toBe(secret);
   });
 
-  test.each([2, 3])("blocks the app after a crash before change %i, and repeats", async (step) => {
-    const plan = counting(`partial${step}`);
-    await prepare(plan);
-    await expect(resetApp(crashingAt(step), plan.name)).rejects.toThrow("crashed");
-    await expect(prepare(plan)).rejects.toMatchObject({ code: "MISSING_TOPIC" });
-    await resetApp(client, plan.name);
-    expect(await topicsOf(plan.name)).toEqual([]);
-  });
+  test.each([2, 3])(
+    "after a crash before change %i, blocks the app until it runs again",
+    async (step) => {
+      const plan = counting(`partial${step}`);
+      await prepare(plan);
+      await expect(resetApp(crashingAt(step), plan.name)).rejects.toThrow("crashed");
+      await expect(prepare(plan)).rejects.toMatchObject({ code: "MISSING_TOPIC" });
+      await resetApp(client, plan.name);
+      expect(await topicsOf(plan.name)).toEqual([]);
+    },
+  );
 
   test("does not delete the group of ordinary consumers", async () => {
     await admin.resetGroupOffsets("billing", { to: "earliest", topics: ["lines"] });

@@ -201,11 +201,9 @@ test("the server refuses malformed requests, and keeps running", async () => {
 });
 
 describe("the listener", () => {
-  test("names a port that is in use, and an invalid option", async () => {
+  test("names a port that is in use, and publishes the advertised address", async () => {
     const { port } = (await start()).endpoint;
     await expect(start({ listener: { port } })).rejects.toThrow(`:${port}: the port is in use`);
-    await expect(start({ listener: { advertised: "db" } })).rejects.toThrow("queries.advertised");
-    await expect(start({ listener: { timeoutMs: 0 } })).rejects.toThrow("queries.timeoutMs");
     expect((await start({ listener: { advertised: "db:1" } })).address).toBe("db:1");
   });
 

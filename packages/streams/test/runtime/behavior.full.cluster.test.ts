@@ -166,7 +166,7 @@ test('from: "latest" skips old input, and new partitions before a keyBy are read
   await until(() => runningTasks(second) === 3);
 });
 
-test("a source that retention has cut continues at its earliest record", async () => {
+test("a source whose next record was deleted continues at its earliest record", async () => {
   const { app, instance, stateDir } = await startWordCount("cut");
   await instance.close();
   await send("cut-in", ["gone", "kept"]);
@@ -206,7 +206,7 @@ test("a late record causes a warning", async () => {
   );
 });
 
-test("a join whose one input is far ahead pauses that input, and misses no record", async () => {
+test("a join pauses an input that is far ahead, and misses no record", async () => {
   const side = (name: string) => ({ name, key: string, value: string }) as const;
   const [events, table] = [side("skewed-events"), side("skewed-table")];
   await createTopics(client, 1, [events, table]);

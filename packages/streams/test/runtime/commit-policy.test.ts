@@ -10,7 +10,7 @@ test("commits after the interval while input keeps arriving, or if only offsets 
   expect(policy.dueAtMs({ ...work, bytes: 0 })).toBe(1_100);
 });
 
-test("commits at once when the input has run dry or the buffer is full", () => {
+test("commits at once when all input is processed or the buffer is full", () => {
   const policy = new CommitPolicy(100);
   expect(policy.dueAtMs(work)).toBeLessThanOrEqual(1_000);
   expect(policy.dueAtMs({ ...work, bytes: uncommittedBytesMax, isCaughtUp: false })).toBe(1_000);

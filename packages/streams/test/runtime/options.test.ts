@@ -12,6 +12,9 @@ test.each([
   [{ idleMs: Number.NaN }, "idleMs must be an integer of at least 0, got NaN"],
   [{ deadLetter: {} }, "deadLetter must be a topic name or { name }"],
   [{ queries: { port: 70_000 } }, "queries.port must be an integer from 0 to 65535"],
+  [{ queries: { advertised: "db" } }, "queries.advertised must be the host:port at which"],
+  [{ queries: { advertised: "0.0.0.0:1" } }, "queries.advertised must be the host:port at which"],
+  [{ queries: { timeoutMs: 0 } }, "queries.timeoutMs must be an integer from 1 to 2147483647"],
   [{ producer: { acks: 1 } }, 'Unknown option "producer.acks"'],
   [{ logger: { warn() {} } }, "logger must be an object with debug, info and warn methods"],
 ])("start refuses %j", (options, message) => {

@@ -20,7 +20,7 @@ const countWindows = ({ stream }: Sources) =>
     .map(String);
 
 describe("inputs", () => {
-  test("the oldest head comes first, and a table wins a tie", async () => {
+  test("the record with the smallest event time comes first, and a table wins a tie", async () => {
     const harness = new TaskHarness(({ stream, table }) => {
       stream(a)
         .leftJoin(table(b), (value, other) => `${value}${other}`)
@@ -120,7 +120,7 @@ describe("checkpoints", () => {
     expect(times).toEqual(["5", undefined, "6"]);
   });
 
-  test("a checkpoint can split an expiry, even behind a mapAsync", async () => {
+  test("a checkpoint may contain only some of the due windows, even after a mapAsync", async () => {
     const harness = new TaskHarness((sources) => {
       const stream = sources.stream(a).mapAsync(async (value) => value);
       const windows = stream.window(tumbling({ sizeMs: 10, graceMs: 0 })).count("windows");

@@ -138,7 +138,10 @@ function noSums(keyCount: number): Sums {
   return { count: zeros(), sumCents: zeros(), maxCents: zeros() };
 }
 
-/** A hash comes first, because a store is faster if hot or new keys are next to each other. */
+/**
+ * Returns a key that begins with a hash. Otherwise hot or new keys would be next to each other,
+ * which would make the stores unrealistically fast.
+ */
 function nameOf(key: number): string {
   return `${(Math.imul(key + 1, 0x9e3779b1) >>> 0).toString(36)}-${key}`;
 }

@@ -41,7 +41,7 @@ export class AppView {
     return new Map(owners.map(({ clientId, assignment }) => [clientId, assignment]));
   }
 
-  /** Waits until every instance that is running has partitions, and no other has. */
+  /** Waits until exactly the running instances have partitions. */
   untilBalanced(): Promise<void> {
     return this.until("every instance has partitions", async () => {
       const owners = await this.assignments();
@@ -50,7 +50,7 @@ export class AppView {
     });
   }
 
-  /** Waits until the app has committed, in each partition, a record that is not written yet. */
+  /** Waits until the app has committed, in each partition, a record written after this call. */
   async untilProgress(topics: readonly string[]): Promise<void> {
     const ends = await this.#admin.listOffsets(topics, "latest", { isolation: "read_uncommitted" });
     await this.until(`the app has processed new records of ${topics.join(" and ")}`, async () => {

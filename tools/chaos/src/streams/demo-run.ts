@@ -36,7 +36,7 @@ interface Demo {
 const example = "../../../../examples/flight-delays/src/main.ts";
 const brokers = 3;
 const partitions = 6;
-/** Flights only trickle in during a recovery, so that they last however slow the machine is. */
+/** The rate is low during a recovery, so that the input does not run out on a slow machine. */
 const flightsPerSecond = { normal: 4000, recovering: 100 } as const;
 const killsAfter = { instance: 5000, broker: 10_000 } as const;
 const redrawMs = 100;

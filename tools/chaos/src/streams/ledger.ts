@@ -35,7 +35,7 @@ export const outputNames = {
   pair: (ids: readonly number[] | null) => `The pair of payments ${ids?.join(" and ")}`,
 };
 
-/** Makes up the payments, and computes directly what the topology must make of them. */
+/** Generates the payments, and computes the expected results without the library. */
 export class Ledger {
   readonly records: PaymentRecord[] = [];
   readonly #chance: Chance;

@@ -98,8 +98,9 @@ function fanOut(node: CaseNode, nodes: readonly CaseNode[]): number {
 }
 
 /**
- * Returns false if the results of one input record can reach a node both through a queue and past
- * it, or through two queues. Their order then depends on when each library empties its queues.
+ * Returns false if the results of one input record can reach a node both through a queue and
+ * directly, or through two queues. Their order then depends on when each library empties its
+ * queues.
  */
 export function hasDefinedOrder(nodes: readonly CaseNode[]): boolean {
   // For each node and each source above it, this has the last queue between them, or the source.

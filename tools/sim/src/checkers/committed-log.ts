@@ -45,7 +45,10 @@ export function followCommittedLog(find: FindPartition, sources: LogSources): Co
   return () => nextBatches().flatMap(({ header, records }) => (header.isControl ? [] : [records]));
 }
 
-/** Follows a partition in the same way, and keeps the records that no transaction hides. */
+/**
+ * Follows a partition like `followCommittedLog`, but leaves out the records of open and aborted
+ * transactions.
+ */
 export class TransactionalLog<T> {
   readonly #nextBatches: () => FollowedBatch[];
   readonly #parse: (record: NumberedRecord) => T | null;

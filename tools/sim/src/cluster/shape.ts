@@ -103,7 +103,7 @@ export interface Shape extends MoveShape {
   readonly hasForeignRegistry: boolean;
   /** True if a run with the registry also has producers and a consumer with the Avro serde. */
   readonly usesSerdes: boolean;
-  /** True if a run with groups has one more, which uses the copartitioned assignor. */
+  /** True if a run with groups has an additional one that uses the copartitioned assignor. */
   readonly hasCopartitionedGroup: boolean;
   /** The number of machines that run instances of a Streams app. With 0 the run has no app. */
   readonly streamsHosts: number;
@@ -225,7 +225,8 @@ function drawValues(chance: Chance): Shape {
     hasForeignRegistry: chance.isHit(0.3),
     usesSerdes: chance.isHit(0.4),
     hasCopartitionedGroup: chance.between(1, 13) === 13,
-    // Any three numbers give one seed in six. These spared the remembered seeds of planted bugs.
+    // One seed in six has a Streams app. These three numbers were chosen so that the seeds in
+    // mutant-seeds.json got no app, and so kept finding their planted bugs.
     streamsHosts: [5, 7, 15].includes(chance.between(0, 17)) ? chance.pick([2, 3]) : 0,
   };
 }

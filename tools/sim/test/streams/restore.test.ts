@@ -35,7 +35,7 @@ describe("a restore", () => {
   );
 
   test(
-    "passes the holes that compaction leaves, also at the end",
+    "skips the gaps that compaction leaves, even at the end of the changelog",
     withChangelog(
       async (f) => {
         for (let i = 0; i < 5; i++) await f.commit({ a: `${i}`, b: `${i}` });
@@ -180,7 +180,7 @@ describe("a copy is rebuilt", () => {
   );
 
   test(
-    "if it is a standby that has been cut off for that long",
+    "if it is a standby that has been disconnected for longer than delete.retention.ms",
     withChangelog(async (f) => {
       await f.commit({ a: "1" });
       const state = await f.start({ standby: true });
@@ -241,7 +241,7 @@ test(
 );
 
 test(
-  "a standby and a task take turns writing a store, however quickly it changes hands",
+  "a standby and a task never write a store concurrently, however quickly the task moves",
   withChangelog(async (f) => {
     const copy = await f.stores.open(target);
     const write = copy.write.bind(copy);

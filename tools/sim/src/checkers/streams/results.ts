@@ -68,8 +68,8 @@ export function checkResults(read: ReadCommitted): void {
 }
 
 /**
- * Returns true if the copy's stamp is beyond the last committed change in its changelog. A task's
- * barrier is no change, so the task does not write it to its own copy.
+ * Returns true if the copy's stamp is beyond the last committed change in its changelog. Barrier
+ * records are ignored, because a task does not write them to its own copy.
  */
 export function isCurrent(copy: Omit<LocalEntries, "entries">, read: ReadCommitted): boolean {
   const changelog = read(changelogOf(copy.store), copy.partition);

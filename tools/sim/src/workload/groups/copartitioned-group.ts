@@ -10,7 +10,10 @@ import { permanentTopic } from "../topics.ts";
 import type { PartitionTruth } from "./sdk-group.ts";
 
 const groupId = "joiners";
-/** The permanent topic enters or leaves the class of these topics when it grows. */
+/**
+ * The members also read the permanent topic. As that topic grows, it is co-partitioned with these
+ * only while their partition counts are equal.
+ */
 const joinedTopics = ["joined-a", "joined-b"];
 const partitions = 3;
 const membersMax = 3;

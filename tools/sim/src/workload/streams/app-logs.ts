@@ -15,7 +15,10 @@ import type { SimCluster } from "../../cluster/sim-cluster.ts";
 
 const followedTopics = [...Object.values(appTopics), ...storeNames.map(changelogOf)];
 
-/** The committed records of the app's topics and of its group, without a read by any client. */
+/**
+ * The committed records of the app's topics and of its group, taken from the checkers' view of the
+ * logs instead of through a client.
+ */
 export class AppLogs {
   readonly #logs = new Map<string, TransactionalLog<StoredRecord>>();
   readonly #group: TransactionalLog<TimedOffset & { readonly topic: string }>;
@@ -66,7 +69,7 @@ export class AppLogs {
         const committed = commit?.offset ?? 0;
         const last = this.read(topic, partition).at(-1)?.offset ?? -1;
         if (committed > last) continue;
-        return `the app is at offset ${committed} of ${topic}-${partition}, which has ${last}`;
+        return `the app is at offset ${committed} of ${topic}-${partition}, which ends at ${last}`;
       }
     }
     const logs = [...this.#logs, [offsetsTopic, this.#group] as const];

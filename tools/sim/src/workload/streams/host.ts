@@ -61,13 +61,19 @@ export class Host {
     cluster.world.note(`instance ${this.instance.process.nodeId}: start`);
   }
 
-  /** Transactions are short, so most faults wait for one. Otherwise they would rarely hit any. */
+  /**
+   * Injects a fault, usually during the next transaction. Transactions are so short that a fault at
+   * a random time would rarely hit one.
+   */
   scheduleFault(): void {
     if (this.#options.chance.isHit(0.7)) this.#isArmed = true;
     else this.#injectFault();
   }
 
-  /** Ends the faults, and an instance whose timeout a slow cluster may never meet. */
+  /**
+   * Stops the faults. It also kills an instance with a short transaction timeout, which might never
+   * commit on a slow cluster.
+   */
   stopChurn(): void {
     this.#isChurning = false;
     if (this.#hasShortTimeout) this.instance?.kill();

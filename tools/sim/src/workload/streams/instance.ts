@@ -102,7 +102,7 @@ export class AppInstance {
     return {
       client: this.#newClient(),
       clock: process,
-      timers: hastenedTimers(process),
+      timers: acceleratedTimers(process),
       rng: chance.rng,
       stores: directory.open(() => process.sleep(chance.within(0, diskMsMax))),
       newSecret: () => `secret ${process.nodeId}`,
@@ -158,7 +158,7 @@ export class AppInstance {
 }
 
 /** A run is too short for the intervals at which an instance trims topics and checks its copies. */
-function hastenedTimers(process: SimProcess): Timers {
+function acceleratedTimers(process: SimProcess): Timers {
   return {
     after: (delayMs, callback) =>
       process.after(delayMs >= longTimerMs ? delayMs / 50 : delayMs, callback),
@@ -166,7 +166,9 @@ function hastenedTimers(process: SimProcess): Timers {
   };
 }
 
-/** A start may fail while brokers are away. An instance that has started must wait for them. */
+/**
+ * A start may fail while brokers are unavailable. An instance that has started must wait for them.
+ */
 function isUnavailable(error: unknown): boolean {
   if (!(error instanceof SordiniError)) return false;
   return error.retriable || error.code === "INVALID_REPLICATION_FACTOR";

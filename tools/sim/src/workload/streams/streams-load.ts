@@ -119,7 +119,10 @@ export class StreamsLoad {
     if (this.#options.cluster.shape.cleanerBackoffMs > 0) void this.#speedUpCompaction();
   }
 
-  /** Stops after a while, because tasks with new state rarely move while the cluster has faults. */
+  /**
+   * Calls `stop` after a delay. The instances keep failing meanwhile, because tasks rarely commit
+   * and then move while the cluster itself has faults.
+   */
   stopSoon(): void {
     const { chance, process } = this.#client;
     process.after(chance.pick([0, 2_000, 4_000]), () => this.stop());

@@ -3,10 +3,10 @@ import type { KeyRange, StoreChanges, StoreEntry } from "../../src/contracts/sto
 import type { Plan } from "../../src/contracts/plan.ts";
 import { MemoryApp } from "../../src/driver/memory-app.ts";
 import type { StoredRecord } from "../../src/driver/memory-topic.ts";
-import { type Move, type Scenario, undisturbed } from "../../src/driver/scenario.ts";
+import { type Action, type Scenario, noFaults } from "../../src/driver/scenario.ts";
 import { MemoryStore } from "../../src/memory/memory-store.ts";
 import { buildPlan } from "../../src/topology/build-plan.ts";
-import { type LawTopology, latest, left, right } from "./topologies.ts";
+import { type TestTopology, latest, left, right } from "./topologies.ts";
 
 /** Records that arrive together, and by how much time advances once they are processed. */
 export interface Round {
@@ -48,52 +48,52 @@ export function generateScript(seed: number, roundLengths: readonly number[]): R
  * What a restarted task finds on its disk: its local stores as they were, nothing, or an older copy
  * as on an instance that gets the task back after a rebalance.
  */
-export const fates = ["kept", "lost", "stale"] as const;
-export type Fate = (typeof fates)[number];
+export const diskStates = ["kept", "lost", "stale"] as const;
+export type DiskState = (typeof diskStates)[number];
 
-export interface Disturbance {
+export interface FaultPlan {
   /** Decides the positions of commits, and how long calls, scans and writes take. */
   readonly seed: number;
-  /** The share of moves that advance a commit. A whole commit takes at least three. */
+  /** The share of actions that advance a commit. A whole commit takes at least three. */
   readonly commitPercent: number;
   readonly scanLimit: number;
-  /** The numbers of the moves at which the running task crashes. */
-  readonly crashes: ReadonlyMap<number, Fate>;
+  /** The numbers of the actions at which the running task crashes. */
+  readonly crashes: ReadonlyMap<number, DiskState>;
 }
 
-class DisturbedScenario implements Scenario {
+class FaultScenario implements Scenario {
   readonly stepsMax = 1;
   readonly scanLimit: number;
-  moveCount = 0;
-  readonly #disturbance: Disturbance;
+  actionCount = 0;
+  readonly #faultPlan: FaultPlan;
   readonly #rng: Prng;
   readonly #stores = new Map<string, SlowStore>();
-  #fate: Fate = "kept";
+  #diskState: DiskState = "kept";
 
-  constructor(disturbance: Disturbance) {
-    this.#disturbance = disturbance;
-    this.#rng = new Prng(disturbance.seed);
-    this.scanLimit = disturbance.scanLimit;
+  constructor(faultPlan: FaultPlan) {
+    this.#faultPlan = faultPlan;
+    this.#rng = new Prng(faultPlan.seed);
+    this.scanLimit = faultPlan.scanLimit;
   }
 
   readonly pause = async (): Promise<void> => {
     for (let ticks = randomBelow(this.#rng, 24); ticks > 0; ticks--) await Promise.resolve();
   };
 
-  nextMove(): Move {
-    const fate = this.#disturbance.crashes.get(this.moveCount++);
-    if (fate !== undefined) {
-      this.#fate = fate;
+  nextAction(): Action {
+    const diskState = this.#faultPlan.crashes.get(this.actionCount++);
+    if (diskState !== undefined) {
+      this.#diskState = diskState;
       return "crash";
     }
-    return randomBelow(this.#rng, 100) < this.#disturbance.commitPercent ? "commit" : "process";
+    return randomBelow(this.#rng, 100) < this.#faultPlan.commitPercent ? "commit" : "process";
   }
 
   openStore({ store, partition }: { store: string; partition: number }): SlowStore {
     const id = `${store}/${partition}`;
     const applied = this.#stores.get(id)?.applied ?? [];
     const keptCounts = { kept: applied.length, lost: 0, stale: applied.length >> 1 };
-    const copy = new SlowStore(this.pause, applied.slice(0, keptCounts[this.#fate]));
+    const copy = new SlowStore(this.pause, applied.slice(0, keptCounts[this.#diskState]));
     this.#stores.set(id, copy);
     return copy;
   }
@@ -124,7 +124,7 @@ class SlowStore extends MemoryStore {
 }
 
 export interface Case {
-  readonly topology: LawTopology;
+  readonly topology: TestTopology;
   readonly script: readonly Round[];
   readonly partitions: number;
 }
@@ -137,18 +137,18 @@ export interface Outcome {
   readonly counts: MemoryApp["counts"];
 }
 
-export function runUndisturbed(subject: Case): Promise<Outcome> {
-  return run(subject, undisturbed, async () => {});
+export function runWithoutFaults(subject: Case): Promise<Outcome> {
+  return run(subject, noFaults, async () => {});
 }
 
-export async function runDisturbed(subject: Case, disturbance: Disturbance) {
-  const scenario = new DisturbedScenario(disturbance);
+export async function runWithFaults(subject: Case, faultPlan: FaultPlan) {
+  const scenario = new FaultScenario(faultPlan);
   const outcome = await run(subject, scenario, scenario.pause);
-  return { outcome, moveCount: scenario.moveCount };
+  return { outcome, actionCount: scenario.actionCount };
 }
 
 async function run(subject: Case, scenario: Scenario, pause: () => Promise<void>) {
-  const plan = buildPlan("law", (sources) => subject.topology.define(sources, pause));
+  const plan = buildPlan("app", (sources) => subject.topology.define(sources, pause));
   const partitionCountOf = () => subject.partitions;
   const app = new MemoryApp(plan, { partitionCountOf, deadLetterTopic: "failed", scenario });
   for (const { records, idleMs } of subject.script) {

@@ -15,7 +15,7 @@ const loop = text("loop");
 /** Waits for a time that the run chooses. */
 export type Pause = () => Promise<void>;
 
-export interface LawTopology {
+export interface TestTopology {
   readonly name: string;
   readonly define: (sources: Sources, pause: Pause) => void;
 }
@@ -57,7 +57,7 @@ function withTimers(input: Stream<string | null, string>, name: string) {
   });
 }
 
-export const lawTopologies: readonly LawTopology[] = [
+export const topologies: readonly TestTopology[] = [
   {
     name: "stateless operators and a repartition",
     define({ stream }) {
