@@ -45,10 +45,11 @@ async function* deliver<Item extends TopicPartition>(
       if (next.done === true) break;
       const claim = claims.find(next.value);
       const span = spanOf(next.value);
-      if (claim === undefined || claim.isRevoked) continue;
+      if (claim === undefined) continue;
       // Skip the item if a seek happened after it left the buffer.
       if (claim.assigned.position !== span.nextOffset) continue;
-      if (!membership.mayDeliver) {
+      // The position must not stay past an undelivered item: the application may commit it.
+      if (claim.isRevoked || !membership.mayDeliver) {
         iteration.putBack(claim.assigned, span.offset);
         continue;
       }

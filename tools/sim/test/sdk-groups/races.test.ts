@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type Order, orders, ordersPartition, withCluster } from "./fixture.ts";
+import { type Order, orders, ordersPartition, type Service, withCluster } from "./fixture.ts";
 
 const never = new Promise<never>(() => {});
 
@@ -120,6 +120,24 @@ test(
       await consumer.commit();
       expect(await fixture.committed()).toEqual([(next.value as Order).offset === 0 ? 1 : 0]);
     }
+  }),
+);
+
+test(
+  "a revocation never leaves the position past a record that the loop has not received",
+  withCluster(1, async (fixture) => {
+    await fixture.send(10);
+    const positions: unknown[] = [];
+    const { consumer }: Service = fixture.service({
+      onRevoked: () => positions.push(consumer.position(ordersPartition(0))),
+    });
+    const records = consumer.subscribe(orders);
+    await records.next();
+    await records.next();
+    // The third record leaves the buffer at once, and is revoked on its way to the loop.
+    const [third] = await Promise.all([records.next(), consumer.close()]);
+    expect(third.done).toBe(true);
+    expect(positions).toEqual([2]);
   }),
 );
 
