@@ -2,9 +2,9 @@ import { once } from "node:events";
 import type { IncomingMessage } from "node:http";
 import { createServer } from "node:https";
 import type { AddressInfo } from "node:net";
-import type { Duplex } from "node:stream";
 import { bounded, type Endpoint, formatEndpoint, hasTooManyJsonValues } from "@sordini/base";
 import { StreamsError } from "../errors.ts";
+import { ConnectionLimiter } from "./connections.ts";
 import { type LocalStores, queryLocally } from "./local.ts";
 import {
   notOwnerStatus,
@@ -23,7 +23,13 @@ export interface QueryServer {
   close(): Promise<void>;
 }
 
-const connectionsMax = 1_024;
+export interface QueryServerOptions {
+  readonly key: Buffer;
+  readonly local: LocalStores;
+  readonly connectionsMax?: number;
+}
+
+const connectionsMaxDefault = 1_024;
 const handshakeTimeoutMs = 5_000;
 const requestTimeoutMs = 10_000;
 const idleTimeoutMs = 60_000;
@@ -31,7 +37,7 @@ const idleTimeoutMs = 60_000;
 /** Serves local stores to the clients that have `key`. */
 export async function startQueryServer(
   { host, port }: Endpoint,
-  { key, local }: { readonly key: Buffer; readonly local: LocalStores },
+  { key, local, connectionsMax = connectionsMaxDefault }: QueryServerOptions,
 ): Promise<QueryServer> {
   // The server has no certificate, so a handshake without the key cannot succeed.
   const server = createServer({
@@ -43,7 +49,7 @@ export async function startQueryServer(
     connectionsCheckingInterval: requestTimeoutMs,
     keepAliveTimeout: idleTimeoutMs,
   });
-  server.maxConnections = connectionsMax;
+  const connections = new ConnectionLimiter(server, connectionsMax);
   server.timeout = idleTimeoutMs;
   server.on("request", (request, response) => {
     void respond(request, local)
@@ -54,12 +60,6 @@ export async function startQueryServer(
         response.statusCode = status;
         response.end(body);
       });
-  });
-  // `closeAllConnections` would miss the connections that are still in their handshake.
-  const sockets = new Set<Duplex>();
-  server.on("connection", (socket) => {
-    sockets.add(socket);
-    socket.once("close", () => sockets.delete(socket));
   });
 
   try {
@@ -75,7 +75,7 @@ export async function startQueryServer(
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve());
-        for (const socket of sockets) socket.destroy();
+        connections.closeAll();
       }),
   };
 }

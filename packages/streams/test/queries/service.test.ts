@@ -9,6 +9,7 @@ import type { Plan, Subtopology } from "../../src/contracts/plan.ts";
 import { MemoryStore } from "../../src/memory/memory-store.ts";
 import { reachableEndpoint } from "../../src/queries/address.ts";
 import { deriveKey, pskIdentity, tlsOptions } from "../../src/queries/protocol.ts";
+import { startQueryServer } from "../../src/queries/server.ts";
 import { type QueryServiceOptions, startQueryService } from "../../src/queries/service.ts";
 import { selfSignedCertificate } from "./certificate.ts";
 
@@ -201,6 +202,29 @@ test("the server refuses malformed requests, and keeps running", async () => {
 });
 
 describe("the listener", () => {
+  test("at its limit, closes the connections without the secret, and then new ones", async () => {
+    const store = await storeWith([["k", "v"]]);
+    const key = deriveKey({ app: plan.name, secret });
+    const options = { key, local: () => store, connectionsMax: 3 };
+    const server = await startQueryServer({ host: "127.0.0.1", port: 0 }, options);
+    onTestFinished(() => server.close());
+    const query = post(JSON.stringify({ ...target, key: "k" }));
+    const connectInstance = async () => {
+      const socket = tls.connect({ ...server.endpoint, ...tlsOptions, ...withKey });
+      socket.write(query.replace("Connection: close", "Connection: keep-alive"));
+      await once(socket, "data");
+      return socket;
+    };
+    const first = await connectInstance();
+    for (let i = 0; i < 5; i++) await once(connectTcp(server.endpoint).resume(), "connect");
+    await connectInstance();
+    await connectInstance();
+    await expect(connectInstance()).rejects.toMatchObject({ code: "ECONNRESET" });
+    first.write(query);
+    expect(await text(first)).toContain('["k","v"]');
+    await vi.waitFor(connectInstance, { timeout: 10_000 });
+  });
+
   test("names a port that is in use, and publishes the advertised address", async () => {
     const { port } = (await start()).endpoint;
     await expect(start({ listener: { port } })).rejects.toThrow(`:${port}: the port is in use`);
