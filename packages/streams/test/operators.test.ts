@@ -303,11 +303,21 @@ describe("a record fails", () => {
       .aggregate("s", empty, () => result as string)
       .changes();
   const rejecting = (() => Promise.reject(new Error("unused"))) as () => never;
+  const within = { name: "j", withinMs: 1, graceMs: 0 };
 
   test.each<[string, (sources: Sources) => Output]>([
     ["returned undefined", aggregating(undefined)],
     ["must be synchronous", aggregating(Promise.resolve(1))],
     ["must be synchronous", (s) => s.stream(a).process<0, string>("p", { onRecord: rejecting })],
+    ["join callback returned a promise", (s) => s.stream(a).leftJoin(s.table(b), rejecting)],
+    ["join callback returned a promise", (s) => s.stream(a).join(s.stream(a), rejecting, within)],
+    ["keyBy callback returned a promise", (s) => s.stream(a).keyBy("k", rejecting)],
+    ["flatMap callback returned a promise", (s) => s.stream(a).flatMap(rejecting)],
+    ["time callback returned a promise", (s) => s.stream(a, { time: rejecting })],
+    [
+      "initial callback returned a promise",
+      (s) => s.stream(a).aggregate<string>("s", rejecting, concat).changes(),
+    ],
     ["cannot represent NaN", aggregating({ list: [{ mean: Number.NaN }] })],
     ["cannot represent Infinity", aggregating(1 / 0)],
     ["cannot represent a value of type undefined", aggregating([undefined])],

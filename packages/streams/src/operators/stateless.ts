@@ -27,7 +27,7 @@ export function filterMessages(accepts: (message: Message) => unknown): Operator
 export function flatMapValues(mapper: AnyCallback): OperatorFactory {
   return (context) => ({
     process({ key, value, meta }) {
-      const results = mapper(value, key, meta);
+      const results = checkSynchronous(mapper(value, key, meta), "flatMap");
       // A string is iterable too, but a record for each character is almost always a mistake.
       if (typeof results !== "object" || results === null || !(Symbol.iterator in results)) {
         throw new TypeError(
@@ -47,7 +47,7 @@ export const forwardAll: OperatorFactory = (context) => ({
 export function selectKey(keyOf: AnyCallback): OperatorFactory {
   return (context) => ({
     process({ key, value, meta }) {
-      const newKey = keyOf(value, key, meta);
+      const newKey = checkSynchronous(keyOf(value, key, meta), "keyBy");
       if (newKey === null || newKey === undefined) context.drop("nullKey");
       else context.emit({ key: newKey, value, meta });
     },

@@ -1,7 +1,7 @@
 import { string, type Topic } from "@sordini/client";
 import type { Message } from "../contracts/operator.ts";
 import type { InputRecord, PlanNode, SourceNode } from "../contracts/plan.ts";
-import { checkedTime } from "../operators/checks.ts";
+import { checkedTime, checkSynchronous } from "../operators/checks.ts";
 import type { AnySerde } from "../operators/codecs.ts";
 import { filterMessages } from "../operators/stateless.ts";
 import { addOperator, type Graph, type Outlet } from "./graph.ts";
@@ -24,6 +24,8 @@ interface Decoding {
   readonly value: AnySerde | undefined;
   readonly time: TimeExtractor | undefined;
 }
+
+const timeResultSubject = "The result of the time callback";
 
 /** The only source of a topic, which all of its streams and tables share. */
 class SharedSource {
@@ -59,7 +61,7 @@ class SharedSource {
     const timeMs =
       time === undefined
         ? checkedTime(record.timestampMs, "The record's timestamp")
-        : checkedTime(time(value, record), "The result of the time callback");
+        : checkedTime(checkSynchronous(time(value, record), "time"), timeResultSubject);
     return { key: record.key, value, meta: { timeMs } };
   }
 }

@@ -2,7 +2,7 @@
 
 import type { Topic } from "@sordini/client";
 import type { AsyncNode } from "../contracts/plan.ts";
-import { formatValue } from "../operators/checks.ts";
+import { checkSynchronous, formatValue } from "../operators/checks.ts";
 import { type AnyProcessor, runProcessor } from "../operators/process.ts";
 import {
   type AnyCallback,
@@ -148,9 +148,12 @@ export class StreamBuilder {
     return new TableBuilder(outlet, storedLookup(store), toStream);
   }
 
-  #join(other: unknown, spec: JoinSpec): StreamBuilder {
+  #join(other: unknown, given: JoinSpec): StreamBuilder {
     const own = this.#outlet;
-    checkFunction(spec.joiner, `The joiner of ${spec.operator}`);
+    checkFunction(given.joiner, `The joiner of ${given.operator}`);
+    const joiner: Joiner = (value, partner, key) =>
+      checkSynchronous(given.joiner(value, partner, key), "join");
+    const spec = { ...given, joiner };
     if (other instanceof TableBuilder) return toStream(addTableJoin(own, other, spec));
     if (other instanceof StreamBuilder) return toStream(addStreamJoin(own, other.#outlet, spec));
     throw invalidTopology(

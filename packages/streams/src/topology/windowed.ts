@@ -1,4 +1,5 @@
 import type { QueryableTable } from "../contracts/plan.ts";
+import { checkSynchronous } from "../operators/checks.ts";
 import { sessionReader, timeWindowReader } from "../operators/readers.ts";
 import { type SessionAggregator, SessionOperator } from "../operators/sessions.ts";
 import { filterMessages, type OperatorFactory } from "../operators/stateless.ts";
@@ -41,8 +42,15 @@ export function countSpec(name: string): AggregationSpec {
 export function aggregateSpec([name, initial, add, options]: AggregateArguments): AggregationSpec {
   checkFunction(initial, "The second argument of aggregate, which returns the initial value,");
   checkFunction(add, "The third argument of aggregate, which adds a value,");
-  const contents = "an aggregate";
-  return { ...options, operator: "aggregate", name, contents, serde: options?.serde, initial, add };
+  return {
+    ...options,
+    operator: "aggregate",
+    name,
+    contents: "an aggregate",
+    serde: options?.serde,
+    initial: () => checkSynchronous(initial(), "initial"),
+    add,
+  };
 }
 
 /** Implements `WindowedStream` and `SessionStream`. */
