@@ -1,4 +1,5 @@
 import type { ConfigEntry } from "@sordini/client";
+import { deleteRetentionMsMin } from "../contracts/store.ts";
 
 export type TopicKind = "changelog" | "repartition" | "metadata";
 
@@ -51,13 +52,21 @@ export function checkSettings(
   { name, kind }: { readonly name: string; readonly kind: TopicKind },
   entries: readonly ConfigEntry[],
 ): string[] {
-  return Object.entries(requiredSettings[kind])
+  const problems = Object.entries(requiredSettings[kind])
     .filter(([key, required]) => valueOf(entries, key) !== required)
     .map(
       ([key, required]) =>
         `Topic "${name}" has ${key}=${valueOf(entries, key)}, which is unsafe for a ${kind} ` +
         `topic. Set ${key}=${required}.`,
     );
+  const retentionMs = Number(valueOf(entries, "delete.retention.ms"));
+  if (kind === "changelog" && retentionMs < deleteRetentionMsMin) {
+    problems.push(
+      `Topic "${name}" has delete.retention.ms=${retentionMs}, so a restore or a standby could ` +
+        `miss deletions. Set delete.retention.ms to at least ${deleteRetentionMsMin}.`,
+    );
+  }
+  return problems;
 }
 
 function valueOf(entries: readonly ConfigEntry[], key: string): string {

@@ -69,6 +69,9 @@ export interface CopyStamp {
   readonly currentAtMs: number;
 }
 
+/** The shortest `delete.retention.ms` of a changelog with which copies miss no tombstone. */
+export const deleteRetentionMsMin = 3_600_000;
+
 /** Reads committed state for queries, wherever that state is. */
 export interface StateAccess {
   partitionCountOf(store: string): number;

@@ -15,6 +15,8 @@ export interface Follower {
   readonly writer: CopyWriter;
   /** Returns false if the copy must be checked against its changelog before it continues. */
   mayContinue(): boolean;
+  /** Called before each batch, with the changelog's last stable offset when it was fetched. */
+  onFetched(lastStableOffset: number): void;
   /** Called after the copy has advanced by `recordCount` records, which may be zero. */
   onAdvanced(recordCount: number): void;
   /** Called when the reader has removed the follower, because the changelog may have changed. */
@@ -177,6 +179,7 @@ export class ChangelogReader {
     const { writer } = follower;
     let bytes = 0;
     let recordCount = 0;
+    follower.onFetched(batch.lastStableOffset);
     for (const { key, value } of batch) {
       if (key === null) continue;
       const text = utf8Decode(key);

@@ -17,7 +17,7 @@ const reportsPerLogLine = 10;
 export class Restore {
   readonly #context: Context;
   readonly #startedAtMs: number;
-  readonly range: RestoreRange;
+  range: RestoreRange;
   #offset: number;
   #restoredRecords = 0;
   #timer: Timer | null = null;
@@ -40,6 +40,10 @@ export class Restore {
   advance(offset: number, recordCount: number): void {
     this.#offset = offset;
     this.#restoredRecords += recordCount;
+  }
+
+  extendTo(endOffset: number): void {
+    if (endOffset > this.range.endOffset) this.range = { ...this.range, endOffset };
   }
 
   finish(): void {

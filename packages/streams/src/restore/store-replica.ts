@@ -2,7 +2,12 @@ import { assert, type Timer } from "@sordini/base";
 import type { TopicPartition } from "@sordini/client";
 import type { LocalStateOptions } from "../contracts/local-state.ts";
 import type { StoreDefinition } from "../contracts/plan.ts";
-import type { CopyStamp, LocalStore, StorePartition } from "../contracts/store.ts";
+import {
+  type CopyStamp,
+  deleteRetentionMsMin,
+  type LocalStore,
+  type StorePartition,
+} from "../contracts/store.ts";
 import { StreamsError } from "../errors.ts";
 import { abortable } from "../waiting.ts";
 import type { ChangelogReader, Follower, Priority } from "./changelog-reader.ts";
@@ -33,11 +38,6 @@ interface Lease {
 export const cleanupDelayMs = 3_600_000;
 const checkIntervalMs = 30_000;
 const recheckDelayMs = 100;
-/**
- * While a copy is being restored or followed, `delete.retention.ms` counts as at least this long.
- * Otherwise a restore that takes longer than that setting would start over forever.
- */
-const readingRetentionMsMin = 3_600_000;
 
 /**
  * This instance's replica of one store partition. Either a task or the changelog reader writes to
@@ -119,7 +119,17 @@ export class StoreReplica implements Follower {
 
   mayContinue(): boolean {
     const ageMs = this.#context.clock.wallMs() - this.#stamp.currentAtMs;
-    return ageMs < Math.max(this.#checked?.deleteRetentionMs ?? 0, readingRetentionMsMin);
+    return ageMs < Math.max(this.#checked?.deleteRetentionMs ?? 0, deleteRetentionMsMin);
+  }
+
+  /**
+   * The app keeps writing while a view is restored. Compaction may then remove a key's record in
+   * favor of one beyond the restore's end, but never beyond the last stable offset. The view must
+   * read that far, or it would lack the key.
+   */
+  onFetched(lastStableOffset: number): void {
+    const lease = this.#lease;
+    if (lease?.user === "view" && !this.#isRestored) lease.restore?.extendTo(lastStableOffset);
   }
 
   onAdvanced(recordCount: number): void {
@@ -276,7 +286,8 @@ export class StoreReplica implements Follower {
     }
     // A task's store is the source of the changelog's records, so it cannot have missed any.
     if (this.#isRestored && this.#lease?.user === "task") return null;
-    const floorMs = this.#priority === null ? 0 : readingRetentionMsMin;
+    // A restore that takes longer than the retention would otherwise start over forever.
+    const floorMs = this.#priority === null ? 0 : deleteRetentionMsMin;
     const deleteRetentionMs = Math.max(changelog.deleteRetentionMs, floorMs);
     return checkStamp(stamp, this.#layout, { ...changelog, deleteRetentionMs });
   }

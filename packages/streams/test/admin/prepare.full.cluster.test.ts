@@ -173,6 +173,11 @@ describe.concurrent("prepareApp", () => {
     const plan = counting("harm");
     const name = "harm-by-line-repartition";
     await prepare(plan);
+    const changelog = { type: "topic", name: "harm-counts-changelog" } as const;
+    await admin.alterConfigs([{ resource: changelog, key: "delete.retention.ms", value: "60000" }]);
+    await expect(prepare(plan)).rejects.toMatchObject(
+      failure("INVALID_INTERNAL_TOPIC", "Set delete.retention.ms to at least 3600000."),
+    );
     const resource = { type: "topic", name } as const;
     await admin.alterConfigs([{ resource, key: "retention.ms", value: "1000" }]);
     await expect(prepare(plan)).rejects.toMatchObject(

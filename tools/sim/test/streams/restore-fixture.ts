@@ -1,5 +1,5 @@
 import type { Clock } from "@sordini/base";
-import { string, type Transaction } from "@sordini/client";
+import { type ClientApi, string, type Transaction } from "@sordini/client";
 import {
   type CommittedStore,
   LocalState,
@@ -83,6 +83,35 @@ export class RestoreFixture {
     const { transaction, nextOffset } = await this.begin(entries, partition);
     await transaction.commit();
     return nextOffset;
+  }
+
+  /** Returns the committed values that the changelog still has. */
+  async values(): Promise<(string | null)[]> {
+    const consumer = this.cluster.sdk.consumer({ from: "earliest", stopAtEnd: true });
+    const values = [];
+    for await (const { value } of consumer.subscribe(changelog)) values.push(value);
+    return values;
+  }
+
+  /** Returns a client whose consumers fetch only after `started`, and pause after each batch. */
+  slowClient(started: Promise<void>): ClientApi {
+    const { cluster } = this.cluster.small;
+    const process = cluster.newClient();
+    const client = createSdk(cluster, process);
+    const newConsumer = client.consumer.bind(client);
+    client.consumer = (options) => {
+      const consumer = newConsumer(options);
+      const batches = consumer.batches.bind(consumer);
+      consumer.batches = async function* (sources, iteration) {
+        await started;
+        for await (const batch of batches(sources, iteration)) {
+          yield batch;
+          await process.sleep(10);
+        }
+      };
+      return consumer;
+    };
+    return client;
   }
 
   sleep(delayMs: number): Promise<void> {
