@@ -3,6 +3,7 @@ import type { ClientApi } from "@sordini/client";
 import type { Plan } from "./contracts/plan.ts";
 import { startQueryService } from "./queries/service.ts";
 import { startInstance } from "./runtime/instance.ts";
+import { lateRecordsAdvice } from "./runtime/late-records.ts";
 import { checkStartArguments, guardedLogger } from "./runtime/options.ts";
 import { openStateDirectory } from "./stores/state-directory.ts";
 import { systemClock, systemRng, systemTimers } from "./system.ts";
@@ -28,5 +29,14 @@ export async function startApp(
     stores,
     newSecret: () => randomBytes(32).toString("base64url"),
     startQueries: (source) => startQueryService({ ...source, client, plan, listener }),
+    onFirstLateRecord: logger === undefined ? () => warnOfLateRecords(plan.name) : undefined,
   });
+}
+
+function warnOfLateRecords(app: string): void {
+  process.emitWarning(
+    `App "${app}" has dropped late records, so its results lack them. ${lateRecordsAdvice} ` +
+      "For further warnings, pass a logger to start.",
+    "SordiniWarning",
+  );
 }

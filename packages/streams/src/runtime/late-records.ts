@@ -1,14 +1,20 @@
 import type { InstanceContext } from "./context.ts";
 import { lateWarningIntervalMs } from "./limits.ts";
 
+export const lateRecordsAdvice =
+  "Raise graceMs, which after a keyBy must also cover the skew between partitions, " +
+  "and check the input for event times in the future.";
+
 /** Warns about late records, at a limited rate, because the results silently lack them. */
 export class LateRecordReporter {
   readonly #context: Pick<InstanceContext, "app" | "clock" | "logger">;
+  readonly #onFirst: (() => void) | undefined;
   #reportedCount = 0;
   #quietUntilMs = Number.NEGATIVE_INFINITY;
 
-  constructor(context: Pick<InstanceContext, "app" | "clock" | "logger">) {
+  constructor(context: Pick<InstanceContext, "app" | "clock" | "logger">, onFirst?: () => void) {
     this.#context = context;
+    this.#onFirst = onFirst;
   }
 
   /** Takes the instance's total of late records, and reports those that no warning has covered. */
@@ -16,11 +22,10 @@ export class LateRecordReporter {
     const { app, clock, logger } = this.#context;
     const count = total - this.#reportedCount;
     if (count === 0 || clock.monotonicMs() < this.#quietUntilMs) return;
+    if (this.#reportedCount === 0) this.#onFirst?.();
     this.#reportedCount = total;
     this.#quietUntilMs = clock.monotonicMs() + lateWarningIntervalMs;
-    const advice =
-      "Raise graceMs, which after a keyBy must also cover the skew between partitions, " +
-      "and check the input for event times in the future.";
+    const advice = lateRecordsAdvice;
     logger?.warn({ app, count, total, advice }, "A streams app has dropped late records");
   }
 }

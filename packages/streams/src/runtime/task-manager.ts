@@ -221,8 +221,10 @@ export class TaskManager {
    * because the records of a repartition topic must never be skipped.
    */
   async #skipToLatest(assignment: Assignment, signal: AbortSignal): Promise<void> {
-    const { consumer } = this.#options;
+    const { consumer, partitionCounts } = this.#options;
     const { subtopology, partition, offsets } = assignment;
+    // A partition that was added after the instance started has only new records.
+    if (partition >= (partitionCounts.get(subtopology) as number)) return;
     const partitions = subtopology.sources
       .filter(({ isRepartition }) => !isRepartition)
       .map(({ topicName: topic }) => ({ topic, partition }));

@@ -24,6 +24,7 @@ export interface WorkerOptions extends Pick<StartOptions, Settings> {
   readonly instanceId: string;
   /** The address at which the instance serves queries. */
   readonly address: string;
+  readonly onFirstLateRecord?: (() => void) | undefined;
 }
 
 /**
@@ -71,7 +72,7 @@ export class Worker {
       address: options.address,
       onOutcomeLost: () => this.#input.rejoin(),
     });
-    const lateRecords = new LateRecordReporter(context);
+    const lateRecords = new LateRecordReporter(context, options.onFirstLateRecord);
     this.#committer = new Committer(context, {
       transactions: this.#transactions,
       commitIntervalMs: options.commitIntervalMs ?? commitIntervalMsDefault,

@@ -12,8 +12,8 @@ import {
   TransactionOutcomeUnknownError,
 } from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
-import { topology, tumbling } from "../../src/index.ts";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
+import { type StartOptions, topology, tumbling } from "../../src/index.ts";
 import { MemoryStoreProvider } from "../../src/memory/memory-provider.ts";
 import { startQueryService } from "../../src/queries/service.ts";
 import { startInstance } from "../../src/runtime/instance.ts";
@@ -166,6 +166,32 @@ test('from: "latest" skips old input, and new partitions before a keyBy are read
   await until(() => runningTasks(second) === 3);
 });
 
+test('from: "latest" skips nothing in a partition that is added while the app runs', async () => {
+  const { app, words, counts } = wordCount("added");
+  await createTopics(client, 1, [words, counts]);
+  let sending: Promise<unknown> = Promise.resolve();
+  // The record must be in the new partition before its task starts.
+  const delayed = adapt({
+    consumer: (options) =>
+      client.consumer({
+        ...options,
+        ...(options?.group !== undefined && {
+          onAssigned: (partitions) => sending.then(() => options.onAssigned?.(partitions)),
+        }),
+      }),
+  });
+  await using instance = await app.start(delayed, { stateDir: stateDirectory(), from: "latest" });
+  await until(() => runningTasks(instance) === 2);
+  await using producer = client.producer();
+  sending = client
+    .admin()
+    .createPartitions([{ name: words.name, count: 2 }])
+    .then(() => producer.send(words, { value: "first", partition: 1 }));
+  await until(() => runningTasks(instance) === 3);
+  await producer.send(words, { value: "second", partition: 1 });
+  expect((await readAtLeast(client, counts, 1))[0]).toMatchObject({ key: "first" });
+});
+
 test("a source whose next record was deleted continues at its earliest record", async () => {
   const { app, instance, stateDir } = await startWordCount("cut");
   await instance.close();
@@ -187,23 +213,41 @@ test("with idleMs, a window closes although no record follows", async () => {
   expect(await readAtLeast(client, totals, 1)).toMatchObject([{ key: "k", value: 1 }]);
 });
 
-test("a late record causes a warning", async () => {
-  const input = { name: "late-in", value: string } as const;
-  await createTopics(client, 1, [input]);
-  const windows = tumbling({ sizeMs: 100, graceMs: 0 });
-  const counter = topology("late", ({ stream }) => {
-    stream(input, { time: (text) => Number(text) })
-      .window(windows)
-      .count("n");
+describe("late records", () => {
+  /** Runs an app until it has dropped two records, and returns the process warnings. */
+  async function dropTwo(name: string, options: Pick<StartOptions, "logger">) {
+    const emitWarning = vi.spyOn(process, "emitWarning").mockReturnValue();
+    onTestFinished(() => emitWarning.mockRestore());
+    const input = { name: `${name}-in`, value: string } as const;
+    await createTopics(client, 1, [input]);
+    const windows = tumbling({ sizeMs: 100, graceMs: 0 });
+    const counter = topology(name, ({ stream }) => {
+      stream(input, { time: (text) => Number(text) })
+        .window(windows)
+        .count("n");
+    });
+    await using app = await counter.start(client, { stateDir: stateDirectory(), ...options });
+    for (const count of [1, 2]) {
+      await send(input.name, ["500", "1"]);
+      await until(() => app.counts.late === count);
+    }
+    return emitWarning.mock.calls;
+  }
+
+  test("are reported to the logger", async () => {
+    const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn() };
+    expect(await dropTwo("late", { logger })).toEqual([]);
+    expect(logger.warn).toHaveBeenCalledWith(
+      expect.objectContaining({ app: "late", count: 1 }),
+      "A streams app has dropped late records",
+    );
   });
-  await send(input.name, ["500", "1"]);
-  const logger = { debug: vi.fn(), info: vi.fn(), warn: vi.fn() };
-  await using app = await counter.start(client, { stateDir: stateDirectory(), logger });
-  await until(() => app.counts.late === 1);
-  expect(logger.warn).toHaveBeenCalledWith(
-    expect.objectContaining({ app: "late", count: 1 }),
-    "A streams app has dropped late records",
-  );
+
+  test("cause one process warning if there is no logger", async () => {
+    expect(await dropTwo("unlogged", {})).toEqual([
+      [expect.stringContaining('App "unlogged" has dropped late records'), "SordiniWarning"],
+    ]);
+  });
 });
 
 test("a join pauses an input that is far ahead, and misses no record", async () => {
