@@ -5,6 +5,7 @@ import { defaultRaftOptions, type RaftOptions } from "@sordini/raft";
 import type { Durability, LogConfig, StorageLimits } from "@sordini/storage";
 import type { Chance } from "../chance.ts";
 import type { NetworkConfig } from "../network/network.ts";
+import { type InstanceFault, instanceFaults } from "./instance-faults.ts";
 import { drawMoveShape, moveConfigsOf, type MoveShape } from "./move-shape.ts";
 import { instantIo, type IoMs, type SyncMs } from "./sim-disk.ts";
 
@@ -107,6 +108,8 @@ export interface Shape extends MoveShape {
   readonly hasCopartitionedGroup: boolean;
   /** The number of machines that run instances of a Streams app. With 0 the run has no app. */
   readonly streamsHosts: number;
+  /** The faults that hit those instances. Only a focus leaves out some kinds. */
+  readonly instanceFaults: readonly InstanceFault[];
 }
 
 /** Returns the rack of the node or reader with this number, or null if the run has no racks. */
@@ -228,6 +231,7 @@ function drawValues(chance: Chance): Shape {
     // One seed in six has a Streams app. These three numbers were chosen so that the seeds in
     // mutant-seeds.json got no app, and so kept finding their planted bugs.
     streamsHosts: [5, 7, 15].includes(chance.between(0, 17)) ? chance.pick([2, 3]) : 0,
+    instanceFaults,
   };
 }
 

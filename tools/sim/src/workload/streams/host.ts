@@ -12,19 +12,6 @@ export interface HostOptions {
   readonly onDeletion: (deletion: RecordDeletion) => void;
 }
 
-const faults = [
-  "kill",
-  "power loss",
-  "lost disk",
-  "close",
-  "close",
-  "pause",
-  "pause",
-  "isolate",
-  "cut",
-  "reset",
-] as const;
-
 /** Pauses and cut links last up to this long, which is more than the group's session timeout. */
 const outageMsMax = 2_500;
 
@@ -93,7 +80,7 @@ export class Host {
     const { instance } = this;
     if (instance === null || instance.hasEnded || !this.#isChurning) return;
     const { nodeId } = instance.process;
-    const fault = chance.pick(faults);
+    const fault = chance.pick(cluster.shape.instanceFaults);
     cluster.world.note(`instance ${nodeId}: ${fault}`);
     cluster.counts.add(`Streams instances hit by ${fault}`);
     switch (fault) {
