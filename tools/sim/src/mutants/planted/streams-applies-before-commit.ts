@@ -5,7 +5,7 @@ export default {
   name: "streams-applies-before-commit",
   what: "A task writes its changes to the local stores before they have committed.",
   focus: streamsFocus,
-  breaks: ["I68"],
+  breaks: ["I67", "I68"],
   edits: [
     {
       file: "packages/streams/src/runtime/committer.ts",

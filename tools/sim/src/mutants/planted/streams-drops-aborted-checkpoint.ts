@@ -5,7 +5,7 @@ export default {
   name: "streams-drops-aborted-checkpoint",
   what: "The checkpoints of an aborted transaction are not sent again.",
   focus: streamsFocus,
-  breaks: ["I67"],
+  breaks: ["I67", "I70"],
   edits: [
     {
       file: "packages/streams/src/runtime/transactions.ts",

@@ -5,7 +5,7 @@ export default {
   name: "streams-trims-uncommitted",
   what: "The repartition topic is trimmed up to offsets that have not committed yet.",
   focus: streamsFocus,
-  breaks: ["I69"],
+  breaks: ["I69", "I70"],
   edits: [
     {
       file: "packages/streams/src/runtime/committer.ts",
