@@ -56,3 +56,15 @@ export function backoffMs(attempt: number, range: { min: number; max: number }):
 export function isRetriable(error: unknown): error is SordiniError {
   return error instanceof SordiniError && error.retriable;
 }
+
+/** Returns a function whose callers in the same tick share one call of `action`. */
+export function oncePerTick<T>(action: () => Promise<T>): () => Promise<T> {
+  let next: Promise<T> | null = null;
+  return () => {
+    next ??= Promise.resolve().then(() => {
+      next = null;
+      return action();
+    });
+    return next;
+  };
+}

@@ -3,7 +3,7 @@ import { type RoutedQuery, callLeaders, type LeadersContext } from "../cluster/l
 import { type FoundOffset, listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import { SordiniError } from "../errors.ts";
 import { attemptTimeoutMsMax } from "../limits.ts";
-import { checkArray, checkOptionNames } from "../options.ts";
+import { checkArray, checkOptionNames, checkTypes } from "../options.ts";
 import type { DeletedRecords, RecordDeletion } from "../types/admin.ts";
 import type { TopicPartition } from "../types/topic.ts";
 
@@ -43,12 +43,18 @@ export async function deleteRecords(
 }
 
 function deletionOf(
-  { topic, partition, beforeOffset }: RecordDeletion,
+  { topic, partition, beforeOffset, topicId: wantedId }: RecordDeletion,
   end: FoundOffset | SordiniError | undefined,
 ): Deletion | SordiniError {
-  if (beforeOffset !== "latest") return { topic, partition, beforeOffset, topicId: null };
+  if (beforeOffset !== "latest")
+    return { topic, partition, beforeOffset, topicId: wantedId ?? null };
+  if (end instanceof SordiniError) return end;
   const { offset, topicId } = end as FoundOffset;
-  return end instanceof SordiniError ? end : { topic, partition, beforeOffset: offset, topicId };
+  if (wantedId !== undefined && wantedId !== topicId) {
+    const message = `Topic "${topic}" has the id ${topicId}, not ${wantedId}`;
+    return new SordiniError("UNKNOWN_TOPIC_ID", message, { topic, partition });
+  }
+  return { topic, partition, beforeOffset: offset, topicId };
 }
 
 function deleteAtLeaders(
@@ -80,8 +86,9 @@ function failed({ topic, partition }: TopicPartition, error: SordiniError): Dele
 
 /** Rejects malformed input from untyped callers, and numbers that protobuf would coerce. */
 function checkDeletion(deletion: RecordDeletion): void {
-  const known = ["topic", "partition", "beforeOffset"];
-  checkOptionNames(deletion, { subject: "a deletion", known, required: known });
+  const required = ["topic", "partition", "beforeOffset"];
+  checkOptionNames(deletion, { subject: "a deletion", known: [...required, "topicId"], required });
+  checkTypes(deletion, { topicId: "string" });
   const { topic, partition, beforeOffset } = deletion;
   if (beforeOffset === "latest") return;
   if (Number.isSafeInteger(beforeOffset) && beforeOffset >= 0) return;

@@ -232,6 +232,11 @@ export interface ListedOffset extends TopicPartition {
 export interface RecordDeletion extends TopicPartition {
   /** The first offset to keep. "latest" deletes all records committed before the call. */
   readonly beforeOffset: number | "latest";
+  /**
+   * The id that the topic must have. If it was deleted and created again, nothing is deleted, and
+   * the error is `UNKNOWN_TOPIC_ID`. Default: the topic that has the name at the time of the call.
+   */
+  readonly topicId?: string;
 }
 
 /** A result of `deleteRecords`. */

@@ -173,6 +173,19 @@ describe("deleteRecords", () => {
     expect(w.cluster.log("t", 0).logStart).toBe(0);
   });
 
+  test.each([1, "latest"] as const)("deletes before %s only with the right topicId", async (to) => {
+    await using w = await setUp();
+    const deletion = { topic: "t", partition: 0, beforeOffset: to };
+    const { topicId: oldId } = w.cluster.createTopic("t", 1);
+    const { topicId, partitions } = w.cluster.createTopic("t", 1);
+    partitions[0]?.write([{ value: "new" }]);
+    const [refused] = await w.admin.deleteRecords([{ ...deletion, topicId: oldId }]);
+    expect([refused?.error?.code, w.cluster.log("t", 0).logStart]).toEqual(["UNKNOWN_TOPIC_ID", 0]);
+    expect(await w.admin.deleteRecords([{ ...deletion, topicId }])).toMatchObject([
+      { lowWatermark: 1 },
+    ]);
+  });
+
   test("rejects an invalid beforeOffset", async () => {
     await using w = await setUp();
     for (const beforeOffset of [-1, 1.5, "earliest" as never]) {

@@ -11,7 +11,15 @@ export type MetadataEntry =
   /** Written before topics are created, so that they are known to be the app's after a crash. */
   | { readonly kind: "claim"; readonly topics: readonly string[] }
   /** Written after all of its topics have been created. */
-  | { readonly kind: "manifest"; readonly revision: number; readonly manifest: Manifest };
+  | {
+      readonly kind: "manifest";
+      readonly revision: number;
+      readonly manifest: Manifest;
+      /** The ids of the internal topics that this revision adds, by name. */
+      readonly topicIds: Readonly<Record<string, string>>;
+    }
+  /** Written after the first commit of source partitions, which are named like `orders-0`. */
+  | { readonly kind: "started"; readonly partitions: readonly string[] };
 
 /** The result of replaying an app's entries. */
 export interface AppMetadata {
@@ -23,6 +31,10 @@ export interface AppMetadata {
   /** The number of accepted manifests. */
   readonly revision: number;
   readonly manifest: Manifest | null;
+  /** The id that each internal topic of the manifest had when it was created. */
+  readonly topicIds: ReadonlyMap<string, string>;
+  /** The source partitions for which the app has committed an offset. */
+  readonly started: ReadonlySet<string>;
 }
 
 const formatName = "sordini-streams";
@@ -46,6 +58,19 @@ export function decodeEntry(app: string, text: string): MetadataEntry | null {
   return entry.version === formatVersion && isEntry(app, entry) ? entry : null;
 }
 
+/** Returns the metadata of an app that has written only its header. */
+export function initialMetadata({ app, secret }: Pick<AppMetadata, "app" | "secret">): AppMetadata {
+  return {
+    app,
+    secret,
+    claimed: new Set(),
+    revision: 0,
+    manifest: null,
+    topicIds: new Map(),
+    started: new Set(),
+  };
+}
+
 export function applyEntry(metadata: AppMetadata, entry: MetadataEntry): AppMetadata {
   switch (entry.kind) {
     case "header":
@@ -54,7 +79,14 @@ export function applyEntry(metadata: AppMetadata, entry: MetadataEntry): AppMeta
       return { ...metadata, claimed: new Set([...metadata.claimed, ...entry.topics]) };
     case "manifest":
       if (entry.revision !== metadata.revision + 1) return metadata;
-      return { ...metadata, revision: entry.revision, manifest: entry.manifest };
+      return {
+        ...metadata,
+        revision: entry.revision,
+        manifest: entry.manifest,
+        topicIds: new Map([...metadata.topicIds, ...Object.entries(entry.topicIds)]),
+      };
+    case "started":
+      return { ...metadata, started: new Set([...metadata.started, ...entry.partitions]) };
   }
 }
 
@@ -67,7 +99,14 @@ function isEntry(app: string, entry: Fields): entry is MetadataEntry {
     case "claim":
       return isListOf(entry.topics, (topic) => isInternalName(app, topic));
     case "manifest":
-      return isCount(entry.revision) && isManifest(app, entry.manifest);
+      return (
+        isCount(entry.revision) &&
+        isManifest(app, entry.manifest) &&
+        isObject(entry.topicIds) &&
+        Object.values(entry.topicIds).every(isText)
+      );
+    case "started":
+      return isListOf(entry.partitions, isText);
     default:
       return false;
   }

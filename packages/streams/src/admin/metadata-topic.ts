@@ -1,4 +1,4 @@
-import type { ClientApi } from "@sordini/client";
+import type { ClientApi, Producer } from "@sordini/client";
 import { StreamsError } from "../errors.ts";
 import { createTopics, describeSettings, listTopics, recoverFrom } from "./cluster.ts";
 import {
@@ -6,6 +6,7 @@ import {
   applyEntry,
   decodeEntry,
   encodeEntry,
+  initialMetadata,
   type MetadataEntry,
 } from "./metadata-entries.ts";
 import { hasMetadataSignature, settingsOf } from "./topic-settings.ts";
@@ -36,8 +37,12 @@ export async function openMetadata(
  * Reads the existing metadata topic of an app. Resolves to null if the app has created the topic
  * but has not written to it yet. Rejects with INVALID_INTERNAL_TOPIC if the topic is not the app's.
  */
-export async function readMetadata(client: ClientApi, app: string): Promise<AppMetadata | null> {
-  const metadata = await replay(client, app);
+export async function readMetadata(
+  client: ClientApi,
+  app: string,
+  signal?: AbortSignal,
+): Promise<AppMetadata | null> {
+  const metadata = await replay(client, app, signal);
   if (metadata === "foreign") throw foreignTopicError(app);
   if (metadata !== "empty") return metadata;
   if (hasMetadataSignature(await describeSettings(client, metadataTopicOf(app)))) return null;
@@ -54,8 +59,16 @@ export async function appendEntry(
   entry: MetadataEntry,
 ): Promise<AppMetadata> {
   await using producer = client.producer();
-  await producer.send(metadataTopicOf(app), { partition: 0, value: encodeEntry(entry) });
+  await sendEntry(producer, app, entry);
   return await rereadMetadata(client, app);
+}
+
+export async function sendEntry(
+  producer: Producer,
+  app: string,
+  entry: MetadataEntry,
+): Promise<void> {
+  await producer.send(metadataTopicOf(app), { partition: 0, value: encodeEntry(entry) });
 }
 
 /** Reads metadata that is known to have a header. */
@@ -93,14 +106,19 @@ export async function findConflictingClaims(
   return conflicts;
 }
 
-async function replay(client: ClientApi, app: string): Promise<AppMetadata | "empty" | "foreign"> {
+async function replay(
+  client: ClientApi,
+  app: string,
+  signal?: AbortSignal,
+): Promise<AppMetadata | "empty" | "foreign"> {
   await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
   let metadata: AppMetadata | undefined;
-  for await (const { value } of consumer.subscribe({ topic: metadataTopicOf(app), partition: 0 })) {
+  const source = { topic: metadataTopicOf(app), partition: 0 };
+  for await (const { value } of consumer.subscribe(source, { signal })) {
     const entry = value === null ? null : decodeEntry(app, utf8.decode(value));
     if (metadata === undefined) {
       if (entry?.kind !== "header") return "foreign";
-      metadata = { app, secret: entry.secret, claimed: new Set(), revision: 0, manifest: null };
+      metadata = initialMetadata(entry);
     } else if (entry !== null) {
       // A record that was produced to the topic by mistake cannot be removed, so it is skipped.
       metadata = applyEntry(metadata, entry);

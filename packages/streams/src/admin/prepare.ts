@@ -3,7 +3,7 @@
 // 1. Create the metadata topic, and write its header.
 // 2. Claim the internal topics that are new.
 // 3. Create them.
-// 4. Record the manifest. No instance processes a record before its manifest is recorded.
+// 4. Record the manifest and their ids. No instance processes a record before that.
 
 import { counted } from "@sordini/base";
 import type { ClientApi, ClientLogger, Topic } from "@sordini/client";
@@ -43,6 +43,8 @@ export interface PreparedApp {
   readonly partitionCounts: Map<Subtopology, number>;
   /** The secret that all instances of the app share. */
   readonly secret: string;
+  /** The ids with which the internal topics were created. */
+  readonly topicIds: ReadonlyMap<string, string>;
 }
 
 /** An attempt to record the manifest fails if an instance with another topology is first. */
@@ -69,7 +71,7 @@ export async function prepareApp(
     await checkInternalTopics(client, app, internalTopicsOf(recorded));
     if (JSON.stringify(wanted) === JSON.stringify(recorded)) {
       await checkTopicSettings(client, app, internalTopicsOf(recorded));
-      return { partitionCounts, secret: metadata.secret };
+      return { partitionCounts, secret: metadata.secret, topicIds: metadata.topicIds };
     }
     metadata = await recordManifest(client, { metadata, wanted, additions }, options);
   }
@@ -93,7 +95,7 @@ export async function describeApp(client: ClientApi, plan: Plan): Promise<Prepar
       `App "${app}" has no state, because it has never run or was reset. Start an instance first.`,
     );
   }
-  const { manifest, secret } = metadata;
+  const { manifest, secret, topicIds } = metadata;
   const partitionCounts = new Map(
     plan.subtopologies.map((each) => [each, recordedCountOf(each, manifest) ?? 0]),
   );
@@ -102,7 +104,7 @@ export async function describeApp(client: ClientApi, plan: Plan): Promise<Prepar
     ({ name, layout }) =>
       !manifest.stores.some((store) => store.name === name && store.layout === layout),
   );
-  if (differing.length === 0) return { partitionCounts, secret };
+  if (differing.length === 0) return { partitionCounts, secret, topicIds };
   const sentences = differing.map(
     ({ name, layout }) => `App "${app}" has no store "${name}" with the layout "${layout}".`,
   );
@@ -170,7 +172,9 @@ async function recordManifest(
   await createTopics(client, absent, replicationFactor);
   await checkInternalTopics(client, app, topics);
 
-  const entry = { kind: "manifest", revision: revision + 1, manifest: wanted } as const;
+  const described = await client.admin().describeTopics(topics.map(({ name }) => name));
+  const topicIds = Object.fromEntries(described.map(({ name, topicId }) => [name, topicId]));
+  const entry = { kind: "manifest", revision: revision + 1, manifest: wanted, topicIds } as const;
   const updated = await appendEntry(client, app, entry);
   if (additions.length > 0 && JSON.stringify(updated.manifest) === JSON.stringify(wanted)) {
     logger?.warn(

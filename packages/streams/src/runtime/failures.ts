@@ -5,7 +5,6 @@ import {
   ProducerFencedError,
   SordiniError,
   type Topic,
-  type TopicPartition,
   TransactionAbortedError,
   type TransactionalProducer,
 } from "@sordini/client";
@@ -85,16 +84,12 @@ export function consumerError(app: string, cause: unknown): unknown {
   return cause;
 }
 
-export function missingOffsetsError(
-  app: string,
-  partitions: readonly TopicPartition[],
-): StreamsError {
-  const names = partitions.map(({ topic, partition }) => `${topic}-${partition}`).join(", ");
+export function missingOffsetsError(app: string, partitions: readonly string[]): StreamsError {
   return new StreamsError(
     "MISSING_OFFSETS",
-    `App "${app}" has state but no committed offset for ${names}, so it cannot tell which ` +
-      "records the state contains. The offsets have expired (offsets.retention.minutes), or the " +
-      "group or the topic was deleted. Start over with `sordini streams reset`, or keep the " +
+    `App "${app}" has lost its committed offsets for ${partitions.join(", ")}, so it cannot tell ` +
+      "which records it has processed. The offsets have expired (offsets.retention.minutes), or " +
+      "the group or the topic was deleted. Start over with `sordini streams reset`, or keep the " +
       "state and set the offsets with `sordini group reset`.",
   );
 }

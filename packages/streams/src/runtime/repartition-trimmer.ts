@@ -7,12 +7,14 @@ import { trimIntervalMs } from "./limits.ts";
 export class RepartitionTrimmer {
   readonly #context: InstanceContext;
   readonly #admin: Admin;
+  readonly #topicIds: ReadonlyMap<string, string>;
   /** The partitions whose committed offset has moved since they were last trimmed. */
   #due = new Map<string, RecordDeletion>();
 
-  constructor(context: InstanceContext, admin: Admin) {
+  constructor(context: InstanceContext, admin: Admin, topicIds: ReadonlyMap<string, string>) {
     this.#context = context;
     this.#admin = admin;
+    this.#topicIds = topicIds;
   }
 
   start(): void {
@@ -23,7 +25,9 @@ export class RepartitionTrimmer {
     for (const { topicName: topic, isRepartition } of subtopology.sources) {
       const beforeOffset = committedOffsets.get(topic) ?? 0;
       if (!isRepartition || beforeOffset === 0) continue;
-      this.#due.set(`${topic}-${partition}`, { topic, partition, beforeOffset });
+      // After a reset, the name refers to a new topic, to which this offset does not apply.
+      const topicId = this.#topicIds.get(topic) as string;
+      this.#due.set(`${topic}-${partition}`, { topic, topicId, partition, beforeOffset });
     }
   }
 

@@ -8,8 +8,8 @@ import { isRetriable } from "../waiting.ts";
 import { ActiveTask, ownsAll } from "./active-task.ts";
 import type { Committer } from "./committer.ts";
 import { backOff, type InstanceContext } from "./context.ts";
-import { missingOffsetsError } from "./failures.ts";
 import type { Scheduler } from "./scheduler.ts";
+import type { StartedPartitions } from "./started-partitions.ts";
 import type { TopicWatcher } from "./topic-watcher.ts";
 
 export interface TaskManagerOptions {
@@ -17,6 +17,7 @@ export interface TaskManagerOptions {
   readonly consumer: Consumer;
   readonly stores: TaskStores;
   readonly topics: TopicWatcher;
+  readonly started: StartedPartitions;
   readonly scheduler: Scheduler;
   readonly committer: Committer;
   readonly from: "earliest" | "latest";
@@ -173,9 +174,7 @@ export class TaskManager {
         Promise.all(subtopology.stores.map(acquire)),
         this.#retry(signal, () => this.#checkSources(assignment, signal)),
       ]);
-      const restored = new Map(acquired);
-      await this.#retry(signal, () => this.#checkOffsets(assignment, restored));
-      if (!isObsolete()) await this.#run(assignment, restored);
+      if (!isObsolete()) await this.#run(assignment, new Map(acquired));
     } catch (error) {
       if (!isObsolete()) this.#context.fail(error);
     }
@@ -193,43 +192,29 @@ export class TaskManager {
     }
   }
 
-  /** Checks that no topic was recreated, and applies `from`. */
+  /** Checks that no topic was recreated and no offset was lost, and applies `from`. */
   async #checkSources(assignment: Assignment, signal: AbortSignal): Promise<void> {
-    await this.#options.topics.check();
-    if (this.#options.from === "latest") await this.#skipToLatest(assignment, signal);
-  }
-
-  /**
-   * State is always committed together with offsets. If they are gone, the task would add records
-   * to its state a second time. One offset is enough, because a source may be new.
-   */
-  async #checkOffsets(
-    assignment: Assignment,
-    stores: ReadonlyMap<string, LocalStore>,
-  ): Promise<void> {
-    const firstEntry = { from: "", to: "\u{10ffff}", limit: 1 };
-    const found = await Promise.all(Array.from(stores.values(), (store) => store.scan(firstEntry)));
-    if (found.flat().length === 0) return;
-    const partitions = partitionsOf(assignment);
-    const committed = await this.#options.consumer.committed(partitions);
-    if (committed.some(({ offset }) => offset !== null)) return;
-    throw missingOffsetsError(this.#context.app, partitions);
+    const { topics, started, from } = this.#options;
+    await topics.check();
+    const unread = await started.findNew(partitionsOf(assignment));
+    if (from === "latest") await this.#skipToLatest(assignment, unread, signal);
   }
 
   /**
    * Implements `from: "latest"` for the user's topics. The consumer's own option stays "earliest",
    * because the records of a repartition topic must never be skipped.
    */
-  async #skipToLatest(assignment: Assignment, signal: AbortSignal): Promise<void> {
+  async #skipToLatest(
+    assignment: Assignment,
+    unread: readonly TopicPartition[],
+    signal: AbortSignal,
+  ): Promise<void> {
     const { consumer, partitionCounts } = this.#options;
     const { subtopology, partition, offsets } = assignment;
     // A partition that was added after the instance started has only new records.
     if (partition >= (partitionCounts.get(subtopology) as number)) return;
-    const partitions = subtopology.sources
-      .filter(({ isRepartition }) => !isRepartition)
-      .map(({ topicName: topic }) => ({ topic, partition }));
-    for (const { topic, offset } of await consumer.committed(partitions)) {
-      if (offset !== null || signal.aborted) continue;
+    for (const { topicName: topic, isRepartition } of subtopology.sources) {
+      if (isRepartition || signal.aborted || !unread.some((each) => each.topic === topic)) continue;
       await consumer.seek({ topic, partition, to: "latest" });
       const position = consumer.position({ topic, partition });
       if (!signal.aborted && position !== undefined) offsets.set(topic, position);
@@ -237,7 +222,7 @@ export class TaskManager {
   }
 
   async #run(assignment: Assignment, stores: ReadonlyMap<string, LocalStore>): Promise<void> {
-    const { consumer, scheduler, committer, partitionCounts, hasDeadLetterTopic } = this.#options;
+    const { consumer, scheduler, partitionCounts, hasDeadLetterTopic } = this.#options;
     const { subtopology, partition } = assignment;
     const offsets = new Map(assignment.offsets);
     const task: ActiveTask = new ActiveTask({
@@ -255,12 +240,22 @@ export class TaskManager {
     this.inputCount += offsets.size;
     // A seek to an offset takes effect before it returns.
     const seeks = Array.from(offsets, ([topic, to]) => consumer.seek({ topic, partition, to }));
-    consumer.resume(partitionsOf(assignment));
-    scheduler.wake(task);
-    // The first commit publishes this instance's query address.
+    await Promise.all([...seeks, this.#resume(task, partitionsOf(assignment))]);
+  }
+
+  /** Lets a task read its partitions, as soon as a loss of their offsets would be noticed. */
+  async #resume(task: ActiveTask, partitions: readonly TopicPartition[]): Promise<void> {
+    const { consumer, scheduler, committer, started } = this.#options;
+    // The first commit stores the start offsets, and publishes this instance's query address.
     committer.onRun(task);
-    void committer.flush();
-    await Promise.all(seeks);
+    const firstCommit = committer.flush();
+    if (!started.includes(partitions)) {
+      await firstCommit;
+      if (task.isOwned) await this.#retry(this.#context.signal, () => started.add(partitions));
+      if (!task.isOwned) return;
+    }
+    consumer.resume(partitions);
+    scheduler.wake(task);
   }
 
   #close(assignment: Assignment): void {

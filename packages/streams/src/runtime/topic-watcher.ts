@@ -1,28 +1,35 @@
 import { type Admin, SordiniError, type TopicDescription } from "@sordini/client";
 import { StreamsError } from "../errors.ts";
 import { isMissingTopic } from "../topics.ts";
-import { isRetriable } from "../waiting.ts";
+import { isRetriable, oncePerTick } from "../waiting.ts";
 import { type InstanceContext, repeat } from "./context.ts";
 import { topicCheckIntervalMs } from "./limits.ts";
 
+export interface TopicWatcherOptions {
+  readonly admin: Admin;
+  readonly names: readonly string[];
+  /** The ids in the app's metadata. Any other topic must keep the id that it has at the start. */
+  readonly topicIds: ReadonlyMap<string, string>;
+}
+
 /**
- * Stops the instance if one of its sources or changelogs is deleted or recreated. The group would
- * silently unassign a deleted topic, and would start a recreated one at its beginning.
+ * Stops the instance if one of its sources or internal topics is deleted or recreated. The group
+ * would silently unassign a deleted topic, and a recreated changelog would restore an empty store.
  */
 export class TopicWatcher {
   readonly #context: InstanceContext;
   readonly #admin: Admin;
   readonly #names: readonly string[];
-  readonly #topicIds = new Map<string, string>();
-  #running: Promise<readonly string[]> | null = null;
+  readonly #topicIds: Map<string, string>;
 
-  constructor(context: InstanceContext, admin: Admin, names: readonly string[]) {
+  constructor(context: InstanceContext, { admin, names, topicIds }: TopicWatcherOptions) {
     this.#context = context;
     this.#admin = admin;
     this.#names = names;
+    this.#topicIds = new Map(topicIds);
   }
 
-  /** Learns the topics' ids, and then checks them periodically. */
+  /** Checks the topics now, and then periodically. */
   async start(): Promise<void> {
     let missingBefore = await this.check();
     repeat(this.#context, topicCheckIntervalMs, async () => {
@@ -41,13 +48,7 @@ export class TopicWatcher {
    * Resolves to the topics that do not exist, and rejects if one has a new id. Tasks that start in
    * the same tick share one request.
    */
-  check(): Promise<readonly string[]> {
-    this.#running ??= Promise.resolve().then(() => {
-      this.#running = null;
-      return this.#check();
-    });
-    return this.#running;
-  }
+  readonly check = oncePerTick(() => this.#check());
 
   async #check(): Promise<readonly string[]> {
     const topics = await this.#describe();
@@ -75,8 +76,9 @@ export class TopicWatcher {
   #errorFor(topic: string, change: string): StreamsError {
     return new StreamsError(
       "MISSING_TOPIC",
-      `Topic "${topic}" was ${change} while app "${this.#context.app}" was running, so the ` +
-        "app's state no longer matches it. Run `sordini streams reset` before you start it again.",
+      `Topic "${topic}" was ${change}, so the state and the offsets of app ` +
+        `"${this.#context.app}" no longer match it. Run \`sordini streams reset\` before you ` +
+        "start the app again.",
     );
   }
 }

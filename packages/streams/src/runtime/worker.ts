@@ -1,4 +1,5 @@
 import type { Admin, ClientApi, Consumer, TransactionalProducer } from "@sordini/client";
+import { metadataTopicOf } from "../admin/metadata-topic.ts";
 import type { TaskStores } from "../contracts/local-state.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 import { topicNameOf } from "../topics.ts";
@@ -11,6 +12,7 @@ import { LateRecordReporter } from "./late-records.ts";
 import { commitIntervalMsDefault, fetchBytes, idleTickMs } from "./limits.ts";
 import { RepartitionTrimmer } from "./repartition-trimmer.ts";
 import { Scheduler } from "./scheduler.ts";
+import { StartedPartitions } from "./started-partitions.ts";
 import { TaskManager } from "./task-manager.ts";
 import { TopicWatcher } from "./topic-watcher.ts";
 import { Transactions } from "./transactions.ts";
@@ -20,6 +22,7 @@ type Settings = "deadLetter" | "idleMs" | "from" | "commitIntervalMs" | "produce
 export interface WorkerOptions extends Pick<StartOptions, Settings> {
   readonly client: ClientApi;
   readonly partitionCounts: ReadonlyMap<Subtopology, number>;
+  readonly topicIds: ReadonlyMap<string, string>;
   readonly state: TaskStores;
   readonly instanceId: string;
   /** The address at which the instance serves queries. */
@@ -45,11 +48,12 @@ export class Worker {
   readonly #committer: Committer;
   readonly #scheduler: Scheduler;
   readonly #topics: TopicWatcher;
+  readonly #started: StartedPartitions;
   readonly #trimmer: RepartitionTrimmer;
   readonly #input: InputLoop;
 
   constructor(context: InstanceContext, options: WorkerOptions) {
-    const { client, partitionCounts, deadLetter } = options;
+    const { client, partitionCounts, topicIds, deadLetter } = options;
     const subtopologies = [...partitionCounts.keys()];
     const sources = subtopologies.flatMap((each) => each.sources);
     const stores = subtopologies.flatMap((each) => each.stores);
@@ -60,11 +64,14 @@ export class Worker {
     this.#consumer = this.#newConsumer();
     this.#admin = client.admin();
     const consumer = this.#consumer;
-    this.#topics = new TopicWatcher(context, this.#admin, [
+    const names = [
+      metadataTopicOf(context.app),
       ...sources.map(({ topicName }) => topicName),
       ...stores.map(({ changelogTopic }) => changelogTopic),
-    ]);
-    this.#trimmer = new RepartitionTrimmer(context, this.#admin);
+    ];
+    this.#topics = new TopicWatcher(context, { admin: this.#admin, names, topicIds });
+    this.#started = new StartedPartitions(context, client, consumer);
+    this.#trimmer = new RepartitionTrimmer(context, this.#admin, topicIds);
     this.#transactions = new Transactions(context, {
       producer: this.#producer,
       consumer,
@@ -89,6 +96,7 @@ export class Worker {
       consumer,
       stores: options.state,
       topics: this.#topics,
+      started: this.#started,
       scheduler,
       committer: this.#committer,
       from: options.from ?? "earliest",
@@ -130,6 +138,7 @@ export class Worker {
     await Promise.all([
       this.#consumer.close({ timeoutMs }),
       this.#producer.close({ timeoutMs }),
+      this.#started.close(),
       this.#admin[Symbol.asyncDispose](),
     ]);
     await this.#committer.settled();

@@ -16,7 +16,7 @@ export interface ProcessingOptions {
 export interface StartOptions extends ProcessingOptions {
   /** The directory for this instance's copy of the state. Each instance needs its own. */
   readonly stateDir: string;
-  /** Where to start in a source partition without a committed offset. Default: "earliest". */
+  /** Where to start in a source partition that the app has never read. Default: "earliest". */
   readonly from?: "earliest" | "latest";
   /** The longest time between commits while records keep arriving. Default: 100 ms. */
   readonly commitIntervalMs?: number;

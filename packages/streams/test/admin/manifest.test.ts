@@ -6,10 +6,10 @@ import {
   type StoreManifest,
 } from "../../src/admin/manifest.ts";
 import {
-  type AppMetadata,
   applyEntry,
   decodeEntry,
   encodeEntry,
+  initialMetadata,
   type MetadataEntry,
 } from "../../src/admin/metadata-entries.ts";
 
@@ -74,29 +74,29 @@ describe("compareManifests", () => {
 });
 
 describe("metadata entries", () => {
-  const manifest = { kind: "manifest", revision: 1, manifest: recorded } as const;
+  const topicIds = { [byUser.topic]: "id" };
+  const manifest = { kind: "manifest", revision: 1, manifest: recorded, topicIds } as const;
 
-  test("keep the first secret, the first manifest of each revision and all claims", () => {
-    const start: AppMetadata = {
-      app: "a",
-      secret: "first",
-      claimed: new Set(),
-      revision: 0,
-      manifest: null,
-    };
+  test("keep the first secret, the first manifest of a revision, and all claims and starts", () => {
+    const start = initialMetadata({ app: "a", secret: "first" });
     const entries: MetadataEntry[] = [
       { kind: "header", app: "a", secret: "second" },
       { kind: "claim", topics: [totals.changelogTopic] },
       { kind: "claim", topics: [byUser.topic] },
       manifest,
-      { ...manifest, manifest: { sources: [], stores: [] } },
+      { ...manifest, manifest: { sources: [], stores: [] }, topicIds: { [byUser.topic]: "other" } },
+      { ...manifest, revision: 2, topicIds: {} },
+      { kind: "started", partitions: ["orders-0"] },
+      { kind: "started", partitions: ["orders-1", "orders-0"] },
     ];
     expect(entries.map((entry) => decodeEntry("a", encodeEntry(entry)))).toMatchObject(entries);
     expect(entries.reduce(applyEntry, start)).toEqual({
       ...start,
       claimed: new Set([totals.changelogTopic, byUser.topic]),
-      revision: 1,
+      revision: 2,
       manifest: recorded,
+      topicIds: new Map([[byUser.topic, "id"]]),
+      started: new Set(["orders-0", "orders-1"]),
     });
   });
 

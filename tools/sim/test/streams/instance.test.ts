@@ -1,42 +1,6 @@
-import { json, string } from "@sordini/client";
-import { type App, topology } from "@sordini/streams";
-import { MemoryStoreProvider, planOf, startInstance } from "@sordini/streams/internal";
 import { expect, test } from "vitest";
-import { createSdk } from "../../src/workload/sdk-client.ts";
-import { type GroupFixture, orders, withCluster } from "../sdk-groups/fixture.ts";
-
-const counts = { name: "counts", key: string, value: json<number>() } as const;
-const counter = topology("counter", ({ stream }) => {
-  stream(orders)
-    .keyBy("by-digit", (value) => value.slice(-1))
-    .count("digits")
-    .changes()
-    .to(counts);
-});
-
-async function start({ small: { cluster } }: GroupFixture, instanceId: string) {
-  const process = cluster.newClient();
-  const unused = (): never => expect.unreachable("The topology has no table to query");
-  const access = { partitionCountOf: unused, get: unused, scan: unused };
-  const app = await startInstance(planOf(counter), {
-    client: createSdk(cluster, process),
-    clock: process,
-    timers: process,
-    rng: { uint32: () => 0 },
-    stores: new MemoryStoreProvider(instanceId),
-    standby: true,
-    // The simulated brokers accept very few unwritten bytes from one connection.
-    producer: { batchBytes: 256, bufferBytes: 1_024 },
-    replicationFactor: 3,
-    newSecret: () => "secret",
-    startQueries: async () => ({ address: `${instanceId}:1`, access, close: async () => {} }),
-  });
-  return { app, process };
-}
-
-function runs(app: App<unknown>, count: number): boolean {
-  return app.tasks.filter(({ state }) => state === "running").length === count;
-}
+import { type GroupFixture, withCluster } from "../sdk-groups/fixture.ts";
+import { counts, runs, start } from "./instance-fixture.ts";
 
 /** Checks that the counts of each digit are 1, 2, 3 and so on, up to a tenth of `total`. */
 async function expectExactCounts(f: GroupFixture, total: number): Promise<void> {

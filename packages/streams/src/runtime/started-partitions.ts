@@ -1,0 +1,63 @@
+import type { ClientApi, Consumer, Producer, TopicPartition } from "@sordini/client";
+import { readMetadata, sendEntry } from "../admin/metadata-topic.ts";
+import { oncePerTick } from "../waiting.ts";
+import type { InstanceContext } from "./context.ts";
+import { missingOffsetsError } from "./failures.ts";
+
+/**
+ * Distinguishes a partition that the app has never read from one whose committed offset is gone.
+ * A new task commits its start offsets, then records its partitions in the metadata topic, and only
+ * then reads them. So a recorded partition must have an offset, and any other has had no effect.
+ */
+export class StartedPartitions {
+  readonly #context: InstanceContext;
+  readonly #client: ClientApi;
+  readonly #consumer: Consumer;
+  readonly #producer: Producer;
+  /** The names of the partitions that are known to be recorded. Only a reset removes any. */
+  readonly #started = new Set<string>();
+
+  constructor(context: InstanceContext, client: ClientApi, consumer: Consumer) {
+    this.#context = context;
+    this.#client = client;
+    this.#consumer = consumer;
+    // A repeated entry is harmless, so the producer does not need a producer id.
+    this.#producer = client.producer({ idempotent: false });
+  }
+
+  includes(partitions: readonly TopicPartition[]): boolean {
+    return partitions.every((partition) => this.#started.has(nameOf(partition)));
+  }
+
+  /** Resolves to the partitions without a committed offset. Rejects if one of them had one. */
+  async findNew(partitions: readonly TopicPartition[]): Promise<TopicPartition[]> {
+    if (!this.includes(partitions)) await this.#refresh();
+    // The offsets are read second, because they are written first.
+    const committed = await this.#consumer.committed(partitions);
+    const uncommitted = committed.filter(({ offset }) => offset === null);
+    const lost = uncommitted.map(nameOf).filter((name) => this.#started.has(name));
+    if (lost.length > 0) throw missingOffsetsError(this.#context.app, lost);
+    return uncommitted;
+  }
+
+  /** Records partitions whose offsets have been committed. */
+  async add(partitions: readonly TopicPartition[]): Promise<void> {
+    const names = partitions.map(nameOf);
+    await sendEntry(this.#producer, this.#context.app, { kind: "started", partitions: names });
+    for (const name of names) this.#started.add(name);
+  }
+
+  close(): Promise<void> {
+    return this.#producer.close({ timeoutMs: 0 });
+  }
+
+  readonly #refresh = oncePerTick(async () => {
+    const { app, signal } = this.#context;
+    const metadata = await readMetadata(this.#client, app, signal);
+    for (const name of metadata?.started ?? []) this.#started.add(name);
+  });
+}
+
+function nameOf({ topic, partition }: TopicPartition): string {
+  return `${topic}-${partition}`;
+}

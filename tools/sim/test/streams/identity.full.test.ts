@@ -1,0 +1,166 @@
+// An app's state, offsets and topics belong together. These tests remove or replace one of them.
+
+import type { Timers } from "@sordini/base";
+import { type ClientApi, type DeletedRecords, type ProducerOptions } from "@sordini/client";
+import { resetApp, topology } from "@sordini/streams";
+import { planOf } from "@sordini/streams/internal";
+import { expect, test } from "vitest";
+import { createSdk } from "../../src/workload/sdk-client.ts";
+import { type GroupFixture, orders, withCluster } from "../sdk-groups/fixture.ts";
+import { counts, start } from "./instance-fixture.ts";
+
+type Options = Parameters<typeof start>[2];
+
+const repartition = "counter-by-digit-repartition";
+const copies = { ...orders, name: "copies" } as const;
+
+/** Returns the options of a stateless app that copies `sources`. */
+function copier(...sources: string[]) {
+  const app = topology("copier", ({ stream }) => {
+    for (const name of sources) stream({ ...orders, name }).to(copies);
+  });
+  return { plan: planOf(app) };
+}
+
+/** Runs an instance until it has processed `count` records. */
+async function run(f: GroupFixture, count: number, options?: Options): Promise<void> {
+  const { app } = await start(f, "a", options);
+  await f.until(() => app.counts.processed === count);
+  await app.close();
+}
+
+/** Resolves to the error that stops a new instance, or to undefined if it keeps running. */
+function failureOf(f: GroupFixture, options?: Options): Promise<unknown> {
+  const stopped = start(f, "a", options).then(({ app }) => app.stopped);
+  return Promise.race([stopped.catch((error: unknown) => error), f.process.sleep(3_000)]);
+}
+
+async function countRecords(f: GroupFixture, topic: string): Promise<number> {
+  await f.process.sleep(500);
+  let count = 0;
+  const consumer = f.sdk.consumer({ from: "earliest", stopAtEnd: true });
+  for await (const _ of consumer.subscribe(topic)) count++;
+  return count;
+}
+
+async function recreate(f: GroupFixture, name: string): Promise<void> {
+  const admin = f.sdk.admin();
+  const [described] = await admin.describeConfigs([{ type: "topic", name }]);
+  const own = described?.entries.filter(({ source }) => source === "topic") ?? [];
+  const config = Object.fromEntries(own.map(({ key, value }) => [key, value as string]));
+  await admin.deleteTopics([name]);
+  await admin.createTopics([{ name, partitions: 1, replicationFactor: 3, config }]);
+}
+
+test.each([
+  ["counter-digits-changelog", "MISSING_TOPIC"],
+  [repartition, "MISSING_TOPIC"],
+  [orders.name, "MISSING_OFFSETS"],
+])("an app needs a reset if %s was recreated while it was stopped", (topic, code) =>
+  withCluster(1, async (f) => {
+    await f.create(counts.name);
+    await f.send(10);
+    await run(f, 20);
+    await recreate(f, topic);
+    await f.send(10);
+    expect(await failureOf(f)).toMatchObject({ code, message: expect.stringContaining(topic) });
+    expect(await countRecords(f, counts.name)).toBe(10);
+    await resetApp(f.sdk, "counter");
+    await run(f, topic === orders.name ? 20 : 40);
+  })(),
+);
+
+test.each([
+  { app: "counter", sink: counts.name, stages: 2, options: {} },
+  { app: "copier", sink: copies.name, stages: 1, options: copier(orders.name) },
+])("the $app stops if its offsets are gone, until they are set", ({ app, sink, stages, options }) =>
+  withCluster(1, async (f) => {
+    const admin = f.sdk.admin();
+    await f.create(sink);
+    await f.send(10);
+    await run(f, 10 * stages, options);
+    const topics = (await admin.listGroupOffsets(app)).map(({ topic }) => topic);
+    await admin.deleteGroups([app]);
+    expect(await failureOf(f, options)).toMatchObject({ code: "MISSING_OFFSETS" });
+    await admin.resetGroupOffsets(app, { to: "latest", topics });
+    await f.send(5);
+    await run(f, 5 * stages, options);
+    expect(await countRecords(f, sink)).toBe(15);
+  })(),
+);
+
+test(
+  "a source that a new version adds needs no offsets at first",
+  withCluster(1, async (f) => {
+    await Promise.all([f.create(copies.name), f.create("refunds")]);
+    await f.send(10);
+    await run(f, 10, copier(orders.name));
+    await f.sdk.producer().send("refunds", { value: "r" });
+    const options = copier(orders.name, "refunds");
+    await run(f, 1, options);
+    await f.sdk.admin().deleteGroupOffsets("copier", ["refunds"]);
+    expect(await failureOf(f, options)).toMatchObject({
+      code: "MISSING_OFFSETS",
+      message: expect.stringContaining("refunds-0"),
+    });
+    expect(await countRecords(f, copies.name)).toBe(11);
+  }),
+);
+
+test(
+  "a task writes nothing until its start is recorded, and may crash before that",
+  withCluster(1, async (f) => {
+    await f.create(copies.name);
+    await f.send(10);
+    const client = createSdk(f.small.cluster, f.process);
+    const newProducer = client.producer.bind(client);
+    const crash = async () => {
+      await f.process.sleep(500);
+      throw new Error("crashed");
+    };
+    client.producer = ((options?: ProducerOptions) => {
+      const producer = newProducer(options);
+      const send = producer.send.bind(producer);
+      const isCrash = (record: unknown) => JSON.stringify(record).includes("started");
+      Object.assign(producer, {
+        send: (...call: Parameters<typeof send>) => (isCrash(call[1]) ? crash() : send(...call)),
+      });
+      return producer;
+    }) as ClientApi["producer"];
+    const options = copier(orders.name);
+    expect(await failureOf(f, { ...options, client })).toMatchObject({ message: "crashed" });
+    expect(await countRecords(f, copies.name)).toBe(0);
+    await run(f, 10, options);
+  }),
+);
+
+test(
+  "a trim that is delayed until after a reset leaves the new repartition topic alone",
+  withCluster(1, async (f) => {
+    await f.create(counts.name);
+    await f.send(10);
+    const client = createSdk(f.small.cluster, f.process);
+    const newAdmin = client.admin.bind(client);
+    const delayed: (() => Promise<DeletedRecords[]>)[] = [];
+    client.admin = () => {
+      const admin = newAdmin();
+      const deleteRecords = admin.deleteRecords.bind(admin);
+      admin.deleteRecords = (deletions) =>
+        new Promise(() => delayed.push(() => deleteRecords(deletions)));
+      return admin;
+    };
+    const timers: Timers = {
+      after: (delayMs, callback) => f.process.after(delayMs === 30_000 ? 500 : delayMs, callback),
+      soon: (callback) => f.process.soon(callback),
+    };
+    const { app } = await start(f, "a", { client, timers });
+    await f.until(() => delayed.length === 1);
+    await app.close();
+    await resetApp(f.sdk, "counter");
+    await f.send(10);
+    // The shared client learns the new topic's id, as any client does at its next refresh.
+    await run(f, 40, { client });
+    expect(await delayed[0]?.()).toMatchObject([{ error: { code: "UNKNOWN_TOPIC_ID" } }]);
+    expect(await countRecords(f, repartition)).toBe(20);
+  }),
+);
