@@ -83,7 +83,7 @@ export interface Checkpoint {
 export interface Output {
   readonly sink: SinkNode;
   readonly record: OutputRecord;
-  readonly origin: Origin;
+  readonly origin: OriginId;
 }
 
 export interface DeadLetter {
@@ -106,3 +106,16 @@ export type Origin =
       readonly key: string;
       readonly value: string;
     };
+
+/**
+ * Identifies an origin without its content. An output waits for its commit, and the garbage
+ * collector would have to copy every input record that the waiting outputs refer to.
+ */
+export type OriginId =
+  | { readonly kind: "record"; readonly topic: string; readonly offset: number }
+  | { readonly kind: "entry"; readonly store: string; readonly key: string };
+
+export function originIdOf(origin: Origin): OriginId {
+  if (origin.kind === "entry") return { kind: "entry", store: origin.store, key: origin.key };
+  return { kind: "record", topic: origin.record.topic, offset: origin.record.offset };
+}

@@ -8,7 +8,7 @@ import {
 } from "@sordini/client";
 import type { StoreDefinition } from "../contracts/plan.ts";
 import type { StoreChanges } from "../contracts/store.ts";
-import type { Checkpoint, DeadLetter, Origin } from "../contracts/task.ts";
+import { type Checkpoint, type DeadLetter, type OriginId, originIdOf } from "../contracts/task.ts";
 import { describeError } from "../task/record-failed.ts";
 import type { InstanceContext } from "./context.ts";
 import type { RefusedRecord } from "./failures.ts";
@@ -85,7 +85,7 @@ export class CheckpointWriter {
       // A task has dead letters only if the app has a topic for them.
       const topic = this.#options.deadLetterTopic as Topic;
       const record = deadLetterRecordOf(this.#context.app, letter);
-      yield { topic, record, origin: letter.origin, partition };
+      yield { topic, record, origin: originIdOf(letter.origin), partition };
     }
   }
 
@@ -110,7 +110,7 @@ function* changelogWrites(
 ): Generator<Write> {
   let remaining = changes.size;
   for (const [key, value] of changes) {
-    const origin: Origin = { kind: "entry", store: store.name, key, value: value ?? "" };
+    const origin: OriginId = { kind: "entry", store: store.name, key };
     const onStored = --remaining === 0 ? onLastStored : undefined;
     const record = { key, value, partition };
     yield { topic: store.changelogTopic, record, origin, partition, onStored };

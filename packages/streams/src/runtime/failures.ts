@@ -8,13 +8,13 @@ import {
   TransactionAbortedError,
   type TransactionalProducer,
 } from "@sordini/client";
-import type { Origin } from "../contracts/task.ts";
+import type { OriginId } from "../contracts/task.ts";
 import { RecordFailedError, StreamsError } from "../errors.ts";
 import { isMissingTopic, topicNameOf } from "../topics.ts";
 
 export interface RefusedRecord {
   readonly topic: Topic;
-  readonly origin: Origin;
+  readonly origin: OriginId;
   /** The partition of the task that has written the record. */
   readonly partition: number;
 }
@@ -42,7 +42,7 @@ export function refusedError(cause: unknown, refused: RefusedRecord | null): unk
   const topic = topicNameOf(refused.topic);
   // Records are also discarded when something else has failed, such as the commit of the offsets.
   if (cause.topic !== topic && cause.code !== "INVALID_TIMESTAMP") return cause;
-  const subject = `Cannot write ${describeOrigin(refused.origin)} to topic "${topic}"`;
+  const subject = `Cannot write ${describeOrigin(refused)} to topic "${topic}"`;
   if (isMissingTopic(cause)) {
     const advice = "Create it again or, if it is an internal topic, run `sordini streams reset`.";
     const message = `${subject}, because the topic no longer exists. ${advice}`;
@@ -51,7 +51,7 @@ export function refusedError(cause: unknown, refused: RefusedRecord | null): unk
   const message = `${subject}: ${cause.message}`;
   if (!recordErrors.has(cause.code)) return new SordiniError(cause.code, message, { topic, cause });
   const { origin, partition } = refused;
-  const { topic: source = null, offset = null } = origin.kind === "record" ? origin.record : {};
+  const { topic: source = null, offset = null } = origin.kind === "record" ? origin : {};
   return new RecordFailedError(message, { topic: source, partition, offset, cause });
 }
 
@@ -62,12 +62,11 @@ const recordErrors: ReadonlySet<string> = new Set([
   "INVALID_TIMESTAMP",
 ]);
 
-function describeOrigin(origin: Origin): string {
+function describeOrigin({ origin, partition }: RefusedRecord): string {
   if (origin.kind === "entry") {
     return `the record for entry ${quoted(origin.key)} of store "${origin.store}"`;
   }
-  const { topic, partition, offset } = origin.record;
-  return `the result of offset ${offset} of ${topic}-${partition}`;
+  return `the result of offset ${origin.offset} of ${origin.topic}-${partition}`;
 }
 
 /** Explains an error that has ended the consumer's loop. */

@@ -70,10 +70,9 @@ export class TextCache {
 
   #update(section: Generations, changes: ReadonlyMap<string, string | null>): void {
     if (section.young.size === 0 && section.old.size === 0) return;
-    for (const [key, changed] of changes) {
+    for (const [key, value] of changes) {
       const young = section.young.get(key);
       if (!section.old.delete(key) && young === undefined) continue;
-      const value = changed === null ? null : detached(changed);
       if (young === undefined) this.#add(section, key, value);
       else this.#replace(section, key, { before: young, after: value });
     }

@@ -1,5 +1,6 @@
 import type { Message, Operator, Schedule, ScheduledEntry } from "../contracts/operator.ts";
 import type { PlanNode, SinkNode, SourceNode } from "../contracts/plan.ts";
+import { originIdOf } from "../contracts/task.ts";
 import type { BufferedStore } from "./buffered-store.ts";
 import { CallQueue } from "./call-queue.ts";
 import type { Executor } from "./executor.ts";
@@ -87,7 +88,7 @@ function createSink(sink: SinkNode, executor: Executor): Operator {
   return {
     process(message) {
       const { job } = executor;
-      job.addEffect({ sink, record: sink.write(message), origin: job.origin });
+      job.addEffect({ sink, record: sink.write(message), origin: originIdOf(job.origin) });
     },
   };
 }

@@ -13,8 +13,9 @@ export const noCounts: RecordCounts = {
   nullValue: 0,
 };
 
-/** An estimate of the memory of an output's objects, including the record that it came from. */
-const outputOverheadBytes = 400;
+/** An estimate of the memory of an output's objects, besides its key and value. */
+const outputOverheadBytes = 250;
+const deadLetterOverheadBytes = 400;
 const slotBytes = 8;
 
 /** The outputs, dead letters and counts of the jobs that have finished since a checkpoint. */
@@ -48,7 +49,7 @@ export class Results {
   #addDeadLetter(letter: DeadLetter): void {
     this.#deadLetters.push(letter);
     this.#counts.deadLettered++;
-    this.#sizeBytes += outputOverheadBytes + sizeOfOrigin(letter.origin);
+    this.#sizeBytes += deadLetterOverheadBytes + sizeOfOrigin(letter.origin);
   }
 
   #addOutput(output: Output): void {
