@@ -34,11 +34,16 @@ export interface StoreProvider {
   /** Returns the store partitions that have a copy. */
   list(): Promise<StorePartition[]>;
   /** Opens a copy that is not open yet. A missing or corrupt copy is replaced by an empty one. */
-  open(target: StorePartition): Promise<StoreCopy>;
+  open(target: StorePartition, hints?: OpenHints): Promise<StoreCopy>;
   /** Deletes a copy that is not open, if it exists. */
   delete(target: StorePartition): Promise<void>;
   /** Closes the copies that are still open, and lets another instance use them. */
   close(): Promise<void>;
+}
+
+/** Affects only the speed and the memory of a copy. */
+export interface OpenHints {
+  readonly expectsLongRestore: boolean;
 }
 
 /** An open copy. After an error of the disk, all of its reads and writes fail. */

@@ -9,6 +9,9 @@ import type {
 import type { Changelog } from "./changelogs.ts";
 import { hasAllTombstones } from "./stamps.ts";
 
+/** A restore counts as long if its changelog spans at least this many offsets. */
+const longRestoreOffsets = 50_000;
+
 /**
  * The only writer of one copy. Its methods update `stamp` immediately and queue their disk writes
  * in order, so a task can take the copy over from the changelog reader, or hand it back, without
@@ -55,12 +58,14 @@ export class CopyWriter {
   }
 
   /** Empties the open copy, and sets its offset to the start of `changelog`. */
-  reset({ topicId, startOffset, atMs }: Changelog, layout: string): Promise<void> {
+  reset({ topicId, startOffset, endOffset, atMs }: Changelog, layout: string): Promise<void> {
     this.#replaceStamp({ topicId, layout, nextOffset: startOffset, currentAtMs: atMs });
+    const expectsLongRestore = endOffset - startOffset >= longRestoreOffsets;
     return this.#enqueue(async () => {
-      if (this.copy.stamp === null) return;
+      // A copy that is already empty is opened again only to pass the hint.
+      if (this.copy.stamp === null && !expectsLongRestore) return;
       await this.#deleteCopy();
-      this.#copy = await this.#stores.open(this.#target);
+      this.#copy = await this.#stores.open(this.#target, { expectsLongRestore });
     });
   }
 

@@ -10,7 +10,7 @@ import { randomUUID } from "node:crypto";
 import { chmod, mkdir, readdir, readFile, realpath, rename, rm, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { ClientLogger } from "@sordini/client";
-import type { StoreCopy, StorePartition, StoreProvider } from "../contracts/store.ts";
+import type { OpenHints, StoreCopy, StorePartition, StoreProvider } from "../contracts/store.ts";
 import { type DirectoryLock, lockDirectory } from "./directory-lock.ts";
 import { codeOf, isCorruption, reasonOf, unusableError } from "./failures.ts";
 import { LevelCopy } from "./level-copy.ts";
@@ -25,10 +25,6 @@ export interface StateDirectoryOptions {
 }
 
 const cacheBytesDefault = 64 << 20;
-/**
- * A large memtable saves compaction work. To bound the memory, only the first few stores get one.
- */
-const memtables = { largeBytes: 4 << 20, largeCountMax: 16, smallBytes: 1 << 20 };
 
 /**
  * Creates and locks `<stateDir>/<app>`, which only the current user may access. Rejects with
@@ -91,11 +87,10 @@ class StateDirectory implements StoreProvider {
     });
   }
 
-  open(target: StorePartition): Promise<StoreCopy> {
+  open(target: StorePartition, hints?: OpenHints): Promise<StoreCopy> {
     const path = this.#pathOf(target);
     return this.#run(async () => {
-      const isLarge = this.#copies.size < memtables.largeCountMax;
-      const writeBufferBytes = isLarge ? memtables.largeBytes : memtables.smallBytes;
+      const writeBufferBytes = memtableBytesOf(this.#copies.size, hints);
       const open = () => LevelCopy.open({ path, cache: this.#cache, writeBufferBytes });
       const copy = await open().catch(async (error: unknown) => {
         if (!isCorruption(error)) throw error;
@@ -155,6 +150,15 @@ class StateDirectory implements StoreProvider {
   #pathOf({ store, partition }: StorePartition): string {
     return join(this.#path, encodeName(store), String(partition));
   }
+}
+
+/**
+ * A larger memtable saves compactions, which dominate a long restore, but it makes every insertion
+ * slower. To bound the memory, the size also falls with the number of open stores.
+ */
+function memtableBytesOf(openStoreCount: number, hints: OpenHints | undefined): number {
+  if (hints?.expectsLongRestore && openStoreCount < 8) return 16 << 20;
+  return openStoreCount < 16 ? 4 << 20 : 1 << 20;
 }
 
 /**
