@@ -1,6 +1,6 @@
 import { StreamsError } from "../errors.ts";
 
-/** Thrown when a store opens, but its contents show that LevelDB has lost some of them. */
+/** Thrown when LevelDB reports no error, but has lost or changed some contents of a store. */
 export class CorruptStoreError extends Error {}
 
 /**

@@ -17,6 +17,7 @@ import type {
   StoreEntry,
 } from "../contracts/store.ts";
 import type { StreamsError } from "../errors.ts";
+import { addChecksum, verifyChecksum } from "./checksums.ts";
 import {
   CorruptStoreError,
   corruptError,
@@ -96,7 +97,9 @@ export class LevelCopy implements StoreCopy {
   async scan({ from, to, limit }: KeyRange): Promise<StoreEntry[]> {
     if (this.#failure !== null) throw this.#failure;
     try {
-      return await this.#database.iterator<string, string>({ gte: from, lt: to, limit }).all();
+      const range = { gte: from, lt: to, limit };
+      const entries = await this.#database.iterator<string, string>(range).all();
+      return entries.map(([key, stored]) => [key, verifyChecksum(key, stored)]);
     } catch (error) {
       throw this.#fail(error);
     }
@@ -109,11 +112,11 @@ export class LevelCopy implements StoreCopy {
       const batch = this.#database.batch();
       for (const [key, value] of changes) {
         if (value === null) batch.del(key);
-        else batch.put(key, value);
+        else batch.put(key, addChecksum(key, value));
       }
       if (number === 1) batch.put(markerOf(0), "", binaryKey);
       else batch.del(markerOf(number - 1), binaryKey);
-      batch.put(markerOf(number), JSON.stringify(stamp), binaryKey);
+      batch.put(markerOf(number), addChecksum(`${number}`, JSON.stringify(stamp)), binaryKey);
       await batch.write();
     } catch (error) {
       throw this.#fail(error);
@@ -131,10 +134,13 @@ export class LevelCopy implements StoreCopy {
   #read(key: string): string | undefined {
     if (this.#failure !== null) throw this.#failure;
     try {
-      if (Buffer.byteLength(key) === key.length) return this.#database.getSync(key);
       // classic-level 3.0.0 copies a text key into a reused buffer, and silently truncates the key
       // if a multi-byte character crosses the end of that buffer.
-      return this.#database.getSync(Buffer.from(key), binaryKey);
+      const stored: string | undefined =
+        Buffer.byteLength(key) === key.length
+          ? this.#database.getSync(key)
+          : this.#database.getSync(Buffer.from(key), binaryKey);
+      return stored === undefined ? undefined : verifyChecksum(key, stored);
     } catch (error) {
       throw this.#fail(error);
     }
@@ -180,25 +186,14 @@ async function readLastBatch(database: Database): Promise<LastBatch> {
   if (!first?.[0].equals(markerOf(0)) || last === undefined || extra !== undefined) {
     throw new CorruptStoreError("its numbered batches have a gap, so writes were lost");
   }
-  const [key, text] = last;
-  const stamp = key.length === first[0].length ? parseStamp(text) : null;
-  if (stamp === null) throw new CorruptStoreError("its changelog offset is unreadable");
-  return { number: key.readUIntBE(1, 6), stamp };
+  const [key, stored] = last;
+  if (key.length !== first[0].length) throw new CorruptStoreError("its last marker is unreadable");
+  const number = key.readUIntBE(1, 6);
+  return { number, stamp: JSON.parse(verifyChecksum(`${number}`, stored)) as CopyStamp };
 }
 
 function markerOf(number: number): Buffer {
   const key = Buffer.alloc(7, markerPrefix);
   key.writeUIntBE(number, 1, 6);
   return key;
-}
-
-function parseStamp(text: string): CopyStamp | null {
-  try {
-    const { topicId, layout, nextOffset, currentAtMs } = JSON.parse(text) as CopyStamp;
-    const hasTexts = typeof topicId === "string" && typeof layout === "string";
-    const hasNumbers = Number.isSafeInteger(nextOffset) && Number.isFinite(currentAtMs);
-    return hasTexts && hasNumbers ? { topicId, layout, nextOffset, currentAtMs } : null;
-  } catch {
-    return null;
-  }
 }

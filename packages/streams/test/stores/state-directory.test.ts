@@ -2,7 +2,9 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdir, readdir, readFile, rm, stat, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { Level } from "level";
 import { describe, expect, onTestFinished, test } from "vitest";
+import type { StoreCopy } from "../../src/contracts/store.ts";
 import { unusableError } from "../../src/stores/failures.ts";
 import { openStateDirectory } from "../../src/stores/state-directory.ts";
 import { changes, stampAt, target, temporaryDirectory } from "./support.ts";
@@ -161,5 +163,48 @@ describe("a corrupt store", () => {
     await expect(copy.write(changes({}), stampAt(101))).rejects.toThrow(message);
     await provider.close();
     await expectRebuilt(stateDir, "found while it was last in use");
+  });
+
+  /** Writes one entry to a table file, and flips a bit in the first character of `text` there. */
+  async function flipBitIn(text: string): Promise<string> {
+    const stateDir = await temporaryDirectory();
+    const writing = await open(stateDir);
+    await (await writing.open(target)).write(changes({ total: "1234567" }), stampAt(1_984));
+    await writing.close();
+    const converting = await open(stateDir);
+    await converting.open(target);
+    await converting.close();
+    await edit(join(stateDir, "shop", "counts", "0"), ".ldb", (bytes) => {
+      const position = bytes.indexOf(text);
+      bytes.writeUInt8(bytes.readUInt8(position) ^ 8, position);
+    });
+    return stateDir;
+  }
+
+  const scanAll = (copy: StoreCopy) => copy.scan({ from: "a", to: "~", limit: 9 });
+
+  test.each([
+    ["a value that is read", "1234567", async (copy: StoreCopy) => copy.get("total")],
+    ["a value that is scanned", "1234567", scanAll],
+    ["a key that is scanned", "total", scanAll],
+  ])("is noticed if a bit has flipped in %s", async (_, text, read) => {
+    const stateDir = await flipBitIn(text);
+    const provider = await open(stateDir);
+    await expect(read(await provider.open(target))).rejects.toThrow("does not match its checksum");
+    await provider.close();
+    await expectRebuilt(stateDir, "found while it was last in use");
+  });
+
+  test("is replaced if a bit has flipped in its changelog offset", async () => {
+    await expectRebuilt(await flipBitIn("1984"), "does not match its checksum");
+  });
+
+  test("is replaced if it was written without checksums", async () => {
+    const { stateDir, path } = await createStore();
+    const database = new Level<Buffer>(path, { keyEncoding: "buffer" });
+    const [lastMarker] = await database.keys({ reverse: true, limit: 1 }).all();
+    await database.put(lastMarker as Buffer, JSON.stringify(stampAt(100)));
+    await database.close();
+    await expectRebuilt(stateDir, "does not match its checksum");
   });
 });
