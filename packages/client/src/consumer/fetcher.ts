@@ -169,7 +169,7 @@ export class Fetcher {
       return;
     }
     partition.recovered();
-    this.#options.progress?.onHighWatermark(partition, message.highWatermark);
+    this.#options.progress?.onFetched(partition, message);
     const bytes = message.recordSets[0];
     if (bytes === undefined) return;
     partition.isAtStart = false;

@@ -1,4 +1,5 @@
 import type { Timers } from "@sordini/base";
+import type { ConsumedPartitionMessage } from "@sordini/rpc";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { listOffsets, offsetKinds } from "../cluster/offsets.ts";
 import type { SordiniError } from "../errors.ts";
@@ -23,6 +24,7 @@ export interface ProgressReporterOptions {
 interface PartitionState {
   /** The high watermark, or Infinity while it is unknown. */
   highWatermark: number;
+  lastStableOffset: number;
   reported: PartitionProgress | null;
 }
 
@@ -52,13 +54,12 @@ export class ProgressReporter {
   onDetached(partition: AssignedPartition): void {
     const state = this.#stateOf(partition);
     state.reported = null; // A partition that is resumed at its end is reported again.
-    if (partition.nextOffset >= state.highWatermark) this.onHighWatermark(partition, Infinity);
+    if (partition.nextOffset >= state.highWatermark) this.#setHighWatermark(partition, Infinity);
   }
 
-  onHighWatermark(partition: AssignedPartition, highWatermark: number): void {
-    this.#stateOf(partition).highWatermark = highWatermark;
-    this.#changed.add(partition);
-    this.#options.iteration.wake();
+  onFetched(partition: AssignedPartition, message: ConsumedPartitionMessage): void {
+    this.#stateOf(partition).lastStableOffset = message.lastStableOffset;
+    this.#setHighWatermark(partition, message.highWatermark);
   }
 
   onMoved(partition: AssignedPartition): void {
@@ -75,9 +76,16 @@ export class ProgressReporter {
       const state = this.#stateOf(assigned);
       const isAtEnd = position >= state.highWatermark;
       if (state.reported?.position === position && state.reported.isAtEnd === isAtEnd) continue;
-      state.reported = { topic, partition, position, isAtEnd };
+      const { lastStableOffset } = state;
+      state.reported = { topic, partition, position, isAtEnd, lastStableOffset };
       onProgress(state.reported);
     }
+  }
+
+  #setHighWatermark(partition: AssignedPartition, highWatermark: number): void {
+    this.#stateOf(partition).highWatermark = highWatermark;
+    this.#changed.add(partition);
+    this.#options.iteration.wake();
   }
 
   async #lookUp(): Promise<void> {
@@ -100,7 +108,7 @@ export class ProgressReporter {
         const isKnown = this.#stateOf(assigned).highWatermark !== Infinity;
         if (isKnown || assigned.assignmentId !== assignmentId) continue;
         const end = ends[index];
-        if (end) this.onHighWatermark(assigned, end.offset);
+        if (end) this.#setHighWatermark(assigned, end.offset);
         else this.onAttached(assigned);
       }
     } catch (error) {
@@ -109,7 +117,7 @@ export class ProgressReporter {
   }
 
   #stateOf(partition: AssignedPartition): PartitionState {
-    const state = this.#states.get(partition) ?? { highWatermark: Infinity, reported: null };
+    const state = this.#states.get(partition) ?? { highWatermark: Infinity, lastStableOffset: 0, reported: null };
     this.#states.set(partition, state);
     return state;
   }

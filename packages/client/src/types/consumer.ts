@@ -180,6 +180,8 @@ export interface PartitionProgress extends PartitionPosition {
    * It is also false while a transaction is open, because its records may still be delivered.
    */
   readonly isAtEnd: boolean;
+  /** The last stable offset in the leader's latest fetch response, or 0 before the first one. */
+  readonly lastStableOffset: number;
 }
 
 /** A result of `consumer.lag()`. */

@@ -3,6 +3,7 @@ import {
   type ClientApi,
   type ConsumedBatch,
   type Consumer,
+  type PartitionProgress,
   SordiniError,
   type TopicPartition,
 } from "@sordini/client";
@@ -15,7 +16,7 @@ export interface Follower {
   readonly writer: CopyWriter;
   /** Returns false if the copy must be checked against its changelog before it continues. */
   mayContinue(): boolean;
-  /** Called before each batch, with the changelog's last stable offset when it was fetched. */
+  /** Called before the copy advances, with the last stable offset that the leader has reported. */
   onFetched(lastStableOffset: number): void;
   /** Called after the copy has advanced by `recordCount` records, which may be zero. */
   onAdvanced(recordCount: number): void;
@@ -140,9 +141,10 @@ export class ChangelogReader {
       return { ...changelog, from: writer.stamp?.nextOffset ?? 0 };
     });
     // Markers, aborted records and compacted ranges yield no batch, but they move the position.
-    const onProgress = (progress: TopicPartition & { readonly position: number }): void => {
+    const onProgress = (progress: PartitionProgress): void => {
       const follower = followers.get(nameOf(progress));
       if (follower === undefined || !this.#admit(follower, progress.position)) return;
+      follower.onFetched(progress.lastStableOffset);
       follower.writer.advance(progress.position);
       follower.onAdvanced(0);
     };

@@ -1,5 +1,5 @@
 import type { Clock } from "@sordini/base";
-import { type ClientApi, string, type Transaction } from "@sordini/client";
+import { type ClientApi, type ConsumerOptions, string, type Transaction } from "@sordini/client";
 import {
   type CommittedStore,
   LocalState,
@@ -94,13 +94,13 @@ export class RestoreFixture {
   }
 
   /** Returns a client whose consumers fetch only after `started`, and pause after each batch. */
-  slowClient(started: Promise<void>): ClientApi {
+  slowClient(started: Promise<void>, overrides: ConsumerOptions = {}): ClientApi {
     const { cluster } = this.cluster.small;
     const process = cluster.newClient();
     const client = createSdk(cluster, process);
     const newConsumer = client.consumer.bind(client);
     client.consumer = (options) => {
-      const consumer = newConsumer(options);
+      const consumer = newConsumer({ ...options, ...overrides });
       const batches = consumer.batches.bind(consumer);
       consumer.batches = async function* (sources, iteration) {
         await started;

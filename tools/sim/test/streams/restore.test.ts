@@ -119,28 +119,30 @@ describe("a restore", () => {
   );
 });
 
-test(
-  "a view lacks no key, even if the key is overwritten and compacted while the view opens",
+test.each([
+  { response: "has records", cold: { cold: "1" }, consumer: {} },
+  { response: "has only a marker", cold: {}, consumer: { fetchBytes: 1 } },
+])("a view lacks no key that is compacted while it opens, if a response $response", (each) =>
   withChangelog(
     async (f) => {
-      await f.commit({ cold: "1" });
-      await f.commit({ hot: "old" });
+      await f.commit({ ...each.cold, hot: "old" });
+      await f.sleep(1_000);
       const resource = { type: "cluster", name: "" } as const;
       const backoff = { resource, key: "log.cleaner.backoff.ms", value: "100" };
       await f.cluster.sdk.admin().alterConfigs([backoff]);
       const compacted = Promise.withResolvers<void>();
-      const state = await f.start({ client: f.slowClient(compacted.promise) });
+      const state = await f.start({ client: f.slowClient(compacted.promise, each.consumer) });
       const entries = state.follow(target, never).then(entriesOf);
       await f.sleep(500);
       await f.commit({ other: "1" });
       await f.commit({ hot: "new" });
       while ((await f.values()).includes("old")) await f.sleep(1_000);
       compacted.resolve();
-      expect(await entries).toEqual({ cold: "1", other: "1", hot: "new" });
+      expect(await entries).toEqual({ ...each.cold, other: "1", hot: "new" });
       await state.close();
     },
     { "max.compaction.lag.ms": "500" },
-  ),
+  )(),
 );
 
 describe("a copy is rebuilt", () => {
