@@ -117,7 +117,11 @@ export class ProgressReporter {
   }
 
   #stateOf(partition: AssignedPartition): PartitionState {
-    const state = this.#states.get(partition) ?? { highWatermark: Infinity, lastStableOffset: 0, reported: null };
+    const state = this.#states.get(partition) ?? {
+      highWatermark: Infinity,
+      lastStableOffset: 0,
+      reported: null,
+    };
     this.#states.set(partition, state);
     return state;
   }

@@ -79,7 +79,13 @@ describe.concurrent("a consumer", () => {
     await until(() => latest?.isAtEnd === false);
     consumer.resume(consumer.assignment);
     await until(() => latest?.isAtEnd === true);
-    expect(latest).toEqual({ topic: topic.name, partition: 0, position: 0, isAtEnd: true, lastStableOffset: 0 });
+    expect(latest).toEqual({
+      topic: topic.name,
+      partition: 0,
+      position: 0,
+      isAtEnd: true,
+      lastStableOffset: 0,
+    });
     await consumer.close();
     await next;
   });

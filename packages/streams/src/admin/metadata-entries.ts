@@ -33,6 +33,8 @@ export interface AppMetadata {
   readonly manifest: Manifest | null;
   /** The id that each internal topic of the manifest had when it was created. */
   readonly topicIds: ReadonlyMap<string, string>;
+  /** The partition count of each source in the first manifest that has that source. */
+  readonly initialCounts: ReadonlyMap<string, number>;
   /** The source partitions for which the app has committed an offset. */
   readonly started: ReadonlySet<string>;
 }
@@ -67,6 +69,7 @@ export function initialMetadata({ app, secret }: Pick<AppMetadata, "app" | "secr
     revision: 0,
     manifest: null,
     topicIds: new Map(),
+    initialCounts: new Map(),
     started: new Set(),
   };
 }
@@ -84,6 +87,10 @@ export function applyEntry(metadata: AppMetadata, entry: MetadataEntry): AppMeta
         revision: entry.revision,
         manifest: entry.manifest,
         topicIds: new Map([...metadata.topicIds, ...Object.entries(entry.topicIds)]),
+        initialCounts: new Map([
+          ...entry.manifest.sources.map(({ topic, partitions }) => [topic, partitions] as const),
+          ...metadata.initialCounts,
+        ]),
       };
     case "started":
       return { ...metadata, started: new Set([...metadata.started, ...entry.partitions]) };

@@ -45,6 +45,8 @@ export interface PreparedApp {
   readonly secret: string;
   /** The ids with which the internal topics were created. */
   readonly topicIds: ReadonlyMap<string, string>;
+  /** The partition count that each source had when the app first started with it. */
+  readonly initialCounts: ReadonlyMap<string, number>;
 }
 
 /** An attempt to record the manifest fails if an instance with another topology is first. */
@@ -71,7 +73,8 @@ export async function prepareApp(
     await checkInternalTopics(client, app, internalTopicsOf(recorded));
     if (JSON.stringify(wanted) === JSON.stringify(recorded)) {
       await checkTopicSettings(client, app, internalTopicsOf(recorded));
-      return { partitionCounts, secret: metadata.secret, topicIds: metadata.topicIds };
+      const { secret, topicIds, initialCounts } = metadata;
+      return { partitionCounts, secret, topicIds, initialCounts };
     }
     metadata = await recordManifest(client, { metadata, wanted, additions }, options);
   }
@@ -95,7 +98,7 @@ export async function describeApp(client: ClientApi, plan: Plan): Promise<Prepar
       `App "${app}" has no state, because it has never run or was reset. Start an instance first.`,
     );
   }
-  const { manifest, secret, topicIds } = metadata;
+  const { manifest, secret, topicIds, initialCounts } = metadata;
   const partitionCounts = new Map(
     plan.subtopologies.map((each) => [each, recordedCountOf(each, manifest) ?? 0]),
   );
@@ -104,7 +107,7 @@ export async function describeApp(client: ClientApi, plan: Plan): Promise<Prepar
     ({ name, layout }) =>
       !manifest.stores.some((store) => store.name === name && store.layout === layout),
   );
-  if (differing.length === 0) return { partitionCounts, secret, topicIds };
+  if (differing.length === 0) return { partitionCounts, secret, topicIds, initialCounts };
   const sentences = differing.map(
     ({ name, layout }) => `App "${app}" has no store "${name}" with the layout "${layout}".`,
   );

@@ -14,6 +14,8 @@ import type { TopicWatcher } from "./topic-watcher.ts";
 
 export interface TaskManagerOptions {
   readonly partitionCounts: ReadonlyMap<Subtopology, number>;
+  /** The partition count that each source had when the app first started with it. */
+  readonly initialCounts: ReadonlyMap<string, number>;
   readonly consumer: Consumer;
   readonly stores: TaskStores;
   readonly topics: TopicWatcher;
@@ -209,12 +211,12 @@ export class TaskManager {
     unread: readonly TopicPartition[],
     signal: AbortSignal,
   ): Promise<void> {
-    const { consumer, partitionCounts } = this.#options;
+    const { consumer, initialCounts } = this.#options;
     const { subtopology, partition, offsets } = assignment;
-    // A partition that was added after the instance started has only new records.
-    if (partition >= (partitionCounts.get(subtopology) as number)) return;
     for (const { topicName: topic, isRepartition } of subtopology.sources) {
       if (isRepartition || signal.aborted || !unread.some((each) => each.topic === topic)) continue;
+      // A partition that was added after the app first started has only new records.
+      if (partition >= (initialCounts.get(topic) as number)) continue;
       await consumer.seek({ topic, partition, to: "latest" });
       const position = consumer.position({ topic, partition });
       if (!signal.aborted && position !== undefined) offsets.set(topic, position);

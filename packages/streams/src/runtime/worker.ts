@@ -23,6 +23,7 @@ export interface WorkerOptions extends Pick<StartOptions, Settings> {
   readonly client: ClientApi;
   readonly partitionCounts: ReadonlyMap<Subtopology, number>;
   readonly topicIds: ReadonlyMap<string, string>;
+  readonly initialCounts: ReadonlyMap<string, number>;
   readonly state: TaskStores;
   readonly instanceId: string;
   /** The address at which the instance serves queries. */
@@ -93,6 +94,7 @@ export class Worker {
     this.#scheduler = scheduler;
     this.tasks = new TaskManager(context, {
       partitionCounts,
+      initialCounts: options.initialCounts,
       consumer,
       stores: options.state,
       topics: this.#topics,

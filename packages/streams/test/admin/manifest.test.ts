@@ -96,6 +96,7 @@ describe("metadata entries", () => {
       revision: 2,
       manifest: recorded,
       topicIds: new Map([[byUser.topic, "id"]]),
+      initialCounts: new Map(recorded.sources.map(({ topic, partitions }) => [topic, partitions])),
       started: new Set(["orders-0", "orders-1"]),
     });
   });

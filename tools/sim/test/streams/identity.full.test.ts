@@ -7,7 +7,7 @@ import { planOf } from "@sordini/streams/internal";
 import { expect, test } from "vitest";
 import { createSdk } from "../../src/workload/sdk-client.ts";
 import { type GroupFixture, orders, withCluster } from "../sdk-groups/fixture.ts";
-import { counts, start } from "./instance-fixture.ts";
+import { counts, runs, start } from "./instance-fixture.ts";
 
 type Options = Parameters<typeof start>[2];
 
@@ -104,6 +104,23 @@ test(
       message: expect.stringContaining("refunds-0"),
     });
     expect(await countRecords(f, copies.name)).toBe(11);
+  }),
+);
+
+test(
+  'from: "latest" skips nothing in a partition that was added while the app was stopped',
+  withCluster(1, async (f) => {
+    await f.create(copies.name);
+    await f.send(10);
+    const options = { ...copier(orders.name), from: "latest" } as const;
+    const first = await start(f, "a", options);
+    await f.until(() => runs(first.app, 1));
+    await first.app.close();
+    await f.sdk.admin().createPartitions([{ name: orders.name, count: 2 }]);
+    await f.sdk.producer().send(orders, { value: "new", partition: 1 });
+    const second = await start(f, "a", options);
+    await f.until(() => runs(second.app, 2));
+    expect(await countRecords(f, copies.name)).toBe(1);
   }),
 );
 
