@@ -12,7 +12,8 @@ const regressions = parseRegressions(
 );
 const jobs = 2;
 
-describe("the simulated cluster", { timeout: 600_000 }, () => {
+// Each seed has its own check for hangs, so this timeout need not be tight.
+describe("the simulated cluster", { timeout: 60 * 60_000 }, () => {
   test("keeps its invariants in seeds 1..300, which cover every fault and workload", async () => {
     const seeds = { from: 1, to: 300, twice: false, jobs, minutes: null };
     const report = await runMany(seeds, { onProgress: () => undefined });

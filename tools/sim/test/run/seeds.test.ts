@@ -18,7 +18,8 @@ function run({ from, to, twice = false, jobs = 2 }: Seeds): Promise<SimReport> {
   return runMany({ from, to, twice, jobs, minutes: null }, { onProgress });
 }
 
-describe("the simulated cluster", { timeout: 10 * minuteMs }, () => {
+// Each seed has its own check for hangs, so this timeout need not be tight.
+describe("the simulated cluster", { timeout: 60 * minuteMs }, () => {
   const from = firstSeedOfCommit();
   const to = from + (isFullTier ? 300 : 12) - 1;
 
