@@ -24,11 +24,6 @@ export function notInSync({ cluster, nemesis, exemptions }: RunParts): NotInSync
   const stopping = cluster.nodes().find(({ isStopping }) => isStopping);
   if (stopping !== undefined) return because(`node ${stopping.nodeId} has not stopped yet`);
   const { image, brokerIds, active } = cluster;
-  // The uncommitted entries may fence brokers that the image still shows as live (seed 13266).
-  const core = active?.controller?.raft.core;
-  if (core !== undefined && core.log.last.index > core.commit) {
-    return because(`controller ${active?.nodeId} has uncommitted entries`);
-  }
   const live = new Set(brokerIds.filter((id) => exemptions.isUnfenced(id)));
   const isExempt = (id: NodeId) => exemptions.isLockedOut(id) || nemesis.isRetired(id);
   const fenced = brokerIds.find((id) => !live.has(id) && !isExempt(id));
@@ -44,6 +39,12 @@ export function notInSync({ cluster, nemesis, exemptions }: RunParts): NotInSync
       const waitsForDisk = missing.every((id) => exemptions.waitsForDisk(state, id));
       return { text: `the ISR of ${name} lacks ${missing.join(" ")}`, waitsForDisk };
     }
+  }
+  // The uncommitted entries may fence brokers that the image still shows as live (seed 13266).
+  // This reason comes last, or constant ISR changes would hide an overloaded disk (seed 87000881).
+  const core = active?.controller?.raft.core;
+  if (core !== undefined && core.log.last.index > core.commit) {
+    return because(`controller ${active?.nodeId} has uncommitted entries`);
   }
   return null;
 }
