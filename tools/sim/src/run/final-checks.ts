@@ -64,39 +64,55 @@ export class FinalChecks {
 
   /** Reads every log, so that flipped bits that no client has read are detected and repaired. */
   async #detectCorruption(): Promise<void> {
-    const reading = Promise.all(this.#simulation.cluster.nodes().map(readAllLogs));
-    await this.#simulation.complete(reading, () => "the logs cannot be read");
+    const { cluster } = this.#simulation;
+    const readAll = () => Promise.all(cluster.nodes().map(readAllLogs));
+    const isComplete = await this.#readLogs(readAll, "the logs cannot be read");
     await this.#recovery.awaitInSync();
+    if (!isComplete) await this.#detectCorruption();
   }
 
   /** Checks that all nodes agree on logs, epoch histories and metadata (L2, L3, L8, L9, I20). */
   async #checkConvergence(): Promise<void> {
-    const { world, cluster, exemptions, mayFlipBits } = this.#simulation;
+    const { world, cluster, exemptions } = this.#simulation;
     await world.run(
       world.nowMs + convergenceMsMax,
       () => findDivergence(cluster, exemptions) === null,
     );
     const divergence = findDivergence(cluster, exemptions);
     if (divergence !== null) throw new InvariantViolation(divergence.invariant, divergence.text);
-    let outcome: "equal" | "corrupt" | null = null;
-    const checks = [checkLogsAgree(cluster), checkProducerState(cluster, cluster.shape)];
-    if (cluster.shape.transactionalWriters > 0) checks.push(checkAbortedIndexes(cluster));
-    void Promise.all(checks).then(
-      () => (outcome = "equal"),
-      (error: unknown) => {
-        if (error instanceof LogCorruptError && mayFlipBits) outcome = "corrupt";
-        else world.fail(error);
-      },
-    );
-    await this.#simulation.runUntil(
-      deadlines.operations,
-      () => outcome !== null,
-      () => "the logs cannot be compared",
-    );
-    if (outcome !== "corrupt") return;
-    // A batch that had been cached was read from disk for the first time (seed 14189).
+    const compare = () => {
+      const checks = [checkLogsAgree(cluster), checkProducerState(cluster, cluster.shape)];
+      if (cluster.shape.transactionalWriters > 0) checks.push(checkAbortedIndexes(cluster));
+      return Promise.all(checks);
+    };
+    if (await this.#readLogs(compare, "the logs cannot be compared")) return;
     await this.#recovery.awaitInSync();
     await this.#checkConvergence();
+  }
+
+  /**
+   * Runs `read`, which reads the nodes' logs directly. Returns false if it must be repeated once
+   * the cluster has recovered, for one of two reasons:
+   * - A batch that had been cached was read from disk for the first time, and was corrupt (seed
+   *   14189).
+   * - A node exited, so its reads never finish. The delayed registration of a broker's previous
+   *   process can replace it even after the faults have ended (seed 87001343).
+   */
+  async #readLogs(read: () => Promise<unknown>, failure: string): Promise<boolean> {
+    const { world, cluster, mayFlipBits } = this.#simulation;
+    const running = cluster.nodes().map((node) => ({ node, process: node.process }));
+    const hasNodeExited = () => running.some(({ node, process }) => node.process !== process);
+    let outcome: "complete" | "corrupt" | null = null;
+    void read().then(
+      () => (outcome = "complete"),
+      (error: unknown) => {
+        if (error instanceof LogCorruptError && mayFlipBits) outcome = "corrupt";
+        else if (!hasNodeExited()) world.fail(error);
+      },
+    );
+    const hasEnded = () => outcome !== null || hasNodeExited();
+    await this.#simulation.runUntil(deadlines.operations, hasEnded, () => failure);
+    return outcome === "complete";
   }
 
   /** Waits until no transaction is open (L6), and checks the transactional history. */
