@@ -4,6 +4,12 @@ import { ClusterClient } from "../cluster-client.ts";
 import { LoadLoop } from "../load-loop.ts";
 import type { Ledger } from "./ledger.ts";
 
+/**
+ * The longest timeout that `drawTimeoutMs` returns. Only its timeout ends a transaction that a
+ * Kafka client leaves open when the load stops, so it must be well below the deadline of L6.
+ */
+const drawnTimeoutMsMax: Millis = 20_000;
+
 export interface ServiceOptions {
   readonly cluster: SimCluster;
   readonly ledger: Ledger;
@@ -49,7 +55,8 @@ export abstract class Service extends LoadLoop {
     const { nowMs, shape } = this.cluster;
     const { chance } = this.supervisor;
     if (this.#churnStoppedMs !== null) {
-      return shape.transactionTimeoutMs + Math.floor(nowMs - this.#churnStoppedMs);
+      const grownMs = shape.transactionTimeoutMs + Math.floor(nowMs - this.#churnStoppedMs);
+      return Math.min(grownMs, drawnTimeoutMsMax);
     }
     return chance.isHit(0.3) ? chance.between(5, 150) : shape.transactionTimeoutMs;
   }
