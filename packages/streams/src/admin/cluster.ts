@@ -66,6 +66,20 @@ export async function describeSettings(
   return described.flatMap(({ entries }) => entries);
 }
 
+/** Returns the ids of topics that exist, by name. */
+export async function findTopicIds(
+  client: ClientApi,
+  names: readonly string[],
+): Promise<Map<string, string>> {
+  const describe = () => client.admin().describeTopics(names);
+  let described = await describe().catch(ignoreMissingTopic);
+  if (described === undefined) {
+    await findTopics(client, names);
+    described = await describe();
+  }
+  return new Map(described.map(({ name, topicId }) => [name, topicId]));
+}
+
 /** Creates the topics that do not exist yet. */
 export async function createTopics(
   client: ClientApi,

@@ -84,6 +84,11 @@ export function internalTopicsOf(manifest: Manifest | null): InternalTopic[] {
   return [...changelogs, ...repartitions];
 }
 
+/** Returns the names of the user's topics that the app reads. */
+export function inputsOf({ sources }: Manifest): string[] {
+  return sources.filter(({ role }) => role === "input").map(({ topic }) => topic);
+}
+
 function repartitionsOf({ sources }: Manifest): SourceManifest[] {
   return sources.filter(({ role }) => role === "repartition");
 }

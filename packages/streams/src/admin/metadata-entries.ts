@@ -4,6 +4,7 @@
 
 import { StreamsError } from "../errors.ts";
 import type { Manifest } from "./manifest.ts";
+import type { SourceStart } from "./start-offsets.ts";
 
 export type MetadataEntry =
   /** The first entry. It marks the topic as the app's own. */
@@ -17,6 +18,8 @@ export type MetadataEntry =
       readonly manifest: Manifest;
       /** The ids of the internal topics that this revision adds, by name. */
       readonly topicIds: Readonly<Record<string, string>>;
+      /** The start offsets of the user's topics that no earlier revision has as a source. */
+      readonly sourceStarts: readonly SourceStart[];
     }
   /** Written after the first commit of source partitions, which are named like `orders-0`. */
   | { readonly kind: "started"; readonly partitions: readonly string[] };
@@ -33,8 +36,8 @@ export interface AppMetadata {
   readonly manifest: Manifest | null;
   /** The id that each internal topic of the manifest had when it was created. */
   readonly topicIds: ReadonlyMap<string, string>;
-  /** The partition count of each source in the first manifest that has that source. */
-  readonly initialCounts: ReadonlyMap<string, number>;
+  /** The start offsets of each of the user's topics that has ever been a source. */
+  readonly sourceStarts: readonly SourceStart[];
   /** The source partitions for which the app has committed an offset. */
   readonly started: ReadonlySet<string>;
 }
@@ -69,7 +72,7 @@ export function initialMetadata({ app, secret }: Pick<AppMetadata, "app" | "secr
     revision: 0,
     manifest: null,
     topicIds: new Map(),
-    initialCounts: new Map(),
+    sourceStarts: [],
     started: new Set(),
   };
 }
@@ -87,10 +90,7 @@ export function applyEntry(metadata: AppMetadata, entry: MetadataEntry): AppMeta
         revision: entry.revision,
         manifest: entry.manifest,
         topicIds: new Map([...metadata.topicIds, ...Object.entries(entry.topicIds)]),
-        initialCounts: new Map([
-          ...entry.manifest.sources.map(({ topic, partitions }) => [topic, partitions] as const),
-          ...metadata.initialCounts,
-        ]),
+        sourceStarts: [...metadata.sourceStarts, ...entry.sourceStarts],
       };
     case "started":
       return { ...metadata, started: new Set([...metadata.started, ...entry.partitions]) };
@@ -110,7 +110,8 @@ function isEntry(app: string, entry: Fields): entry is MetadataEntry {
         isCount(entry.revision) &&
         isManifest(app, entry.manifest) &&
         isObject(entry.topicIds) &&
-        Object.values(entry.topicIds).every(isText)
+        Object.values(entry.topicIds).every(isText) &&
+        isListOf(entry.sourceStarts, isSourceStart)
       );
     case "started":
       return isListOf(entry.partitions, isText);
@@ -135,6 +136,15 @@ function isManifest(app: string, manifest: unknown): boolean {
     isListOf(store.sources, isText);
   return (
     isObject(manifest) && isListOf(manifest.sources, isSource) && isListOf(manifest.stores, isStore)
+  );
+}
+
+function isSourceStart(start: unknown): boolean {
+  return (
+    isObject(start) &&
+    isText(start.topic) &&
+    isText(start.topicId) &&
+    isListOf(start.offsets, (offset) => offset === 0 || isCount(offset))
   );
 }
 

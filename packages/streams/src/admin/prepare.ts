@@ -3,7 +3,8 @@
 // 1. Create the metadata topic, and write its header.
 // 2. Claim the internal topics that are new.
 // 3. Create them.
-// 4. Record the manifest and their ids. No instance processes a record before that.
+// 4. Record the manifest, their ids and the start offsets of new sources. No instance processes a
+//    record before that.
 
 import { counted } from "@sordini/base";
 import type { ClientApi, ClientLogger, Topic } from "@sordini/client";
@@ -16,8 +17,14 @@ import {
   checkTopicSettings,
   checkUserTopics,
 } from "./checks.ts";
-import { countMembers, createTopics, findTopics, listTopics } from "./cluster.ts";
-import { type InternalTopic, internalTopicsOf, type Manifest, manifestOf } from "./manifest.ts";
+import { countMembers, createTopics, findTopicIds, findTopics, listTopics } from "./cluster.ts";
+import {
+  inputsOf,
+  type InternalTopic,
+  internalTopicsOf,
+  type Manifest,
+  manifestOf,
+} from "./manifest.ts";
 import type { AppMetadata } from "./metadata-entries.ts";
 import {
   appendEntry,
@@ -27,12 +34,15 @@ import {
   readMetadata,
   rereadMetadata,
 } from "./metadata-topic.ts";
+import { lookUpStarts, type SourceStart, withoutRecreated } from "./start-offsets.ts";
 import { settingsOf } from "./topic-settings.ts";
 
 export interface PrepareOptions {
   /** The replication factor of new internal topics. Default: the brokers' default. */
   readonly replicationFactor?: number | undefined;
   readonly deadLetter?: Topic | undefined;
+  /** Where to start in the sources that are new to the app. Default: "earliest". */
+  readonly from?: "earliest" | "latest" | undefined;
   /** Returns a random secret. It is called only if the app has no secret yet. */
   readonly newSecret: () => string;
   readonly logger?: ClientLogger | undefined;
@@ -45,8 +55,11 @@ export interface PreparedApp {
   readonly secret: string;
   /** The ids with which the internal topics were created. */
   readonly topicIds: ReadonlyMap<string, string>;
-  /** The partition count that each source had when the app first started with it. */
-  readonly initialCounts: ReadonlyMap<string, number>;
+}
+
+export interface StartableApp extends PreparedApp {
+  /** Where the tasks start in the user's topics if they have no committed offset. */
+  readonly sourceStarts: readonly SourceStart[];
 }
 
 /** An attempt to record the manifest fails if an instance with another topology is first. */
@@ -60,7 +73,7 @@ export async function prepareApp(
   client: ClientApi,
   plan: Plan,
   options: PrepareOptions,
-): Promise<PreparedApp> {
+): Promise<StartableApp> {
   const app = plan.name;
   const userTopics = await checkUserTopics(client, plan, options.deadLetter);
   const resolved = resolvePartitionCounts(plan, (topic) => userTopics.get(topic) as number);
@@ -73,8 +86,11 @@ export async function prepareApp(
     await checkInternalTopics(client, app, internalTopicsOf(recorded));
     if (JSON.stringify(wanted) === JSON.stringify(recorded)) {
       await checkTopicSettings(client, app, internalTopicsOf(recorded));
-      const { secret, topicIds, initialCounts } = metadata;
-      return { partitionCounts, secret, topicIds, initialCounts };
+      const { secret, topicIds } = metadata;
+      const inputs = inputsOf(wanted);
+      const starts = metadata.sourceStarts.filter(({ topic }) => inputs.includes(topic));
+      const sourceStarts = await withoutRecreated(client, starts);
+      return { partitionCounts, secret, topicIds, sourceStarts };
     }
     metadata = await recordManifest(client, { metadata, wanted, additions }, options);
   }
@@ -98,7 +114,7 @@ export async function describeApp(client: ClientApi, plan: Plan): Promise<Prepar
       `App "${app}" has no state, because it has never run or was reset. Start an instance first.`,
     );
   }
-  const { manifest, secret, topicIds, initialCounts } = metadata;
+  const { manifest, secret, topicIds } = metadata;
   const partitionCounts = new Map(
     plan.subtopologies.map((each) => [each, recordedCountOf(each, manifest) ?? 0]),
   );
@@ -107,7 +123,7 @@ export async function describeApp(client: ClientApi, plan: Plan): Promise<Prepar
     ({ name, layout }) =>
       !manifest.stores.some((store) => store.name === name && store.layout === layout),
   );
-  if (differing.length === 0) return { partitionCounts, secret, topicIds, initialCounts };
+  if (differing.length === 0) return { partitionCounts, secret, topicIds };
   const sentences = differing.map(
     ({ name, layout }) => `App "${app}" has no store "${name}" with the layout "${layout}".`,
   );
@@ -154,7 +170,7 @@ interface ManifestUpdate {
 async function recordManifest(
   client: ClientApi,
   { metadata, wanted, additions }: ManifestUpdate,
-  { replicationFactor, logger }: PrepareOptions,
+  { replicationFactor, from = "earliest", logger }: PrepareOptions,
 ): Promise<AppMetadata> {
   const { app, revision } = metadata;
   const memberCount = additions.length > 0 ? await countMembers(client, app) : 0;
@@ -175,10 +191,17 @@ async function recordManifest(
   await createTopics(client, absent, replicationFactor);
   await checkInternalTopics(client, app, topics);
 
-  const described = await client.admin().describeTopics(topics.map(({ name }) => name));
-  const topicIds = Object.fromEntries(described.map(({ name, topicId }) => [name, topicId]));
-  const entry = { kind: "manifest", revision: revision + 1, manifest: wanted, topicIds } as const;
-  const updated = await appendEntry(client, app, entry);
+  const names = topics.map(({ name }) => name);
+  const topicIds = Object.fromEntries(await findTopicIds(client, names));
+  const known = new Set(current.sourceStarts.map(({ topic }) => topic));
+  const newSources = inputsOf(wanted).filter((topic) => !known.has(topic));
+  const updated = await appendEntry(client, app, {
+    kind: "manifest",
+    revision: revision + 1,
+    manifest: wanted,
+    topicIds,
+    sourceStarts: await lookUpStarts(client, newSources, from),
+  });
   if (additions.length > 0 && JSON.stringify(updated.manifest) === JSON.stringify(wanted)) {
     logger?.warn(
       { app, additions },

@@ -104,7 +104,7 @@ class Instance implements App<unknown> {
     const plan = this.#plan;
     const { logger, signal, fail } = this.#context;
     const prepared = await prepareApp(options.client, plan, { ...options, logger });
-    const { partitionCounts, topicIds, initialCounts } = prepared;
+    const { partitionCounts, topicIds, sourceStarts } = prepared;
     const state = new LocalState({ ...options, logger, partitionCounts, onError: fail });
     this.#state = state;
     await state.start();
@@ -114,7 +114,7 @@ class Instance implements App<unknown> {
     this.tables = Object.fromEntries(readers);
     if (signal.aborted) return;
     const { instanceId } = options.stores;
-    const parts = { partitionCounts, topicIds, initialCounts, state, address, instanceId };
+    const parts = { partitionCounts, topicIds, sourceStarts, state, address, instanceId };
     this.#worker = new Worker(this.#context, { ...options, ...parts });
     await this.#worker.start();
   }

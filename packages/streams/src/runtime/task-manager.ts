@@ -14,15 +14,14 @@ import type { TopicWatcher } from "./topic-watcher.ts";
 
 export interface TaskManagerOptions {
   readonly partitionCounts: ReadonlyMap<Subtopology, number>;
-  /** The partition count that each source had when the app first started with it. */
-  readonly initialCounts: ReadonlyMap<string, number>;
+  /** The recorded start offsets, by topic and partition. Other partitions are read in full. */
+  readonly startOffsets: ReadonlyMap<string, readonly number[]>;
   readonly consumer: Consumer;
   readonly stores: TaskStores;
   readonly topics: TopicWatcher;
   readonly started: StartedPartitions;
   readonly scheduler: Scheduler;
   readonly committer: Committer;
-  readonly from: "earliest" | "latest";
   readonly hasDeadLetterTopic: boolean;
 }
 
@@ -194,32 +193,13 @@ export class TaskManager {
     }
   }
 
-  /** Checks that no topic was recreated and no offset was lost, and applies `from`. */
+  /** Checks that no topic was recreated and no offset was lost, and applies the start offsets. */
   async #checkSources(assignment: Assignment, signal: AbortSignal): Promise<void> {
-    const { topics, started, from } = this.#options;
+    const { topics, started, startOffsets } = this.#options;
     await topics.check();
-    const unread = await started.findNew(partitionsOf(assignment));
-    if (from === "latest") await this.#skipToLatest(assignment, unread, signal);
-  }
-
-  /**
-   * Implements `from: "latest"` for the user's topics. The consumer's own option stays "earliest",
-   * because the records of a repartition topic must never be skipped.
-   */
-  async #skipToLatest(
-    assignment: Assignment,
-    unread: readonly TopicPartition[],
-    signal: AbortSignal,
-  ): Promise<void> {
-    const { consumer, initialCounts } = this.#options;
-    const { subtopology, partition, offsets } = assignment;
-    for (const { topicName: topic, isRepartition } of subtopology.sources) {
-      if (isRepartition || signal.aborted || !unread.some((each) => each.topic === topic)) continue;
-      // A partition that was added after the app first started has only new records.
-      if (partition >= (initialCounts.get(topic) as number)) continue;
-      await consumer.seek({ topic, partition, to: "latest" });
-      const position = consumer.position({ topic, partition });
-      if (!signal.aborted && position !== undefined) offsets.set(topic, position);
+    for (const { topic, partition } of await started.findNew(partitionsOf(assignment))) {
+      const offset = startOffsets.get(topic)?.[partition];
+      if (offset !== undefined && !signal.aborted) assignment.offsets.set(topic, offset);
     }
   }
 

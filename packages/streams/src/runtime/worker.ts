@@ -1,5 +1,6 @@
 import type { Admin, ClientApi, Consumer, TransactionalProducer } from "@sordini/client";
 import { metadataTopicOf } from "../admin/metadata-topic.ts";
+import type { SourceStart } from "../admin/start-offsets.ts";
 import type { TaskStores } from "../contracts/local-state.ts";
 import type { Subtopology } from "../contracts/plan.ts";
 import { topicNameOf } from "../topics.ts";
@@ -17,13 +18,13 @@ import { TaskManager } from "./task-manager.ts";
 import { TopicWatcher } from "./topic-watcher.ts";
 import { Transactions } from "./transactions.ts";
 
-type Settings = "deadLetter" | "idleMs" | "from" | "commitIntervalMs" | "producer";
+type Settings = "deadLetter" | "idleMs" | "commitIntervalMs" | "producer";
 
 export interface WorkerOptions extends Pick<StartOptions, Settings> {
   readonly client: ClientApi;
   readonly partitionCounts: ReadonlyMap<Subtopology, number>;
   readonly topicIds: ReadonlyMap<string, string>;
-  readonly initialCounts: ReadonlyMap<string, number>;
+  readonly sourceStarts: readonly SourceStart[];
   readonly state: TaskStores;
   readonly instanceId: string;
   /** The address at which the instance serves queries. */
@@ -54,7 +55,7 @@ export class Worker {
   readonly #input: InputLoop;
 
   constructor(context: InstanceContext, options: WorkerOptions) {
-    const { client, partitionCounts, topicIds, deadLetter } = options;
+    const { client, partitionCounts, topicIds, sourceStarts, deadLetter } = options;
     const subtopologies = [...partitionCounts.keys()];
     const sources = subtopologies.flatMap((each) => each.sources);
     const stores = subtopologies.flatMap((each) => each.stores);
@@ -70,7 +71,9 @@ export class Worker {
       ...sources.map(({ topicName }) => topicName),
       ...stores.map(({ changelogTopic }) => changelogTopic),
     ];
-    this.#topics = new TopicWatcher(context, { admin: this.#admin, names, topicIds });
+    const sourceIds = sourceStarts.map(({ topic, topicId }) => [topic, topicId] as const);
+    const knownIds = new Map([...topicIds, ...sourceIds]);
+    this.#topics = new TopicWatcher(context, { admin: this.#admin, names, topicIds: knownIds });
     this.#started = new StartedPartitions(context, client, consumer);
     this.#trimmer = new RepartitionTrimmer(context, this.#admin, topicIds);
     this.#transactions = new Transactions(context, {
@@ -94,14 +97,13 @@ export class Worker {
     this.#scheduler = scheduler;
     this.tasks = new TaskManager(context, {
       partitionCounts,
-      initialCounts: options.initialCounts,
+      startOffsets: new Map(sourceStarts.map(({ topic, offsets }) => [topic, offsets])),
       consumer,
       stores: options.state,
       topics: this.#topics,
       started: this.#started,
       scheduler,
       committer: this.#committer,
-      from: options.from ?? "earliest",
       hasDeadLetterTopic: deadLetter !== undefined,
     });
     this.#input = new InputLoop(context, { sources, consumer, tasks: this.tasks, scheduler });

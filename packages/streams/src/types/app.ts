@@ -16,7 +16,10 @@ export interface ProcessingOptions {
 export interface StartOptions extends ProcessingOptions {
   /** The directory for this instance's copy of the state. Each instance needs its own. */
   readonly stateDir: string;
-  /** Where to start in a source partition that the app has never read. Default: "earliest". */
+  /**
+   * Where to start in a source topic that is new to the app. "latest" skips only records that were
+   * written before the first `start` with that topic resolved. Default: "earliest".
+   */
   readonly from?: "earliest" | "latest";
   /** The longest time between commits while records keep arriving. Default: 100 ms. */
   readonly commitIntervalMs?: number;

@@ -75,7 +75,14 @@ describe("compareManifests", () => {
 
 describe("metadata entries", () => {
   const topicIds = { [byUser.topic]: "id" };
-  const manifest = { kind: "manifest", revision: 1, manifest: recorded, topicIds } as const;
+  const sourceStarts = [{ topic: "orders", topicId: "source", offsets: [0, 7] }];
+  const manifest = {
+    kind: "manifest",
+    revision: 1,
+    manifest: recorded,
+    topicIds,
+    sourceStarts,
+  } as const;
 
   test("keep the first secret, the first manifest of a revision, and all claims and starts", () => {
     const start = initialMetadata({ app: "a", secret: "first" });
@@ -85,7 +92,7 @@ describe("metadata entries", () => {
       { kind: "claim", topics: [byUser.topic] },
       manifest,
       { ...manifest, manifest: { sources: [], stores: [] }, topicIds: { [byUser.topic]: "other" } },
-      { ...manifest, revision: 2, topicIds: {} },
+      { ...manifest, revision: 2, topicIds: {}, sourceStarts: [] },
       { kind: "started", partitions: ["orders-0"] },
       { kind: "started", partitions: ["orders-1", "orders-0"] },
     ];
@@ -96,7 +103,7 @@ describe("metadata entries", () => {
       revision: 2,
       manifest: recorded,
       topicIds: new Map([[byUser.topic, "id"]]),
-      initialCounts: new Map(recorded.sources.map(({ topic, partitions }) => [topic, partitions])),
+      sourceStarts,
       started: new Set(["orders-0", "orders-1"]),
     });
   });
@@ -110,6 +117,7 @@ describe("metadata entries", () => {
     encodeEntry({ kind: "claim", topics: ["orders"] }),
     encodeEntry({ kind: "claim", topics: ["b-totals-changelog"] }),
     encodeEntry({ ...manifest, revision: 0.5 }),
+    encodeEntry(manifest).replace("[0,7]", "[0,-7]"),
     encodeEntry(manifest).replace(totals.changelogTopic, "a-orders"),
     encodeEntry(manifest).replace('"input"', '"repartition"'),
   ])("are rejected if invalid: %s", (text) => {

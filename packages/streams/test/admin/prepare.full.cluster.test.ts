@@ -84,7 +84,9 @@ describe.concurrent("prepareApp", () => {
     const results = await Promise.all([1, 2, 3, 4].map(() => prepare(plan)));
     expect(new Set(results.map(({ secret }) => secret)).size).toBe(1);
     expect([...(results[0]?.partitionCounts.values() ?? [])]).toEqual([2, 2]);
-    expect(await describeApp(client, plan)).toEqual(results[0]);
+    const described = await describeApp(client, plan);
+    const sourceStarts = [{ topic: "lines", topicId: expect.any(String), offsets: [] }];
+    for (const result of results) expect(result).toEqual({ ...described, sourceStarts });
     const names = await topicsOf("race");
     expect(names).toEqual(["race-by-line-repartition", "race-counts-changelog", "race-metadata"]);
     const configs = await admin.describeConfigs(names.map((name) => ({ type: "topic", name })));
