@@ -19,7 +19,7 @@ export class ConnectionLimiter {
     server.on("secureConnection", (socket) => this.#unauthenticated.delete(addressesOf(socket)));
   }
 
-  /** Unlike `closeAllConnections` of an HTTP server, this includes unfinished handshakes. */
+  /** Closes every connection, including those still in their TLS handshake. */
   closeAll(): void {
     for (const socket of this.#sockets) socket.destroy();
   }

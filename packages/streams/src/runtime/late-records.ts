@@ -25,7 +25,9 @@ export class LateRecordReporter {
     if (this.#reportedCount === 0) this.#onFirst?.();
     this.#reportedCount = total;
     this.#quietUntilMs = clock.monotonicMs() + lateWarningIntervalMs;
-    const advice = lateRecordsAdvice;
-    logger?.warn({ app, count, total, advice }, "A streams app has dropped late records");
+    logger?.warn(
+      { app, count, total, advice: lateRecordsAdvice },
+      "A streams app has dropped late records",
+    );
   }
 }

@@ -29,7 +29,10 @@ export class StartedPartitions {
     return partitions.every((partition) => this.#started.has(nameOf(partition)));
   }
 
-  /** Resolves to the partitions without a committed offset. Rejects if one of them had one. */
+  /**
+   * Resolves to the partitions that have never had a committed offset. Rejects with MISSING_OFFSETS
+   * if a partition has lost its committed offset.
+   */
   async findNew(partitions: readonly TopicPartition[]): Promise<TopicPartition[]> {
     if (!this.includes(partitions)) await this.#refresh();
     // The offsets are read second, because they are written first.
