@@ -68,6 +68,14 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
       "controller without data starts a new cluster only if this list contains no other node.",
   },
   {
+    key: "controller.quorum.auto.join.enable",
+    type: boolean(),
+    defaultValue: "false",
+    doc:
+      "Whether the active controller makes a voter of every running controller, including one " +
+      "that has returned with an empty disk. Set it on all controllers.",
+  },
+  {
     key: "listeners",
     type: anyText("list"),
     defaultValue: null,

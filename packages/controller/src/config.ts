@@ -16,6 +16,8 @@ export interface ControllerConfig {
    * here and is skipped if the metadata has not changed.
    */
   readonly rebalanceIntervalMs: Millis;
+  /** `controller.quorum.auto.join.enable`: the leader makes a voter of every observer. */
+  readonly autoJoin: boolean;
   readonly snapshotIntervalEntries: number;
   readonly snapshotIntervalBytes: number;
 }
@@ -26,6 +28,7 @@ export const defaultControllerConfig: ControllerConfig = {
   disconnectGraceMs: 100,
   rebalanceLeaders: true,
   rebalanceIntervalMs: 5_000,
+  autoJoin: false,
   snapshotIntervalEntries: 10_000,
   snapshotIntervalBytes: 4 * 1024 * 1024,
 };

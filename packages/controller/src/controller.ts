@@ -39,6 +39,7 @@ import {
   currentVoters,
   type Entry,
   isChanging,
+  isMember,
   isSame,
   type Peer,
   type RaftOptions,
@@ -49,6 +50,7 @@ import { ActiveController } from "./active-controller.ts";
 import type { ControllerConfig } from "./config.ts";
 import { MetadataState } from "./metadata-state.ts";
 import { AddressBook } from "./quorum/address-book.ts";
+import { AutoJoin } from "./quorum/auto-join.ts";
 import { PeerLevels } from "./quorum/peer-levels.ts";
 import { redirectTo } from "./plan/replies.ts";
 import { describeQuorum } from "./quorum/quorum.ts";
@@ -101,6 +103,7 @@ export class Controller {
   readonly #options: ControllerOptions;
   readonly #node: RaftNode;
   readonly #monitor: QuorumMonitor;
+  readonly #autoJoin: AutoJoin;
   readonly #addresses: AddressBook;
   readonly #waiting = new WaitingSessions();
   readonly #peerLevels = new PeerLevels();
@@ -144,6 +147,8 @@ export class Controller {
         voters: voters(),
       }),
     });
+    const changeVoters = (change: QuorumChange) => this.changeVoters(change);
+    this.#autoJoin = new AutoJoin({ ...options, node: this.#node, changeVoters });
   }
 
   start(): void {
@@ -167,6 +172,13 @@ export class Controller {
   /** False until this node has applied what was committed when it first reached the quorum. */
   get isCaughtUp(): boolean {
     return this.#node.isCaughtUp;
+  }
+
+  /** True if this node is expected to become a voter automatically, and is not one yet. */
+  get isAwaitingVote(): boolean {
+    if (!this.#options.config.autoJoin) return false;
+    const { log, commit } = this.#node.core;
+    return !this.isCaughtUp || !isMember(log.voters.at(commit), this.self);
   }
 
   /** The event log of this node. */
@@ -302,8 +314,9 @@ export class Controller {
     timeoutMs: Millis = Number.POSITIVE_INFINITY,
   ): Promise<QuorumVoters | Redirect> {
     if (this.#active === null) return this.#notActive();
-    const { nodeId, clock, timers } = this.#options;
-    const quorum = { nodeId, node: this.#node, addresses: this.#addresses };
+    const { nodeId, clock, timers, config } = this.#options;
+    const { autoJoin } = config;
+    const quorum = { nodeId, node: this.#node, addresses: this.#addresses, autoJoin };
     const canRecordEndpoints = metadataVersionOf(this.image) >= voterEndpointsLevel;
     return changeVoters({ ...quorum, canRecordEndpoints, clock, timers, timeoutMs }, change);
   }
@@ -396,6 +409,7 @@ export class Controller {
     this.#waiting.releaseAll((registration, sink) => active.sessions.open(registration, sink));
     active.scheduleRebalance();
     active.updateBalancer();
+    if (this.#options.config.autoJoin) this.#autoJoin.start();
   }
 
   #recordEvent(event: ClusterEvent): void {
@@ -408,6 +422,7 @@ export class Controller {
     const active = this.#active;
     if (active === null) return;
     this.#active = null;
+    this.#autoJoin.stop();
     active.stop(leader?.nodeId ?? null);
   }
 

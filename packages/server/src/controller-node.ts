@@ -263,6 +263,7 @@ function createController(
       disconnectGraceMs: config.number("sordini.broker.disconnect.grace.ms"),
       rebalanceLeaders: config.boolean("auto.leader.rebalance.enable"),
       rebalanceIntervalMs: config.number("leader.imbalance.check.interval.seconds") * 1000,
+      autoJoin: config.boolean("controller.quorum.auto.join.enable"),
     },
     planDefaults: { staticConfigs: config.settings },
     initialUsers,

@@ -151,6 +151,7 @@ async function startRoles(
     served: {
       nodeId: config.nodeId,
       metadata,
+      controller: controller?.controller ?? null,
       broker: broker?.broker ?? null,
       metrics,
       audit: listenerContext.logins,

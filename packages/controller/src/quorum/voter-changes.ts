@@ -26,6 +26,7 @@ import {
   votersMax,
 } from "@sordini/raft";
 import type { AddressBook } from "./address-book.ts";
+import { wouldRejoin } from "./auto-join.ts";
 import { resolvePeer } from "./directories.ts";
 import { callerWaitShare, newVoterWaitMs, voterChangeWaitMs } from "../limits.ts";
 import { inDoubt, notLeading, throttled } from "../plan/replies.ts";
@@ -42,11 +43,18 @@ export interface VoterChangeOptions {
   readonly addresses: AddressBook;
   /** False until the cluster's metadata.version allows endpoints in the log. */
   readonly canRecordEndpoints: boolean;
+  /** `controller.quorum.auto.join.enable`. */
+  readonly autoJoin: boolean;
   readonly clock: Clock;
   readonly timers: Timers;
   /** How long the caller waits for the response. */
   readonly timeoutMs: Millis;
 }
+
+/** The reason why a change was not attempted, or was refused by the Raft core. */
+type Refusal = ChangeRefusal | typeof rejoinRefusal;
+
+const rejoinRefusal = { reason: "wouldRejoin", leader: null } as const;
 
 /**
  * Adds or removes one voter and resolves once the change is committed (I10). Temporary obstacles,
@@ -56,8 +64,8 @@ export interface VoterChangeOptions {
  * - DUPLICATE_VOTER, VOTER_NOT_FOUND and NOT_CONTROLLER.
  * - REQUEST_TIMED_OUT if the retries ran out or leadership was lost. The message says whether the
  *   change may have taken effect.
- * - INVALID_REQUEST for an unexpected endpoint, or for a voter set that could not commit its own
- *   entry. Kafka does not check the latter.
+ * - INVALID_REQUEST for an unexpected endpoint, for a voter set that could not commit its own
+ *   entry, or for removing a voter that would rejoin automatically. Kafka checks only the first.
  * - UNSUPPORTED_VERSION if the new voter's endpoint cannot be recorded yet.
  */
 export async function changeVoters(
@@ -121,13 +129,14 @@ function matches(expected: Endpoint, advertised: Endpoint): boolean {
 }
 
 /** Returns how long to keep retrying after this refusal. */
-function retryLimitMsOf({ reason }: ChangeRefusal, { timeoutMs }: VoterChangeOptions): Millis {
+function retryLimitMsOf({ reason }: Refusal, { timeoutMs }: VoterChangeOptions): Millis {
   const longest = timeoutMs * callerWaitShare;
   switch (reason) {
     case "busy":
     case "notReady":
     case "changing":
     case "losesQuorum":
+    case "wouldRejoin":
       return Math.min(voterChangeWaitMs, longest);
     case "notObserving":
     case "lagging":
@@ -138,7 +147,13 @@ function retryLimitMsOf({ reason }: ChangeRefusal, { timeoutMs }: VoterChangeOpt
   }
 }
 
-function attempt({ node }: VoterChangeOptions, change: VoterChange): Promise<ChangeResult> {
+function attempt(
+  { node, autoJoin }: VoterChangeOptions,
+  change: VoterChange,
+): Promise<ChangeResult | { readonly outcome: "refused"; readonly refusal: Refusal }> {
+  if (autoJoin && wouldRejoin(node, change)) {
+    return Promise.resolve({ outcome: "refused", refusal: rejoinRefusal });
+  }
   return new Promise((resolve) => node.changeVoters(change, resolve));
 }
 
@@ -149,7 +164,7 @@ function pause(timers: Timers, millis: Millis): Promise<void> {
 }
 
 function explain(
-  { reason, leader }: ChangeRefusal,
+  { reason, leader }: Refusal,
   options: VoterChangeOptions,
   { peer, waitedMs }: VoterChange & { readonly waitedMs: Millis },
 ): Redirect {
@@ -181,6 +196,12 @@ function explain(
       return fail("VOTER_NOT_FOUND", `${name(peer)} is not one of the voters: ${list(voters)}`);
     case "losesQuorum":
       return fail("INVALID_REQUEST", losesQuorum(voters));
+    case "wouldRejoin":
+      return fail(
+        "INVALID_REQUEST",
+        `${name(peer)} is running, so controller.quorum.auto.join.enable would add it again. ` +
+          "Stop it first",
+      );
     case "lastVoter":
       return fail("INVALID_REQUEST", `${name(peer)} is the only voter: add another one first`);
     case "tooMany":

@@ -63,9 +63,10 @@ export class Readiness {
     return null;
   }
 
-  #checkCaughtUp({ nodeId, metadata }: ServedNode): string | null {
+  #checkCaughtUp({ nodeId, metadata, controller }: ServedNode): string | null {
     const { image, isCaughtUp } = metadata;
     if (!isCaughtUp) return "The node has not caught up with the controller quorum";
+    if (controller?.isAwaitingVote === true) return "The controller is not a voter yet";
     const count = this.#laggingCounts.get(image) ?? countLaggingReplicas(image, nodeId);
     this.#laggingCounts.set(image, count);
     if (count === 0) return null;

@@ -23,6 +23,8 @@ export interface ServedNode {
   readonly nodeId: NodeId;
   /** The broker's copy, or the controller's on a node without a broker. */
   readonly metadata: NodeMetadata;
+  /** Null on a broker-only node. */
+  readonly controller: { readonly isAwaitingVote: boolean } | null;
   /** Null on a controller-only node. */
   readonly broker: {
     readonly isFenced: boolean;

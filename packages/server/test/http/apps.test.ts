@@ -70,6 +70,7 @@ async function serve(settings: Settings = {}, host = "127.0.0.1") {
     broker: { isFenced: false, offlineDirectories: [] },
     metrics: null,
     audit: { record: () => undefined },
+    controller: null,
     clientFor: (caller) => {
       callers.push(caller);
       return Promise.resolve(client as unknown as ClientApi);

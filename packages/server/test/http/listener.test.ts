@@ -71,6 +71,7 @@ async function serve(settings: Settings = {}, slices: () => Iterable<string> = (
     nodeId: 1,
     metadata,
     broker: null,
+    controller: null,
     clientFor: null,
     metrics: {
       node: () => ReadableStream.from(slices()),

@@ -16,7 +16,16 @@ function imageWith(...states: Partial<PartitionState>[]): Image {
 function startNode(image: Image) {
   const broker = { isFenced: false, offlineDirectories: [] as string[] };
   const metadata = { image, isCaughtUp: true };
-  return { nodeId: 1, metadata, broker, metrics: null, clientFor: null, audit: disabledAudit };
+  const controller = { isAwaitingVote: false };
+  return {
+    nodeId: 1,
+    metadata,
+    controller,
+    broker,
+    metrics: null,
+    clientFor: null,
+    audit: disabledAudit,
+  };
 }
 
 function setUp(image: Image) {
@@ -34,6 +43,14 @@ test("O17: a broker is ready once its replicas are in sync, and then stays ready
   expect(check()).toBeNull();
   node.metadata.image = imageWith(behind);
   node.broker.isFenced = true;
+  expect(check()).toBeNull();
+});
+
+test("a controller that joins the quorum automatically is ready once it votes", () => {
+  const { node, check } = setUp(imageWith(inSync));
+  node.controller.isAwaitingVote = true;
+  expect(check()).toBe("The controller is not a voter yet");
+  node.controller.isAwaitingVote = false;
   expect(check()).toBeNull();
 });
 

@@ -142,11 +142,13 @@ export type ShapeOverrides = Partial<Omit<Shape, NestedKey>> & {
 /** Draws a shape, applies the overrides, and adjusts the values that depend on each other. */
 export function drawShape(chance: Chance, overrides: ShapeOverrides = {}): Shape {
   const random = drawValues(chance);
+  // This is drawn last, so that it did not change the other values of the remembered seeds.
+  const autoJoin = chance.isHit(0.125);
   const drawn = {
     ...random,
     ...overrides,
     raft: { ...random.raft, ...overrides.raft },
-    controller: { ...random.controller, ...overrides.controller },
+    controller: { ...random.controller, autoJoin, ...overrides.controller },
     storage: { ...random.storage, ...overrides.storage },
     network: { ...random.network, ...overrides.network },
   };

@@ -154,7 +154,8 @@ export class SimCluster implements ClusterView, Listeners {
   /**
    * The newest voter set that a running controller knows. `isCertain` is true if no other set can
    * become effective without a new request. After the first voter change, that requires all
-   * controllers to agree and no change to be pending.
+   * controllers to agree and no change to be pending. If controllers join automatically, all of
+   * them must also be voters.
    */
   get voters(): { readonly voters: readonly Voter[]; readonly isCertain: boolean } {
     const controllers = [...this.machines.values()].filter(({ roles }) => roles.controller);
@@ -166,7 +167,10 @@ export class SimCluster implements ClusterView, Listeners {
     const isCommitted = cores.some(({ commit }) => commit >= newest.index);
     const isAgreed = cores.length === controllers.length && isSame && isCommitted;
     const isSettled = this.#voterChanges.every(({ by, isDone }) => isDone || by.isDead);
-    const isCertain = (isAgreed && isSettled) || this.#voterChanges.length === 0;
+    const { autoJoin } = this.shape.controller;
+    const isJoining = autoJoin && cores.some(({ self }) => !isMember(newest.voters, self));
+    const isInitial = !autoJoin && this.#voterChanges.length === 0;
+    const isCertain = isInitial || (isAgreed && isSettled && !isJoining);
     return { voters: newest.voters, isCertain };
   }
 

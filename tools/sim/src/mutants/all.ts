@@ -13,6 +13,7 @@ import compressionTypeIgnored from "./planted/compression-type-ignored.ts";
 import consumerReturnsStaleBatches from "./planted/consumer-returns-stale-batches.ts";
 import consumerKeepsOldOffset from "./planted/consumer-keeps-old-offset.ts";
 import controllerRejectsUndecidedCommand from "./planted/controller-rejects-undecided-command.ts";
+import controllerLostVoterNeverReplaced from "./planted/controller-lost-voter-never-replaced.ts";
 import controllerNeverFences from "./planted/controller-never-fences.ts";
 import controllerKeepsBrokerEpoch from "./planted/controller-keeps-broker-epoch.ts";
 import controllerLeadsBeforeReplay from "./planted/controller-leads-before-replay.ts";
@@ -252,6 +253,7 @@ export const mutants: readonly Mutant[] = [
   raftStoreCorruptionIgnored,
   controllerRepliesBeforeCommit,
   controllerPublishesUncommitted,
+  controllerLostVoterNeverReplaced,
   controllerNeverFences,
   controllerKeepsBrokerEpoch,
   controllerLeadsBeforeReplay,

@@ -27,7 +27,7 @@ export class Recovery {
     await this.#simulation.runUntil(
       deadlines.voters,
       () => cluster.voters.isCertain,
-      () => "the controllers disagree on the voter set",
+      () => "the controllers disagree on the voter set, or one of them has not joined it",
     );
     await this.#finishRecurringLoad();
     workloads.transactions?.stopChurn();
