@@ -8,11 +8,11 @@ import { beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { follow } from "./follow.ts";
 import { readPages, root } from "./pages.ts";
 import { findPorts, startSharedCluster } from "./ports.ts";
-import { walkthroughsOf } from "./walkthrough.ts";
+import { isIntegration, walkthroughsOf } from "./walkthrough.ts";
 
 vi.setConfig({ maxConcurrency: 2, testTimeout: 300_000 });
 
-const walkthroughs = walkthroughsOf(readPages());
+const walkthroughs = walkthroughsOf(readPages()).filter((each) => !isIntegration(each));
 const quick = walkthroughs
   .map(({ name, steps }) => ({
     name,

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { root } from "./pages.ts";
 import { findPorts, withPorts } from "./ports.ts";
+import { type Installation, withInstallation } from "./prerequisites.ts";
 import { Terminal } from "./terminal.ts";
 import type { Step } from "./walkthrough.ts";
 
@@ -14,6 +15,8 @@ export interface FollowOptions {
   readonly sharedPort: number;
   /** The timeout of each step. */
   readonly timeoutMs: number;
+  /** The prerequisites that have been installed for these steps. */
+  readonly installations?: readonly Installation[];
 }
 
 /** Returns the distinct `needs=` values of the steps. */
@@ -32,7 +35,8 @@ export async function follow(steps: readonly Step[], options: FollowOptions): Pr
   // A killed `sordini dev` has its data removed concurrently, and rmSync stops if a file vanishes.
   cleanup.defer(() => fs.promises.rm(home, { recursive: true, force: true, maxRetries: 5 }));
   const directory = join(home, "sordini");
-  const environment = environmentOf(home, port);
+  const { installations = [] } = options;
+  const environment = installations.reduce(withInstallation, environmentOf(home, port));
   fs.mkdirSync(directory);
   if (needs.length > 0) copyCheckout(directory);
   else fs.writeFileSync(join(directory, "package.json"), '{ "type": "module" }');

@@ -6,11 +6,12 @@ import { type Cluster, startCluster } from "@sordini/testing";
 
 /**
  * The client ports come first, starting with those of `sordini dev`. The controller, replication
- * and Compose ports follow, and last those of HTTP, Prometheus and Grafana.
+ * and Compose ports follow, then those of HTTP, Prometheus and Grafana, and last those of the
+ * systems in the integration pages.
  */
 const documented = [
   9092, 9093, 9094, 9095, 9096, 9097, 9192, 9193, 9194, 9195, 9196, 9292, 9293, 9294, 9295, 9296,
-  9297, 29092, 39092, 49092, 8080, 8081, 8082, 9090, 3000,
+  9297, 29092, 39092, 49092, 8080, 8081, 8082, 9090, 3000, 19092, 19093, 8083, 5432, 8000,
 ];
 
 /** This is below the ephemeral range, so the kernel cannot reuse a port while its node restarts. */
@@ -48,7 +49,7 @@ function httpPortOf(first: number): number {
 /** Replaces the documented ports in `text` with consecutive ports that start at `first`. */
 export function withPorts(text: string, first: number): string {
   return text
-    .replaceAll(/(?<=(?:127\.0\.0\.1|localhost):)\d+/g, (port) => {
+    .replaceAll(/(?<=127\.0\.0\.1:|localhost:|--port[ =]|\bPORT=)\d+/g, (port) => {
       const index = documented.indexOf(Number(port));
       if (index < 0) throw new Error(`port ${port} is not listed in scripts/docs/ports.ts`);
       return String(first + index);

@@ -1,19 +1,17 @@
 // `npm run docs:examples [-- PART-OF-A-PATH...]` runs every code block of the README and docs/,
 // including those that need the npm registry, Python or Docker. `npm run compat` also runs it.
+// The pages that run other systems are left to `npm run compat:integrations`.
 
 import { spawnSync } from "node:child_process";
 import { follow, needsOf } from "./follow.ts";
 import { readPages } from "./pages.ts";
 import { findPorts, startSharedCluster } from "./ports.ts";
-import { probes, walkthroughsOf } from "./walkthrough.ts";
+import { prerequisites, succeeds } from "./prerequisites.ts";
+import { chooseWalkthroughs, isIntegration, walkthroughsOf } from "./walkthrough.ts";
 
-const all = walkthroughsOf(readPages());
+const all = walkthroughsOf(readPages()).filter((walkthrough) => !isIntegration(walkthrough));
 const parts = process.argv.slice(2);
-const chosen = all.filter(({ name }) => parts.length === 0 || parts.some((p) => name.includes(p)));
-if (chosen.length === 0) {
-  console.error(`No page matches. The pages are:\n${all.map(({ name }) => name).join("\n")}`);
-  process.exit(2);
-}
+const chosen = chooseWalkthroughs(all, parts);
 
 if (parts.length === 0) {
   process.exitCode = spawnSync("npm", ["run", "docs:build"], { stdio: "inherit" }).status ?? 1;
@@ -22,9 +20,7 @@ if (parts.length === 0) {
 const sharedPort = await findPorts();
 await using _cluster = await startSharedCluster(sharedPort);
 for (const { name, steps } of chosen) {
-  const unmet = needsOf(steps).filter((need) => {
-    return spawnSync("bash", ["-c", probes[need] ?? "false"]).status !== 0;
-  });
+  const unmet = needsOf(steps).filter((need) => !succeeds(prerequisites[need]?.probe ?? "false"));
   for (const need of unmet) console.log(`SKIPPED in ${name}: the blocks that need ${need}`);
   const possible = steps.filter((step) => !needsOf([step]).some((need) => unmet.includes(need)));
   if (possible.every(({ kind }) => kind === "file")) continue;

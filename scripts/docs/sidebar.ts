@@ -35,6 +35,9 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "From kafkajs": "migrate/from-kafkajs",
     "From another schema registry": "migrate/from-schema-registry",
   },
+  Integrations: {
+    FastAPI: "integrations/fastapi",
+  },
   Operations: {
     "Run a cluster": "operations/cluster",
     "Docker Compose": "operations/compose",

@@ -3,6 +3,7 @@
 // README.md in this directory describes the notation.
 
 import type { Block, Page } from "./pages.ts";
+import { prerequisites } from "./prerequisites.ts";
 
 export interface FileStep {
   readonly kind: "file";
@@ -31,15 +32,6 @@ export interface Walkthrough {
   readonly steps: readonly Step[];
 }
 
-/** For each value of `needs=`, a command that succeeds where the need is met. */
-export const probes: Readonly<Record<string, string>> = {
-  install: "npm --version",
-  python: "python3 -c 'import ensurepip, venv'",
-  kcat: "command -v kcat",
-  kafka: "command -v kafka-topics.sh",
-  docker: "docker info && docker compose version",
-};
-
 /**
  * Walkthroughs skip this command, because it would run the tests recursively. `.ci/run` runs it.
  */
@@ -59,6 +51,26 @@ export function walkthroughsOf(pages: readonly Page[]): Walkthrough[] {
     const steps = [...pagesUpTo(name, pages), ...later].flatMap(stepsOf);
     return steps.length === 0 ? [] : [{ name, steps }];
   });
+}
+
+/** Whether a walkthrough runs other systems, and is left to `npm run compat:integrations`. */
+export function isIntegration({ name }: Walkthrough): boolean {
+  return name.startsWith("docs/integrations/") || name === "docs/migrate/live-migration.md";
+}
+
+/**
+ * Returns the walkthroughs whose names contain one of the command line's arguments, or all of them
+ * if there is no argument. Exits with a list of the names if none matches.
+ */
+export function chooseWalkthroughs(
+  all: readonly Walkthrough[],
+  parts: readonly string[],
+): readonly Walkthrough[] {
+  if (parts.length === 0) return all;
+  const chosen = all.filter(({ name }) => parts.some((part) => name.includes(part)));
+  if (chosen.length > 0) return chosen;
+  console.error(`No page matches. The pages are:\n${all.map(({ name }) => name).join("\n")}`);
+  return process.exit(2);
 }
 
 /** Returns the pages that a page continues, in order, followed by the page itself. */
@@ -88,8 +100,9 @@ function commandOf({ location, tags, text }: Block, next: Block | undefined): Co
   const background = tags.has("background");
   const needs = tags.get("needs") ?? null;
   const output = next?.language === "text" ? next.text.split("\n") : [];
-  if (needs !== null && !(needs in probes)) {
-    throw new Error(`${location}: needs=${needs} is none of ${Object.keys(probes).join(", ")}`);
+  if (needs !== null && !(needs in prerequisites)) {
+    const known = Object.keys(prerequisites).join(", ");
+    throw new Error(`${location}: needs=${needs} is none of ${known}`);
   }
   if (background && output.length === 0) {
     throw new Error(`${location}: a background command needs a text block with output to wait for`);

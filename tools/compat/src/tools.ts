@@ -7,6 +7,7 @@ import { kafkajs } from "./clients/kafkajs.ts";
 import { platformatic } from "./clients/platformatic.ts";
 import type { Result } from "./checks/run-checks.ts";
 import { invoke } from "./checks/context.ts";
+import { toolClasses } from "./kafka-scripts.ts";
 
 /** An invocation of one of Kafka's shell tools. */
 export interface ToolCall {
@@ -22,31 +23,6 @@ export interface ToolCall {
   /** The text for stdin and for FILE. */
   readonly input?: string;
 }
-
-/** The main class that each script starts. */
-const classes: Readonly<Record<string, string>> = {
-  "kafka-broker-api-versions.sh": "org.apache.kafka.tools.BrokerApiVersionsCommand",
-  "kafka-topics.sh": "org.apache.kafka.tools.TopicCommand",
-  "kafka-configs.sh": "kafka.admin.ConfigCommand",
-  "kafka-console-producer.sh": "org.apache.kafka.tools.ConsoleProducer",
-  "kafka-console-consumer.sh": "org.apache.kafka.tools.consumer.ConsoleConsumer",
-  "kafka-consumer-groups.sh": "org.apache.kafka.tools.consumer.group.ConsumerGroupCommand",
-  "kafka-consumer-perf-test.sh": "org.apache.kafka.tools.ConsumerPerformance",
-  "kafka-verifiable-consumer.sh": "org.apache.kafka.tools.VerifiableConsumer",
-  "kafka-producer-perf-test.sh": "org.apache.kafka.tools.ProducerPerformance",
-  "kafka-verifiable-producer.sh": "org.apache.kafka.tools.VerifiableProducer",
-  "kafka-get-offsets.sh": "org.apache.kafka.tools.GetOffsetShell",
-  "kafka-delete-records.sh": "org.apache.kafka.tools.DeleteRecordsCommand",
-  "kafka-leader-election.sh": "org.apache.kafka.tools.LeaderElectionCommand",
-  "kafka-reassign-partitions.sh": "org.apache.kafka.tools.reassign.ReassignPartitionsCommand",
-  "kafka-metadata-quorum.sh": "org.apache.kafka.tools.MetadataQuorumCommand",
-  "kafka-features.sh": "org.apache.kafka.tools.FeatureCommand",
-  "kafka-transactions.sh": "org.apache.kafka.tools.TransactionsCommand",
-  "kafka-log-dirs.sh": "org.apache.kafka.tools.LogDirsCommand",
-  "kafka-acls.sh": "org.apache.kafka.tools.AclCommand",
-  "kafka-delegation-tokens.sh": "org.apache.kafka.tools.DelegationTokenCommand",
-  "kafka-cluster.sh": "org.apache.kafka.tools.ClusterTool",
-};
 
 const deleteRecordsSpec = { partitions: [{ topic: "shop", partition: 0, offset: 1 }], version: 1 };
 
@@ -248,7 +224,7 @@ async function execute(
     .map((word) => replacements.get(word) ?? word);
   const [program = "", ...options] = java;
   try {
-    const output = await run(program, [...options, classes[script] ?? script, ...args], {
+    const output = await run(program, [...options, toolClasses[script] ?? script, ...args], {
       input,
       timeoutMs: toolMsMax,
     });

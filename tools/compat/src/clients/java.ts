@@ -22,13 +22,13 @@ export async function javaCommand({ logLevel = "off" } = {}): Promise<readonly s
 }
 
 /**
- * Returns the class path of Kafka's broker, clients, tools, Streams and Connect, and downloads them
- * on first use. Throws MissingRuntimeError if Java or Maven is not installed.
+ * Returns the class path of Kafka's broker, clients, tools, Streams, Connect and MirrorMaker, and
+ * downloads them on first use. Throws MissingRuntimeError if Java or Maven is not installed.
  */
 export async function kafkaClassPath(): Promise<string> {
   const libraries = installDirectory(`kafka-${kafkaVersion}`);
   await run("java", ["-version"]);
-  if (!existsSync(join(libraries, `kafka-streams-test-utils-${kafkaVersion}.jar`))) {
+  if (!existsSync(join(libraries, `connect-mirror-${kafkaVersion}.jar`))) {
     const pom = join(adaptersDirectory, "java", "pom.xml");
     const goal = ["dependency:copy-dependencies", `-DoutputDirectory=${libraries}`];
     await run("mvn", ["-q", "-B", "-f", pom, ...goal]);

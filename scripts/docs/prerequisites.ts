@@ -1,0 +1,61 @@
+// What a code block can require with `needs=NAME`, besides Node and bash.
+
+import { spawnSync } from "node:child_process";
+import { delimiter, join } from "node:path";
+import { installKafkaScripts } from "@sordini/compat/kafka-scripts";
+
+/** What an installed prerequisite adds to the environment of a page's shell. */
+export interface Installation {
+  /** Directories to put at the front of the PATH. */
+  readonly path?: readonly string[];
+  readonly variables?: Readonly<Record<string, string>>;
+}
+
+export interface Prerequisite {
+  /** A shell command that succeeds if the prerequisite is available. */
+  readonly probe: string;
+  /** Only `npm run compat:integrations` installs prerequisites. */
+  readonly installer?: {
+    /** A shell command that succeeds if the machine has the tools that `install` runs. */
+    readonly probe: string;
+    /** Installs into `node_modules/.cache/compat`, unless an earlier run has done so. */
+    install(): Promise<Installation>;
+  };
+}
+
+export const prerequisites: Readonly<Record<string, Prerequisite>> = {
+  install: { probe: "npm --version" },
+  python: { probe: "python3 -c 'import ensurepip, venv'" },
+  kcat: { probe: "command -v kcat" },
+  jq: { probe: "command -v jq" },
+  docker: { probe: "docker info && docker compose version" },
+  kafka: {
+    probe: "command -v kafka-topics.sh",
+    installer: {
+      probe: "command -v java && command -v mvn",
+      async install() {
+        const home = await installKafkaScripts();
+        return { path: [join(home, "bin")], variables: { KAFKA_HOME: home } };
+      },
+    },
+  },
+};
+
+/** Returns the prerequisites that have one of the names, in the order of the table. */
+export function prerequisitesNamed(names: readonly string[]): Prerequisite[] {
+  return Object.entries(prerequisites).flatMap(([name, each]) =>
+    names.includes(name) ? each : [],
+  );
+}
+
+export function succeeds(probe: string): boolean {
+  return spawnSync("bash", ["-c", probe]).status === 0;
+}
+
+/** Returns a copy of `environment` with the directories and variables of an installation. */
+export function withInstallation(
+  environment: NodeJS.ProcessEnv,
+  { path = [], variables }: Installation,
+): NodeJS.ProcessEnv {
+  return { ...environment, ...variables, PATH: [...path, environment["PATH"]].join(delimiter) };
+}
