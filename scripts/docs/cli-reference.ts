@@ -1,6 +1,6 @@
 // Generates docs/reference/cli.md from the same definitions that `sordini --help` prints.
 
-import { createProgram, processContext } from "sordini";
+import { createProgram, kafkaTools, processContext, type Tool } from "sordini";
 import { code, generatedNote, prose, table } from "./markdown.ts";
 
 type Command = ReturnType<typeof createProgram>;
@@ -33,6 +33,12 @@ With \`--command-config\`, these keys of Kafka's clients apply: \`bootstrap.serv
 
 const commonOptions = ["--bootstrap", "--debug"];
 
+/** Kafka's tools by their full names. They parse their own flags, which Commander does not know. */
+const toolsByName = new Map<string, Tool>();
+for (const { name, load } of kafkaTools) {
+  toolsByName.set(`sordini kafka ${name}`, (await load()).tool);
+}
+
 export function cliPage(): string {
   const program = createProgram(processContext());
   const connectionOptions = program.options
@@ -48,6 +54,8 @@ export function cliPage(): string {
 }
 
 function sectionsOf(command: Command, name: string): string[] {
+  const tool = toolsByName.get(name);
+  if (tool !== undefined) return toolSectionsOf(tool, name);
   if (command.commands.length > 0) {
     return command.commands.flatMap((child) => sectionsOf(child, `${name} ${child.name()}`));
   }
@@ -69,6 +77,22 @@ function sectionsOf(command: Command, name: string): string[] {
   ];
 }
 
+function toolSectionsOf({ description, usage, subcommands }: Tool, name: string): string[] {
+  if (subcommands !== undefined) {
+    return Object.entries(subcommands).flatMap(([word, each]) =>
+      toolSectionsOf(each, `${name} ${word}`),
+    );
+  }
+  const rows = usage
+    .filter(([syntax]) => !/^--(help|version)\b/.test(syntax))
+    .map(([syntax, meaning]) => [code(syntax), prose(meaning)]);
+  return [
+    `## ${name}\n`,
+    `${prose(description)}\n`,
+    ...(rows.length === 0 ? [] : [table(["Flag", "Meaning"], rows)]),
+  ];
+}
+
 /** Returns the text below the options in `--help`. Indented lines become a list. */
 function epilogueOf(command: Command): string[] {
   let printed = "";
@@ -87,6 +111,8 @@ function epilogueOf(command: Command): string[] {
 export function unknownWordsIn(line: string): string[] {
   const unquoted = line.replaceAll(/'[^']*'|"[^"]*"/g, "TEXT");
   return [...unquoted.matchAll(/(?:^|npx |[|&] )sordini ([^|&#]*)/g)].flatMap(([, rest = ""]) => {
+    const tool = toolsByName.get(`sordini ${rest.split(/\s+/, 2).join(" ")}`);
+    if (tool !== undefined) return unknownFlagsOf(tool, rest.split(/\s+/).slice(2));
     let command = createProgram(processContext());
     return rest.split(/\s+/).filter((word) => {
       if (/^--?[a-z]/i.test(word)) {
@@ -99,4 +125,12 @@ export function unknownWordsIn(line: string): string[] {
       return child === undefined;
     });
   });
+}
+
+function unknownFlagsOf(tool: Tool, words: readonly string[]): string[] {
+  const { usage } = tool.subcommands?.[words[0] ?? ""] ?? tool;
+  const known = ["--help", ...usage.flatMap(([syntax]) => syntax.split(/,? /))];
+  return words.filter(
+    (word) => /^--?[a-z]/i.test(word) && !known.includes(word.replace(/=.*/, "")),
+  );
 }

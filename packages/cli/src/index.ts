@@ -1,3 +1,5 @@
 export { type Context, processContext } from "./context.ts";
+export type { Tool } from "./kafka/tool.ts";
+export { kafkaTools } from "./kafka/tools.ts";
 export { createProgram } from "./program.ts";
 export { run } from "./run.ts";

@@ -35,6 +35,7 @@ import { groupList } from "./commands/group-list.ts";
 import { groupReset } from "./commands/group-reset.ts";
 import { health } from "./commands/health.ts";
 import { help } from "./commands/help.ts";
+import { kafka } from "./commands/kafka.ts";
 import { logDump } from "./commands/log-dump.ts";
 import { logRepair } from "./commands/log-repair.ts";
 import { offsets } from "./commands/offsets.ts";
@@ -98,6 +99,8 @@ export function createProgram(context: Context): Command {
   for (const command of administration(context)) program.addCommand(command);
   program.commandsGroup("Operations:");
   for (const command of operations(context)) program.addCommand(command);
+  program.commandsGroup("Compatibility:");
+  program.addCommand(kafka(context));
   program.commandsGroup("Setup:");
   for (const command of setup(context)) program.addCommand(command);
 

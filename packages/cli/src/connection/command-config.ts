@@ -15,20 +15,44 @@ const protocols = ["PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"] as const;
  * Reads the connection settings from the properties file of Kafka's Java client, and the stores
  * that it names. Other keys are ignored. Throws UserError for an invalid file.
  */
-export async function readCommandConfig(file: string): Promise<Settings> {
+export function readCommandConfig(file: string): Promise<Settings> {
+  return withUserErrors(async () => {
+    const properties = new ClientProperties(file, new Map());
+    const bootstrap = properties.parsed("bootstrap.servers", bootstrapAddresses);
+    return { bootstrap, ...(await securitySettingsOf(properties)) };
+  });
+}
+
+/**
+ * Reads the client properties of one of Kafka's tools: an optional file, and `overrides` from its
+ * command line. Returns all of them, and the settings for TLS and SASL.
+ */
+export function readClientProperties(
+  file: string | undefined,
+  overrides: ReadonlyMap<string, string>,
+): Promise<{ readonly settings: Settings; readonly properties: ReadonlyMap<string, string> }> {
+  return withUserErrors(async () => {
+    const properties = new ClientProperties(file, overrides);
+    return { settings: await securitySettingsOf(properties), properties: properties.values() };
+  });
+}
+
+async function withUserErrors<T>(read: () => Promise<T>): Promise<T> {
   try {
-    const properties = new ClientProperties(file);
-    // As in Kafka, the protocol alone decides whether the TLS and SASL settings apply.
-    const protocol = properties.parsed("security.protocol", oneOf(protocols)) ?? "PLAINTEXT";
-    return {
-      bootstrap: properties.parsed("bootstrap.servers", bootstrapAddresses),
-      tls: protocol.endsWith("SSL") ? await tlsOf(properties) : undefined,
-      ...(protocol.startsWith("SASL") ? loginOf(properties) : {}),
-    };
+    return await read();
   } catch (error) {
     const isInvalid = error instanceof TlsConfigError || error instanceof PropertiesError;
     throw isInvalid ? new UserError(error.message) : error;
   }
+}
+
+async function securitySettingsOf(properties: ClientProperties): Promise<Settings> {
+  // As in Kafka, the protocol alone decides whether the TLS and SASL settings apply.
+  const protocol = properties.parsed("security.protocol", oneOf(protocols)) ?? "PLAINTEXT";
+  return {
+    tls: protocol.endsWith("SSL") ? await tlsOf(properties) : undefined,
+    ...(protocol.startsWith("SASL") ? loginOf(properties) : {}),
+  };
 }
 
 async function tlsOf(properties: ClientProperties): Promise<TlsOptions> {
@@ -39,7 +63,7 @@ async function tlsOf(properties: ClientProperties): Promise<TlsOptions> {
 function loginOf(properties: ClientProperties): Settings {
   const mechanism = properties.parsed("sasl.mechanism", oneOf(mechanisms));
   if (mechanism === undefined) {
-    throw new UserError(`${properties.file} needs sasl.mechanism, such as SCRAM-SHA-512`);
+    throw new UserError(`${properties.origin} needs sasl.mechanism, such as SCRAM-SHA-512`);
   }
   // Java obtains a token with a login class. Here it comes from the environment or from a file.
   if (mechanism === "oauthbearer") return { mechanism };
@@ -52,13 +76,20 @@ function loginOf(properties: ClientProperties): Settings {
 }
 
 class ClientProperties implements SecuritySettings {
-  readonly file: string;
-  readonly #properties: ReadonlyMap<string, { readonly value: string; readonly source: string }>;
+  /** Names the file or the command line in errors. */
+  readonly origin: string;
+  readonly #properties = new Map<string, { readonly value: string; readonly source: string }>();
 
-  constructor(file: string) {
-    this.file = file;
-    const properties = parseProperties(readFileSync(file, "utf8"), file);
-    this.#properties = new Map(properties.map((property) => [property.key, property]));
+  constructor(file: string | undefined, overrides: ReadonlyMap<string, string>) {
+    const source = "the command line";
+    this.origin = file ?? source;
+    const stored = file === undefined ? [] : parseProperties(readFileSync(file, "utf8"), file);
+    for (const property of stored) this.#properties.set(property.key, property);
+    for (const [key, value] of overrides) this.#properties.set(key, { value, source });
+  }
+
+  values(): Map<string, string> {
+    return new Map(Array.from(this.#properties, ([key, { value }]) => [key, value]));
   }
 
   optional(key: string): string | null {
@@ -66,7 +97,7 @@ class ClientProperties implements SecuritySettings {
   }
 
   describe(key: string): string {
-    return `${key} (${this.#properties.get(key)?.source ?? this.file})`;
+    return `${key} (${this.#properties.get(key)?.source ?? this.origin})`;
   }
 
   /** The error does not quote the value, which may contain a password. */

@@ -33,6 +33,12 @@ export async function resolveConnection(context: Context, command: Command): Pro
   };
 }
 
+/** Completes the settings of a properties file with a secret from the environment or a prompt. */
+export async function securityOf(context: Context, settings: Settings): Promise<ClientSecurity> {
+  const secret = settings.secret ?? secretFromEnvironment(context, settings);
+  return { tls: settings.tls, sasl: await loginOf(context, { ...settings, secret }) };
+}
+
 /** Reads the files that a profile names. Its own options override its `--command-config`. */
 export async function loadProfile(profile: Profile, context: Context): Promise<Settings> {
   const own = settingsOf(profile, context);

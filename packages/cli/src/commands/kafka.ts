@@ -1,0 +1,28 @@
+import { Command } from "commander";
+import type { Context } from "../context.ts";
+import { kafkaTools, type ToolEntry } from "../kafka/tools.ts";
+
+/** `sordini kafka TOOL` */
+export function kafka(context: Context): Command {
+  const command = new Command("kafka")
+    .description("Run one of Kafka's shell tools, with its flags and output.")
+    .enablePositionalOptions();
+  for (const entry of kafkaTools) command.addCommand(toolCommand(entry, context));
+  return command;
+}
+
+/** The tool parses its own flags, including `--help`, so Commander passes every word on. */
+function toolCommand({ name, summary, load }: ToolEntry, context: Context): Command {
+  const command = new Command(name)
+    .description(summary)
+    .usage("[flags]")
+    .helpOption(false)
+    .allowUnknownOption()
+    .passThroughOptions()
+    .argument("[flags...]")
+    .action(async (words: readonly string[]) => {
+      const { tool } = await load();
+      await tool.run(words, context);
+    });
+  return command.addHelpText("after", `\nRun \`sordini kafka ${name} --help\` for its flags.`);
+}

@@ -1,0 +1,89 @@
+import type { Admin, ClientApi } from "@sordini/client";
+import { bootstrapAddresses } from "../arguments.ts";
+import { type Connection, securityOf } from "../connection/resolve.ts";
+import type { Context } from "../context.ts";
+import { oneLine, UserError } from "../errors.ts";
+import { type Options, text, unsupported, UsageError } from "./flags.ts";
+
+/** The flags with which every tool finds its cluster. */
+export const connectionFlags = {
+  "bootstrap-server": text("host:port", "The brokers to connect to, separated by commas"),
+  "command-config": text("file", "A properties file with the client's TLS and SASL settings"),
+  zookeeper: unsupported(
+    "Sordini has no ZooKeeper. Use --bootstrap-server with a broker's HOST:PORT.",
+  ),
+};
+
+export type ConnectionOptions = Omit<Options<typeof connectionFlags>, "zookeeper">;
+
+/** How to reach a cluster, from a tool's flags and client properties. */
+export interface ToolConnection extends Connection {
+  /** How long a call may take, including retries: `default.api.timeout.ms`. */
+  readonly timeoutMs: number;
+  /** All client properties, including those that are not about the connection. */
+  readonly properties: ReadonlyMap<string, string>;
+}
+
+/** The default of `default.api.timeout.ms` in Kafka's clients. */
+const defaultTimeoutMs = 60_000;
+
+/**
+ * Reads the connection flags. Like Kafka's tools, it uses neither profiles nor SORDINI_BOOTSTRAP.
+ * `overrides` are client properties from the command line, which take precedence over the file.
+ */
+export async function readConnection(
+  context: Context,
+  options: ConnectionOptions,
+  overrides: ReadonlyMap<string, string> = new Map(),
+): Promise<ToolConnection> {
+  const { "bootstrap-server": servers, "command-config": file } = options;
+  if (servers === undefined) throw new UsageError("--bootstrap-server must be specified");
+  const bootstrap = addressesOf(servers);
+  if (file === undefined && overrides.size === 0) {
+    return { bootstrap, timeoutMs: defaultTimeoutMs, properties: overrides };
+  }
+  const { readClientProperties } = await import("../connection/command-config.ts");
+  const { settings, properties } = await readClientProperties(file, overrides);
+  const security = await securityOf(context, settings);
+  return { ...security, bootstrap, timeoutMs: timeoutOf(properties), properties };
+}
+
+/** Creates a client that waits for a broker that is down, and says so on stderr. */
+export function connect(
+  context: Context,
+  { bootstrap, tls, sasl, timeoutMs }: ToolConnection,
+): Promise<ClientApi> {
+  return context.connect(bootstrap, {
+    tls,
+    sasl,
+    requestTimeoutMs: timeoutMs,
+    onWaiting: ({ message }) => context.stderr.write(`WARN ${oneLine(message)}\n`),
+  });
+}
+
+/** Runs `action` with an admin client, and then closes the client. */
+export async function withAdmin(
+  context: Context,
+  options: ConnectionOptions,
+  action: (admin: Admin) => Promise<void>,
+): Promise<void> {
+  await using client = await connect(context, await readConnection(context, options));
+  await action(client.admin());
+}
+
+/** Kafka's clients ignore a listener name in front of an address, as in `PLAINTEXT://host:9092`. */
+function addressesOf(servers: string): string {
+  try {
+    return bootstrapAddresses(servers.replaceAll(/[\w%.-]*:\/\//g, ""));
+  } catch (cause) {
+    const message = `Invalid url in bootstrap.servers: ${servers}. Expected HOST:PORT.`;
+    throw new UsageError(message, { cause });
+  }
+}
+
+function timeoutOf(properties: ReadonlyMap<string, string>): number {
+  const value = properties.get("default.api.timeout.ms")?.trim();
+  if (value === undefined) return defaultTimeoutMs;
+  if (/^[1-9]\d{0,8}$/.test(value)) return Number(value);
+  throw new UserError(`default.api.timeout.ms must be a positive number, but it is "${value}"`);
+}

@@ -1,0 +1,28 @@
+/**
+ * Sorts items as a `java.util.HashMap` would list them after they were inserted one by one. Kafka's
+ * tools print several lists in that order, and scripts that compare whole lines depend on it.
+ *
+ * @param hashOf Returns the `hashCode()` of an item's key.
+ * @param initialCapacity The argument of the map's constructor.
+ */
+export function inHashMapOrder<T>(
+  items: readonly T[],
+  hashOf: (item: T) => number,
+  initialCapacity = 16,
+): T[] {
+  let buckets = 1;
+  while (buckets < initialCapacity || items.length > buckets * loadFactor) buckets *= 2;
+  const bucketOf = (hash: number) => (hash ^ (hash >>> 16)) & (buckets - 1);
+  return items.toSorted((a, b) => bucketOf(hashOf(a)) - bucketOf(hashOf(b)));
+}
+
+const loadFactor = 0.75;
+
+/** Returns Java's `String.hashCode()`. */
+export function stringHash(text: string): number {
+  let hash = 0;
+  for (let index = 0; index < text.length; index++) {
+    hash = (Math.imul(hash, 31) + text.charCodeAt(index)) | 0;
+  }
+  return hash;
+}

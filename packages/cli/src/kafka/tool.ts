@@ -1,0 +1,132 @@
+import { sordiniVersion } from "@sordini/server/version";
+import type { Context, Terminal } from "../context.ts";
+import { Exit, exitCodes } from "../errors.ts";
+import { write } from "../output/byte-sink.ts";
+import { errorMessage } from "./errors.ts";
+import {
+  aliased,
+  type CommandLine,
+  type Flags,
+  parseCommandLine,
+  toggle,
+  UsageError,
+} from "./flags.ts";
+
+/** One of Kafka's tools, or a subcommand of one. */
+export interface Tool {
+  readonly description: string;
+  /** The flags or subcommands that `--help` lists. */
+  readonly usage: readonly (readonly [syntax: string, description: string])[];
+  readonly subcommands?: Readonly<Record<string, Tool>>;
+  /** Runs the words that follow the tool's name. To fail, it prints the error and throws `Exit`. */
+  readonly run: (words: readonly string[], context: Context) => Promise<void>;
+}
+
+export interface ToolDefinition<F extends Flags> {
+  readonly description: string;
+  /** `--help` and `--version` are added to these. */
+  readonly flags: F;
+  /** Whether the tool reads `operands`. Otherwise they get a warning, where Kafka is silent. */
+  readonly takesOperands?: boolean;
+  readonly run: (commandLine: CommandLine<F>, context: Context) => Promise<void>;
+  /** Prints an error other than a UsageError. By default, its message goes to stderr. */
+  readonly printError?: (error: unknown, context: Context) => Promise<void>;
+}
+
+const standardFlags = {
+  help: aliased(toggle("Print this help"), "h"),
+  version: toggle("Print Sordini's version"),
+};
+
+/**
+ * Creates a tool from its flags and its action. As in Kafka, every error exits with code 1.
+ *
+ * @example
+ * export const tool = defineTool({
+ *   description: "Print the number of topics.",
+ *   flags: connectionFlags,
+ *   run: ({ options }, context) =>
+ *     withAdmin(context, options, async (admin) => {
+ *       await printLines(context.stdout, [`${(await admin.listTopics()).length}`]);
+ *     }),
+ * });
+ */
+export function defineTool<F extends Flags>(definition: ToolDefinition<F>): Tool {
+  const { description, takesOperands = false, printError = printMessage } = definition;
+  const flags = { ...standardFlags, ...definition.flags };
+  const usage = usageOf({ ...definition.flags, ...standardFlags });
+
+  async function parseAndRun(words: readonly string[], context: Context): Promise<void> {
+    const commandLine = parseCommandLine(flags, words);
+    const { options, operands } = commandLine;
+    if (options.help === true) return printLines(context.stdout, helpOf({ description, usage }));
+    if (options.version === true) return printLines(context.stdout, [sordiniVersion()]);
+    if (!takesOperands) {
+      const warnings = operands.map((word) => `WARNING: Ignoring '${word}', which is not a flag.`);
+      await printLines(context.stderr, warnings);
+    }
+    await definition.run(commandLine, context);
+  }
+
+  async function run(words: readonly string[], context: Context): Promise<void> {
+    try {
+      await parseAndRun(words, context);
+    } catch (error) {
+      if (error instanceof Exit) throw error;
+      if (error instanceof UsageError) return failWithUsage(error.message, context);
+      await printError(error, context);
+      throw new Exit(exitCodes.error);
+    }
+  }
+
+  return { description, usage, run };
+}
+
+/** Creates a tool whose first word selects a subcommand, as in `kafka-cluster.sh cluster-id`. */
+export function defineSubcommands(
+  description: string,
+  subcommands: Readonly<Record<string, Tool>>,
+): Tool {
+  const byName = new Map(Object.entries(subcommands));
+  const usage = [...byName].map(([name, each]) => [name, each.description] as const);
+
+  function run([name = "", ...words]: readonly string[], context: Context): Promise<void> {
+    const subcommand = byName.get(name);
+    if (subcommand !== undefined) return subcommand.run(words, context);
+    if (name === "--help" || name === "-h") {
+      return printLines(context.stdout, helpOf({ description, usage }));
+    }
+    if (name === "--version") return printLines(context.stdout, [sordiniVersion()]);
+    const choices = [...byName.keys()].join(", ");
+    return failWithUsage(`The first argument must be one of ${choices}, not '${name}'.`, context);
+  }
+
+  return { description, usage, subcommands, run };
+}
+
+/** Writes each line with a line break, and waits until the stream has accepted them. */
+export async function printLines(stream: Terminal, lines: readonly string[]): Promise<void> {
+  if (lines.length > 0) await write(stream, `${lines.join("\n")}\n`);
+}
+
+function printMessage(error: unknown, { stderr }: Context): Promise<void> {
+  return printLines(stderr, [errorMessage(error)]);
+}
+
+async function failWithUsage(message: string, { stderr }: Context): Promise<never> {
+  await printLines(stderr, [message, "Run the tool with --help to see its options."]);
+  throw new Exit(exitCodes.error);
+}
+
+function usageOf(flags: Flags): Tool["usage"] {
+  return Object.entries(flags).flatMap(([name, { description, valueName, aliases = [] }]) => {
+    if (description === null) return [];
+    const names = [name, ...aliases].map((each) => (each.length === 1 ? `-${each}` : `--${each}`));
+    const value = valueName === null ? "" : ` <${valueName}>`;
+    return [[names.join(", ") + value, description] as const];
+  });
+}
+
+function helpOf({ description, usage }: Pick<Tool, "description" | "usage">): string[] {
+  return [description, "", ...usage.flatMap(([syntax, text]) => [`  ${syntax}`, `      ${text}`])];
+}

@@ -1,0 +1,18 @@
+import type { Tool } from "./tool.ts";
+
+/** A row of the table of tools. Only `load` imports the tool's code. */
+export interface ToolEntry {
+  /** The name of Kafka's script, without `kafka-` and `.sh`. */
+  readonly name: string;
+  readonly summary: string;
+  readonly load: () => Promise<{ readonly tool: Tool }>;
+}
+
+/** Kafka's tools that `sordini kafka` implements. */
+export const kafkaTools: readonly ToolEntry[] = [
+  {
+    name: "topics",
+    summary: "Create, list, describe, alter and delete topics.",
+    load: () => import("./topics/tool.ts"),
+  },
+];
