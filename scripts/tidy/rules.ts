@@ -98,6 +98,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "storage",
       "security",
       "streams",
+      "wire",
     ],
   },
   sim: {

@@ -1,4 +1,5 @@
 import type { Admin, ClientApi } from "@sordini/client";
+import type { TlsOptions } from "@sordini/security";
 import { bootstrapAddresses } from "../arguments.ts";
 import { type Connection, securityOf } from "../connection/resolve.ts";
 import type { Context } from "../context.ts";
@@ -14,10 +15,16 @@ export const connectionFlags = {
   ),
 };
 
+/** `--bootstrap-controller`, for the tools that have it in Kafka. */
+export const controllerFlag = unsupported(
+  "Controllers do not serve clients. Use --bootstrap-server with a broker's HOST:PORT.",
+);
+
 export type ConnectionOptions = Omit<Options<typeof connectionFlags>, "zookeeper">;
 
 /** How to reach a cluster, from a tool's flags and client properties. */
 export interface ToolConnection extends Connection {
+  readonly tls?: TlsOptions | undefined;
   /** How long a call may take, including retries: `default.api.timeout.ms`. */
   readonly timeoutMs: number;
   /** All client properties, including those that are not about the connection. */
@@ -44,8 +51,9 @@ export async function readConnection(
   }
   const { readClientProperties } = await import("../connection/command-config.ts");
   const { settings, properties } = await readClientProperties(file, overrides);
-  const security = await securityOf(context, settings);
-  return { ...security, bootstrap, timeoutMs: timeoutOf(properties), properties };
+  const { sasl } = await securityOf(context, settings);
+  const timeoutMs = millisecondsOf(properties, "default.api.timeout.ms") ?? defaultTimeoutMs;
+  return { bootstrap, tls: settings.tls, sasl, timeoutMs, properties };
 }
 
 /** Creates a client that waits for a broker that is down, and says so on stderr. */
@@ -81,9 +89,13 @@ function addressesOf(servers: string): string {
   }
 }
 
-function timeoutOf(properties: ReadonlyMap<string, string>): number {
-  const value = properties.get("default.api.timeout.ms")?.trim();
-  if (value === undefined) return defaultTimeoutMs;
+/** Reads a client property that is a duration. Throws UserError if it is invalid. */
+export function millisecondsOf(
+  properties: ReadonlyMap<string, string>,
+  key: string,
+): number | undefined {
+  const value = properties.get(key)?.trim();
+  if (value === undefined) return undefined;
   if (/^[1-9]\d{0,8}$/.test(value)) return Number(value);
-  throw new UserError(`default.api.timeout.ms must be a positive number, but it is "${value}"`);
+  throw new UserError(`${key} must be a positive number, but it is "${value}"`);
 }

@@ -1,5 +1,16 @@
-import type { SordiniError } from "@sordini/client";
+import type { ErrorCode, SordiniError } from "@sordini/client";
 import { messageOf, oneLine } from "../errors.ts";
+
+/** An error code in a response that a tool received without the SDK. */
+export class BrokerError extends Error {
+  override readonly name = "BrokerError";
+  readonly code: ErrorCode;
+
+  constructor(code: ErrorCode, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
 
 /** The exceptions whose names do not follow from their error codes. */
 const irregularExceptions: ReadonlyMap<string, string> = new Map([
@@ -20,17 +31,21 @@ export function isClientError(error: unknown): error is SordiniError {
 
 /** Returns an error's message, without advice that names the flags of other commands. */
 export function errorMessage(error: unknown): string {
-  return oneLine(isClientError(error) ? error.message : messageOf(error));
+  return oneLine(hasErrorCode(error) ? error.message : messageOf(error));
 }
 
 /**
  * Returns an error as Java prints it, such as `org.apache.kafka.common.errors.TimeoutException:
- * ...`, because scripts search for these names. Other errors than the SDK's have only a message.
+ * ...`, because scripts search for these names. An error without a code has only a message.
  */
 export function exceptionText(error: unknown): string {
-  if (!isClientError(error)) return errorMessage(error);
+  if (!hasErrorCode(error)) return errorMessage(error);
   const name = irregularExceptions.get(error.code) ?? regularException(error.code);
   return `org.apache.kafka.common.errors.${name}Exception: ${errorMessage(error)}`;
+}
+
+function hasErrorCode(error: unknown): error is SordiniError | BrokerError {
+  return isClientError(error) || error instanceof BrokerError;
 }
 
 /** Converts TOPIC_AUTHORIZATION_FAILED to TopicAuthorization. */

@@ -2,7 +2,7 @@ import { sordiniVersion } from "@sordini/server/version";
 import type { Context, Terminal } from "../context.ts";
 import { Exit, exitCodes } from "../errors.ts";
 import { write } from "../output/byte-sink.ts";
-import { errorMessage } from "./errors.ts";
+import { exceptionText } from "./errors.ts";
 import {
   aliased,
   type CommandLine,
@@ -29,7 +29,7 @@ export interface ToolDefinition<F extends Flags> {
   /** Whether the tool reads `operands`. Otherwise they get a warning, where Kafka is silent. */
   readonly takesOperands?: boolean;
   readonly run: (commandLine: CommandLine<F>, context: Context) => Promise<void>;
-  /** Prints an error other than a UsageError. By default, its message goes to stderr. */
+  /** Prints an error other than a UsageError. By default, `exceptionText` goes to stderr. */
   readonly printError?: (error: unknown, context: Context) => Promise<void>;
 }
 
@@ -110,7 +110,7 @@ export async function printLines(stream: Terminal, lines: readonly string[]): Pr
 }
 
 function printMessage(error: unknown, { stderr }: Context): Promise<void> {
-  return printLines(stderr, [errorMessage(error)]);
+  return printLines(stderr, [exceptionText(error)]);
 }
 
 async function failWithUsage(message: string, { stderr }: Context): Promise<never> {

@@ -15,4 +15,19 @@ export const kafkaTools: readonly ToolEntry[] = [
     summary: "Create, list, describe, alter and delete topics.",
     load: () => import("./topics/tool.ts"),
   },
+  {
+    name: "configs",
+    summary: "Show and change settings, quotas and passwords.",
+    load: () => import("./configs/tool.ts"),
+  },
+  {
+    name: "cluster",
+    summary: "Show the cluster's id and brokers, or unregister one.",
+    load: () => import("./cluster.ts"),
+  },
+  {
+    name: "broker-api-versions",
+    summary: "Show the API versions that each broker supports.",
+    load: () => import("./broker-api-versions.ts"),
+  },
 ];

@@ -16,6 +16,11 @@ const actions: Record<Action, (admin: Admin, options: TopicsOptions) => Promise<
   delete: deleteTopics,
 };
 
+/** As in Kafka, `a.b` cannot be created while `a_b` exists. */
+const collisionWarning =
+  "WARNING: Due to limitations in metric names, topics with a period ('.') or underscore ('_') " +
+  "could collide. To avoid issues it is best to use either, but not both.";
+
 /** `kafka-topics.sh` */
 export const tool = defineTool({
   description: "Create, list, describe, alter and delete topics.",
@@ -23,6 +28,9 @@ export const tool = defineTool({
   async run(commandLine, context) {
     const action = actions[checkFlags(commandLine)];
     const { options } = commandLine;
+    if (options.create && /[._]/.test(options.topic ?? "")) {
+      await printLines(context.stdout, [collisionWarning]);
+    }
     await withAdmin(context, options, async (admin) => {
       await printLines(context.stdout, await action(admin, options));
     });

@@ -1,0 +1,110 @@
+import { execFile } from "node:child_process";
+import { mkdtempDisposableSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { type Admin, Client } from "@sordini/client";
+import { type Cluster, startCluster } from "@sordini/testing";
+import type { Scenario, Step } from "./scenario.ts";
+import { sordiniToolbox, type Toolbox } from "./toolboxes.ts";
+import {
+  differencesOf,
+  entryOf,
+  type Outcome,
+  readRecording,
+  type Transcript,
+  writeRecording,
+} from "./transcript.ts";
+
+const stepMsMax = 120_000;
+
+/** Runs both sets of tools against one cluster, records Kafka's, and returns the differences. */
+export async function compareWithKafka(scenario: Scenario, toolbox: Toolbox): Promise<string[]> {
+  await using cluster = await startClusterOf(scenario);
+  const kafka = await runPass(scenario, { cluster, toolbox });
+  writeRecording(scenario, kafka);
+  await removeData(cluster);
+  const sordini = await runPass(scenario, { cluster, toolbox: sordiniToolbox });
+  return differencesOf({ kafka, sordini });
+}
+
+/** Runs Sordini's tools, and returns their differences from the recording. It needs no Java. */
+export async function compareWithRecording(scenario: Scenario): Promise<string[]> {
+  await using cluster = await startClusterOf(scenario);
+  const sordini = await runPass(scenario, { cluster, toolbox: sordiniToolbox });
+  return differencesOf({ kafka: readRecording(scenario), sordini });
+}
+
+function startClusterOf(scenario: Scenario): Promise<Cluster> {
+  return startCluster({ brokers: 1, ...scenario.cluster });
+}
+
+interface Pass {
+  readonly cluster: Cluster;
+  readonly toolbox: Toolbox;
+}
+
+async function runPass(scenario: Scenario, pass: Pass): Promise<Transcript> {
+  const { cluster } = pass;
+  await using client = new Client(cluster.clientOptions);
+  await using cleanup = new AsyncDisposableStack();
+  await scenario.prepare?.({ cluster, client, cleanup });
+  const entries: string[] = [];
+  for (const step of scenario.steps) {
+    entries.push(entryOf(step, await runStep(step, pass, client.admin())));
+  }
+  return entries;
+}
+
+/** Deletes topics and groups. A scenario must undo its other changes in its own last steps. */
+async function removeData(cluster: Cluster): Promise<void> {
+  await using client = new Client(cluster.clientOptions);
+  const admin = client.admin();
+  await admin.deleteGroups((await admin.listGroups()).map(({ group }) => group));
+  const topics = (await admin.listTopics()).map(({ name }) => name);
+  await admin.deleteTopics(topics.filter((name) => !name.startsWith("__")));
+}
+
+async function runStep(step: Step, { cluster, toolbox }: Pass, admin: Admin): Promise<Outcome> {
+  using directory = mkdtempDisposableSync(join(tmpdir(), "sordini-scripts-"));
+  const values = await generatedValues(admin);
+  values.set("SERVER", cluster.bootstrap);
+  for (const [word, contents] of Object.entries(step.files ?? {})) {
+    const path = join(directory.path, word);
+    writeFileSync(path, typeof contents === "string" ? contents : contents(cluster));
+    values.set(word, path);
+  }
+  const namesServer = /SERVER|--bootstrap-server/.test(step.line);
+  let line = namesServer ? step.line : `${step.line} --bootstrap-server SERVER`;
+  for (const [word, value] of values) line = line.replaceAll(word, value);
+  const words = line.match(/('[^']*'|[^ '])+/g) ?? [];
+  const [script = "", ...flags] = words.map((word) => word.replaceAll("'", ""));
+  const { exitCode, stdout, stderr } = await execute([...toolbox(script), ...flags], step.stdin);
+
+  const normalize = (output: string) => {
+    let text = output;
+    for (const [word, value] of values) text = text.replaceAll(value, word);
+    for (const address of cluster.bootstrap.split(",")) {
+      text = text.replaceAll(new RegExp(`\\b${address.replace(/.*:/, "")}\\b`, "g"), "PORT#");
+    }
+    return text;
+  };
+  return { exitCode, stdout: normalize(stdout), stderr: normalize(stderr) };
+}
+
+/** Returns the ids that the cluster has generated, by the words that stand for them. */
+async function generatedValues(admin: Admin): Promise<Map<string, string>> {
+  const [{ clusterId }, topics] = await Promise.all([admin.describeCluster(), admin.listTopics()]);
+  const topicIds = topics.map(({ name, topicId }) => [`ID(${name})`, topicId] as const);
+  return new Map([["CLUSTER_ID", clusterId], ...topicIds]);
+}
+
+function execute([program = "", ...flags]: readonly string[], stdin = ""): Promise<Outcome> {
+  return new Promise((resolve) => {
+    const options = { timeout: stepMsMax, killSignal: "SIGKILL" } as const;
+    const child = execFile(program, flags, options, (_, stdout, stderr) => {
+      resolve({ exitCode: child.exitCode, stdout, stderr });
+    });
+    child.stdin?.on("error", () => undefined); // The tool may exit without reading.
+    child.stdin?.end(stdin);
+  });
+}

@@ -1,0 +1,20 @@
+import type { Scenario } from "./scenario.ts";
+import { brokerDown, cluster, secure } from "./scenarios/cluster.ts";
+import { configs, quotas, users } from "./scenarios/configs.ts";
+import { initContainer, topicErrors, topics } from "./scenarios/topics.ts";
+
+/** The one scenario that `npm test` runs. */
+export const quickScenario = initContainer;
+
+/** To add a scenario, list it here and run `npm run compat:scripts -- --scenario NAME`. */
+export const scenarios: readonly Scenario[] = [
+  initContainer,
+  topics,
+  topicErrors,
+  configs,
+  quotas,
+  users,
+  cluster,
+  brokerDown,
+  secure,
+];
