@@ -31,15 +31,18 @@ USER 1000:1000
 RUN NODE_COMPILE_CACHE=/opt/sordini/compile-cache timeout 300 bash fill-compile-cache.sh
 
 FROM node:24-slim
-ENV NODE_ENV=production NODE_COMPILE_CACHE=/opt/sordini/compile-cache
+LABEL org.opencontainers.image.title="Sordini" \
+  org.opencontainers.image.description="A Kafka-compatible replicated event log" \
+  org.opencontainers.image.licenses="Apache-2.0" \
+  org.opencontainers.image.base.name="docker.io/library/node:24-slim"
+# SORDINI_CONTAINER turns on the defaults and log lines that replace Kafka's images (docs/adr/0067).
+ENV NODE_ENV=production NODE_COMPILE_CACHE=/opt/sordini/compile-cache SORDINI_CONTAINER=true \
+  PATH=$PATH:/opt/sordini/image/bin
 WORKDIR /opt/sordini
 COPY --from=build --chown=0:0 /opt/sordini ./
 COPY deploy/server.properties /mnt/shared/config/server.properties
-# A new volume inherits the owner and mode of its mount point. Compose files written for Bitnami's
-# image set log.dirs to a path in /bitnami/kafka.
-RUN ln -s /opt/sordini/lib/sordini.js /usr/local/bin/sordini \
-  && mkdir -p /var/lib/kafka/data && chown 1000:1000 /var/lib/kafka/data \
-  && mkdir -p /bitnami/kafka/data && chown -R 1000:1000 /bitnami
+COPY deploy/image image
+RUN image/install
 
 # The user is numeric so that Kubernetes can verify that it is not root.
 USER 1000:1000
@@ -54,5 +57,5 @@ STOPSIGNAL SIGTERM
 CMD ["node", "--external-memory-accounted-in-global-limit", "--initial-old-space-size=128", \
   "--max-semi-space-size=16", \
   "/opt/sordini/lib/server.js", "--config", "/mnt/shared/config/server.properties"]
-HEALTHCHECK --interval=2s --timeout=15s --start-period=30s --retries=5 \
-  CMD ["sordini", "health", "--config", "/mnt/shared/config/server.properties"]
+# The check reads the settings of the running server, so it also works after a custom start script.
+HEALTHCHECK --interval=2s --timeout=15s --start-period=30s --retries=5 CMD ["sordini", "health"]

@@ -7,7 +7,7 @@ export KAFKA_LOG_DIRS=/tmp/data KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://127.0.0.1
 
 $sordini server --config server.properties &
 server=$!
-until $sordini health --config server.properties; do kill -0 $server; done
+until $sordini health; do kill -0 $server; done
 $sordini topic list
 
 # The Kafka listener is loaded on first use, so send ApiVersions v0 and wait for the response.

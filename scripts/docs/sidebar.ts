@@ -41,6 +41,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
   Operations: {
     "Run a cluster": "operations/cluster",
     "Docker Compose": "operations/compose",
+    "The container image": "operations/image",
     "Production checklist": "operations/checklist",
     Monitoring: "operations/monitoring",
     "Sizing and disks": "operations/sizing",

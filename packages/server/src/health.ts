@@ -8,6 +8,7 @@ import { type ConfigSources, readConfig } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import { localSecurityOf } from "./peers/local-security.ts";
 import { ServerError } from "./server-error.ts";
+import { findServerProcess } from "./server-process.ts";
 import { storedCluster } from "./stored-cluster.ts";
 
 /**
@@ -35,6 +36,21 @@ export async function checkServerHealth(
   } catch (error) {
     const isInvalidConfig = error instanceof ConfigError || error instanceof PropertiesError;
     if (!isInvalidConfig && !(error instanceof ServerError)) throw error;
+    return error.message;
+  }
+}
+
+/**
+ * Like `checkServerHealth`, but takes the settings from the server that is running in this
+ * container, however it was started. It changes to that server's working directory.
+ */
+export async function checkRunningServerHealth(timeoutMs: number): Promise<string | null> {
+  try {
+    const { sources, workingDirectory } = findServerProcess();
+    process.chdir(workingDirectory);
+    return await checkServerHealth(sources, timeoutMs);
+  } catch (error) {
+    if (!(error instanceof ServerError)) throw error;
     return error.message;
   }
 }

@@ -2,6 +2,7 @@ import { setImmediate, setTimeout } from "node:timers/promises";
 import type { LogSink } from "@sordini/base";
 import { shutdownMsMax } from "@sordini/broker";
 import { cacheLoadedCode } from "./compile-cache.ts";
+import { isInContainer } from "./config/container.ts";
 import { ConfigError } from "./config/load.ts";
 import { PropertiesError } from "./config/properties.ts";
 import { type ConfigSources, readConfigResolvingHosts } from "./config/read.ts";
@@ -19,11 +20,19 @@ import { listenForStop, whenStopped } from "./stop-signals.ts";
 /** The delay between two attempts to restart. */
 const restartRetryMs = 5_000;
 
+export interface RunOptions {
+  /** Whether Kafka's startup lines follow the line on stdout. They do by default in the image. */
+  readonly printsKafkaLines?: boolean;
+}
+
 /**
  * Runs a server until SIGTERM, SIGINT or SIGHUP. Prints one line to stdout when the server is
  * ready, and logs to stderr. Resolves to the exit code: 0 after a clean shutdown, 1 after an error.
  */
-export async function runServer(sources: ConfigSources): Promise<number> {
+export async function runServer(
+  sources: ConfigSources,
+  { printsKafkaLines = isInContainer(sources.environment) }: RunOptions = {},
+): Promise<number> {
   tuneProcess();
   collectWithinLimit();
   const stop = listenForStop();
@@ -37,7 +46,7 @@ export async function runServer(sources: ConfigSources): Promise<number> {
     await setImmediate(); // Handles a signal that arrived while the modules were loading.
     if (stop.aborted) return 0;
     const http = await openHttpListener(config, log);
-    const run = () => runOnce({ config, log, stop, output, http });
+    const run = () => runOnce({ config, log, stop, output, http, printsKafkaLines });
     const reason = await runWithRestarts(run, { log, stop }).finally(() => http?.close());
     if (reason === null) return 0;
     stderr.write(`sordini: ${reason}\n`);
@@ -107,7 +116,8 @@ export type ServerEnd =
   | { readonly kind: "failed" | "restart"; readonly reason: string };
 
 /** Starts a server, waits until it must stop, and shuts it down. Throws ServerError. */
-async function runOnce({ config, log, stop, output, http }: ServerRun): Promise<ServerEnd> {
+async function runOnce(run: ServerRun): Promise<ServerEnd> {
+  const { config, log, stop, output, http, printsKafkaLines } = run;
   http?.onStarting();
   const server = await startServer(config, { log, stop, httpsTls: http?.tls ?? null });
   if (server === null) return { kind: "stopped" };
@@ -121,6 +131,7 @@ async function runOnce({ config, log, stop, output, http }: ServerRun): Promise<
   if (isReady) {
     cacheLoadedCode(); // This cannot wait, because short tests kill their servers within a second.
     output.stdout.write(`${servingLine(server, http?.urls ?? [])}\n`);
+    if (printsKafkaLines) for (const line of kafkaLines(config)) output.stdout.write(`${line}\n`);
     scheduleCompileCacheFlush();
   }
   const end = await ended;
@@ -139,12 +150,24 @@ interface ServerRun {
   readonly stop: AbortSignal;
   readonly output: Output;
   readonly http: HttpListener | null;
+  readonly printsKafkaLines: boolean;
 }
 
 function servingLine({ clusterId, nodeId, endpoints }: RunningServer, urls: string[]): string {
   const listeners = endpoints.map(({ name, host, port }) => `${name}://${host}:${port}`);
   const addresses = [...listeners, ...urls].join(" ");
   return `sordini node ${nodeId} of cluster ${clusterId} is serving ${addresses}`;
+}
+
+/**
+ * Returns the lines of Kafka's log that Testcontainers and start scripts wait for. A ready broker
+ * has been unfenced by the active controller, so a topic can be created on it. Waiting for more
+ * brokers would block a script that starts them one after another (docs/adr/0067).
+ */
+function kafkaLines({ nodeId, isBroker }: ServerConfig): string[] {
+  const unfenced = `[Broker id=${nodeId}] Transitioning from RECOVERY to RUNNING.`;
+  const started = `[KafkaRaftServer nodeId=${nodeId}] Kafka Server started`;
+  return isBroker ? [unfenced, started] : [started];
 }
 
 async function shutDown(server: RunningServer, stderr: LineOutput): Promise<void> {

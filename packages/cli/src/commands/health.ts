@@ -6,21 +6,25 @@ import { UserError } from "../errors.ts";
 import { write } from "../output/byte-sink.ts";
 
 interface Options {
-  readonly config: string;
+  readonly config?: string;
   readonly override?: readonly string[];
   readonly timeoutMs: number;
 }
 
-/** `sordini health --config FILE` */
+/** `sordini health [--config FILE]` */
 export function health({ environment, stdout }: Context): Command {
   return describedCommand("health", {
     summary: "Check whether the local server is serving. Exits with code 0 if it is, or else 1.",
     examples: [
+      "sordini health",
       "sordini health --config server.properties",
       "sordini health --config server.properties --timeout-ms 500",
     ],
   })
-    .requiredOption("--config <file>", "The server's configuration file, to find its listeners")
+    .option(
+      "--config <file>",
+      "The server's configuration file (default on Linux: the settings of the running server)",
+    )
     .option(
       "--override <key=value>",
       "Override a setting, as for `sordini server`; repeatable",
@@ -28,9 +32,16 @@ export function health({ environment, stdout }: Context): Command {
     )
     .option("--timeout-ms <ms>", "How long to wait for a response", wholeNumber(1, 600_000), 3000)
     .action(async ({ config, override = [], timeoutMs }: Options) => {
-      const { checkServerHealth } = await import("@sordini/server/health");
-      const sources = { configFile: config, environment, overrides: override };
-      const problem = await checkServerHealth(sources, timeoutMs);
+      if (config === undefined && override.length > 0) {
+        throw new UserError("--override needs --config");
+      }
+      const checks = await import("@sordini/server/health");
+      const problem = await (config === undefined
+        ? checks.checkRunningServerHealth(timeoutMs)
+        : checks.checkServerHealth(
+            { configFile: config, environment, overrides: override },
+            timeoutMs,
+          ));
       if (problem !== null) throw new UserError(problem);
       await write(stdout, "serving\n");
     });

@@ -33,9 +33,9 @@ describe("sordini health", () => {
     expect(stderr).toContain("sordini: node.id is not set");
   });
 
-  test("requires --config", async () => {
-    const { exitCode, stderr } = await runIn({}, ["health"]);
-    expect(exitCode).toBe(2);
-    expect(stderr).toContain("--config <file>");
+  test("refuses overrides without the file that they override", async () => {
+    const { exitCode, stderr } = await runIn({}, ["health", "--override", "node.id=2"]);
+    expect(exitCode).toBe(1);
+    expect(stderr).toContain("--override needs --config");
   });
 });

@@ -1,3 +1,4 @@
+import { containerVariable } from "./container.ts";
 import type { Property } from "./properties.ts";
 
 /** Variables of the Kafka images that are not server settings. */
@@ -74,7 +75,7 @@ function settingOf(variable: string): string | null {
   if (clusterIds.has(variable)) return "sordini.cluster.id";
   if (variable === initialControllers) return "controller.quorum.voters";
   if (variable === log4jLevel) return "sordini.log.level";
-  if (notSettings.test(variable)) return null;
+  if (notSettings.test(variable) || variable === containerVariable) return null;
   if (variable.startsWith("KAFKA_CFG_")) return toKey(variable.slice("KAFKA_CFG_".length));
   if (variable.startsWith("KAFKA_")) return toKey(variable.slice("KAFKA_".length));
   if (variable.startsWith("SORDINI_") && !cliVariables.has(variable)) return toKey(variable);

@@ -1,8 +1,9 @@
 import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
+import { containerDefaults, noticesOfVolumes, thisContainer } from "./container.ts";
 import { environmentProperties } from "./environment.ts";
 import { ConfigError, type LoadedConfig, loadConfig } from "./load.ts";
-import { namesOfThisMachine, thisMachine } from "./machine.ts";
+import { type Machine, namesOfThisMachine, thisMachine } from "./machine.ts";
 import { parseProperties, type Property } from "./properties.ts";
 
 /** The sources of a server's settings. Each one overrides those before it. */
@@ -16,7 +17,7 @@ export interface ConfigSources {
 
 /** Reads the settings without a network lookup. Throws ConfigError or PropertiesError. */
 export function readConfig(sources: ConfigSources): LoadedConfig {
-  return loadConfig(readProperties(sources));
+  return readConfigOn(thisMachine(), sources);
 }
 
 /**
@@ -24,12 +25,20 @@ export function readConfig(sources: ConfigSources): LoadedConfig {
  * start a cluster alone only if they all refer to this machine.
  */
 export async function readConfigResolvingHosts(sources: ConfigSources): Promise<LoadedConfig> {
-  const properties = readProperties(sources);
-  const loaded = loadConfig(properties);
+  const loaded = readConfig(sources);
   const { isController, bootstrapServers } = loaded.config;
   if (!isController || bootstrapServers.length === 0) return loaded;
   const names = await namesOfThisMachine(bootstrapServers.map(({ host }) => host));
-  return loadConfig(properties, thisMachine(names));
+  return readConfigOn(thisMachine(names), sources);
+}
+
+function readConfigOn(machine: Machine, sources: ConfigSources): LoadedConfig {
+  const given = readProperties(sources);
+  const container = thisContainer(sources.environment);
+  if (container === null) return loadConfig(given, machine);
+  const properties = [...given, ...containerDefaults(container, given)];
+  const { config, notices } = loadConfig(properties, machine);
+  return { config, notices: [...notices, ...noticesOfVolumes(container, config.logDirectory)] };
 }
 
 function readProperties({ configFile, overrides, environment }: ConfigSources): Property[] {

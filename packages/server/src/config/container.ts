@@ -1,0 +1,112 @@
+import { existsSync, readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import type { Notice } from "./notices.ts";
+import type { Property } from "./properties.ts";
+
+// This module holds the defaults of the container image that a properties file cannot express,
+// because they depend on other settings or on the container's volumes (docs/adr/0067).
+
+/** The Dockerfile sets this variable to `true`. */
+export const containerVariable = "SORDINI_CONTAINER";
+
+/** The properties of a container that affect the configuration. */
+export interface Container {
+  readonly mounts: readonly Mount[];
+  /** Whether an earlier start has stored data in the image's own volume. */
+  readonly hasDataInImageVolume: boolean;
+}
+
+export interface Mount {
+  readonly path: string;
+  /** False for the root file system and anonymous volumes, which a new container does not get. */
+  readonly isPersistent: boolean;
+}
+
+const imageVolume = "/var/lib/kafka/data";
+
+/** The mount points that users of Kafka's images choose, and the log directory for each. */
+const logDirectoriesByMount: ReadonlyMap<string, string> = new Map([
+  [imageVolume, imageVolume],
+  // The image's anonymous volume hides the subdirectory `data` of this mount.
+  ["/var/lib/kafka", "/var/lib/kafka/sordini"],
+  ["/tmp/kraft-combined-logs", "/tmp/kraft-combined-logs"],
+  ["/tmp/kafka-logs", "/tmp/kafka-logs"],
+  ["/bitnami/kafka/data", "/bitnami/kafka/data"],
+  ["/bitnami/kafka", "/bitnami/kafka/data"],
+  ["/bitnami", "/bitnami/kafka/data"],
+]);
+
+type Environment = Readonly<Record<string, string | undefined>>;
+
+/** Whether a process with these variables runs in Sordini's image. */
+export function isInContainer(environment: Environment): boolean {
+  return environment[containerVariable] === "true";
+}
+
+/** Describes the container of this process. Returns null outside Sordini's image. */
+export function thisContainer(environment: Environment): Container | null {
+  if (!isInContainer(environment)) return null;
+  return {
+    mounts: parseMounts(readFileSync("/proc/self/mountinfo", "utf8")),
+    hasDataInImageVolume: ["meta.properties", "__cluster_metadata-0"].some((name) =>
+      existsSync(`${imageVolume}/${name}`),
+    ),
+  };
+}
+
+/** Parses /proc/PID/mountinfo. Container engines name an anonymous volume by 64 hex digits. */
+export function parseMounts(mountInfo: string): Mount[] {
+  return mountInfo
+    .trim()
+    .split("\n")
+    .map((line) => {
+      const [, , , source = "", path = ""] = line.split(" ");
+      const isAnonymous = /\/volumes\/[0-9a-f]{64}(\/_data)?$/.test(source);
+      return { path, isPersistent: path !== "/" && !isAnonymous };
+    });
+}
+
+/** Returns the image's defaults for the log directory and the listeners, where none are given. */
+export function containerDefaults(container: Container, given: readonly Property[]): Property[] {
+  const isGiven = (...keys: string[]): boolean =>
+    given.some(({ key, value }) => keys.includes(key) && value.trim() !== "");
+  const defaults = new Map<string, string>();
+  if (!isGiven("log.dirs", "log.dir")) defaults.set("log.dirs", defaultLogDirectory(container));
+  if (!isGiven("listeners", "advertised.listeners")) {
+    defaults.set("advertised.listeners", "PLAINTEXT://localhost:9092");
+  }
+  const source = "the image's default";
+  return [...defaults].map(([key, value]) => ({ key, value, origin: "file", source }));
+}
+
+/** Reports a log directory whose data a new container would not have. */
+export function noticesOfVolumes(container: Container, logDirectory: string): Notice[] {
+  const directory = resolve(logDirectory);
+  const [mount] = container.mounts
+    .filter(({ path }) => `${directory}/`.startsWith(`${path}/`))
+    .toSorted((a, b) => b.path.length - a.path.length);
+  if (mount?.isPersistent === true) return [];
+  const mounted = mountedLogDirectory(container);
+  if (mounted === undefined) {
+    const message = `Mount a volume at ${directory} to keep the data when the container is removed`;
+    return [{ level: "info", message }];
+  }
+  const advice = `to use the mounted volume, move the data and set KAFKA_LOG_DIRS=${mounted}`;
+  const message = `The data in ${directory} will be lost when this container is removed; ${advice}`;
+  return [{ level: "warn", message }];
+}
+
+/** A node never abandons its data because a volume was added later. */
+function defaultLogDirectory(container: Container): string {
+  if (container.hasDataInImageVolume) return imageVolume;
+  return mountedLogDirectory(container) ?? imageVolume;
+}
+
+function mountedLogDirectory({ mounts }: Container): string | undefined {
+  for (const [mountPoint, directory] of logDirectoriesByMount) {
+    if (mounts.some(({ path, isPersistent }) => isPersistent && path === mountPoint)) {
+      return directory;
+    }
+  }
+  return undefined;
+}

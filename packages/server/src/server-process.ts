@@ -1,0 +1,72 @@
+import { readdirSync, readFileSync, readlinkSync } from "node:fs";
+import { basename } from "node:path";
+import { parseArgs } from "node:util";
+import type { ConfigSources } from "./config/read.ts";
+import { ServerError } from "./server-error.ts";
+
+// A start script can give a server variables and arguments that a container's health check does
+// not inherit. This module reads them from /proc, which needs no writable directory.
+
+/** A running server, with the sources of its settings. */
+export interface ServerProcess {
+  readonly sources: ConfigSources;
+  /** The directory against which the server resolves relative paths. */
+  readonly workingDirectory: string;
+}
+
+/**
+ * Finds the server that this user runs in this container, or on this Linux machine outside of
+ * containers. Throws ServerError unless there is exactly one.
+ */
+export function findServerProcess(): ServerProcess {
+  const advice = "Pass --config to check a particular server.";
+  if (process.platform !== "linux") {
+    throw new ServerError(`A running server can only be found on Linux. ${advice}`);
+  }
+  const pids = readdirSync("/proc").filter((name) => /^\d+$/.test(name));
+  const [server, ...others] = pids.flatMap((pid) => readServerProcess(pid) ?? []);
+  if (server === undefined) throw new ServerError(`No server is running as this user. ${advice}`);
+  if (others.length === 0) return server;
+  throw new ServerError(`${others.length + 1} servers are running. ${advice}`);
+}
+
+/** Returns the settings on Node's command line, or null if that does not run a server. */
+export function parseServerCommand(
+  commandLine: readonly string[],
+): Omit<ConfigSources, "environment"> | null {
+  const { values, positionals } = parseArgs({
+    args: commandLine.slice(1),
+    options: { config: { type: "string" }, override: { type: "string", multiple: true } },
+    strict: false,
+  });
+  const overrides = (values.override ?? []).map(String);
+  const [script = "", command, tool, file] = positionals;
+  const isCli = basename(script, ".js") === "sordini";
+  if (isCli && command === "kafka" && tool === "server-start" && file !== undefined) {
+    return { configFile: file, overrides };
+  }
+  const isServer = isCli ? command === "server" : basename(script) === "server.js";
+  if (!isServer || typeof values.config !== "string") return null;
+  return { configFile: values.config, overrides };
+}
+
+function readServerProcess(pid: string): ServerProcess | null {
+  const readList = (name: string) => readFileSync(`/proc/${pid}/${name}`, "utf8").split("\0");
+  const isShared = (link: string): boolean =>
+    readlinkSync(`/proc/${pid}/${link}`) === readlinkSync(`/proc/self/${link}`);
+  try {
+    // An init process has the server's arguments too, and containers may share their process ids.
+    if (!isShared("exe") || !isShared("ns/mnt")) return null;
+    const command = parseServerCommand(readList("cmdline"));
+    if (command === null) return null;
+    const variables = readList("environ").map((entry) => entry.split(/=(.*)/s, 2));
+    const environment = Object.fromEntries(variables) as Record<string, string>;
+    const workingDirectory = readlinkSync(`/proc/${pid}/cwd`);
+    return { sources: { ...command, environment }, workingDirectory };
+  } catch (error) {
+    // The process has exited, or belongs to another user.
+    const { code = "" } = error as NodeJS.ErrnoException;
+    if (["ENOENT", "ESRCH", "EACCES", "EPERM"].includes(code)) return null;
+    throw error;
+  }
+}
