@@ -58,4 +58,5 @@ CMD ["node", "--external-memory-accounted-in-global-limit", "--initial-old-space
   "--max-semi-space-size=16", \
   "/opt/sordini/lib/server.js", "--config", "/mnt/shared/config/server.properties"]
 # The check reads the settings of the running server, so it also works after a custom start script.
-HEALTHCHECK --interval=2s --timeout=15s --start-period=30s --retries=5 CMD ["sordini", "health"]
+HEALTHCHECK --interval=2s --timeout=15s --start-period=30s --retries=5 \
+  CMD ["/opt/sordini/image/health"]

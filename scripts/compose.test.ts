@@ -103,7 +103,7 @@ describe.each(["docker-compose.yml", "deploy/docker-compose.isolated.yml"])("%s"
     for (const { service } of nodes) {
       // The services also run as processes of one machine, where a check has to name its server.
       const settings = image.command.slice(-2);
-      expect(service.healthcheck.command).toEqual([...image.healthcheck, ...settings]);
+      expect(service.healthcheck.command).toEqual(["sordini", "health", ...settings]);
       expect(service.stopGraceMs).toBeGreaterThan(30_000);
     }
   });
@@ -194,7 +194,7 @@ test("the image runs as a non-root user, receives signals and keeps data in a vo
   expect(image.volumes).toEqual(["/var/lib/kafka/data"]);
   expect(image.ports).toEqual([9092, 9093, 8080]);
   expect(image.command.at(-3)).toBe("/opt/sordini/lib/server.js");
-  expect(image.healthcheck).toEqual(["sordini", "health"]);
+  expect(image.healthcheck).toEqual(["/opt/sordini/image/health"]);
 });
 
 test("the entry point of Kafka's image starts the server as the image's command does", () => {

@@ -23,7 +23,8 @@ Settings have Kafka's names, and mostly Kafka's defaults. Those that Kafka does 
 
 1. The file given to \`sordini server --config\`.
 2. The environment: \`KAFKA_NUM_PARTITIONS\` is \`num.partitions\`, and \`SORDINI_LOG_LEVEL\` is
-   \`sordini.log.level\`.
+   \`sordini.log.level\`. The [variables of the Kafka images](./operations/image.md#variables)
+   for key stores and users work too.
 3. \`--override key=value\`.
 4. \`sordini config set\`, for dynamic settings. It takes effect immediately and survives restarts.
 

@@ -121,7 +121,17 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
   },
   chaos: {
     purity: "edge",
-    imports: ["base", "records", "wire", "coordinators", "client", "streams", "testing", "sim"],
+    imports: [
+      "base",
+      "records",
+      "wire",
+      "coordinators",
+      "security",
+      "client",
+      "streams",
+      "testing",
+      "sim",
+    ],
   },
   compat: {
     purity: "edge",

@@ -50,21 +50,28 @@ export const refusedKeys: readonly {
     advice: "no secret is stored as a dynamic config, so none is encoded: remove the key",
   },
   {
-    // The start scripts of the Apache and Confluent images turn these into Kafka's settings.
+    // The server translates the images' variables, such as KAFKA_SSL_KEYSTORE_FILENAME, before it
+    // checks the keys. This rule and the next two refuse every spelling that it has not translated.
     key: /^ssl\.((key|trust)store\.(filename|credentials)|key\.credentials)$/,
     when: enablesFeature,
     advice: "set the location and password of the store instead, such as ssl.keystore.location",
   },
   {
-    // Bitnami's image derives these keys from KAFKA_CLIENT_USERS, KAFKA_TLS_TYPE and similar.
     key: /^(client|inter\.broker|controller)\.(client\.)?(users?|passwords?|secrets?)$/,
     when: enablesFeature,
-    advice: "Bitnami's variables for SASL are not supported: use Kafka's sasl.* settings",
+    advice:
+      "use Kafka's sasl.* settings, or Bitnami's variables for SASL such as KAFKA_CLIENT_USERS",
   },
   {
     key: /^tls\.|^certificate\.password$/,
     when: enablesFeature,
-    advice: "Bitnami's variables for TLS are not supported: use Kafka's ssl.* settings",
+    advice: "use Kafka's ssl.* settings, or Bitnami's variables for TLS such as KAFKA_TLS_TYPE",
+  },
+  {
+    // Bitnami's image runs these as shell commands. Without them, all nodes would have the same id.
+    key: /^(node\.id|broker\.id|controller\.quorum\.voters)\.command$/,
+    when: (value) => value !== "",
+    advice: "commands are not run: set the variable without _COMMAND to the value itself",
   },
   {
     key: /^(create\.topic|alter\.config)\.policy\.class\.name$/,

@@ -1,4 +1,6 @@
+export { containerDefaults } from "./config/container.ts";
 export { environmentProperties } from "./config/environment.ts";
+export { applyImageConventions } from "./config/images/apply.ts";
 export { ConfigError, type LoadedConfig, loadConfig } from "./config/load.ts";
 export { parseProperties } from "./config/properties.ts";
 export type { ServerConfig } from "./config/server-config.ts";

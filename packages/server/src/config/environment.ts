@@ -5,6 +5,15 @@ import type { Property } from "./properties.ts";
 const notSettings =
   /^KAFKA_((\w+_)?OPTS|(JMX|LOG4J|TOOLS_LOG4J)_\w+|HOME|VERSION|ENABLE_KRAFT|VOLUME_DIR)$/;
 
+/** These variables steer the start script of Bitnami's image, or configure its client tools. */
+const bitnamiScriptVariables = new Set([
+  "KAFKA_CLIENT_LISTENER",
+  "KAFKA_CLIENT_LISTENER_NAME",
+  "KAFKA_CLIENT_SASL_MECHANISM",
+  "KAFKA_MOUNTED_CONF_DIR",
+  "KAFKA_SKIP_KRAFT_STORAGE_INIT",
+]);
+
 /** These variables configure the CLI, which may share its environment with a server. */
 const cliVariables = new Set([
   "SORDINI_BOOTSTRAP",
@@ -68,7 +77,8 @@ function jaasFileProperties(javaOptions: string): Property[] {
 function valueOf(variable: string, text: string): string {
   if (variable === log4jLevel) return logLevels[text.toUpperCase()] ?? text;
   if (variable === initialControllers) return text.replace(/:[\w-]{22}(?=\s*(,|$))/g, "");
-  return text;
+  // The Kafka images copy a value into a properties file, where a backslash continues a line.
+  return text.replace(/\\\r?\n[ \t]*/g, "");
 }
 
 function settingOf(variable: string): string | null {
@@ -76,14 +86,17 @@ function settingOf(variable: string): string | null {
   if (variable === initialControllers) return "controller.quorum.voters";
   if (variable === log4jLevel) return "sordini.log.level";
   if (notSettings.test(variable) || variable === containerVariable) return null;
+  if (bitnamiScriptVariables.has(variable)) return null;
   if (variable.startsWith("KAFKA_CFG_")) return toKey(variable.slice("KAFKA_CFG_".length));
   if (variable.startsWith("KAFKA_")) return toKey(variable.slice("KAFKA_".length));
   if (variable.startsWith("SORDINI_") && !cliVariables.has(variable)) return toKey(variable);
   return null;
 }
 
+/** As in Bitnami's image, the listeners SASL_SSL and SASL_PLAINTEXT keep their underscore. */
 function toKey(rest: string): string {
   return rest
+    .replace(/^LISTENER_NAME_SASL_(?=(SSL|PLAINTEXT)_)/, "$&_")
     .toLowerCase()
     .replace(/_{1,3}/g, (match) => (match.length === 1 ? "." : match.length === 2 ? "_" : "-"));
 }

@@ -1,7 +1,8 @@
 import { isUtf8 } from "node:buffer";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { containerDefaults, noticesOfVolumes, thisContainer } from "./container.ts";
-import { environmentProperties } from "./environment.ts";
+import { applyImageConventions } from "./images/apply.ts";
+import type { MountedFiles } from "./images/convention.ts";
 import { ConfigError, type LoadedConfig, loadConfig } from "./load.ts";
 import { type Machine, namesOfThisMachine, thisMachine } from "./machine.ts";
 import { parseProperties, type Property } from "./properties.ts";
@@ -41,12 +42,18 @@ function readConfigOn(machine: Machine, sources: ConfigSources): LoadedConfig {
   return { config, notices: [...notices, ...noticesOfVolumes(container, config.logDirectory)] };
 }
 
+const mountedFiles: MountedFiles = {
+  exists: existsSync,
+  read: (path) => readFileSync(path, "utf8"),
+};
+
 function readProperties({ configFile, overrides, environment }: ConfigSources): Property[] {
-  return [
-    ...parseProperties(readText(configFile), configFile),
-    ...environmentProperties(environment),
-    ...overrides.map(parseOverride),
-  ];
+  return applyImageConventions({
+    file: parseProperties(readText(configFile), configFile),
+    environment,
+    overrides: overrides.map(parseOverride),
+    files: mountedFiles,
+  });
 }
 
 function readText(file: string): string {

@@ -148,3 +148,17 @@ test("a value that a config provider would have to fill in is refused", () => {
   const environment = { KAFKA_CONFIG_PROVIDERS: "env", KAFKA_LOG_DIRS: "${env:DATA}" };
   expect(() => load(environment)).toThrow("Config providers are not supported");
 });
+
+test("a list of listeners may end with a comma, as Testcontainers for .NET writes it", () => {
+  const { config } = load({
+    KAFKA_LISTENERS: "PLAINTEXT://:9092,CONTROLLER://:9093,",
+    KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://localhost:9092,",
+    KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: "PLAINTEXT:PLAINTEXT,CONTROLLER:PLAINTEXT,",
+  });
+  expect(config.brokerListeners).toMatchObject([{ advertised: { host: "localhost", port: 9092 } }]);
+});
+
+test("a backslash continues a line of a variable, as in Confluent's examples", () => {
+  const { config } = load({ KAFKA_SASL_JAAS_CONFIG: 'Module required \\\n  password="a\\\\b";\n' });
+  expect(config.text("sasl.jaas.config")).toBe('Module required password="a\\\\b";');
+});

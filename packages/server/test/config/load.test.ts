@@ -139,10 +139,10 @@ describe("the error for an invalid value names its source, key, value and allowe
     ["broker.id=7", "broker.id=7 conflicts with its synonym node.id=1 (server.properties:3)"],
     // Unsupported security settings must not be silently ignored.
     ["client.users=alice", "Bitnami's variables for SASL"],
-    ["client.passwords=secret", "client.passwords=[hidden]: Bitnami's variables for SASL"],
-    ["inter.broker.client.secret=x", "secret=[hidden]: Bitnami's variables for SASL"],
+    ["client.passwords=secret", "client.passwords=[hidden]: use Kafka's sasl.* settings"],
+    ["inter.broker.client.secret=x", "secret=[hidden]: use Kafka's sasl.* settings"],
     ["tls.type=PEM", "Bitnami's variables for TLS"],
-    ["certificate.password=x", "password=[hidden]: Bitnami's variables for TLS"],
+    ["certificate.password=x", "password=[hidden]: use Kafka's ssl.* settings"],
     ["delegation.token.secret.key=x", "key=[hidden]: delegation tokens are not supported"],
     ["sordini.acl.audit.only=true", "would record nothing: set authorizer.class.name"],
     ["authorizer.class.name=com.acme.Authorizer", "is not supported: use org.apache.kafka"],

@@ -52,7 +52,7 @@ describe("the settings of a listener", () => {
   test("a variable that has lost the underscore of a listener's name stops the start", () => {
     const properties = [
       ...parseProperties(broker, "server.properties"),
-      ...environmentProperties({ KAFKA_LISTENER_NAME_SASL_SSL_SSL_CLIENT_AUTH: "required" }),
+      ...environmentProperties({ KAFKA_LISTENER_NAME_SSL_HOST_SSL_CLIENT_AUTH: "required" }),
     ];
     expect(() => loadConfig(properties)).toThrow('write "__" for an underscore');
   });

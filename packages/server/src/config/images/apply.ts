@@ -1,0 +1,64 @@
+import { isInContainer } from "../container.ts";
+import { environmentProperties } from "../environment.ts";
+import { parseProperties, type Property } from "../properties.ts";
+import { apacheStores } from "./apache-stores.ts";
+import { mountedConfigDirectory } from "./bitnami-files.ts";
+import { bitnamiSasl } from "./bitnami-sasl.ts";
+import { bitnamiTls } from "./bitnami-tls.ts";
+import { resolveBitnamiVariables } from "./bitnami-variables.ts";
+import {
+  type ConventionInput,
+  type Convention,
+  type MountedFiles,
+  readSecret,
+  type Variables,
+} from "./convention.ts";
+import { withoutServiceLinks } from "./service-links.ts";
+
+// The start scripts of Apache's, Confluent's and Bitnami's images derive settings from variables
+// and mounted files. This directory does the same, so that their compose files run unchanged.
+
+/** A later convention overrides an earlier one. */
+const conventions: readonly Convention[] = [bitnamiTls, bitnamiSasl, apacheStores];
+
+/** Everything from which a server takes its settings. */
+export interface ImageInput {
+  /** The properties of the configuration file. */
+  readonly file: readonly Property[];
+  readonly environment: Variables;
+  readonly overrides: readonly Property[];
+  readonly files: MountedFiles;
+}
+
+/**
+ * Returns the properties for `loadConfig`: those of the files, those that the conventions derive,
+ * those that variables set directly, and the overrides. Throws ConfigError or PropertiesError.
+ */
+export function applyImageConventions(input: ImageInput): Property[] {
+  const { overrides, files } = input;
+  const environment = resolveBitnamiVariables(withoutServiceLinks(input.environment), files);
+  const fromFiles = [...input.file, ...bitnamiPropertiesOf({ ...input, environment })];
+  const isTranslated = (name: string) => conventions.some(({ variables }) => variables.test(name));
+  const direct = environmentProperties(select(environment, (name) => !isTranslated(name)));
+  const given = [...fromFiles, ...direct, ...overrides];
+  const visible: ConventionInput = {
+    // Compose passes a variable that is not set as an empty string.
+    variables: select(environment, (name) => Boolean(environment[name])),
+    files,
+    setting: (key) => given.findLast((each) => each.key === key && each.value.trim() !== ""),
+  };
+  const translated = conventions.flatMap((convention) => convention.translate(visible));
+  return [...fromFiles, ...translated, ...direct, ...overrides];
+}
+
+/** Reads a server.properties that is mounted for Bitnami's image. It overrides the defaults. */
+function bitnamiPropertiesOf({ environment, files }: ImageInput): Property[] {
+  if (!isInContainer(environment)) return [];
+  const path = `${mountedConfigDirectory({ variables: environment })}/server.properties`;
+  if (!files.exists(path)) return [];
+  return parseProperties(readSecret(files, { path, description: path }), path);
+}
+
+function select(variables: Variables, isSelected: (name: string) => boolean): Variables {
+  return Object.fromEntries(Object.entries(variables).filter(([name]) => isSelected(name)));
+}
