@@ -49,7 +49,7 @@ function httpPortOf(first: number): number {
 /** Replaces the documented ports in `text` with consecutive ports that start at `first`. */
 export function withPorts(text: string, first: number): string {
   return text
-    .replaceAll(/(?<=127\.0\.0\.1:|localhost:|--port[ =]|\bPORT=)\d+/g, (port) => {
+    .replaceAll(/(?<=127\.0\.0\.1:|localhost:|--port[ =]|\b(?:PG)?PORT=)\d+/g, (port) => {
       const index = documented.indexOf(Number(port));
       if (index < 0) throw new Error(`port ${port} is not listed in scripts/docs/ports.ts`);
       return String(first + index);

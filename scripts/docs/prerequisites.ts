@@ -2,6 +2,7 @@
 
 import { spawnSync } from "node:child_process";
 import { delimiter, join } from "node:path";
+import { installPostgres, installPythonProgram, installRclone } from "@sordini/compat/installers";
 import { installKafkaScripts } from "@sordini/compat/kafka-scripts";
 
 /** What an installed prerequisite adds to the environment of a page's shell. */
@@ -23,11 +24,14 @@ export interface Prerequisite {
   };
 }
 
+const hasPython = "python3 -c 'import ensurepip, venv'";
+
 export const prerequisites: Readonly<Record<string, Prerequisite>> = {
   install: { probe: "npm --version" },
-  python: { probe: "python3 -c 'import ensurepip, venv'" },
+  python: { probe: hasPython },
   kcat: { probe: "command -v kcat" },
   jq: { probe: "command -v jq" },
+  maven: { probe: "command -v mvn" },
   docker: { probe: "docker info && docker compose version" },
   kafka: {
     probe: "command -v kafka-topics.sh",
@@ -39,7 +43,37 @@ export const prerequisites: Readonly<Record<string, Prerequisite>> = {
       },
     },
   },
+  postgres: {
+    probe: "command -v initdb",
+    installer: {
+      probe: 'test -x "$(pg_config --bindir)/initdb"',
+      install: async () => ({ path: await installPostgres() }),
+    },
+  },
+  rclone: {
+    probe: "command -v rclone",
+    installer: {
+      probe: "command -v micromamba",
+      install: async () => ({ path: [await installRclone("1.73.3")] }),
+    },
+  },
+  spark: pythonWithJava({ name: "pyspark", version: "4.3.0" }),
+  flink: pythonWithJava({ name: "apache-flink", version: "2.3.0" }),
 };
+
+/**
+ * Activates a cached virtual environment that has a large package, so that the page's own
+ * `pip install` finds it there.
+ */
+function pythonWithJava({ name, version }: { name: string; version: string }): Prerequisite {
+  return {
+    probe: `command -v java && pip show ${name}`,
+    installer: {
+      probe: `command -v java && ${hasPython}`,
+      install: async () => ({ path: [await installPythonProgram({ name, version })] }),
+    },
+  };
+}
 
 /** Returns the prerequisites that have one of the names, in the order of the table. */
 export function prerequisitesNamed(names: readonly string[]): Prerequisite[] {

@@ -36,6 +36,11 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "From another schema registry": "migrate/from-schema-registry",
   },
   Integrations: {
+    Overview: "integrations/index",
+    Debezium: "integrations/debezium",
+    "Files and S3": "integrations/s3",
+    Spark: "integrations/spark",
+    Flink: "integrations/flink",
     FastAPI: "integrations/fastapi",
   },
   Operations: {

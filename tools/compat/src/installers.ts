@@ -1,0 +1,41 @@
+// Installs the systems that the integration pages run. Each function returns what to add to the
+// PATH, and reuses the installation of an earlier run.
+
+import { existsSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { installDirectory, run } from "./clients/install.ts";
+import { installPythonPackage } from "./clients/python.ts";
+
+/** Installs a package from PyPI in its own virtual environment. */
+export async function installPythonProgram(program: {
+  readonly name: string;
+  readonly version: string;
+}): Promise<string> {
+  const requirements = [`${program.name}==${program.version}`];
+  return dirname(await installPythonPackage({ ...program, requirements }));
+}
+
+/** Installs rclone from conda-forge, because Debian 12's version cannot serve S3. */
+export async function installRclone(version: string): Promise<string> {
+  const prefix = join(installDirectory("conda"), `rclone-${version}`);
+  if (!existsSync(join(prefix, "bin", "rclone"))) {
+    const options = ["--yes", "--prefix", prefix, "--channel", "conda-forge"];
+    await run("micromamba", ["create", ...options, `rclone=${version}`]);
+  }
+  return join(prefix, "bin");
+}
+
+/**
+ * Finds the machine's PostgreSQL. Its server refuses to run as root, so root gets wrappers that
+ * start it in a user namespace, where it has another user id but can still use root's files.
+ */
+export async function installPostgres(): Promise<readonly string[]> {
+  const programs = (await run("pg_config", ["--bindir"])).trim();
+  if (process.getuid?.() !== 0) return [programs];
+  const wrappers = installDirectory("postgres-wrappers");
+  for (const name of ["initdb", "postgres"]) {
+    const script = `#!/bin/sh\nexec unshare --map-user=nobody '${join(programs, name)}' "$@"\n`;
+    writeFileSync(join(wrappers, name), script, { mode: 0o755 });
+  }
+  return [wrappers, programs];
+}
