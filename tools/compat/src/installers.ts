@@ -34,7 +34,7 @@ export async function installPostgres(): Promise<readonly string[]> {
   if (process.getuid?.() !== 0) return [programs];
   const wrappers = installDirectory("postgres-wrappers");
   for (const name of ["initdb", "postgres"]) {
-    const script = `#!/bin/sh\nexec unshare --map-user=nobody '${join(programs, name)}' "$@"\n`;
+    const script = `#!/bin/sh\nexec unshare --map-user=65534 '${join(programs, name)}' "$@"\n`;
     writeFileSync(join(wrappers, name), script, { mode: 0o755 });
   }
   return [wrappers, programs];

@@ -81,6 +81,7 @@ ${programTable("Program", reportOf("tutorials").results)}
 Each program is killed with SIGKILL while it has an open transaction, and is then restarted. Its
 committed output must be exact: no record is missing, and none is repeated. The programs use Apache
 Kafka ${frameworks.version}, and Connect runs as a distributed worker.
+[Debezium, sink connectors, Spark and Flink](./integrations/index.md) have their own tested pages.
 
 ${programTable("Program", frameworks.results)}
 
