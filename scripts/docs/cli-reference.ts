@@ -1,6 +1,13 @@
 // Generates docs/reference/cli.md from the same definitions that `sordini --help` prints.
 
-import { createProgram, kafkaTools, processContext, type Tool } from "sordini";
+import {
+  commandAliases,
+  optionAliases,
+  createProgram,
+  kafkaTools,
+  processContext,
+  type Tool,
+} from "sordini";
 import { code, generatedNote, prose, table } from "./markdown.ts";
 
 type Command = ReturnType<typeof createProgram>;
@@ -10,10 +17,17 @@ const intro = `# Command line
 Run it as \`npx sordini\` in the checkout, or in a project where you have
 [installed it](../start/install.md). Add \`--help\` to any command to see its section of this page.
 
-- **Cluster address:** \`-b HOST:PORT[,HOST:PORT]\`, otherwise \`SORDINI_BOOTSTRAP\`, otherwise
+- **Cluster address:** \`-b HOST[:PORT][,...]\` (the default port is 9092), otherwise \`SORDINI_BOOTSTRAP\`, otherwise
   the profile's, otherwise \`127.0.0.1:9092\`. List several brokers, so that commands work while one
   is down.
 - **Output:** results go to stdout, everything else to stderr. \`--debug\` adds stack traces.
+- **Units:** settings for times and sizes accept a unit, as in \`retention.ms=7d\` (\`ms\`, \`s\`,
+  \`m\`, \`h\`, \`d\`, \`w\`) and \`segment.bytes=1GiB\` (\`kB\` to \`TB\` are powers of 1000, and
+  \`KiB\` to \`TiB\` of 1024). Tables round sizes, and \`-o json\` has the exact numbers.
+- **Timeouts:** an administration command ends at most half a second after its \`--timeout\`, even
+  if it is waiting for replicas to move. With \`--watch\` or \`--follow\`, the timeout applies to
+  each request instead.
+- **Tab completion:** see [\`sordini completion\`](#sordini-completion).
 - **Exit codes:** 0 for success, 1 for an error, 2 for invalid arguments, and 3 if a check fails.
 `;
 
@@ -29,6 +43,14 @@ brokers. To use it with another address, name it with \`--profile\`.
 With \`--command-config\`, these keys of Kafka's clients apply: \`bootstrap.servers\`,
 \`security.protocol\`, \`ssl.truststore.*\`, \`ssl.keystore.*\`, \`ssl.key.password\`,
 \`ssl.endpoint.identification.algorithm\`, \`sasl.mechanism\` and \`sasl.jaas.config\`.
+`;
+
+const habitsIntro = `## Spellings from other tools
+
+Commands also accept what people are used to from Kafka's scripts, kcat and rpk. Every noun has a
+plural, as in \`sordini topics ls\`. A topic or group argument can be written as \`--topic NAME\` or
+\`--group NAME\`. A command's own option takes precedence, so \`cluster wait --brokers 3\` still
+waits for three brokers. As in Kafka, \`--to-datetime\` is in UTC unless it names a zone.
 `;
 
 const commonOptions = ["--bootstrap", "--debug"];
@@ -49,15 +71,29 @@ export function cliPage(): string {
     generatedNote("packages/cli"),
     connectionIntro,
     table(["Option", "Meaning"], connectionOptions),
+    habitsIntro,
+    table(["You can type", "It means", "Where"], habitRows()),
     ...sectionsOf(program, "sordini"),
   ].join("\n");
+}
+
+function habitRows(): string[][] {
+  const options = optionAliases.map(({ flag, option, value = "{}", command }) => [
+    code(value.includes("{}") ? `${flag} X` : flag),
+    code(`${option} ${value.replace("{}", "X")}`),
+    command === undefined ? "Any command with that option" : code(command),
+  ]);
+  const commands = [...commandAliases].map((names) => [...names.map(code), "As a command"]);
+  return [...options, ...commands];
 }
 
 function sectionsOf(command: Command, name: string): string[] {
   const tool = toolsByName.get(name);
   if (tool !== undefined) return toolSectionsOf(tool, name);
   if (command.commands.length > 0) {
-    return command.commands.flatMap((child) => sectionsOf(child, `${name} ${child.name()}`));
+    return command.commands
+      .filter((child) => !child.name().startsWith("__")) // Only the completion scripts run it.
+      .flatMap((child) => sectionsOf(child, `${name} ${child.name()}`));
   }
   const help = command.createHelp();
   const rows = [

@@ -1,9 +1,26 @@
 import { InvalidArgumentError } from "commander";
 import type { Acks, StartPosition, TopicPartition } from "@sordini/client";
 import { unescaped } from "./escapes.ts";
+import { inUnitOfSetting, parseMilliseconds } from "./units.ts";
 
 // Parsers for single arguments. Each throws an InvalidArgumentError that states what it expects.
 // Commander adds the argument's name, and the command exits with code 2.
+
+const suggestions = new WeakMap<object, readonly string[]>();
+
+/** Returns `parse`, and makes shell completion offer `values` wherever it is used. */
+export function suggesting<Parser extends object>(
+  values: readonly string[],
+  parse: Parser,
+): Parser {
+  suggestions.set(parse, values);
+  return parse;
+}
+
+/** Returns the values that shell completion offers for a parser. */
+export function suggestionsOf(parse: object | undefined): readonly string[] {
+  return (parse && suggestions.get(parse)) ?? [];
+}
 
 /** Returns a parser for integers from `min` to `max`, inclusive. */
 export function wholeNumber(
@@ -23,29 +40,36 @@ export function wholeNumber(
 /** Parses the id of a broker or controller. */
 export const parseNodeId = wholeNumber(0, 2 ** 31 - 1);
 
-const unitsMs = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 } as const;
-
 /** Parses a duration such as `500ms`, `30s`, `5m` or `1h`. A bare number means seconds. */
 export function duration(text: string): number {
-  const [, digits, unit = "s"] = /^(\d{1,9})(ms|s|m|h)?$/.exec(text) ?? [];
-  const ms = Number(digits) * unitsMs[unit as keyof typeof unitsMs];
-  if (ms >= 1) return ms;
+  const ms = parseMilliseconds(/^\d+$/.test(text) ? `${text}s` : text);
+  if (ms >= 1 && Number.isSafeInteger(ms)) return ms;
   throw new InvalidArgumentError("Expected a duration such as 500ms, 30s or 5m.");
 }
 
 /** Wraps a parser for a repeatable option, collecting the values in an array. */
 export function collected<T>(parse: (text: string) => T) {
-  return (text: string, previous: readonly T[] | undefined): readonly T[] => [
+  const collect = (text: string, previous: readonly T[] | undefined): readonly T[] => [
     ...(previous ?? []),
     parse(text),
   ];
+  return suggesting(suggestionsOf(parse), collect);
 }
 
-/** Validates `HOST:PORT[,HOST:PORT]...`. Ignores empty items, such as after a trailing comma. */
+/**
+ * Parses `HOST[:PORT][,HOST[:PORT]]...`, and adds Kafka's port 9092 to a host without one. Ignores
+ * empty items, such as after a trailing comma.
+ */
 export function bootstrapAddresses(text: string): string {
-  const addresses = text.split(",").filter((item) => item.trim() !== "");
-  if (addresses.length > 0 && addresses.every(isAddress)) return text;
-  throw new InvalidArgumentError("Expected HOST:PORT, or several separated by commas.");
+  const items = text.split(",").map((item) => (isBareHost(item) ? `${item.trim()}:9092` : item));
+  const addresses = items.filter((item) => item.trim() !== "");
+  if (addresses.length > 0 && addresses.every(isAddress)) return items.join(",");
+  throw new InvalidArgumentError("Expected HOST:PORT or HOST, or several separated by commas.");
+}
+
+/** A number is a port or a count of brokers, and a leading dash means that the value is missing. */
+function isBareHost(text: string): boolean {
+  return /^(?!\d+$)(\w[\w.-]*|\[.*\])$/.test(text.trim());
 }
 
 function isAddress(text: string): boolean {
@@ -62,11 +86,11 @@ export function keySeparator(text: string): string {
 
 /** Returns a case-insensitive parser for one of `choices`. */
 export function oneOf<const T extends string>(choices: readonly T[]) {
-  return (text: string): T => {
+  return suggesting(choices, (text: string): T => {
     const choice = choices.find((each) => each.toLowerCase() === text.toLowerCase());
     if (choice !== undefined) return choice;
     throw new InvalidArgumentError(`Expected one of ${choices.join(", ")}.`);
-  };
+  });
 }
 
 export type TopicsOrPartitions = readonly (string | TopicPartition)[];
@@ -82,11 +106,15 @@ export function topicsOrPartitions(
   return [...previous, ...(partitions ?? [topic])];
 }
 
-/** Parses `key=value`. The value may be empty or contain further `=` signs. */
+/**
+ * Parses `key=value`. The value may be empty or contain further `=` signs. A duration or size, as in
+ * `retention.ms=7d`, is converted to the setting's unit.
+ */
 export function setting(text: string): readonly [key: string, value: string] {
   const equals = text.indexOf("=");
   if (equals < 1) throw new InvalidArgumentError("Expected KEY=VALUE.");
-  return [text.slice(0, equals).trim(), text.slice(equals + 1).trim()];
+  const key = text.slice(0, equals).trim();
+  return [key, inUnitOfSetting(key, text.slice(equals + 1).trim())];
 }
 
 export function acknowledgements(text: string): Acks {
@@ -100,7 +128,7 @@ export function acknowledgements(text: string): Acks {
 
 /** Returns a parser for `start`, `end`, an offset, or `@` followed by a time. */
 export function startPosition(now: () => number): (text: string) => StartPosition {
-  return (text) => {
+  return suggesting(["earliest", "latest"], (text: string): StartPosition => {
     if (text === "start" || text === "earliest") return "earliest";
     if (text === "end" || text === "latest") return "latest";
     if (text.startsWith("@")) return { timestampMs: timeOf(text.slice(1), now) };
@@ -108,7 +136,7 @@ export function startPosition(now: () => number): (text: string) => StartPositio
     throw new InvalidArgumentError(
       "Expected start, end, an offset, or @TIME such as @2026-11-01T08:00Z or @-1h.",
     );
-  };
+  });
 }
 
 /** Returns a parser for an age such as `15m`, or a date and time. It returns ms since 1970. */
@@ -123,13 +151,9 @@ export function pastTime(now: () => number): (text: string) => number {
 }
 
 const isoTime = /^\d{4}-\d\d-\d\d(T\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d\d:\d\d)?)?$/;
-const unitMs = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const;
 
 function timeOf(text: string, now: () => number): number {
-  const ago = /^-(\d+)([smhd])$/.exec(text);
-  if (ago !== null) {
-    return Math.max(0, now() - Number(ago[1]) * unitMs[ago[2] as keyof typeof unitMs]);
-  }
+  if (/^-\d+[smhd]$/.test(text)) return Math.max(0, now() - parseMilliseconds(text.slice(1)));
   // From 2001 to 2286, seconds have 10 digits and milliseconds 13. Any other length is a mistake.
   if (/^[1-9]\d{9}$/.test(text)) return Number(text) * 1000;
   if (/^[1-9]\d{12}$/.test(text)) return Number(text);

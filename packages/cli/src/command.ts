@@ -4,6 +4,7 @@ import { duration } from "./arguments.ts";
 import { withConnectionOptions } from "./connection/options.ts";
 import { resolveConnection } from "./connection/resolve.ts";
 import type { Context } from "./context.ts";
+import { withDeadline } from "./deadline.ts";
 import { waitingLines } from "./output/waiting.ts";
 import { type WatchOptions, watch, withWatch } from "./watch.ts";
 
@@ -35,7 +36,7 @@ export function adminCommand(
   name: string,
   about: { readonly summary: string; readonly examples: readonly string[] },
 ): Command {
-  const help = "How long to wait for the cluster to respond (default: 30s)";
+  const help = "Give up after this time in total (default: 30s for each request)";
   return clusterCommand(name, about).option("--timeout <time>", help, duration);
 }
 
@@ -69,15 +70,54 @@ export async function connect(
   });
 }
 
+/**
+ * Runs `action` with a client, then closes the client. `timeoutMs`, by default the command's
+ * `--timeout`, limits the whole action, whose signal is aborted when that time has passed. For a
+ * command that runs until it is interrupted, it limits only each request.
+ */
+export async function withClient<T>(
+  context: Context,
+  { command, timeoutMs = command.opts<TimeOptions>().timeout }: ClientUse,
+  action: (client: ClientApi, expired: AbortSignal) => Promise<T>,
+): Promise<T> {
+  const { watch: isWatching = false, follow: isFollowing = false } = command.opts<TimeOptions>();
+  const client = await connect(context, command, { timeoutMs });
+  let hasEnded = false;
+  const run = (expired: AbortSignal): Promise<T> =>
+    action(client, expired).finally(() => {
+      hasEnded = true;
+    });
+  try {
+    const isUnlimited = timeoutMs === undefined || isWatching || isFollowing;
+    return await (isUnlimited ? run(new AbortController().signal) : withDeadline(timeoutMs, run));
+  } finally {
+    // An abandoned action would print the errors of a closed client as if the cluster had caused
+    // them, so its client stays open until the timeout has been reported.
+    if (hasEnded) await client.close();
+    else setImmediate(() => void client.close({ timeoutMs: 0 }));
+  }
+}
+
+interface ClientUse {
+  readonly command: Command;
+  readonly timeoutMs?: number | undefined;
+}
+
+interface TimeOptions {
+  readonly timeout?: number;
+  readonly watch?: boolean;
+  readonly follow?: boolean;
+}
+
 /** Runs `action` with an admin client, repeatedly if `--watch` is set, then closes the client. */
-export async function withAdmin(
+export function withAdmin(
   context: Context,
   command: Command,
   action: (admin: Admin) => Promise<void>,
 ): Promise<void> {
-  const { timeout: timeoutMs } = command.opts<{ readonly timeout?: number }>();
-  await using client = await connect(context, command, { timeoutMs });
-  const admin = client.admin();
   const options = command.opts<WatchOptions>();
-  await (options.watch === true ? watch(context, options, () => action(admin)) : action(admin));
+  return withClient(context, { command }, (client) => {
+    const admin = client.admin();
+    return options.watch === true ? watch(context, options, () => action(admin)) : action(admin);
+  });
 }

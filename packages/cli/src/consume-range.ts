@@ -1,5 +1,5 @@
 import type { Admin, ListedOffset, Source, StartPosition, TopicPartition } from "@sordini/client";
-import { startPosition, wholeNumber } from "./arguments.ts";
+import { startPosition, suggesting, wholeNumber } from "./arguments.ts";
 import { UserError } from "./errors.ts";
 
 // Resolves the `--from` and `--until` options of `sordini consume` to offsets.
@@ -24,8 +24,9 @@ export interface Range {
 
 /** Like `startPosition`, but also accepts `-5` for the last five records. */
 export function rangeStart(now: () => number): (text: string) => RangeStart {
-  return (text) =>
-    /^-\d+$/.test(text) ? { last: wholeNumber(1)(text.slice(1)) } : startPosition(now)(text);
+  return suggesting(["start", "end"], (text: string) =>
+    /^-\d+$/.test(text) ? { last: wholeNumber(1)(text.slice(1)) } : startPosition(now)(text),
+  );
 }
 
 /** Looks up the offsets that the options need. Throws UserError for an offset beyond the end. */

@@ -22,6 +22,7 @@ import { clusterElectLeaders } from "./commands/cluster-elect-leaders.ts";
 import { clusterLogDirs } from "./commands/cluster-log-dirs.ts";
 import { clusterUnregister } from "./commands/cluster-unregister.ts";
 import { clusterWait } from "./commands/cluster-wait.ts";
+import { completeWords, completion } from "./commands/completion.ts";
 import { configDelete } from "./commands/config-delete.ts";
 import { configDescribe } from "./commands/config-describe.ts";
 import { configSet } from "./commands/config-set.ts";
@@ -105,6 +106,7 @@ export function createProgram(context: Context): Command {
   for (const command of setup(context)) program.addCommand(command);
 
   program.addCommand(help(program), { hidden: true });
+  program.addCommand(completeWords(context, createProgram), { hidden: true });
   program.addHelpText(
     "after",
     "\nRun `sordini help COMMAND` for a command's options and examples.",
@@ -226,6 +228,7 @@ function setup(context: Context): Command[] {
       profileShow(context),
       profileDelete(context),
     ]),
+    completion(context),
   ];
 }
 

@@ -1,6 +1,7 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { QuotaEntity, QuotaLimits } from "@sordini/client";
 import { wholeNumber } from "./arguments.ts";
+import { parseBytes } from "./units.ts";
 
 // The options and names that the `sordini quota` commands share.
 
@@ -41,10 +42,7 @@ export function quotaSetting(text: string): readonly [name: QuotaName, value: nu
 
 /** Parses bytes per second: `5000000`, `5MB`, `1.5MiB` or `5MB/s`. */
 function byteRate(text: string): number {
-  const pattern = /^(\d+(?:\.\d+)?) ?(?:([kKMG])(i)?)?B?(?:\/s)?$/;
-  const [, amount, prefix, binary] = pattern.exec(text) ?? [];
-  const exponent = prefix === undefined ? 0 : "KMG".indexOf(prefix.toUpperCase()) + 1;
-  const bytes = Math.round(Number(amount) * (binary === undefined ? 1000 : 1024) ** exponent);
+  const bytes = parseBytes(text.replace(/\/s$/, ""));
   if (bytes >= 1) return bytes;
   throw new InvalidArgumentError("Expected bytes per second, such as 500kB, 5MB or 1GiB.");
 }

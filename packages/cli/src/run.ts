@@ -2,6 +2,7 @@ import type { Command } from "commander";
 import { isDebugged } from "./command.ts";
 import type { Context } from "./context.ts";
 import { explain } from "./errors.ts";
+import { translateHabits } from "./habits/translate.ts";
 import { createProgram } from "./program.ts";
 
 /** Runs the arguments that follow `sordini`. Resolves to the exit code and never rejects. */
@@ -14,7 +15,7 @@ export async function run(commandLine: readonly string[], context: Context): Pro
     chosen = command;
   });
   try {
-    await program.parseAsync([...commandLine], { from: "user" });
+    await program.parseAsync(translateHabits(program, commandLine), { from: "user" });
     return 0;
   } catch (error) {
     const debug = chosen !== undefined && isDebugged(chosen);

@@ -35,7 +35,14 @@ describe("addresses", () => {
     },
   );
 
-  test.each(["", "localhost", "localhost:", "a:0", "a:65536", ",", "http://a:1", ":9092"])(
+  test.each([
+    ["localhost", "localhost:9092"],
+    ["10.0.0.1,b:2, [::1]", "10.0.0.1:9092,b:2,[::1]:9092"],
+  ])("%s gets the default port", (text, expected) => {
+    expect(bootstrapAddresses(text)).toBe(expected);
+  });
+
+  test.each(["", "9092", "--debug", "localhost:", "a:0", "a:65536", ",", "http://a:1", ":9092"])(
     "%j is rejected",
     (text) => {
       expect(() => bootstrapAddresses(text)).toThrow("Expected HOST:PORT");
@@ -95,6 +102,31 @@ test("settings are split at the first equals sign", () => {
   expect(setting("a=b=c")).toEqual(["a", "b=c"]);
   expect(setting("a=")).toEqual(["a", ""]);
   for (const text of ["", "a", "=b"]) expect(() => setting(text)).toThrow("Expected KEY=VALUE.");
+});
+
+test.each([
+  ["retention.ms=7d", "604800000"],
+  ["retention.ms=1.5h", "5400000"],
+  ["retention.ms=-1", "-1"],
+  ["log.retention.hours=1w", "168"],
+  ["offsets.retention.minutes=2h", "120"],
+  ["segment.bytes=1GiB", "1073741824"],
+  ["max.message.bytes=2mb", "2000000"],
+  ["log.cleaner.io.max.bytes.per.second=1.5E3", "1.5E3"],
+  ["leader.replication.throttled.rate=5MB", "5000000"],
+  ["broker.rack=1a", "1a"],
+])("the setting %s has the value %s", (text, value) => {
+  expect(setting(text)[1]).toBe(value);
+});
+
+test.each([
+  ["retention.ms=1GiB", "Expected a whole number of ms"],
+  ["retention.ms=1M", "Expected a whole number of ms"],
+  ["log.retention.hours=90m", "Expected a whole number of hours"],
+  ["retention.bytes=7d", "Expected a number of bytes"],
+  ["retention.bytes=99999999TiB", "Expected a number of bytes"],
+])("the unit of %s is rejected", (text, message) => {
+  expect(() => setting(text)).toThrow(message);
 });
 
 test("repeated options are collected in order", () => {

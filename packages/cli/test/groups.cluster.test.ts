@@ -92,7 +92,7 @@ test("a new cluster has no groups", async () => {
 });
 
 test("classic members start at the reset offsets, and their lag is shown", async () => {
-  await outputOf("group reset billing --topic orders --to 9");
+  await outputOf("group reset billing --create --topic orders --to 9");
   await using first = await member("billing");
   await expect.poll(() => first.seen.toSorted(), longTimeout).toEqual(["0@9", "1@9"]);
   // kafkajs rejoins after any leader change and does not retry a commit that this interrupts.
@@ -120,12 +120,16 @@ test("classic members start at the reset offsets, and their lag is shown", async
 });
 
 test("offsets of an active group cannot be reset or deleted", async () => {
-  await outputOf("group reset busy --topic orders --topic refunds --to earliest");
+  await outputOf("group reset busy --create --topic orders --topic refunds --to-earliest");
   {
     await using _ = await member("busy");
     const message = 'Group "busy" has active members ("kafkajs" at 127.0.0.1). Stop them first.';
     await refused("group reset busy --to latest", message);
-    await refused("group reset busy --to latest --dry-run", message);
+    expect(await run("group reset busy --to latest --dry-run")).toMatchObject({
+      exitCode: 0,
+      stdout: expect.stringMatching(/^would reset group busy\n.*\norders +0 +2 +10 /s),
+      stderr: "sordini: group busy has 1 active member; stop the group before the reset\n",
+    });
     await refused("group delete busy", "has active members");
     const both = "group delete-offsets busy --topic orders --topic refunds";
     expect(await refused(both, 'to topic "orders"')).toBe("deleted the offset of refunds-0\n");
@@ -155,9 +159,18 @@ test("a group of the consumer protocol is outputOf the same way", async ({ onTes
   await refused("group reset modern --topic orders --to latest", "has active members");
 });
 
+test("a reset does not create a group whose name was mistyped", async () => {
+  await outputOf("group reset shipping --create --topic orders --to earliest");
+  const message = 'Group "shiping" not found. Did you mean "shipping"? To create it, add --create.';
+  await refused("group reset shiping --topic orders --to latest", message);
+  await refused("group reset shiping --topic orders --to latest --dry-run", message);
+  expect(await offsetsOf("shiping")).toEqual([]);
+  await outputOf("group delete shipping");
+});
+
 describe("a reset from the offsets 5 and 7", () => {
   const prepare = () =>
-    outputOf("group reset g --from-file -", { stdin: ['orders,0,5\r\n"orders",1,7\n'] });
+    outputOf("group reset g --create --from-file -", { stdin: ['orders,0,5\r\n"orders",1,7\n'] });
 
   test.each([
     ["--to earliest", [2, 2]],
@@ -187,8 +200,8 @@ describe("a reset from the offsets 5 and 7", () => {
     ["g --from-file -", "[null]", "stdin: item 1 is not like"],
     ["g --from-file -", "", "stdin: the file contains no offsets"],
     ["g --from-file no/such", "", "no/such: no such file"],
-    ["nosuch --to latest", "", "has no committed offsets. Specify the topics"],
-    [" --to latest --topic orders", "", "The group id must not be empty"],
+    ["nosuch --create --to latest", "", "has no committed offsets. Specify the topics"],
+    [" --create --to latest --topic orders", "", "The group id must not be empty"],
   ])("%s %j changes nothing", async (options, stdin, message) => {
     await prepare();
     expect(await refused(`group reset ${options}`, message, { stdin: [stdin] })).toBe("");
@@ -199,7 +212,7 @@ describe("a reset from the offsets 5 and 7", () => {
     await prepare();
     const file = join(cluster.directory, "offsets.json");
     writeFileSync(file, (await run("group lag g -o json")).stdout);
-    const [heading] = await outputOf(`group reset copy --from-file ${file}`);
+    const [heading] = await outputOf(`group reset copy --create --from-file ${file}`);
     expect(heading).toBe("reset group copy, which had no committed offsets in these partitions");
     expect(await offsetsOf("copy")).toEqual([5, 7]);
   });

@@ -3,6 +3,7 @@ import type { LogDirDescription } from "@sordini/client";
 import { collected, parseNodeId } from "../arguments.ts";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
+import { sizeCell } from "../output/amounts.ts";
 import { throwFailed } from "../output/items.ts";
 import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
 import { partitionColumns } from "../output/partition-columns.ts";
@@ -25,7 +26,7 @@ function columnsWith<Extra>(extra: readonly Column<Extra>[]): Column<Row & Extra
     { title: "BROKER", value: ({ nodeId }) => nodeId, align: "right" },
     { title: "STATE", value: ({ online }) => (online ? "online" : "offline") },
     ...extra,
-    { title: "BYTES", value: ({ sizeBytes }) => sizeBytes, align: "right" },
+    { title: "SIZE", value: ({ sizeBytes }) => sizeCell(sizeBytes), align: "right" },
     { title: "PATH", value: ({ path }) => path },
   ];
 }
@@ -34,8 +35,8 @@ const replicaColumns = columnsWith(partitionColumns);
 const directoryColumns = columnsWith<{ readonly replicas: number }>([
   { title: "REPLICAS", value: ({ replicas }) => replicas, align: "right" },
 ]).toSpliced(-1, 0, {
-  title: "FREE-BYTES",
-  value: ({ usableBytes }) => usableBytes,
+  title: "FREE",
+  value: ({ usableBytes }) => sizeCell(usableBytes),
   align: "right",
 });
 

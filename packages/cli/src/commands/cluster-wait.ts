@@ -1,9 +1,9 @@
 import { setTimeout } from "node:timers/promises";
-import type { Command } from "commander";
+import { type Command, InvalidArgumentError } from "commander";
 import { isDown } from "@sordini/base/health";
 import type { Admin, PartitionDescription, SordiniError, TopicDescription } from "@sordini/client";
 import { wholeNumber } from "../arguments.ts";
-import { adminCommand, withAdmin } from "../command.ts";
+import { adminCommand, withClient } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
@@ -29,7 +29,7 @@ export function clusterWait(context: Context): Command {
       "It is then safe to stop the next node. Exits with code 1 after --timeout.",
     examples: ["sordini cluster wait --timeout 10m", "sordini cluster wait --brokers 3"],
   })
-    .option("--brokers <count>", "Also wait for this many registered brokers", wholeNumber(1))
+    .option("--brokers <count>", "Also wait for this many registered brokers", brokerCount)
     .option(
       "--voters <count>",
       "The expected number of voters in the quorum (default: inferred)",
@@ -37,22 +37,29 @@ export function clusterWait(context: Context): Command {
     )
     .action(async (options: Options, command: Command) => {
       const { timeout = timeoutMsDefault } = options;
-      const deadline = AbortSignal.timeout(timeout);
-      await withAdmin(context, command, async (admin) => {
+      await withClient(context, { command, timeoutMs: timeout }, async (client, deadline) => {
+        const admin = client.admin();
         let lastReported = "";
         for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
           const { isReady, state } = await checkReadiness(admin, options);
           if (isReady) return write(context.stdout, `${state}\n`);
-          if (deadline.aborted)
-            throw new UserError(`timed out: ${state} (raise --timeout to wait longer)`);
           if (pauseMs === pauseMsMax && state !== lastReported) {
             context.stderr.write(`sordini: waiting: ${state}\n`);
             lastReported = state;
           }
-          await setTimeout(pauseMs);
+          // The pause rejects only when the deadline has passed.
+          await setTimeout(pauseMs, undefined, { signal: deadline }).catch(() => {
+            throw new UserError(`timed out: ${state} (raise --timeout to wait longer)`);
+          });
         }
       });
     });
+}
+
+/** In other commands, `--brokers` is an alias of `--bootstrap`, so an address gets a hint. */
+function brokerCount(text: string): number {
+  if (/^-?\d*$/.test(text)) return wholeNumber(1)(text);
+  throw new InvalidArgumentError("Expected a number of brokers. For their addresses, use -b.");
 }
 
 async function checkReadiness(

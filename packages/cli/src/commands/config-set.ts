@@ -11,14 +11,18 @@ export function configSet(context: Context): Command {
     adminCommand("set", {
       summary: "Change cluster, broker, topic or group settings without a restart.",
       examples: [
-        "sordini config set log.retention.ms=86400000",
-        "sordini config set --topic flights retention.ms=-1 max.message.bytes=2000000",
+        "sordini config set log.retention.ms=1d",
+        "sordini config set --topic flights retention.ms=-1 max.message.bytes=2MB",
         "sordini config set --group billing consumer.session.timeout.ms=60000",
         "sordini config set --broker 2 auto.create.topics.enable=false",
       ],
     }),
   )
-    .argument("<key=value...>", "The settings and their new values", collected(setting))
+    .argument(
+      "<key=value...>",
+      "The settings and their new values; times and sizes may have a unit, as in 7d or 1GiB",
+      collected(setting),
+    )
     .option("--append", "Add the values to a list setting")
     .addOption(subtract.conflicts("append"))
     .option("--dry-run", "Validate the change without applying it")

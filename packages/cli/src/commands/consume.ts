@@ -6,6 +6,7 @@ import {
   keySeparator,
   oneOf,
   startPosition,
+  suggesting,
   wholeNumber,
 } from "../arguments.ts";
 import { clusterCommand, connect } from "../command.ts";
@@ -127,9 +128,10 @@ function isolationOption(): Option {
   const help =
     "Which records of transactions to print: committed, or uncommitted to include " +
     "open and aborted transactions";
-  const level = oneOf(["committed", "uncommitted"]);
+  const levels = ["committed", "uncommitted"];
+  const parse = (text: string) => `read_${oneOf(levels)(text.replace(/^read[_-]/i, ""))}`;
   return new Option("--isolation <level>", help)
-    .argParser((text) => `read_${level(text.replace(/^read[_-]/i, ""))}`)
+    .argParser(suggesting(levels, parse))
     .default("read_committed", "committed");
 }
 
@@ -145,14 +147,17 @@ function pastPosition({ now }: Context) {
 /** `-o` means the output format here but the offset in kcat and rpk, so `-o -5` also works. */
 function outputOrOffsetOption({ now }: Context, command: Command): Option {
   const help = "Print text or jsonl (one object per line); a number means --from, as in kcat";
-  return new Option("-o, --output <format>", help).default("text").argParser((text, previous) => {
+  const parse = (text: string, previous: string): string => {
     if (text === "text" || text === "jsonl") return text;
     if (!/^-?\d+$/.test(text)) {
       throw new InvalidArgumentError("Expected text or jsonl. Use --from for a start position.");
     }
     command.setOptionValueWithSource("from", rangeStart(now)(text), "cli");
     return previous;
-  });
+  };
+  return new Option("-o, --output <format>", help)
+    .default("text")
+    .argParser(suggesting(["text", "jsonl"], parse));
 }
 
 function writerOf({ stdout }: Context, command: Command): RecordWriter {

@@ -1,13 +1,23 @@
 import { readFile } from "node:fs/promises";
 import { text as readText } from "node:stream/consumers";
 import { type Command, InvalidArgumentError, Option } from "commander";
-import type { GroupReset, ResetOffset, StartPosition } from "@sordini/client";
+import { nearestNames, quoted } from "@sordini/base";
+import type {
+  Admin,
+  GroupDescription,
+  GroupReset,
+  ResetOffset,
+  SordiniError,
+  StartPosition,
+} from "@sordini/client";
 import { startPosition, type TopicsOrPartitions, topicsOrPartitions } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
+import { UserError } from "../errors.ts";
 import { parseOffsets } from "../offsets-file.ts";
+import { counted } from "../output/amounts.ts";
 import { printEach } from "../output/items.ts";
-import { type OutputFormat, outputOption, printListing } from "../output/listing.ts";
+import { type OutputFormat, outputOption, printListing, printWarnings } from "../output/listing.ts";
 import { partitionColumns } from "../output/partition-columns.ts";
 import type { Column } from "../output/table.ts";
 
@@ -16,6 +26,7 @@ interface Options {
   readonly shiftBy?: number;
   readonly fromFile?: string;
   readonly topic?: TopicsOrPartitions;
+  readonly create?: boolean;
   readonly dryRun?: boolean;
   readonly output: OutputFormat;
 }
@@ -40,7 +51,7 @@ export function groupReset(context: Context): Command {
       "sordini group reset billing --to earliest --dry-run",
       "sordini group reset billing --topic orders --to @-1h",
       "sordini group reset billing --topic orders:2 --shift-by 1",
-      "sordini group lag billing -o json | sordini group reset billing-v2 --from-file -",
+      "sordini group lag billing -o json | sordini group reset billing-v2 --create --from-file -",
     ],
   })
     .argument("<group>")
@@ -56,20 +67,56 @@ export function groupReset(context: Context): Command {
       "Reset TOPIC or TOPIC:0,1,2; repeatable (default: all partitions with a committed offset)",
       topicsOrPartitions,
     )
-    .option("--dry-run", "Show the old and new offsets without changing them")
+    .option("--create", "Create the group if it does not exist")
+    .option(
+      "--dry-run",
+      "Show the old and new offsets without changing them; members may be running",
+    )
     .addOption(outputOption())
-    .action(async (group: string, { dryRun = false, output }: Options, command: Command) => {
+    .action(async (group: string, options: Options, command: Command) => {
+      const { create = false, dryRun = false, output } = options;
       const reset = await resetOf(context, command);
       const done = `${dryRun ? "would reset" : "reset"} group ${group}`;
       await withAdmin(context, command, async (admin) => {
+        const existing = await findGroup(admin, group);
+        if (existing === null && !create) throw await groupNotFound(admin, group);
         await printEach(admin.resetGroupOffsets(group, reset, { validateOnly: dryRun }), (items) =>
           printListing(context, output, { items, columns, heading: done + remarkOn(items) }),
         );
+        const memberCount = existing?.members.length ?? 0;
+        if (dryRun && memberCount > 0) {
+          const members = counted(memberCount, "active member");
+          printWarnings(context, [
+            `group ${group} has ${members}; stop the group before the reset`,
+          ]);
+        }
       });
     });
 }
 
-/** Points out a group without offsets, because a mistyped name silently creates a new group. */
+async function findGroup(admin: Admin, group: string): Promise<GroupDescription | null> {
+  try {
+    return (await admin.describeGroups([group]))[0] ?? null;
+  } catch (error) {
+    if ((error as SordiniError).code === "GROUP_ID_NOT_FOUND") return null;
+    throw error;
+  }
+}
+
+async function groupNotFound(admin: Admin, group: string): Promise<UserError> {
+  // The suggestion is optional, so an unavailable coordinator must not hide the actual error.
+  const groups = await admin.listGroups().catch(() => []);
+  const [nearest] = nearestNames(
+    group,
+    groups.map((each) => each.group),
+  );
+  const suggestion = nearest === undefined ? "" : ` Did you mean ${quoted(nearest)}?`;
+  return new UserError(
+    `Group ${quoted(group)} not found.${suggestion} To create it, add --create.`,
+  );
+}
+
+/** Points out a group that has never read these partitions, which may be the wrong topic. */
 function remarkOn(offsets: readonly ResetOffset[]): string {
   const isNew = offsets.every(({ previousOffset }) => previousOffset === null);
   return isNew ? ", which had no committed offsets in these partitions" : "";

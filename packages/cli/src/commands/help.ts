@@ -1,4 +1,5 @@
 import type { Command } from "commander";
+import { findCommand } from "../command-tree.ts";
 import { describedCommand } from "../command.ts";
 
 /** `sordini help [NOUN] [VERB]`. Commander's own help command would ignore the verb. */
@@ -12,7 +13,7 @@ export function help(program: Command): Command {
       let command = program;
       for (const word of words) {
         command =
-          command.commands.find((each) => [each.name(), ...each.aliases()].includes(word)) ??
+          findCommand(command, word) ??
           program.error(`error: unknown command '${words.join(" ")}'`);
       }
       command.outputHelp();

@@ -1,7 +1,14 @@
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Acks } from "@sordini/client";
 import type { CompressionCodec } from "@sordini/records";
-import { acknowledgements, collected, duration, keySeparator, wholeNumber } from "../arguments.ts";
+import {
+  acknowledgements,
+  collected,
+  duration,
+  keySeparator,
+  suggesting,
+  wholeNumber,
+} from "../arguments.ts";
 import { clusterCommand, connect } from "../command.ts";
 import type { Context } from "../context.ts";
 import { oneLine, UserError } from "../errors.ts";
@@ -26,6 +33,7 @@ interface Options extends LineFormat, EncodeOptions {
 
 const examples = [
   "echo 'SFO:{\"delay\":12}' | sordini produce flights -k : -H source=tower -v",
+  "sordini produce flights --fixed-key SFO < delays.txt",
   "echo 'SFO:' | sordini produce flights -k : -Z",
   "sordini consume flights --exit-at-end -o jsonl | sordini produce copy -i jsonl",
   "sordini produce flights --compression zstd --linger 50ms < flights.txt",
@@ -43,7 +51,7 @@ export function produce(context: Context): Command {
     .allowExcessArguments()
     .addOption(
       new Option("--acks <acks>", "Wait for all in-sync replicas (all), the leader (1) or none (0)")
-        .argParser(acknowledgements)
+        .argParser(suggesting(["all", "1", "0"], acknowledgements))
         .default("all" satisfies Acks),
     )
     .addOption(
@@ -90,6 +98,7 @@ function withLineFormat(command: Command): Command {
     "Read text, or the output of `consume -o jsonl`",
   );
   const keep = new Option("--keep-partition", "With -i jsonl, use each line's partition field");
+  const fixedKey = new Option("--fixed-key <key>", "Give all records this key");
   return command
     .addOption(input.choices(["text", "jsonl"]).default("text"))
     .option(
@@ -97,6 +106,7 @@ function withLineFormat(command: Command): Command {
       "Split each line into key and value at this separator; \\t is a tab",
       keySeparator,
     )
+    .addOption(fixedKey.conflicts("key"))
     .option("-Z, --empty-as-null", "Send an empty key as null, and an empty value as a tombstone")
     .option(
       "-H, --header <name=value>",
@@ -109,9 +119,12 @@ function withLineFormat(command: Command): Command {
 }
 
 function checkLineFormat(command: Command): void {
-  const { input, key, emptyAsNull, keepPartition } = command.opts<LineFormat>();
+  const { input, key, fixedKey, emptyAsNull, keepPartition } = command.opts<LineFormat>();
   if (input === "jsonl" && (key !== undefined || emptyAsNull === true)) {
     command.error("error: -k and -Z are for text input and cannot be used with -i jsonl");
+  }
+  if (input === "jsonl" && fixedKey !== undefined) {
+    command.error("error: --fixed-key is for text input and cannot be used with -i jsonl");
   }
   if (input === "text" && keepPartition === true) {
     command.error("error: --keep-partition needs -i jsonl");

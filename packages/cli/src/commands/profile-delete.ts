@@ -10,7 +10,7 @@ export function profileDelete(context: Context): Command {
     summary: "Delete a profile and its saved password, but not the files that it names.",
     examples: ["sordini profile delete staging"],
   })
-    .argument("<name>", "The profile's name")
+    .argument("<profile>", "The profile's name")
     .action(async (name: string) => {
       new ProfileStore(context).delete(name);
       await write(context.stdout, `deleted profile ${name}\n`);

@@ -12,7 +12,7 @@ export function profileShow(context: Context): Command {
     summary: "Show a profile without its password.",
     examples: ["sordini profile show", "sordini profile show prod -o json"],
   })
-    .argument("[name]", "The profile's name (default: the selected profile)")
+    .argument("[profile]", "The profile's name (default: the selected profile)")
     .addOption(outputOption())
     .action(async (given: string | undefined, { output }: { readonly output: OutputFormat }) => {
       const profiles = new ProfileStore(context);

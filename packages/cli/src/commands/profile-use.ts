@@ -12,7 +12,7 @@ export function profileUse(context: Context): Command {
       "A command ignores it if -b or SORDINI_BOOTSTRAP names brokers that are not the profile's.",
     examples: ["sordini profile use prod", "sordini profile use --none"],
   })
-    .argument("[name]", "The profile's name")
+    .argument("[profile]", "The profile's name")
     .option("--none", "Use no profile by default")
     .action(async (name: string | undefined, options: { none?: true }, command: Command) => {
       if ((name === undefined) === (options.none === undefined)) {

@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import type { ClientApi } from "@sordini/client";
 import type { ResetSummary } from "@sordini/streams/reset";
-import { adminCommand, connect } from "../command.ts";
+import { adminCommand, withClient } from "../command.ts";
 import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
@@ -11,7 +11,6 @@ interface Options {
   readonly yes?: boolean;
   readonly dryRun?: boolean;
   readonly output: OutputFormat;
-  readonly timeout?: number;
 }
 
 /** `sordini streams reset APP` */
@@ -28,10 +27,11 @@ export function streamsReset(context: Context): Command {
     .option("--dry-run", "Show what would be deleted without deleting it")
     .addOption(outputOption())
     .action(async (app: string, options: Options, command: Command) => {
-      const { yes = false, output, timeout: timeoutMs } = options;
+      const { yes = false, output } = options;
       const dryRun = options.dryRun === true || !yes;
-      await using client = await connect(context, command, { timeoutMs });
-      const summary = await reset(client, app, { dryRun });
+      const summary = await withClient(context, { command }, (client) =>
+        reset(client, app, { dryRun }),
+      );
       if (summary.topics.length === 0) {
         throw new UserError(
           `Streams app "${app}" not found: there is no topic "${app}-metadata", so it has never ` +

@@ -17,24 +17,32 @@ interface Options extends MoveCommandOptions {
   readonly resetConfig?: readonly string[];
 }
 
-/** `sordini topic alter NAME` */
+/** `sordini topic alter TOPIC` */
 export function topicAlter(context: Context): Command {
   return moveCommand("alter", {
     summary: "Change a topic's number of partitions, its replication factor or its settings.",
     examples: [
       "sordini topic alter flights --partitions 6",
       "sordini topic alter flights --replication-factor 3",
-      "sordini topic alter flights --config retention.ms=86400000 --reset-config segment.bytes",
+      "sordini topic alter flights --config retention.ms=1d --reset-config segment.bytes",
     ],
   })
-    .argument("<name>")
-    .option("--partitions <count>", "Increase the partition count to this total", wholeNumber(1))
+    .argument("<topic>")
     .option(
-      "--replication-factor <count>",
+      "-p, --partitions <count>",
+      "Increase the partition count to this total",
+      wholeNumber(1),
+    )
+    .option(
+      "-r, --replication-factor <count>",
       "Add or remove replicas until each partition has this many",
       wholeNumber(1, 2 ** 15 - 1),
     )
-    .option("--config <key=value>", "Change a setting; repeatable", collected(setting))
+    .option(
+      "-c, --config <key=value>",
+      "Change a setting, such as retention.ms=7d; repeatable",
+      collected(setting),
+    )
     .option(
       "--reset-config <key>",
       "Restore a setting's default; repeatable",

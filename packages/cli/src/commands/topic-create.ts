@@ -1,10 +1,11 @@
 import type { Command } from "commander";
-import type { SordiniError } from "@sordini/client";
+import type { CreatedTopic, SordiniError } from "@sordini/client";
 import { collected, setting, wholeNumber } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { write } from "../output/byte-sink.ts";
 import { counted } from "../output/amounts.ts";
+import { printEach, throwFailed } from "../output/items.ts";
 
 interface Options {
   readonly partitions?: number;
@@ -14,51 +15,66 @@ interface Options {
   readonly dryRun?: boolean;
 }
 
-/** `sordini topic create NAME` */
+/** `sordini topic create TOPIC...` */
 export function topicCreate(context: Context): Command {
   return adminCommand("create", {
-    summary: "Create a topic.",
+    summary: "Create one or more topics.",
     examples: [
       "sordini topic create flights --partitions 3 --replication-factor 3",
+      "sordini topic create orders refunds -p 6 -r 3 -c retention.ms=7d -c segment.bytes=1GiB",
       "sordini topic create audit --config retention.ms=-1 --config min.insync.replicas=2",
     ],
   })
-    .argument("<name>", "The topic name, made of letters, digits, '.', '_' and '-'")
+    .argument("<topics...>", "The names, made of letters, digits, '.', '_' and '-'")
     .option(
-      "--partitions <count>",
+      "-p, --partitions <count>",
       "The number of partitions (default: the brokers' num.partitions)",
       wholeNumber(1),
     )
     .option(
-      "--replication-factor <count>",
+      "-r, --replication-factor <count>",
       "Replicas per partition (default: the brokers' default.replication.factor)",
       wholeNumber(1, 32_767),
     )
-    .option("--config <key=value>", "Set a topic setting; repeatable", collected(setting))
-    .option("--if-not-exists", "Succeed without changes if the topic already exists")
-    .option("--dry-run", "Validate the request without creating the topic")
-    .action(async (name: string, options: Options, command: Command) => {
+    .option(
+      "-c, --config <key=value>",
+      "Set a topic setting, such as retention.ms=7d; repeatable",
+      collected(setting),
+    )
+    .option("--if-not-exists", "Skip a topic that already exists, instead of failing")
+    .option("--dry-run", "Validate the request without creating anything")
+    .action(async (names: readonly string[], options: Options, command: Command) => {
+      const { partitions, replicationFactor, config = [], dryRun = false } = options;
+      const topics = [...new Set(names)].map((name) => ({
+        name,
+        ...(partitions === undefined ? {} : { partitions }),
+        ...(replicationFactor === undefined ? {} : { replicationFactor }),
+        config: Object.fromEntries(config),
+      }));
+      const print = (created: readonly CreatedTopic[]) =>
+        write(context.stdout, created.map((topic) => createdLine(topic, options)).join(""));
       await withAdmin(context, command, async (admin) => {
-        const { partitions, replicationFactor, config = [], dryRun = false } = options;
-        const topic = {
-          name,
-          ...(partitions === undefined ? {} : { partitions }),
-          ...(replicationFactor === undefined ? {} : { replicationFactor }),
-          config: Object.fromEntries(config),
-        };
-        const creating = admin.createTopics([topic], { validateOnly: dryRun });
-        const created = await creating.catch(async (error: unknown) => {
-          const exists = (error as SordiniError).code === "TOPIC_ALREADY_EXISTS";
-          if (!exists || options.ifNotExists !== true) throw error;
-          await write(context.stdout, `topic ${name} already exists\n`);
-          return [];
-        });
-        for (const each of created) {
-          const parts = counted(each.partitions, "partition");
-          const what = `${parts}, replication factor ${each.replicationFactor}`;
-          const verb = dryRun ? "would create" : "created";
-          await write(context.stdout, `${verb} topic ${each.name}: ${what}\n`);
+        try {
+          await printEach(admin.createTopics(topics, { validateOnly: dryRun }), print);
+        } catch (error) {
+          if (options.ifNotExists !== true) throw error;
+          await skipExisting(context, error as SordiniError);
         }
       });
     });
+}
+
+function createdLine(topic: CreatedTopic, { dryRun = false }: Options): string {
+  const { name, partitions, replicationFactor } = topic;
+  const what = `${counted(partitions, "partition")}, replication factor ${replicationFactor}`;
+  return `${dryRun ? "would create" : "created"} topic ${name}: ${what}\n`;
+}
+
+/** Reports the topics that already exist, and throws the errors of any others. */
+async function skipExisting({ stdout }: Context, failure: SordiniError): Promise<void> {
+  const { items } = failure;
+  if (items === undefined) throw failure;
+  const existing = items.filter(({ error }) => error?.code === "TOPIC_ALREADY_EXISTS");
+  await write(stdout, existing.map(({ name }) => `topic ${name} already exists\n`).join(""));
+  throwFailed(items.filter((item) => !existing.includes(item)));
 }

@@ -28,7 +28,7 @@ export function topicDeleteRecords(context: Context): Command {
       "sordini topic delete-records flights --partition 0 --before 1200",
     ],
   })
-    .argument("<name>")
+    .argument("<topic>")
     .requiredOption(
       "--before <position>",
       "Delete records before this position: end, @TIME, or an offset (needs one --partition)",

@@ -1,16 +1,36 @@
 import type { Command } from "commander";
+import { isInternalTopic } from "@sordini/base/internal-topics";
 import {
   type Admin,
   type ConfigEntry,
+  type DescribedConfig,
   type PartitionDescription,
   SordiniError,
   type TopicDescription,
 } from "@sordini/client";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context, Terminal } from "../context.ts";
-import { counted } from "../output/amounts.ts";
-import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
+import { counted, sizeCell } from "../output/amounts.ts";
+import { printEach, throwFailed } from "../output/items.ts";
+import { type OutputFormat, outputOption, printObject, printWarnings } from "../output/listing.ts";
 import { type Column, formatTable } from "../output/table.ts";
+import { type PartitionUsage, readUsage } from "../partition-usage.ts";
+
+interface Options {
+  readonly output: OutputFormat;
+  readonly timeout?: number;
+}
+
+type Partition = PartitionDescription & PartitionUsage;
+
+interface Topic extends TopicDescription {
+  readonly partitions: readonly Partition[];
+  /** Null if the caller may not read them. */
+  readonly configs: readonly ConfigEntry[] | null;
+}
+
+/** How long the command waits for offsets and sizes before it shows the rest without them. */
+const usageMsMax = 4_000;
 
 const partitionColumns: readonly Column<PartitionDescription>[] = [
   { title: "PARTITION", value: ({ partition }) => partition, align: "right" },
@@ -25,6 +45,12 @@ const moveColumns: readonly Column<PartitionDescription>[] = [
   { title: "REMOVING", value: ({ removing }) => removing.join(",") },
 ];
 
+const usageColumns: readonly Column<Partition>[] = [
+  { title: "START", value: ({ startOffset }) => startOffset, align: "right" },
+  { title: "END", value: ({ endOffset }) => endOffset, align: "right" },
+  { title: "SIZE", value: ({ sizeBytes }) => sizeCell(sizeBytes), align: "right" },
+];
+
 const configColumns: readonly Column<ConfigEntry>[] = [
   { title: "CONFIG", value: ({ key }) => key },
   { title: "VALUE", value: ({ value }) => value },
@@ -34,58 +60,89 @@ const configColumns: readonly Column<ConfigEntry>[] = [
 const hiddenConfigsNote =
   "The configs are hidden, because you lack the describeConfigs permission on this topic.\n";
 
-/** `sordini topic describe NAME` */
+/** `sordini topic describe [TOPIC...]` */
 export function topicDescribe(context: Context): Command {
   return watchableCommand("describe", {
-    summary: "Show a topic's partitions, leaders, replicas and settings.",
+    summary:
+      "Show the partitions, leaders, replicas, offsets, sizes and settings of topics.\n" +
+      "The JSON output is an object if you name one topic, and an array otherwise.",
     examples: [
       "sordini topic describe flights",
       "sordini topic describe flights -o json | jq '.partitions[] | select(.leader == null)'",
     ],
   })
-    .argument("<name>")
+    .argument("[topics...]", "The topics to show (default: all but the internal ones)")
     .addOption(outputOption())
-    .action(async (name: string, options: { output: OutputFormat }, command: Command) => {
+    .action(async (named: readonly string[], { output, timeout }: Options, command: Command) => {
+      const timeoutMs = Math.min(usageMsMax, (timeout ?? Infinity) / 3);
       await withAdmin(context, command, async (admin) => {
-        const [[topic], configs] = await Promise.all([
-          admin.describeTopics([name]),
-          visibleConfigs(admin, name),
-        ]);
-        if (topic === undefined) return; // Unreachable: describeTopics rejects for a missing topic.
-        await printObject(context, options.output, {
-          object: { ...topic, configs },
-          text: () => describe(topic, { configs, stdout: context.stdout }),
+        const names = named.length > 0 ? [...new Set(named)] : await allTopicNames(admin);
+        await printEach(admin.describeTopics(names), async (described) => {
+          const { topics, warnings } = await withDetails(admin, described, { timeoutMs });
+          const text = () => topics.map((topic) => describe(topic, context.stdout)).join("\n");
+          if (output === "jsonl") {
+            for (const object of topics) await printObject(context, output, { object, text });
+          } else {
+            const object = named.length === 1 ? topics[0] : topics;
+            await printObject(context, output, { object, text });
+          }
+          printWarnings(context, warnings);
         });
       });
     });
 }
 
-/** Returns null if the caller may not read the topic's configs. */
-async function visibleConfigs(admin: Admin, name: string): Promise<readonly ConfigEntry[] | null> {
-  try {
-    const [described] = await admin.describeConfigs([{ type: "topic", name }]);
-    return described?.entries ?? [];
-  } catch (error) {
-    if (error instanceof SordiniError && error.code === "TOPIC_AUTHORIZATION_FAILED") return null;
-    throw error;
-  }
+async function allTopicNames(admin: Admin): Promise<string[]> {
+  const names = (await admin.listTopics()).map(({ name }) => name);
+  return names.filter((name) => !isInternalTopic(name)).sort();
+}
+
+async function withDetails(
+  admin: Admin,
+  described: readonly TopicDescription[],
+  usageOptions: { readonly timeoutMs: number },
+): Promise<{ readonly topics: readonly Topic[]; readonly warnings: readonly string[] }> {
+  const [configs, { usageOf, warnings }] = await Promise.all([
+    visibleConfigs(admin, described),
+    readUsage(admin, described, usageOptions),
+  ]);
+  const topics = described.map((topic) => ({
+    ...topic,
+    partitions: topic.partitions.map((each) => ({
+      ...each,
+      ...usageOf({ topic: topic.name, partition: each.partition }),
+    })),
+    configs: configs.get(topic.name) ?? null,
+  }));
+  return { topics, warnings };
+}
+
+/** Returns the configs by topic, without the topics whose configs the caller may not read. */
+async function visibleConfigs(
+  admin: Admin,
+  topics: readonly TopicDescription[],
+): Promise<ReadonlyMap<string, readonly ConfigEntry[]>> {
+  const resources = topics.map(({ name }) => ({ type: "topic", name }) as const);
+  const described = await admin.describeConfigs(resources).catch((failure: unknown) => {
+    if (!(failure instanceof SordiniError) || failure.items === undefined) throw failure;
+    const allowed = failure.items.filter(
+      ({ error }) => error?.code !== "TOPIC_AUTHORIZATION_FAILED",
+    );
+    throwFailed(allowed);
+    return allowed.map(({ value }) => value as DescribedConfig);
+  });
+  return new Map(described.map(({ resource, entries }) => [resource.name, entries]));
 }
 
 /** Lists only non-default settings, so that they stand out. `-o json` includes all of them. */
-function describe(
-  { name, topicId, partitions }: TopicDescription,
-  {
-    configs,
-    stdout,
-  }: { readonly configs: readonly ConfigEntry[] | null; readonly stdout: Terminal },
-): string {
+function describe({ name, topicId, partitions, configs }: Topic, stdout: Terminal): string {
   const changed = (configs ?? []).filter(({ source }) => source !== "default");
   const heading = `topic ${name}, ${counted(partitions.length, "partition")}, id ${topicId}`;
   const isMoving = partitions.some(({ adding, removing }) => adding.length + removing.length > 0);
-  const columns = isMoving ? [...partitionColumns, ...moveColumns] : partitionColumns;
+  const columns = [...partitionColumns, ...(isMoving ? moveColumns : []), ...usageColumns];
   return [
     `${heading}\n`,
-    formatTable(columns, partitions, stdout),
+    formatTable<Partition>(columns, partitions, stdout),
     ...(changed.length === 0 ? [] : [formatTable(configColumns, changed, stdout)]),
     ...(configs === null ? [hiddenConfigsNote] : []),
   ].join("\n");

@@ -1,8 +1,9 @@
 import type { Command } from "commander";
+import { isInternalTopic } from "@sordini/base/internal-topics";
 import type { TopicSummary } from "@sordini/client";
 import { watchableCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
-import { inBytes } from "../output/amounts.ts";
+import { sizeCell } from "../output/amounts.ts";
 import { lagSummaryColumns } from "../output/lag.ts";
 import {
   namesOption,
@@ -15,6 +16,7 @@ import {
 import type { Column } from "../output/table.ts";
 
 interface Options {
+  readonly internal?: boolean;
   readonly names?: boolean;
   readonly output: OutputFormat;
 }
@@ -24,7 +26,7 @@ const columns: readonly Column<TopicSummary>[] = [
   { title: "PARTITIONS", value: ({ partitions }) => partitions, align: "right" },
   { title: "REPLICATION", value: ({ replicationFactor }) => replicationFactor, align: "right" },
   { title: "STATE", value: ({ state }) => state },
-  { title: "SIZE", value: sizeText, align: "right" },
+  { title: "SIZE", value: ({ sizeBytes }) => sizeCell(sizeBytes), align: "right" },
   ...lagSummaryColumns,
 ];
 
@@ -37,23 +39,19 @@ export function topicList(context: Context): Command {
       "sordini topic list -o json | jq -r '.[] | select(.state != \"online\") | .name'",
     ],
   })
+    .option("-i, --internal", "Include internal topics, such as __consumer_offsets")
     .addOption(namesOption())
     .addOption(outputOption())
-    .action(async ({ names, output }: Options, command: Command) => {
+    .action(async ({ internal = false, names, output }: Options, command: Command) => {
+      const isShown = ({ name }: { readonly name: string }) => internal || !isInternalTopic(name);
       await withAdmin(context, command, async (admin) => {
         if (names === true) {
-          const listed = await admin.listTopics();
+          const listed = (await admin.listTopics()).filter(isShown);
           return printNames(context, listed.map(({ name }) => name).sort());
         }
         const { topics, warnings } = await admin.summarizeTopics();
-        await printListing(context, output, { items: topics, columns });
+        await printListing(context, output, { items: topics.filter(isShown), columns });
         printWarnings(context, warnings);
       });
     });
-}
-
-/** Formats the size without a space, so that every row has the same number of fields. */
-function sizeText({ sizeBytes }: TopicSummary): string | null {
-  if (sizeBytes === null) return null;
-  return sizeBytes < 1000 ? `${sizeBytes}B` : inBytes(sizeBytes).replace(" ", "");
 }

@@ -1,7 +1,7 @@
 import type { Command } from "commander";
 import { planRedrive, redrive, type RedriveSummary } from "@sordini/client";
 import { collected } from "../arguments.ts";
-import { adminCommand, connect } from "../command.ts";
+import { adminCommand, withClient } from "../command.ts";
 import type { Context } from "../context.ts";
 import { counted } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
@@ -11,15 +11,14 @@ interface Options {
   readonly to?: string;
   readonly allow?: readonly string[];
   readonly dryRun?: boolean;
-  readonly timeout?: number;
 }
 
-/** `sordini topic redrive NAME` */
+/** `sordini topic redrive TOPIC` */
 export function topicRedrive(context: Context): Command {
   return adminCommand("redrive", {
     summary:
       "Copy dead letters back to the topics that their headers name.\n" +
-      "The group sordini-redrive-NAME stores the progress in the same transactions, so running\n" +
+      "The group sordini-redrive-TOPIC stores the progress in the same transactions, so running\n" +
       "it again, even after an interruption, sends only what has not been sent.",
     examples: [
       "sordini topic redrive emails-failed --dry-run",
@@ -27,7 +26,7 @@ export function topicRedrive(context: Context): Command {
       "sordini topic redrive emails-failed --to emails-retry",
     ],
   })
-    .argument("<name>")
+    .argument("<topic>")
     .option("--to <topic>", "Send every record to this topic, whatever its headers say")
     .option(
       "--allow <topic>",
@@ -36,14 +35,16 @@ export function topicRedrive(context: Context): Command {
     )
     .option("--dry-run", "Count what would be sent without sending it")
     .action(async (topic: string, options: Options, command: Command) => {
-      const { to, allow: allowedTopics, dryRun = false, timeout: timeoutMs } = options;
-      await using client = await connect(context, command, { timeoutMs });
-      await interruptible(context, async (signal) => {
-        const summary = dryRun
-          ? await planRedrive(client, { topic, to, signal })
-          : await redrive(client, { topic, to, allowedTopics, signal });
-        await write(context.stdout, `${describeSummary(summary, { dryRun }).join("\n")}\n`);
-      });
+      const { to, allow: allowedTopics, dryRun = false } = options;
+      const summary = await withClient(context, { command }, (client, expired) =>
+        interruptible(context, (interrupted) => {
+          const signal = AbortSignal.any([interrupted, expired]);
+          return dryRun
+            ? planRedrive(client, { topic, to, signal })
+            : redrive(client, { topic, to, allowedTopics, signal });
+        }),
+      );
+      await write(context.stdout, `${describeSummary(summary, { dryRun }).join("\n")}\n`);
     });
 }
 

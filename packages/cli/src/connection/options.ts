@@ -44,7 +44,7 @@ export function withConnectionOptions(command: Command, { isListed = false } = {
 export function bootstrapOption(): Option {
   return new Option(
     "-b, --bootstrap <addresses>",
-    `Brokers as HOST:PORT[,...] (default: SORDINI_BOOTSTRAP, a profile, or ${defaultBootstrap})`,
+    `Brokers as HOST[:PORT][,...] (default: SORDINI_BOOTSTRAP, a profile, or ${defaultBootstrap})`,
   ).argParser(bootstrapAddresses);
 }
 

@@ -9,11 +9,18 @@ export function inBytes(bytes: number): string {
   const units = ["kB", "MB", "GB", "TB"];
   let amount = bytes / 1000;
   let unit = 0;
-  while (amount >= 1000 && unit < units.length - 1) {
+  // From 999.5, three significant digits would round up to 1000.
+  while (amount >= 999.5 && unit < units.length - 1) {
     amount /= 1000;
     unit++;
   }
   return `${amount.toPrecision(3)} ${units[unit] ?? ""}`;
+}
+
+/** Formats a size without a space, so that every row of a table has the same number of fields. */
+export function sizeCell(bytes: number | null): string | null {
+  if (bytes === null) return null;
+  return bytes < 1000 ? `${bytes}B` : inBytes(bytes).replace(" ", "");
 }
 
 /** Formats a duration: `12 ms`, `3.4 s`, `2 min 5 s`, `3 h 20 min`. */

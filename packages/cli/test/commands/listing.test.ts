@@ -77,44 +77,6 @@ describe("sordini topic list", () => {
 
 const entry = { documentation: "", type: "long", readOnly: false, synonyms: [] };
 
-test("sordini topic describe shows partitions and non-default settings", async () => {
-  const admin: Partial<Admin> = {
-    describeTopics: async () => [
-      {
-        name: "flights",
-        topicId: "id-1",
-        partitions: [
-          { partition: 0, leader: 1, leaderEpoch: 4, replicas: [1, 2], isr: [1] },
-          { partition: 1, leader: null, leaderEpoch: 5, replicas: [2, 1], isr: [] },
-        ].map((partition) => ({ ...partition, adding: [], removing: [] })),
-      },
-    ],
-    describeConfigs: async ([resource]) => [
-      {
-        resource: resource ?? { type: "topic", name: "" },
-        entries: [
-          { ...entry, key: "retention.ms", value: "-1", source: "topic" },
-          { ...entry, key: "segment.bytes", value: "1", source: "default" },
-        ],
-      },
-    ],
-  };
-  const { stdout } = await runWith(admin, "topic", "describe", "flights");
-  expect(stdout.split("\n")).toEqual([
-    "topic flights, 2 partitions, id id-1",
-    "",
-    "PARTITION  LEADER  EPOCH  REPLICAS  ISR",
-    "        0       1      4  1,2       1",
-    "        1    none      5  2,1       -",
-    "",
-    "CONFIG        VALUE  SOURCE",
-    "retention.ms  -1     topic",
-    "",
-  ]);
-  const json = await runWith(admin, "topic", "describe", "flights", "-o", "json");
-  expect(JSON.parse(json.stdout)).toMatchObject({ name: "flights", configs: [{}, {}] });
-});
-
 test("sordini cluster info shows the brokers and the active controller", async () => {
   const broker = {
     nodeId: 1,

@@ -45,7 +45,8 @@ export async function resetOffsets(
   checkGroup(groupId);
   if (groupId === "") throw new SordiniError("INVALID_GROUP_ID", "The group id must not be empty");
   const targets = await targetsOf(context, groupId, reset);
-  await checkNoMembers(context, groupId);
+  // A dry run is most useful before the members are stopped.
+  if (!validateOnly) await checkNoMembers(context, groupId);
   const planned = await plan(context, groupId, targets);
   if (validateOnly || planned.length === 0) return planned;
   return changeOffsets(planned, (offsets) =>
@@ -107,7 +108,7 @@ function goalOf(to: ResetPosition): Goal {
 
 /**
  * Throws NON_EMPTY_GROUP if the group has members. The coordinator checks again at the commit, but
- * this check also covers a dry run and can name a member.
+ * this check can name a member.
  */
 async function checkNoMembers(context: LeadersContext, group: string): Promise<void> {
   const described = await settled(group, describeGroup(context, group));

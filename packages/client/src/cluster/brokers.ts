@@ -84,7 +84,8 @@ export class Brokers {
   /**
    * Tries brokers in rotation until one responds. A non-retriable error is thrown immediately.
    * After `timeoutMs`, rejects with ConnectionError if no address was reachable and otherwise with
-   * TimeoutError. A read-only call tries every address at least once, even after the deadline.
+   * TimeoutError. A read-only call tries every address at least once, even after the deadline,
+   * when an attempt gets at most a second.
    * An AuthenticationError concerns one broker, so it is thrown only after all have been tried.
    */
   async call<M extends Method>(
@@ -94,16 +95,17 @@ export class Brokers {
   ): Promise<ReceivedResponseOf<M>> {
     const { requestTimeoutMs, runtime } = this.#options;
     const { clock, rng } = runtime;
-    const { timeoutMs = requestTimeoutMs, attemptMs = timeoutMs, onFailed } = options;
+    const { timeoutMs = requestTimeoutMs, onFailed } = options;
+    const attemptMs = options.attemptMs === undefined ? timeoutMs : this.#limit(options.attemptMs);
+    const startMs = clock.monotonicMs();
     const isReadOnly = options.attemptMs !== undefined;
     // A write spends its whole timeout on one broker, so find a reachable broker first.
     if (!this.#hasConnected && !isReadOnly) await this.#connect(onFailed);
-    const startMs = clock.monotonicMs();
     const tried = new Map<string, SordiniError>();
     for (let attempt = 1; ; attempt++) {
       const address = this.#current();
       const leftMs = startMs + timeoutMs - clock.monotonicMs();
-      const ms = leftMs > 0 ? Math.min(attemptMs, leftMs) : attemptMs;
+      const ms = Math.min(attemptMs, leftMs > 0 ? leftMs : attemptTimeoutMsMax);
       try {
         const response = await this.callAt(address, { method, request, ms });
         this.#hasConnected = true;
@@ -192,6 +194,12 @@ export class Brokers {
     if (first === undefined) return;
     if (this.#addresses.some((address) => !tried.has(formatEndpoint(address)))) return;
     if (!this.#hasConnected || refusals.length === tried.size) throw first;
+  }
+
+  /** With a short request timeout, a broker that hangs must still leave time to try another. */
+  #limit(attemptMs: number): number {
+    if (this.#addresses.length === 1) return attemptMs;
+    return Math.min(attemptMs, Math.max(this.requestTimeoutMs / 2, attemptTimeoutMsMax));
   }
 
   async #connect(onFailed: OnFailed | undefined): Promise<void> {

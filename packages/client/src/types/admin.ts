@@ -394,7 +394,7 @@ export interface Admin
   /**
    * Sets a group's committed offsets, and creates the group if needed. Changes nothing and rejects
    * if the group has members (`NON_EMPTY_GROUP`) or an offset is outside the log
-   * (`OFFSET_OUT_OF_RANGE`).
+   * (`OFFSET_OUT_OF_RANGE`). With `validateOnly`, the group may have members.
    */
   resetGroupOffsets(
     group: string,

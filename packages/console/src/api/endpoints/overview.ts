@@ -1,6 +1,6 @@
 import { formatEndpoint } from "@sordini/base";
 import * as v from "valibot";
-import { isInternalTopic } from "../../internal-topics.ts";
+import { isInternalTopic } from "@sordini/base/internal-topics";
 import { query } from "../endpoint.ts";
 import { throwIfAllFailed } from "../failures.ts";
 

@@ -1,6 +1,6 @@
 import { Layers, Plus, Star } from "lucide-preact";
 import { useState } from "preact/hooks";
-import { isInternalTopic } from "../../../internal-topics.ts";
+import { isInternalTopic } from "@sordini/base/internal-topics";
 import type { Output } from "../../client/calls.ts";
 import { useQuery } from "../../client/hooks.ts";
 import {

@@ -1,4 +1,4 @@
-/** Whether the console hides a topic by default, and leaves it out of its counts. */
+/** Whether the console and the command line hide a topic unless the user asks for it. */
 export function isInternalTopic(name: string): boolean {
   return name.startsWith("__") || name === "_schemas";
 }

@@ -1,0 +1,78 @@
+// The spellings that people bring from Kafka's scripts, kcat, rpk and the shell. They are not
+// listed in `--help`, so that it shows one way to do each thing. The reference page lists them.
+
+/** Another name for an option. A command's own option with the same name takes precedence. */
+export interface OptionAlias {
+  readonly flag: string;
+  /** The native option. The alias works in every command that has it. */
+  readonly option: string;
+  /** The option's value, in which `{}` stands for the value of the alias. Default: `{}`. */
+  readonly value?: string;
+  /** Adapts the value of the alias, if the other tool interprets it differently. */
+  readonly convert?: (value: string) => string;
+  /** Limits the alias to one command, if the native option means something else in others. */
+  readonly command?: string;
+}
+
+export const optionAliases: readonly OptionAlias[] = [
+  { flag: "--bootstrap-server", option: "--bootstrap" },
+  { flag: "--bootstrap-servers", option: "--bootstrap" },
+  { flag: "--broker-list", option: "--bootstrap" },
+  { flag: "--brokers", option: "--bootstrap" },
+  { flag: "--replicas", option: "--replication-factor" },
+  { flag: "--from-beginning", option: "--from", value: "start", command: "consume" },
+  { flag: "--offset", option: "--from", command: "consume" },
+  { flag: "--max-messages", option: "--count", command: "consume" },
+  { flag: "--isolation-level", option: "--isolation", command: "consume" },
+  { flag: "--to-earliest", option: "--to", value: "earliest", command: "group reset" },
+  { flag: "--to-latest", option: "--to", value: "latest", command: "group reset" },
+  { flag: "--to-offset", option: "--to", command: "group reset" },
+  { flag: "--to-datetime", option: "--to", value: "@{}", convert: inUtc, command: "group reset" },
+];
+
+/** An option that has no exact equivalent, so the command fails and names the right form. */
+export interface OptionHint {
+  readonly flag: string;
+  readonly command: string;
+  readonly advice: string;
+}
+
+export const optionHints: readonly OptionHint[] = [
+  { flag: "--reset-offsets", command: "group", advice: "use `sordini group reset`" },
+  { flag: "--alter", command: "config", advice: "use `sordini config set` or `config delete`" },
+  {
+    flag: "--execute",
+    command: "group reset",
+    advice: "leave it out, because the offsets are reset unless you add --dry-run",
+  },
+  {
+    flag: "--all-topics",
+    command: "group reset",
+    advice: "leave it out, because all topics of the group are reset unless you add --topic",
+  },
+  { flag: "--by-duration", command: "group reset", advice: "use --to with an age, as in @-90m" },
+  { flag: "--to-current", command: "group reset", advice: "use --shift-by 0" },
+  {
+    flag: "--property",
+    command: "produce",
+    advice: "use -k SEPARATOR to read keys, or run `sordini kafka console-producer`",
+  },
+  {
+    flag: "--property",
+    command: "consume",
+    advice: "use -k SEPARATOR or -f FORMAT, or run `sordini kafka console-consumer`",
+  },
+];
+
+/** Other names for commands. In addition, every noun has a plural, such as `topics`. */
+export const commandAliases: ReadonlyMap<string, string> = new Map([
+  ["ls", "list"],
+  ["rm", "delete"],
+  ["consumer-groups", "group"],
+  ["transactions", "txn"],
+]);
+
+/** Kafka reads a time without a zone as UTC, whereas `@TIME` reads it as local time. */
+function inUtc(time: string): string {
+  return /T[\d:.]+$/.test(time) ? `${time}Z` : time;
+}
