@@ -16,9 +16,9 @@ const timeSuffixes = { ms: "ms", seconds: "s", minutes: "m", hours: "h" } as con
 
 const sizeSetting = /\.bytes(\.|$)|\.buffer\.size$|\.throttled\.rate$/;
 
-/** Parses `5000`, `5kB` or `1.5MiB` into bytes. Returns NaN for anything else. */
+/** Parses `5000`, `5kB` or `1.5MiB` into bytes. Returns NaN for anything else, also for bits. */
 export function parseBytes(text: string): number {
-  const [, amount, prefix, binary] = /^(\d+(?:\.\d+)?) ?(?:([KMGT])(i)?)?B?$/i.exec(text) ?? [];
+  const [, amount, prefix, binary] = /^(\d+(?:\.\d+)?) ?(?:([kKMGT])(i)?)?B?$/.exec(text) ?? [];
   const exponent = prefix === undefined ? 0 : "KMGT".indexOf(prefix.toUpperCase()) + 1;
   return Math.round(Number(amount) * (binary === undefined ? 1000 : 1024) ** exponent);
 }

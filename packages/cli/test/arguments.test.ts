@@ -111,7 +111,7 @@ test.each([
   ["log.retention.hours=1w", "168"],
   ["offsets.retention.minutes=2h", "120"],
   ["segment.bytes=1GiB", "1073741824"],
-  ["max.message.bytes=2mb", "2000000"],
+  ["max.message.bytes=2MB", "2000000"],
   ["log.cleaner.io.max.bytes.per.second=1.5E3", "1.5E3"],
   ["leader.replication.throttled.rate=5MB", "5000000"],
   ["broker.rack=1a", "1a"],

@@ -8,10 +8,12 @@ import { contextOf, runIn } from "./support/console.ts";
 /** The arguments and options without which a command does not get as far as connecting. */
 const requiredWords: Readonly<Record<string, string>> = {
   "topic alter": "t -p 2",
-  "topic delete-records": "t --before 1 --yes",
+  "topic delete-records": "t --before 1",
   "group reset": "g --to 1",
   "group delete-offsets": "g --topic t",
   "schema get": "s",
+  "schema register": "s --type avro",
+  "schema check": "s --type avro",
   "user set": "u --password-stdin",
   "config set": "a=1",
   "acl allow": "User:a --topic t --operation read",
@@ -20,7 +22,7 @@ const requiredWords: Readonly<Record<string, string>> = {
   "acl check": "--topic t --operation read",
   "quota set": "--user u producer_byte_rate=1",
   "quota delete": "--user u",
-  "partition move": "t --to 1",
+  "partition move": "t --replicas 1",
   "partition cancel": "--all",
 };
 

@@ -93,7 +93,9 @@ test("a move survives Ctrl-C, says why it is slow, and can be cancelled", async 
   expect([exitCode, stderr]).toEqual([130, expect.stringContaining("The moves continue")]);
 
   expect((await status())[0]?.bytesLeft).toBeGreaterThan(0);
-  expect(await succeeds("topic describe orders")).toMatch(/ADDING +REMOVING\n.*\n.* 2 +1\n/);
+  expect(await succeeds("topic describe orders")).toMatch(
+    /ADDING +REMOVING +START .*\n.*\n.* 2 +1 +\d+ +\d+ +\S+B\n/,
+  );
   // O10: the copying replica neither raises the replication factor nor counts as out of sync.
   expect(await succeeds("topic list")).toMatch(/\norders +4 +1 +moving /);
   expect(await succeeds("cluster wait")).toContain("all replicas in sync");

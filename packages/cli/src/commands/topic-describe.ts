@@ -63,15 +63,16 @@ const hiddenConfigsNote =
 /** `sordini topic describe [TOPIC...]` */
 export function topicDescribe(context: Context): Command {
   return watchableCommand("describe", {
-    summary:
-      "Show the partitions, leaders, replicas, offsets, sizes and settings of topics.\n" +
-      "The JSON output is an object if you name one topic, and an array otherwise.",
+    summary: "Show the partitions, leaders, replicas, offsets, sizes and settings of topics.",
     examples: [
       "sordini topic describe flights",
       "sordini topic describe flights -o json | jq '.partitions[] | select(.leader == null)'",
     ],
   })
-    .argument("[topics...]", "The topics to show (default: all but the internal ones)")
+    .argument(
+      "[topics...]",
+      "The topics (default: all but the internal ones); JSON is an array unless you name just one",
+    )
     .addOption(outputOption())
     .action(async (named: readonly string[], { output, timeout }: Options, command: Command) => {
       const timeoutMs = Math.min(usageMsMax, (timeout ?? Infinity) / 3);

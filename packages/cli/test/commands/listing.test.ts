@@ -265,12 +265,12 @@ describe("the cluster's address", () => {
   });
 
   test("is validated both as an option and from the environment", async () => {
-    const option = await runIn({}, ["topic", "list", "-b", "nowhere"]);
+    const option = await runIn({}, ["topic", "list", "-b", "nowhere:"]);
     expect(option.exitCode).toBe(2);
-    expect(option.stderr).toContain("'nowhere' is invalid. Expected HOST:PORT");
-    const inherited = await runIn({ environment: { SORDINI_BOOTSTRAP: "x" } }, ["topic", "list"]);
+    expect(option.stderr).toContain("'nowhere:' is invalid. Expected HOST:PORT");
+    const inherited = await runIn({ environment: { SORDINI_BOOTSTRAP: "x:" } }, ["topic", "list"]);
     expect(inherited.exitCode).toBe(2);
-    expect(inherited.stderr).toContain("SORDINI_BOOTSTRAP 'x' is invalid. Expected HOST:PORT");
+    expect(inherited.stderr).toContain("SORDINI_BOOTSTRAP 'x:' is invalid. Expected HOST:PORT");
   });
 });
 
@@ -306,9 +306,9 @@ describe("errors", () => {
   test.each([
     [[], ""],
     [["topic"], ""],
-    [["topics"], "sordini: unknown command 'topics' (Did you mean topic?) (see --help)\n"],
+    [["topik"], "sordini: unknown command 'topik' (Did you mean topic?) (see --help)\n"],
     [["help", "topic", "make"], "sordini: unknown command 'topic make'"],
-    [["topic", "create"], "sordini: missing required argument 'name' (see --help)\n"],
+    [["topic", "create"], "sordini: missing required argument 'topics' (see --help)\n"],
     [["topic", "list", "--all"], "sordini: unknown option '--all' (see --help)\n"],
     [["produce", "a", "b"], "sordini: records are read from stdin"],
     [["offsets", "a", "b"], "sordini: too many arguments for 'offsets'."],
