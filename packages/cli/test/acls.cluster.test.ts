@@ -121,8 +121,8 @@ test("topic describe shows the partitions to a client that may not read the conf
   await client.admin().createTopics([{ name: "visible", partitions: 1 }]);
   await rowsOf("acl allow ANONYMOUS --topic visible --operation describe");
   expect(await rowsOf("topic describe visible")).toEqual([
-    "PARTITION LEADER EPOCH REPLICAS ISR",
-    "0 1 0 1 1",
+    "PARTITION LEADER EPOCH REPLICAS ISR START END SIZE",
+    "0 1 0 1 1 0 0 0B",
     "The configs are hidden, because you lack the describeConfigs permission on this topic.",
   ]);
   const { lines } = await run("topic describe visible -o json");
