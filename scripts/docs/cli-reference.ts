@@ -17,9 +17,9 @@ const intro = `# Command line
 Run it as \`npx sordini\` in the checkout, or in a project where you have
 [installed it](../start/install.md). Add \`--help\` to any command to see its section of this page.
 
-- **Cluster address:** \`-b HOST[:PORT][,...]\` (the default port is 9092), otherwise \`SORDINI_BOOTSTRAP\`, otherwise
-  the profile's, otherwise \`127.0.0.1:9092\`. List several brokers, so that commands work while one
-  is down.
+- **Cluster address:** \`-b HOST[:PORT][,...]\` (the default port is 9092), otherwise
+  \`SORDINI_BOOTSTRAP\`, otherwise the profile's, otherwise \`127.0.0.1:9092\`. List several
+  brokers, so that commands work while one is down.
 - **Output:** results go to stdout, everything else to stderr. \`--debug\` adds stack traces.
 - **Units:** settings for times and sizes accept a unit, as in \`retention.ms=7d\` (\`ms\`, \`s\`,
   \`m\`, \`h\`, \`d\`, \`w\`) and \`segment.bytes=1GiB\` (\`kB\` to \`TB\` are powers of 1000, and

@@ -107,8 +107,8 @@ export function topicsOrPartitions(
 }
 
 /**
- * Parses `key=value`. The value may be empty or contain further `=` signs. A duration or size, as in
- * `retention.ms=7d`, is converted to the setting's unit.
+ * Parses `key=value`. The value may be empty or contain further `=` signs. A duration or size, as
+ * in `retention.ms=7d`, is converted to the setting's unit.
  */
 export function setting(text: string): readonly [key: string, value: string] {
   const equals = text.indexOf("=");

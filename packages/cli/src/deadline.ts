@@ -21,8 +21,8 @@ export class DeadlineError extends UserError {
 }
 
 /**
- * Runs `action` with a signal that is aborted after `timeoutMs`. If the action has not ended shortly
- * after that, abandons it and rejects with DeadlineError.
+ * Runs `action` with a signal that is aborted after `timeoutMs`. If the action has not ended
+ * shortly after that, abandons it and rejects with DeadlineError.
  */
 export async function withDeadline<T>(
   timeoutMs: number,

@@ -5,7 +5,7 @@
 export const shells = ["bash", "zsh", "fish"] as const;
 export type Shell = (typeof shells)[number];
 
-const bash = String.raw`# Completion for sordini in bash. Load it with: eval "$(sordini completion bash)"
+const bash = String.raw`# Load this completion script with: eval "$(sordini completion bash)"
 _sordini() {
   # COMP_WORDS is split at ":" and "=", which would break up HOST:PORT.
   local line=@{COMP_LINE:0:COMP_POINT} words kind value description
@@ -29,7 +29,7 @@ complete -F _sordini sordini
 `;
 
 const zsh = String.raw`#compdef sordini
-# Completion for sordini in zsh. Load it after compinit with: eval "$(sordini completion zsh)"
+# Load this completion script after compinit with: eval "$(sordini completion zsh)"
 _sordini() {
   local -a typed lines candidates
   local line
@@ -51,7 +51,7 @@ _sordini() {
 if [[ $funcstack[1] == _sordini ]]; then _sordini "$@"; else compdef _sordini sordini; fi
 `;
 
-const fish = String.raw`# Completion for sordini in fish. Load it with: sordini completion fish | source
+const fish = String.raw`# Load this completion script with: sordini completion fish | source
 function __sordini_complete
     set -l typed (commandline -opc | string replace -r '^~/' $HOME/)
     set -l current (commandline -ct | string unescape)
