@@ -75,8 +75,6 @@ describe("sordini topic list", () => {
   });
 });
 
-const entry = { documentation: "", type: "long", readOnly: false, synonyms: [] };
-
 test("sordini cluster info shows the brokers and the active controller", async () => {
   const broker = {
     nodeId: 1,
