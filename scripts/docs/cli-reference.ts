@@ -48,7 +48,7 @@ With \`--command-config\`, these keys of Kafka's clients apply: \`bootstrap.serv
 const habitsIntro = `## Spellings from other tools
 
 Commands also accept what people are used to from Kafka's scripts, kcat and rpk. Every noun has a
-plural, as in \`sordini topics ls\`. A topic or group argument can be written as \`--topic NAME\` or
+plural, as in \`topics ls\`. A topic or group argument can be written as \`--topic NAME\` or
 \`--group NAME\`. A command's own option takes precedence, so \`cluster wait --brokers 3\` still
 waits for three brokers. As in Kafka, \`--to-datetime\` is in UTC unless it names a zone.
 `;

@@ -38,11 +38,11 @@ export async function readUsage(
     store(endOffsets, await admin.listOffsets(partitions, "latest"));
   };
   const readSizes = async (leader: number, partitions: readonly TopicPartition[]) => {
-    const led = new Set(partitions.map(nameOf));
+    const ofLeader = new Set(partitions.map(nameOf));
     for (const { logDirs, error } of await admin.describeLogDirs([leader])) {
       if (error !== null) throw error;
       for (const replica of logDirs.flatMap(({ replicas }) => replicas)) {
-        if (led.has(nameOf(replica))) sizes.set(nameOf(replica), replica.sizeBytes);
+        if (ofLeader.has(nameOf(replica))) sizes.set(nameOf(replica), replica.sizeBytes);
       }
     }
   };
@@ -73,9 +73,9 @@ function partitionsByLeader(topics: readonly TopicDescription[]): Map<number, To
   for (const { name: topic, partitions } of topics) {
     for (const { partition, leader } of partitions) {
       if (leader === null) continue;
-      const led = byLeader.get(leader) ?? [];
-      byLeader.set(leader, led);
-      led.push({ topic, partition });
+      const ofLeader = byLeader.get(leader) ?? [];
+      byLeader.set(leader, ofLeader);
+      ofLeader.push({ topic, partition });
     }
   }
   return byLeader;

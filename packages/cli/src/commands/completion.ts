@@ -23,7 +23,7 @@ export function completion(context: Context): Command {
 }
 
 /**
- * `sordini __complete -- WORD...`, which the scripts run at each Tab. It runs in the middle of the
+ * Creates the hidden command that the scripts run at each Tab. It runs in the middle of the
  * user's command line, so it never prompts, and offers nothing instead of reporting an error.
  */
 export function completeWords(

@@ -55,12 +55,12 @@ export const optionHints: readonly OptionHint[] = [
   {
     flag: "--property",
     command: "produce",
-    advice: "use -k SEPARATOR to read keys, or run `sordini kafka console-producer`",
+    advice: "use -k SEPARATOR to read keys, or the console-producer of `sordini kafka`",
   },
   {
     flag: "--property",
     command: "consume",
-    advice: "use -k SEPARATOR or -f FORMAT, or run `sordini kafka console-consumer`",
+    advice: "use -k SEPARATOR or -f FORMAT, or the console-consumer of `sordini kafka`",
   },
 ];
 
