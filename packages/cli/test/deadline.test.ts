@@ -8,7 +8,7 @@ import { contextOf, runIn } from "./support/console.ts";
 /** The arguments and options without which a command does not get as far as connecting. */
 const requiredWords: Readonly<Record<string, string>> = {
   "topic alter": "t -p 2",
-  "topic delete-records": "t --before 1",
+  "topic delete-records": "t --before 1 --partition 0",
   "group reset": "g --to 1",
   "group delete-offsets": "g --topic t",
   "schema get": "s",

@@ -244,9 +244,11 @@ test("cluster connections lists clients and other nodes", async () => {
 
 test("cluster log-dirs shows a topic's disk usage", async () => {
   const [, ...rows] = await outputOf("cluster log-dirs --topic orders");
-  expect(rows.join("\n")).toMatch(/^(\d online 2 [1-9]\d+ [1-9]\d+ \S+data\n?){3}$/);
+  expect(rows.join("\n")).toMatch(
+    /^(\d online 2 [1-9][\d.]+k?B [1-9][\d.]+[kMGT]B \S+data\n?){3}$/,
+  );
   expect(await outputOf("cluster log-dirs --broker 3 --replicas")).toContain(
-    `3 online lonely 0 0 ${cluster.node(3).dataDirectory}`,
+    `3 online lonely 0 0B ${cluster.node(3).dataDirectory}`,
   );
   await refused("cluster log-dirs --broker 9", "Broker 9 not found. Registered brokers: 1, 2, 3");
 });
