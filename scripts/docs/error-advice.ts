@@ -25,7 +25,7 @@ export const errorAdvice: Readonly<Record<Exclude<ErrorCode, "NONE">, Advice>> =
   ],
   UNKNOWN_TOPIC_OR_PARTITION: [
     "The topic or partition does not exist.",
-    "Check `sordini topic list`. The SDK never creates topics implicitly.",
+    "Check `sordini topic list`. The SDK creates a topic only with `autoCreateTopics`.",
   ],
   LEADER_NOT_AVAILABLE: [
     "The partition has no leader.",

@@ -112,6 +112,7 @@ export class ClusterClient implements ClientApi {
       preparations: this.#preparations,
       offsets: {
         ...this.#leaders(settings.topicTimeoutMs),
+        autoCreateTopics: settings.autoCreateTopics,
         readsCommitted: settings.isolation === "read_committed",
       },
       settings,

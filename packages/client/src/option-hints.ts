@@ -19,6 +19,7 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   fetchBytes: ["maxBytes", "fetch.max.bytes"],
   minBytes: ["fetch.min.bytes"],
   maxWaitMs: ["maxWaitTimeInMs", "fetch.max.wait.ms"],
+  autoCreateTopics: ["allowAutoTopicCreation", "allow.auto.create.topics"],
   name: ["topic"],
   partitions: ["numPartitions"],
   count: ["partitions"],

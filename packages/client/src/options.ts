@@ -72,6 +72,7 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
     bufferBytes: options.bufferBytes ?? bufferBytesDefault,
     deliveryTimeoutMs: options.deliveryTimeoutMs ?? deliveryTimeoutMsDefault,
     topicTimeoutMs: options.topicTimeoutMs ?? topicTimeoutMsDefault,
+    autoCreateTopics: options.autoCreateTopics ?? false,
     partitioner: options.partitioner,
     onWaiting: options.onWaiting,
   };
@@ -80,7 +81,8 @@ export function producerSettings(options: ProducerOptions): ProducerSettings {
     known: [...Object.keys(settings), "transactionalId", "transactionTimeoutMs"],
   });
   rejectTransactionOptions(options, ["transactionTimeoutMs"]);
-  checkTypes(settings, { idempotent: "boolean", partitioner: "function", onWaiting: "function" });
+  checkTypes(settings, { idempotent: "boolean", autoCreateTopics: "boolean" });
+  checkTypes(settings, { partitioner: "function", onWaiting: "function" });
   if (!compressionCodecs.includes(settings.compression)) {
     const allowed = compressionCodecs.join(", ");
     throw invalid(`compression must be one of ${allowed}, got "${settings.compression}"`);
@@ -138,6 +140,7 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
     maxWaitMs: options.maxWaitMs ?? fetchWaitMsDefault,
     decompressedBytesMax: options.decompressedBytesMax ?? recordBatchBytesMax,
     topicTimeoutMs: options.topicTimeoutMs ?? topicTimeoutMsDefault,
+    autoCreateTopics: options.autoCreateTopics ?? false,
     onWaiting: options.onWaiting,
   } as const;
   checkOptionNames(options, {
@@ -146,7 +149,11 @@ export function consumerSettings(options: ConsumerOptions): ConsumerSettings {
   });
   checkNumbers(settings, { fetchBytes: 1, minBytes: 0, maxWaitMs: 1 });
   checkNumbers(settings, { decompressedBytesMax: 1, topicTimeoutMs: 0 });
-  checkTypes(settings, { stopAtEnd: "boolean", onWaiting: "function" });
+  checkTypes(settings, {
+    stopAtEnd: "boolean",
+    autoCreateTopics: "boolean",
+    onWaiting: "function",
+  });
   checkTypes(settings, { isolation: ["read_committed", "read_uncommitted"] });
   if (typeof settings.outOfRange !== "function") checkOutOfRange(settings);
   return settings;

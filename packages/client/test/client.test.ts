@@ -30,7 +30,7 @@ describe("option validation", () => {
     const options = { groupId: "g" } as object;
     expect(() => client.consumer(options)).toThrow("Unknown option groupId for a consumer");
     expect(() => client.producer({ allowAutoTopicCreation: 1 } as object)).toThrow(
-      "Unknown option allowAutoTopicCreation for a producer. Valid options: acks, batchBytes,",
+      "for a producer (did you mean autoCreateTopics?). Valid options: acks",
     );
     const topic = { name: "t", settings: { "min.insync.replicas": "2" } };
     await expect(client.admin().createTopics([topic])).rejects.toMatchObject({

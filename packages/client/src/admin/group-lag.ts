@@ -18,6 +18,7 @@ export type StoredOffset = ReceivedResponseOf<typeof groupService.fetchOffsets>[
 interface Progress {
   readonly description: GroupDescription;
   readonly positions: readonly (Position & {
+    readonly leaderEpoch: number | null;
     readonly commitAgeMs: number | null;
     readonly memberId: string | null;
   })[];
@@ -55,6 +56,7 @@ async function readProgress(context: LeadersContext, groupId: string): Promise<P
     return {
       ...each,
       offset: commit?.offset ?? null,
+      leaderEpoch: commit === undefined || commit.leaderEpoch < 0 ? null : commit.leaderEpoch,
       commitAgeMs: commitAgeOf(context, commit?.committedAtMs ?? 0),
       memberId: owners.get(partitionName(each))?.memberId ?? null,
     };

@@ -1,6 +1,6 @@
 import { adminService } from "@sordini/rpc";
 import { inChunks } from "../cluster/chunks.ts";
-import { callCoordinator } from "../cluster/coordinators.ts";
+import { callCoordinator, exchangeWithCoordinator } from "../cluster/coordinators.ts";
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { SordiniError } from "../errors.ts";
 import { coordinatorCallMs, concurrentGroupsMax, surveyCallMs } from "../limits.ts";
@@ -87,7 +87,13 @@ export async function describeGroup(
   context: LeadersContext,
   group: string,
 ): Promise<GroupDescription> {
-  const response = await callCoordinator(context, adminService.describeGroup, { groupId: group });
+  const request = { groupId: group };
+  const { coordinator, response } = await exchangeWithCoordinator(
+    context,
+    adminService.describeGroup,
+    request,
+  );
+  const listing = toListing(group, response);
   const members = response.members.map((member) => ({
     memberId: member.memberId,
     instanceId: member.instanceId || null,
@@ -95,8 +101,17 @@ export async function describeGroup(
     host: member.host,
     assignment: toAssignment(member.assignment),
     targetAssignment: toAssignment(member.targetAssignment),
+    epoch: member.epoch ?? null,
+    type: member.usesClassicProtocol ? "classic" : listing.type,
   }));
-  return { ...toListing(group, response), assignor: response.assignor || null, members };
+  return {
+    ...listing,
+    assignor: response.assignor || null,
+    members,
+    coordinator,
+    epoch: response.epoch ?? null,
+    assignmentEpoch: response.assignmentEpoch ?? null,
+  };
 }
 
 function toAssignment(

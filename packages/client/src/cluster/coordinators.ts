@@ -64,6 +64,21 @@ export function callCoordinator<M extends CoordinatorMethod>(
   return callWithRetries<M>(context, locate, { method, request });
 }
 
+/** Like `callCoordinator`, and also returns the address of the coordinator that responded. */
+export async function exchangeWithCoordinator<M extends CoordinatorMethod>(
+  context: RetryingContext,
+  method: M,
+  request: RequestOf<M> & { readonly groupId: string },
+): Promise<{ readonly coordinator: Address; readonly response: ReceivedResponseOf<M> }> {
+  let coordinator!: Address;
+  const locate = async () => {
+    coordinator = await findCoordinator(context, request.groupId);
+    return coordinator;
+  };
+  const response = await callWithRetries<M>(context, locate, { method, request });
+  return { coordinator, response };
+}
+
 /** Like `callCoordinator`, for the coordinator of a transactional id. */
 export function callTransactionCoordinator<M extends CoordinatorMethod>(
   context: RetryingContext,

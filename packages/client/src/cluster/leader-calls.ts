@@ -16,6 +16,8 @@ export interface LeadersContext {
   readonly brokers: Brokers;
   readonly metadata: Metadata;
   readonly topicTimeoutMs: number;
+  /** If true, brokers are asked to create the missing topics that a consumer reads. */
+  readonly autoCreateTopics?: boolean;
   /** If true, offset lookups treat the last stable offset as the end of a partition. */
   readonly readsCommitted?: boolean;
   /** How long `callLeaders` retries, if that should be less than the request timeout. */

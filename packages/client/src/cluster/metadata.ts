@@ -162,7 +162,10 @@ export class Metadata {
     if (search.wait !== undefined) search.wait.targets = [{ topic: name, partition: null }];
     const attemptLookup = async (): Promise<void> => {
       await this.#awaitRefreshInFlight();
-      if ((await this.tryRefresh()) === null) search.onResponse(this.#missing.get(name));
+      if ((await this.tryRefresh()) !== null) return;
+      const isMissing = this.#missing.get(name)?.code === "UNKNOWN_TOPIC_OR_PARTITION";
+      if (isMissing && search.createsTopic) await this.#create(name);
+      search.onResponse(this.#missing.get(name));
     };
     await abortable(within(this.#runtime, attemptLookup(), search.leftMs), signal);
     const found = this.#topics.get(name);
@@ -173,6 +176,19 @@ export class Metadata {
     this.#missing.delete(name);
     this.#forgetHistory(name);
     throw failure;
+  }
+
+  /** Uses a request of its own, because a refresh also names topics that must not be created. */
+  async #create(name: string): Promise<void> {
+    const request = { topics: [name], autoCreate: true };
+    const options = { timeoutMs: attemptTimeoutMsMax, attemptMs: attemptTimeoutMsMax };
+    try {
+      this.#apply(await this.#brokers.call(clientService.getMetadata, request, options));
+      this.#changed();
+    } catch (error) {
+      // The lookup tries again.
+      if (!(error instanceof SordiniError && error.retriable)) throw error;
+    }
   }
 
   /**

@@ -8,6 +8,8 @@ export interface LookUpOptions {
   readonly topicTimeoutMs: number;
   /** How long to keep trying while no broker responds. */
   readonly timeoutMs: number;
+  /** If true, brokers are asked to create the topic if it is missing. */
+  readonly autoCreateTopics?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
   readonly wait?: Wait | undefined;
 }
@@ -31,6 +33,10 @@ export class TopicSearch {
 
   get wait(): Wait | undefined {
     return this.#options.wait;
+  }
+
+  get createsTopic(): boolean {
+    return this.#options.autoCreateTopics === true;
   }
 
   get leftMs(): number {

@@ -57,6 +57,10 @@ export class FetchedBatch implements ConsumedBatch<ConsumedRecord<unknown, unkno
     return this.#source.lastStableOffset;
   }
 
+  get timestampType(): BatchHeader["timestampType"] {
+    return this.#source.header.timestampType;
+  }
+
   get sizeBytes(): number {
     return this.#source.header.sizeBytes;
   }

@@ -141,14 +141,15 @@ export function definitionOf(topic: Topic): TopicDefinition | undefined {
 }
 
 async function startsOf(
-  { brokers, metadata, topicTimeoutMs, signal, wait }: LeadersContext,
+  { brokers, metadata, topicTimeoutMs, autoCreateTopics, signal, wait }: LeadersContext,
   source: Source,
   from: StartPosition,
 ): Promise<PartitionStart[]> {
   const topic = isPartitionSource(source) ? source.topic : source;
   const name = topicNameOf(topic);
   const definition = definitionOf(topic);
-  const search = { topicTimeoutMs, timeoutMs: brokers.requestTimeoutMs, signal, wait };
+  const timeoutMs = brokers.requestTimeoutMs;
+  const search = { topicTimeoutMs, timeoutMs, autoCreateTopics, signal, wait };
   const { partitions } = await metadata.lookUp(name, search);
   if (!isPartitionSource(source)) {
     return partitions.map(({ partition }) => ({ topic: name, partition, definition, from }));

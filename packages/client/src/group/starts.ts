@@ -77,7 +77,9 @@ export class Starts {
     const topicTimeoutMs = Math.min(context.topicTimeoutMs, startTogetherMs);
     for (let attempt = 1; left().length > 0; attempt++) {
       try {
-        await this.#lookUp({ ...context, topicTimeoutMs }, left(), onFound);
+        // An assigned topic that is missing was deleted, and must not be created again.
+        const lookup = { ...context, topicTimeoutMs, autoCreateTopics: false };
+        await this.#lookUp(lookup, left(), onFound);
       } catch (error) {
         if (!isRetriableError(error)) throw error;
         wait?.failed(error);

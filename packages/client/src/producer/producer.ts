@@ -374,11 +374,11 @@ export class RecordProducer implements Producer {
     { deadlineMs, wait }: { readonly deadlineMs: Millis; readonly wait: Wait },
   ): Promise<TopicInfo> {
     const { metadata, settings } = this.#context;
-    const { topicTimeoutMs } = settings;
+    const { topicTimeoutMs, autoCreateTopics } = settings;
     const timeoutMs = deadlineMs - this.#clock.monotonicMs();
     const { signal } = this.#ending;
-    const found = metadata.lookUp(name, { topicTimeoutMs, timeoutMs, signal, wait });
-    return this.#waits.during(wait, found);
+    const search = { topicTimeoutMs, timeoutMs, autoCreateTopics, signal, wait };
+    return this.#waits.during(wait, metadata.lookUp(name, search));
   }
 
   #begin(entry: TopicEntry, info: TopicInfo): void {

@@ -100,6 +100,8 @@ export interface ConsumedBatch<R = ConsumedRecord> extends TopicPartition, Itera
   readonly highWatermark: number;
   /** The offset below which every transaction had ended when the batch was fetched. */
   readonly lastStableOffset: number;
+  /** Whether the producer or the leader chose the timestamps. See `message.timestamp.type`. */
+  readonly timestampType: "createTime" | "logAppendTime";
   /** The stored size of the batch, after compression. */
   readonly sizeBytes: number;
 }
@@ -153,6 +155,11 @@ export interface ConsumerOptions extends GroupOptions {
    * How long to wait for a topic that does not exist, in case it was just created. Default: 2 s.
    */
   readonly topicTimeoutMs?: number;
+  /**
+   * Asks the broker to create a topic that is missing when reading starts, as Kafka's clients do.
+   * The broker does so only if `auto.create.topics.enable` is set. Default: false.
+   */
+  readonly autoCreateTopics?: boolean;
   /**
    * Called when reading has been blocked for one second, for example by a missing leader, and then
    * every five seconds. Default: the client's `onWaiting`.

@@ -41,6 +41,12 @@ export interface GroupDescription extends GroupListing {
   /** The name of the assignor. Null while a classic group is not stable. */
   readonly assignor: string | null;
   readonly members: readonly MemberDescription[];
+  /** The address of the broker that coordinates the group. */
+  readonly coordinator: { readonly host: string; readonly port: number };
+  /** The group epoch, which grows when the members or their topics change. Null if "classic". */
+  readonly epoch: number | null;
+  /** The group epoch for which the target assignment was computed. Null if "classic". */
+  readonly assignmentEpoch: number | null;
 }
 
 /** One member of a group. */
@@ -60,6 +66,10 @@ export interface MemberDescription {
    * "Reconciling".
    */
   readonly targetAssignment: readonly TopicPartition[];
+  /** The assignment epoch that the member has reached. Null in a classic group. */
+  readonly epoch: number | null;
+  /** The member's protocol. A "consumer" group can have "classic" members during a migration. */
+  readonly type: GroupType;
 }
 
 /** A result of `listGroupOffsets`. */
@@ -80,6 +90,8 @@ export interface GroupLag extends GroupDescription {
 export interface GroupPartitionLag extends TopicPartition {
   /** The committed offset, or null if there is none. */
   readonly offset: number | null;
+  /** The leader epoch that was committed with the offset (KIP-320), or null if there is none. */
+  readonly leaderEpoch: number | null;
   /** The high watermark, or null if `error` is set. */
   readonly endOffset: number | null;
   /** The offsets left to read, excluding deleted ones. Null if `offset` or `endOffset` is null. */

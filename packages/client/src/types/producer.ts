@@ -91,6 +91,11 @@ export interface ProducerOptions {
    */
   readonly topicTimeoutMs?: number;
   /**
+   * Asks the broker to create a topic that is missing at its first record, as Kafka's clients do.
+   * The broker does so only if `auto.create.topics.enable` is set. Default: false.
+   */
+  readonly autoCreateTopics?: boolean;
+  /**
    * A custom partitioner. By default, keys are hashed with murmur2 as in the Java client. Records
    * without a key fill a batch for one partition, and then go to the partition with the least
    * unacknowledged data.

@@ -46,6 +46,17 @@ async function newUser() {
   return { name, client, deny };
 }
 
+test("autoCreateTopics requires the permission to create the topic", async () => {
+  const { name, client, deny } = await newUser();
+  await deny(["create", "topic"]);
+  await superUser.admin().deleteTopics([name]);
+  const sent = client.producer({ autoCreateTopics: true }).send(name, { value: "x" });
+  expectDenied(await failureOf(sent), ["create", "topic"]);
+  expect(await superUser.admin().listTopics()).not.toContainEqual(
+    expect.objectContaining({ name }),
+  );
+});
+
 /** A transaction reports its own outcome, with the denial as the cause. */
 function expectDenied(error: SordiniError | null, [, resourceType]: Denial): void {
   expect(error).toMatchObject({ retriable: false });

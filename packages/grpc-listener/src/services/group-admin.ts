@@ -101,7 +101,7 @@ function classicGroupFields({ protocol, protocolType, members }: GroupDescriptio
 }
 
 function consumerGroupFields(
-  { assignor, members }: ConsumerGroupDescription,
+  { assignor, epoch, assignmentEpoch, members }: ConsumerGroupDescription,
   { metadata }: BrokerApi,
 ) {
   const named = (topics: readonly TopicPartitions[]) =>
@@ -113,8 +113,10 @@ function consumerGroupFields(
     ...identityOf(member),
     assignment: named(member.assigned),
     targetAssignment: named(member.target),
+    epoch: member.memberEpoch,
+    usesClassicProtocol: member.classicMemberMetadata !== null,
   }));
-  return { assignor, members: described };
+  return { assignor, epoch, assignmentEpoch, members: described };
 }
 
 function identityOf(member: Omit<MemberDescription, "subscription" | "assignment">) {

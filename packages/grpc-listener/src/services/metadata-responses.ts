@@ -1,4 +1,4 @@
-import { errorCode, isFailure } from "@sordini/base";
+import { errorCode, type Failure, isFailure } from "@sordini/base";
 import {
   type BrokerApi,
   chunksOf,
@@ -7,6 +7,7 @@ import {
   type PartitionDescription,
   type Pause,
   type RequestContext,
+  topicCreationsMax,
   type TopicSelector,
   type TopicState,
 } from "@sordini/broker";
@@ -21,8 +22,10 @@ import { entriesPerStepMax } from "../limits.ts";
 import { orThrow, requireDistinct, requireMetadata } from "../translate/refuse.ts";
 
 type MetadataRequest = ReceivedRequestOf<typeof clientService.getMetadata>;
-type Broker = Pick<BrokerApi, "metadata" | "describeTopics">;
+type Broker = Pick<BrokerApi, "metadata" | "describeTopics" | "autoCreateTopics">;
 type Topics = readonly (TopicState | MissingTopic)[];
+/** For each topic that was to be created, why the caller may not create it, or null. */
+type Denials = ReadonlyMap<string | null, Failure | null>;
 
 const { GetMetadataResponse, Topic } = sordini.client.v1;
 const topicsField = 4;
@@ -47,11 +50,12 @@ export class MetadataResponses {
   async respond(request: MetadataRequest, context: RequestContext): Promise<EncodedMessage> {
     const { metadata } = this.#broker;
     requireMetadata(this.#broker);
+    const denials = request.autoCreate ? await this.#createMissing(request.topics, context) : null;
     // The offset is read first, so that it never claims newer metadata than the response has.
     const { metadataOffset } = metadata;
     const topics = request.allTopics
       ? await this.#allTopics(context)
-      : await this.#namedTopics(request.topics, context);
+      : await this.#namedTopics(request.topics, context, denials);
     const { clusterId, controllerId } = metadata;
     const brokers = metadata.brokers().flatMap(({ nodeId, rack, fenced, endpoints }) => {
       const endpoint = endpoints.find(({ listener }) => listener === context.caller.listener);
@@ -71,16 +75,30 @@ export class MetadataResponses {
     return described.finally(() => (this.#filling = null));
   }
 
-  #namedTopics(names: readonly string[], context: RequestContext) {
-    requireDistinct(names);
-    const selectors = names.map((name) => ({ name, topicId: null }));
-    return this.#describe(selectors, context);
+  #namedTopics(names: readonly string[], context: RequestContext, denials: Denials | null) {
+    return this.#describe(selectorsOf(names), context, denials);
   }
 
-  #describe(topics: readonly TopicSelector[] | null, context: RequestContext) {
+  /** Creates as many missing topics as one request may, as a Kafka Metadata request does. */
+  async #createMissing(names: readonly string[], context: RequestContext): Promise<Denials> {
+    const found = await this.#broker.describeTopics({ topics: selectorsOf(names) }, context);
+    const missing = orThrow(found)
+      .filter((topic) => isFailure(topic) && topic.error === "UNKNOWN_TOPIC_OR_PARTITION")
+      .slice(0, topicCreationsMax)
+      .map(({ name }) => name ?? "");
+    if (missing.length === 0) return new Map();
+    const results = orThrow(await this.#broker.autoCreateTopics(missing, context));
+    return new Map(missing.map((name, index) => [name, results[index] ?? null]));
+  }
+
+  #describe(
+    topics: readonly TopicSelector[] | null,
+    context: RequestContext,
+    denials: Denials | null = null,
+  ) {
     const encodingCost = (found: readonly TopicState[]) => this.#costOf(found);
     return this.#broker.describeTopics({ topics, encodingCost }, context, (found, pause) =>
-      this.#encodeAll(found, pause),
+      this.#encodeAll(denials === null ? found : withDenials(found, denials), pause),
     );
   }
 
@@ -114,6 +132,17 @@ export class MetadataResponses {
     this.#cache.set(topic, encoded);
     return encoded;
   }
+}
+
+function selectorsOf(names: readonly string[]): TopicSelector[] {
+  requireDistinct(names);
+  return names.map((name) => ({ name, topicId: null }));
+}
+
+function withDenials(topics: Topics, denials: Denials): Topics {
+  return topics.map((topic) =>
+    isFailure<TopicState>(topic) ? { ...topic, ...denials.get(topic.name) } : topic,
+  );
 }
 
 function encodeMissing({ name, error, message: errorMessage }: MissingTopic): Uint8Array {

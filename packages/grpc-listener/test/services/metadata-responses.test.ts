@@ -45,7 +45,7 @@ class ScriptedMetadata {
   }
 
   async request(request: Partial<Request>) {
-    const message = { topics: [], allTopics: false, ...request };
+    const message = { topics: [], allTopics: false, autoCreate: false, ...request };
     const encoded = await this.#responses.respond(message, { caller, timeoutMs: 30_000 });
     const bytes = bytesOf(clientService.getMetadata.responseSerialize(encoded));
     return clientService.getMetadata.responseDeserialize(bytes);

@@ -1299,6 +1299,9 @@ export namespace sordini {
                 /** GetMetadataRequest allTopics. */
                 allTopics: boolean;
 
+                /** GetMetadataRequest autoCreate. */
+                autoCreate: boolean;
+
                 /**
                  * Creates a new GetMetadataRequest instance using the specified properties.
                  * @param [properties] Properties to set
@@ -1336,6 +1339,9 @@ export namespace sordini {
 
                     /** GetMetadataRequest allTopics */
                     allTopics?: (boolean|null);
+
+                    /** GetMetadataRequest autoCreate */
+                    autoCreate?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -9015,6 +9021,12 @@ export namespace sordini {
                 /** DescribeGroupResponse members. */
                 members: sordini.admin.v1.GroupMember.$Properties[];
 
+                /** DescribeGroupResponse epoch. */
+                epoch?: (number|null);
+
+                /** DescribeGroupResponse assignmentEpoch. */
+                assignmentEpoch?: (number|null);
+
                 /**
                  * Creates a new DescribeGroupResponse instance using the specified properties.
                  * @param [properties] Properties to set
@@ -9068,6 +9080,12 @@ export namespace sordini {
                     /** DescribeGroupResponse members */
                     members?: (sordini.admin.v1.GroupMember.$Properties[]|null);
 
+                    /** DescribeGroupResponse epoch */
+                    epoch?: (number|null);
+
+                    /** DescribeGroupResponse assignmentEpoch */
+                    assignmentEpoch?: (number|null);
+
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
                 }
@@ -9112,6 +9130,12 @@ export namespace sordini {
 
                 /** GroupMember targetAssignment. */
                 targetAssignment: sordini.admin.v1.AssignedTopic.$Properties[];
+
+                /** GroupMember epoch. */
+                epoch?: (number|null);
+
+                /** GroupMember usesClassicProtocol. */
+                usesClassicProtocol: boolean;
 
                 /**
                  * Creates a new GroupMember instance using the specified properties.
@@ -9162,6 +9186,12 @@ export namespace sordini {
 
                     /** GroupMember targetAssignment */
                     targetAssignment?: (sordini.admin.v1.AssignedTopic.$Properties[]|null);
+
+                    /** GroupMember epoch */
+                    epoch?: (number|null);
+
+                    /** GroupMember usesClassicProtocol */
+                    usesClassicProtocol?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

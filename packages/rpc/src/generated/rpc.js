@@ -1892,6 +1892,7 @@ export const sordini = $root.sordini = (() => {
 
                 GetMetadataRequest.prototype.topics = $util.emptyArray;
                 GetMetadataRequest.prototype.allTopics = false;
+                GetMetadataRequest.prototype.autoCreate = false;
 
                 GetMetadataRequest.create = function(properties) {
                     return new GetMetadataRequest(properties);
@@ -1909,6 +1910,8 @@ export const sordini = $root.sordini = (() => {
                             writer.uint32(10).string(message.topics[i]);
                     if (message.allTopics != null && $Object.hasOwnProperty.call(message, "allTopics") && message.allTopics !== false)
                         writer.uint32(16).bool(message.allTopics);
+                    if (message.autoCreate != null && $Object.hasOwnProperty.call(message, "autoCreate") && message.autoCreate !== false)
+                        writer.uint32(24).bool(message.autoCreate);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -1957,6 +1960,15 @@ export const sordini = $root.sordini = (() => {
                                     message.allTopics = value;
                                 else
                                     delete message.allTopics;
+                                continue;
+                            }
+                        case 3: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.autoCreate = value;
+                                else
+                                    delete message.autoCreate;
                                 continue;
                             }
                         }
@@ -13014,6 +13026,22 @@ export const sordini = $root.sordini = (() => {
                 DescribeGroupResponse.prototype.protocolType = "";
                 DescribeGroupResponse.prototype.assignor = "";
                 DescribeGroupResponse.prototype.members = $util.emptyArray;
+                DescribeGroupResponse.prototype.epoch = null;
+                DescribeGroupResponse.prototype.assignmentEpoch = null;
+
+                let $oneOfFields;
+
+                // Virtual OneOf for proto3 optional field
+                $Object.defineProperty(DescribeGroupResponse.prototype, "_epoch", {
+                    get: $util.oneOfGetter($oneOfFields = ["epoch"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
+
+                // Virtual OneOf for proto3 optional field
+                $Object.defineProperty(DescribeGroupResponse.prototype, "_assignmentEpoch", {
+                    get: $util.oneOfGetter($oneOfFields = ["assignmentEpoch"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
 
                 DescribeGroupResponse.create = function(properties) {
                     return new DescribeGroupResponse(properties);
@@ -13041,6 +13069,10 @@ export const sordini = $root.sordini = (() => {
                     if (message.members != null && message.members.length)
                         for (let i = 0; i < message.members.length; ++i)
                             $root.sordini.admin.v1.GroupMember.encode(message.members[i], writer.uint32(58).fork(), _depth + 1).ldelim();
+                    if (message.epoch != null && $Object.hasOwnProperty.call(message, "epoch"))
+                        writer.uint32(64).int32(message.epoch);
+                    if (message.assignmentEpoch != null && $Object.hasOwnProperty.call(message, "assignmentEpoch"))
+                        writer.uint32(72).int32(message.assignmentEpoch);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -13136,6 +13168,20 @@ export const sordini = $root.sordini = (() => {
                                 message.members.push($root.sordini.admin.v1.GroupMember.decode(reader, reader.size(), $undefined, _depth + 1));
                                 continue;
                             }
+                        case 8: {
+                                if (wireType !== 0)
+                                    break;
+                                message.epoch = reader.int32();
+                                message._epoch = "epoch";
+                                continue;
+                            }
+                        case 9: {
+                                if (wireType !== 0)
+                                    break;
+                                message.assignmentEpoch = reader.int32();
+                                message._assignmentEpoch = "assignmentEpoch";
+                                continue;
+                            }
                         }
                         reader.skipType(wireType, _depth, tag);
                         if (!reader.discardUnknown) {
@@ -13173,6 +13219,16 @@ export const sordini = $root.sordini = (() => {
                 GroupMember.prototype.host = "";
                 GroupMember.prototype.assignment = $util.emptyArray;
                 GroupMember.prototype.targetAssignment = $util.emptyArray;
+                GroupMember.prototype.epoch = null;
+                GroupMember.prototype.usesClassicProtocol = false;
+
+                let $oneOfFields;
+
+                // Virtual OneOf for proto3 optional field
+                $Object.defineProperty(GroupMember.prototype, "_epoch", {
+                    get: $util.oneOfGetter($oneOfFields = ["epoch"]),
+                    set: $util.oneOfSetter($oneOfFields)
+                });
 
                 GroupMember.create = function(properties) {
                     return new GroupMember(properties);
@@ -13199,6 +13255,10 @@ export const sordini = $root.sordini = (() => {
                     if (message.targetAssignment != null && message.targetAssignment.length)
                         for (let i = 0; i < message.targetAssignment.length; ++i)
                             $root.sordini.admin.v1.AssignedTopic.encode(message.targetAssignment[i], writer.uint32(50).fork(), _depth + 1).ldelim();
+                    if (message.epoch != null && $Object.hasOwnProperty.call(message, "epoch"))
+                        writer.uint32(56).int32(message.epoch);
+                    if (message.usesClassicProtocol != null && $Object.hasOwnProperty.call(message, "usesClassicProtocol") && message.usesClassicProtocol !== false)
+                        writer.uint32(64).bool(message.usesClassicProtocol);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -13282,6 +13342,22 @@ export const sordini = $root.sordini = (() => {
                                 if (!(message.targetAssignment && message.targetAssignment.length))
                                     message.targetAssignment = [];
                                 message.targetAssignment.push($root.sordini.admin.v1.AssignedTopic.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 7: {
+                                if (wireType !== 0)
+                                    break;
+                                message.epoch = reader.int32();
+                                message._epoch = "epoch";
+                                continue;
+                            }
+                        case 8: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.usesClassicProtocol = value;
+                                else
+                                    delete message.usesClassicProtocol;
                                 continue;
                             }
                         }
