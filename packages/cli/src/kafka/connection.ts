@@ -59,9 +59,11 @@ export async function readConnection(
 /** Creates a client that waits for a broker that is down, and says so on stderr. */
 export function connect(
   context: Context,
-  { bootstrap, tls, sasl, timeoutMs }: ToolConnection,
+  { bootstrap, tls, sasl, timeoutMs, properties }: ToolConnection,
+  defaultClientId = "adminclient",
 ): Promise<ClientApi> {
   return context.connect(bootstrap, {
+    clientId: properties.get("client.id") ?? defaultClientId,
     tls,
     sasl,
     requestTimeoutMs: timeoutMs,

@@ -12,6 +12,8 @@ export interface Flag<T> {
   readonly description: string | null;
   /** The name of the flag's value in `--help`, or null if it takes no value. */
   readonly valueName: string | null;
+  /** Whether the value may be left out. It then must not start with a dash. */
+  readonly isValueOptional?: boolean;
   /** Other names, without dashes, such as a single letter or a spelling of Kafka 3. */
   readonly aliases?: readonly string[];
   /** Receives one value for each occurrence. Throws UsageError if they are invalid. */
@@ -48,6 +50,11 @@ export function toggle(description: string): Flag<boolean> {
 /** A flag with a value, which may be given once. */
 export function text(valueName: string, description: string): Flag<string | undefined> {
   return { description, valueName, read: onlyValue };
+}
+
+/** Like `text`, but the value is empty if the flag is given without one. */
+export function optionalText(valueName: string, description: string): Flag<string | undefined> {
+  return { ...text(valueName, description), isValueOptional: true };
 }
 
 /** A flag with a whole number, which may be given once. */
@@ -87,16 +94,16 @@ export function parseCommandLine<F extends Flags>(
 ): CommandLine<F> {
   const occurrences: Occurrence[] = [];
   const operands: string[] = [];
-  const remaining = words.values();
-  for (const word of remaining) {
+  const remaining = [...words];
+  for (let word = remaining.shift(); word !== undefined; word = remaining.shift()) {
     const [, spelling, attached] = /^--?([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
     if (word === "--") {
-      operands.push(...remaining);
+      operands.push(...remaining.splice(0));
     } else if (spelling === undefined) {
       operands.push(word);
     } else {
-      const [name, { valueName }] = findFlag(flags, spelling);
-      const value = valueName === null ? "" : (attached ?? remaining.next().value);
+      const [name, flag] = findFlag(flags, spelling);
+      const value = flag.valueName === null ? "" : (attached ?? takeValue(flag, remaining));
       if (value === undefined) throw new UsageError(`Option ${name} requires an argument`);
       occurrences.push({ name, value });
     }
@@ -106,6 +113,12 @@ export function parseCommandLine<F extends Flags>(
     return [name, flag.read(values, name)];
   });
   return { options: Object.fromEntries(entries) as Options<F>, occurrences, operands };
+}
+
+/** Removes and returns the next word if it is the flag's value. */
+function takeValue({ isValueOptional }: Flag<unknown>, words: string[]): string | undefined {
+  const isLeftOut = isValueOptional === true && (words[0] ?? "-").startsWith("-");
+  return isLeftOut ? "" : words.shift();
 }
 
 function findFlag(flags: Flags, spelling: string): [name: string, flag: Flag<unknown>] {

@@ -119,10 +119,12 @@ async function failWithUsage(message: string, { stderr }: Context): Promise<neve
 }
 
 function usageOf(flags: Flags): Tool["usage"] {
-  return Object.entries(flags).flatMap(([name, { description, valueName, aliases = [] }]) => {
+  return Object.entries(flags).flatMap(([name, flag]) => {
+    const { description, valueName, isValueOptional = false, aliases = [] } = flag;
     if (description === null) return [];
     const names = [name, ...aliases].map((each) => (each.length === 1 ? `-${each}` : `--${each}`));
-    const value = valueName === null ? "" : ` <${valueName}>`;
+    const placeholder = isValueOptional ? `[${valueName}]` : `<${valueName}>`;
+    const value = valueName === null ? "" : ` ${placeholder}`;
     return [[names.join(", ") + value, description] as const];
   });
 }

@@ -30,4 +30,19 @@ export const kafkaTools: readonly ToolEntry[] = [
     summary: "Show the API versions that each broker supports.",
     load: () => import("./broker-api-versions.ts"),
   },
+  {
+    name: "console-producer",
+    summary: "Send each line of stdin to a topic.",
+    load: () => import("./console-producer/tool.ts"),
+  },
+  {
+    name: "console-consumer",
+    summary: "Print the records of a topic.",
+    load: () => import("./console-consumer/tool.ts"),
+  },
+  {
+    name: "consumer-groups",
+    summary: "List, describe and delete consumer groups, and reset their offsets.",
+    load: () => import("./consumer-groups/tool.ts"),
+  },
 ];

@@ -1,0 +1,93 @@
+import { connectionFlags } from "../connection.ts";
+import type { Renaming } from "../deprecated-flags.ts";
+import {
+  aliased,
+  integer,
+  type Options,
+  repeated,
+  text,
+  toggle,
+  unsupported,
+  UsageError,
+} from "../flags.ts";
+
+const formatterHelp =
+  "What to print: print.timestamp, print.partition, print.offset, print.epoch, print.headers, " +
+  "print.key, print.value, key.separator, line.separator, headers.separator, null.literal, " +
+  "key.deserializer, value.deserializer or headers.deserializer";
+
+export const flags = {
+  ...connectionFlags,
+  topic: text("topic", "The topic to read"),
+  include: aliased(text("regex", "Read all topics whose whole name matches"), "whitelist"),
+  group: text("id", "The consumer group to join. The printed records are committed"),
+  "from-beginning": toggle("Start at the first record, unless the group has a committed offset"),
+  partition: integer("number", "Read only this partition, without a group"),
+  offset: text("offset", "Where to start in --partition: a number, earliest or latest (default)"),
+  "max-messages": integer("count", "Exit after this many records"),
+  "timeout-ms": integer("ms", "Exit if no record arrives for this long"),
+  "isolation-level": text("level", "read_committed or read_uncommitted (the default)"),
+  "formatter-property": repeated("key=value", formatterHelp),
+  "formatter-config": text("file", "A properties file with the settings of --formatter-property"),
+  "key-deserializer": text("class", "One of Kafka's deserializers for strings and numbers"),
+  "value-deserializer": text("class", "One of Kafka's deserializers for strings and numbers"),
+  "skip-message-on-error": toggle("Skip a record that cannot be deserialized, instead of exiting"),
+  "command-property": repeated("key=value", "A consumer property, such as client.id=audit"),
+  formatter: text("class", "Only Kafka's default, DefaultMessageFormatter, is available"),
+  property: repeated("key=value", "The old name of --formatter-property"),
+  "consumer-property": repeated("key=value", "The old name of --command-property"),
+  "consumer.config": text("file", "The old name of --command-config"),
+  "enable-systest-events": unsupported("It exists for Kafka's own system tests."),
+};
+
+export type ConsumerFlags = Options<typeof flags>;
+
+export const renamings: readonly Renaming[] = [
+  { from: "consumer-property", to: "command-property" },
+  { from: "consumer.config", to: "command-config" },
+  { from: "property", to: "formatter-property" },
+];
+
+/** What the consumer reads. */
+export type Source =
+  | string
+  | RegExp
+  | { readonly topic: string; readonly partition: number; readonly from: Offset };
+
+type Offset = number | "earliest" | "latest";
+
+/** Returns what the flags select. Throws UsageError if they contradict each other. */
+export function sourceOf(options: ConsumerFlags): Source {
+  const { topic, include, partition, offset } = options;
+  if ((topic === undefined) === (include === undefined)) {
+    throw new UsageError("Exactly one of the following arguments is required: [topic], [include]");
+  }
+  if (partition === undefined) {
+    if (offset === undefined) return topic ?? wholeNamePattern(include ?? "");
+    throw new UsageError("The partition is required when offset is specified.");
+  }
+  if (topic === undefined) {
+    throw new UsageError("The topic is required when partition is specified.");
+  }
+  if (!options["from-beginning"]) return { topic, partition, from: parseOffset(offset) };
+  if (offset === undefined) return { topic, partition, from: "earliest" };
+  throw new UsageError("Options from-beginning and offset cannot be specified together.");
+}
+
+function wholeNamePattern(pattern: string): RegExp {
+  try {
+    return new RegExp(`^(?:${pattern})$`);
+  } catch (cause) {
+    throw new UsageError(`--include ${pattern} is not a valid regular expression.`, { cause });
+  }
+}
+
+function parseOffset(offset = "latest"): Offset {
+  const name = offset.toLowerCase();
+  if (name === "earliest" || name === "latest") return name;
+  if (/^\d+$/.test(offset) && Number.isSafeInteger(Number(offset))) return Number(offset);
+  throw new UsageError(
+    `The provided offset value '${offset}' is incorrect. ` +
+      `Valid values are 'earliest', 'latest', or a non-negative long.`,
+  );
+}
