@@ -1,6 +1,8 @@
 import type { Scenario } from "./scenario.ts";
 import { brokerDown, cluster, secure } from "./scenarios/cluster.ts";
 import { configs, quotas, users } from "./scenarios/configs.ts";
+import { groupResets, groups } from "./scenarios/groups.ts";
+import { consoleConsumer, consoleProducer } from "./scenarios/records.ts";
 import { initContainer, topicErrors, topics } from "./scenarios/topics.ts";
 
 /** The one scenario that `npm test` runs. */
@@ -11,6 +13,10 @@ export const scenarios: readonly Scenario[] = [
   initContainer,
   topics,
   topicErrors,
+  consoleProducer,
+  consoleConsumer,
+  groups,
+  groupResets,
   configs,
   quotas,
   users,
