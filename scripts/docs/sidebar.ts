@@ -32,6 +32,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
   Migrate: {
     "From Apache Kafka": "migrate/from-kafka",
     "Protocol differences": "migrate/protocol-differences",
+    "Kafka's shell tools": "migrate/kafka-tools",
     "From kafkajs": "migrate/from-kafkajs",
     "From another schema registry": "migrate/from-schema-registry",
   },

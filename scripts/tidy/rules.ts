@@ -144,6 +144,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "client",
       "streams",
       "testing",
+      "cli",
       "sim",
     ],
   },

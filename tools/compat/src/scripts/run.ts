@@ -1,4 +1,3 @@
-import { execFile } from "node:child_process";
 import { mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -14,8 +13,6 @@ import {
   type Transcript,
   writeRecording,
 } from "./transcript.ts";
-
-const stepMsMax = 120_000;
 
 /** Runs both sets of tools against one cluster, records Kafka's, and returns the differences. */
 export async function compareWithKafka(scenario: Scenario, toolbox: Toolbox): Promise<string[]> {
@@ -55,11 +52,15 @@ async function runPass(scenario: Scenario, pass: Pass): Promise<Transcript> {
   return entries;
 }
 
-/** Deletes topics and groups. A scenario must undo its other changes in its own last steps. */
+/** Deletes groups, quotas and topics. A scenario must undo its other changes in its last steps. */
 async function removeData(cluster: Cluster): Promise<void> {
   await using client = new Client(cluster.clientOptions);
   const admin = client.admin();
   await admin.deleteGroups((await admin.listGroups()).map(({ group }) => group));
+  for (const { entity, limits } of await admin.describeQuotas()) {
+    const removals = Object.fromEntries(Object.keys(limits).map((name) => [name, null]));
+    await admin.alterQuotas([{ entity, limits: removals }]);
+  }
   const topics = (await admin.listTopics()).map(({ name }) => name);
   await admin.deleteTopics(topics.filter((name) => !name.startsWith("__")));
 }
@@ -76,9 +77,8 @@ async function runStep(step: Step, { cluster, toolbox }: Pass, admin: Admin): Pr
   const namesServer = /SERVER|--bootstrap-server/.test(step.line);
   let line = namesServer ? step.line : `${step.line} --bootstrap-server SERVER`;
   for (const [word, value] of values) line = line.replaceAll(word, value);
-  const words = line.match(/('[^']*'|[^ '])+/g) ?? [];
-  const [script = "", ...flags] = words.map((word) => word.replaceAll("'", ""));
-  const { exitCode, stdout, stderr } = await execute([...toolbox(script), ...flags], step.stdin);
+  const words = (line.match(/('[^']*'|[^ '])+/g) ?? []).map((word) => word.replaceAll("'", ""));
+  const { exitCode, stdout, stderr } = await toolbox(words, step.stdin ?? "");
 
   const normalize = (output: string) => {
     let text = output;
@@ -96,15 +96,4 @@ async function generatedValues(admin: Admin): Promise<Map<string, string>> {
   const [{ clusterId }, topics] = await Promise.all([admin.describeCluster(), admin.listTopics()]);
   const topicIds = topics.map(({ name, topicId }) => [`ID(${name})`, topicId] as const);
   return new Map([["CLUSTER_ID", clusterId], ...topicIds]);
-}
-
-function execute([program = "", ...flags]: readonly string[], stdin = ""): Promise<Outcome> {
-  return new Promise((resolve) => {
-    const options = { timeout: stepMsMax, killSignal: "SIGKILL" } as const;
-    const child = execFile(program, flags, options, (_, stdout, stderr) => {
-      resolve({ exitCode: child.exitCode, stdout, stderr });
-    });
-    child.stdin?.on("error", () => undefined); // The tool may exit without reading.
-    child.stdin?.end(stdin);
-  });
 }

@@ -28,7 +28,10 @@ function linesOf(
   configs: readonly ConfigEntry[],
   options: TopicsOptions,
 ): string[] {
-  const lineOf = (partition: PartitionDescription) => partitionLine(topic.name, partition);
+  // Sordini has no eligible leader replicas (KIP-966). Kafka's tool does not request them by id.
+  const elr = options["topic-id"] === undefined ? "" : "N/A";
+  const lineOf = (partition: PartitionDescription) =>
+    `${partitionLine(topic.name, partition)}\tElr: ${elr}\tLastKnownElr: ${elr}`;
   const tests = partitionFilters
     .filter((name) => options[name])
     .map((name) => partitionTests[name]);
@@ -67,9 +70,6 @@ function partitionLine(topic: string, description: PartitionDescription): string
     `Replicas: ${replicas.join(",")}`,
     `Isr: ${isr.join(",")}`,
     ...(adding.length + removing.length > 0 ? move : []),
-    // Sordini has no eligible leader replicas (KIP-966), so these lists are always empty.
-    "Elr: ",
-    "LastKnownElr: ",
   ].join("\t");
 }
 

@@ -65,6 +65,7 @@ const actionsOfFlags: readonly (readonly [keyof typeof flags, ...Action[]])[] = 
   ["replica-assignment", "create", "alter"],
   ...partitionFilters.map((filter) => [filter, "describe"] as const),
   ["topics-with-overrides", "describe"],
+  ["topic-id", "describe"],
   ["if-exists", "alter", "delete", "describe"],
   ["if-not-exists", "create"],
   ["exclude-internal", "list", "describe"],

@@ -90,7 +90,8 @@ export const secure: Scenario = {
 };
 
 function propertiesOf({ javaProperties }: Cluster): string {
-  return Object.entries(javaProperties)
+  // On a busy machine, a new JVM needs longer than the default of 5 s to log in.
+  return Object.entries({ ...javaProperties, "request.timeout.ms": 60_000 })
     .map(([key, value]) => `${key}=${value}\n`)
     .join("");
 }

@@ -50,9 +50,9 @@ export const quotas: Scenario = {
   },
   steps: [
     { line: `${alter} --user alice --add-config ${rates}` },
-    { line: `${alter} ${aliceDefault} --add-config producer_byte_rate=2048` },
+    { line: `${alter} ${aliceDefault} --add-config producer_byte_rate=1,consumer_byte_rate=2` },
     { line: `${alter} --ip-defaults --add-config connection_creation_rate=1000` },
-    { line: `${describe} --entity-type users` },
+    { line: `${describe} --entity-type users`, normalize: sortQuotas },
     { line: `${describe} --entity-type clients` },
     { line: `${describe} --user alice --client-defaults` },
     { line: `${describe} --entity-type ips` },
@@ -61,6 +61,11 @@ export const quotas: Scenario = {
     { line: `${alter} --client web --add-config retention.ms=1`, stderr: /Only .* names:/ },
   ],
 };
+
+/** Java lists two quotas whose hashes collide in the order in which the broker stores them. */
+function sortQuotas(stdout: string): string {
+  return stdout.replaceAll(/(?<= are ).*/g, (values) => values.split(", ").sort().join(", "));
+}
 
 export const users: Scenario = {
   name: "users",
