@@ -49,7 +49,7 @@ const server = "--bootstrap-server localhost:9092";
 test.each([
   ["topics --zookeeper localhost:2181 --list", /^--zookeeper is not .* Use --bootstrap-server/],
   ["topics --list", /^--bootstrap-server must be specified/],
-  ["topics --list --bootstrap-server localhost", /^Invalid url in bootstrap.servers: localhost/],
+  ["topics --list --bootstrap-server kafka:port", /^Invalid url in bootstrap.servers: kafka/],
   [`topics ${server} --alter --topic a --config a=1`, /Use kafka-configs/],
   [`topics ${server} --delete --topic-id x`, /^Missing required argument "\[topic\]"/],
   [`configs ${server} --describe --broker-logger 1`, /^--broker-logger is not supported/],
