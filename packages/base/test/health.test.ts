@@ -174,6 +174,11 @@ describe("assessStop", () => {
       { ...withBroker3({ probe: silent }), partitions: [] },
       ["quorum"],
     ],
+    [
+      "a drained broker that is now only a controller",
+      { ...withBroker3({ probe: silent, isFenced: true, mode: "draining" }), partitions: [] },
+      [],
+    ],
   ])("with %s", (_, changed, expected) => {
     expect(obstaclesOf(changed)).toEqual(expected);
   });

@@ -32,9 +32,7 @@ export function assessStop(facts: ClusterFacts, nodeId: NodeId): StopObstacle[] 
 function checkQuorum({ brokers }: ClusterFacts, quorum: QuorumFacts, stopped: NodeId) {
   const others = quorum.voters.filter(({ nodeId }) => nodeId !== stopped);
   if (others.length === quorum.voters.length) return [];
-  const silent = new Set(
-    brokers.flatMap((each) => (each.probe.kind === "silent" ? each.nodeId : [])),
-  );
+  const silent = new Set(brokers.filter(suggestsDeadNode).map(({ nodeId }) => nodeId));
   const missing = others
     .filter((voter) => isDown(voter) || isLagging(voter, quorum) || silent.has(voter.nodeId))
     .map(({ nodeId }) => nodeId);
@@ -46,6 +44,11 @@ function checkQuorum({ brokers }: ClusterFacts, quorum: QuorumFacts, stopped: No
   const loss = `The quorum would lose its majority: ${remaining} of ${voters} would remain`;
   const message = unavoidable ? `${loss}.` : `${loss}. Wait for ${nodes("controller", missing)}.`;
   return [{ code: "quorum", unavoidable, message, ...sampleOf(missing) } as const];
+}
+
+/** A drained broker that has stopped may have restarted as a node that is only a controller. */
+function suggestsDeadNode({ probe, isFenced, mode }: BrokerFacts): boolean {
+  return probe.kind === "silent" && !(isFenced && mode === "draining");
 }
 
 /** What stopping the broker would do to some partitions. */
