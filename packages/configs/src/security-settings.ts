@@ -33,6 +33,7 @@ const storeType = (store: string): ServerSetting => ({
 const tlsSettings: Settings = {
   "ssl.keystore.location": text(
     "The file with this node's private key and certificate chain, in PEM, PKCS#12 or JKS format. " +
+      "It may also be a directory with `tls.key` and `tls.crt`, such as a Kubernetes TLS Secret. " +
       "The node reloads it when its contents change.",
   ),
   "ssl.keystore.password": secret("The password of a PKCS#12 or JKS key store."),

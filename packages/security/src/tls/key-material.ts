@@ -1,5 +1,6 @@
 import { X509Certificate } from "node:crypto";
-import { readFile } from "node:fs/promises";
+import { readFile, stat } from "node:fs/promises";
+import { join } from "node:path";
 import type { SecuritySettings } from "../settings.ts";
 import { nonEmpty, TlsConfigError } from "./settings.ts";
 import { parseStore, type StoreSource } from "./store-formats.ts";
@@ -88,14 +89,22 @@ async function readStore(
   if (path === null) return null;
   const name = `the file ${path} of ${settings.describe(locationKey)}`;
   try {
-    return { kind, name, bytes: await readFile(path) };
+    return { kind, name, bytes: await (kind === "keystore" ? readKeystore(path) : readFile(path)) };
   } catch (error) {
-    const { code } = error as NodeJS.ErrnoException;
-    const reason = code === "ENOENT" ? "it does not exist" : code;
+    const { code, path: failedPath } = error as NodeJS.ErrnoException;
+    const missing = failedPath === path ? "it" : failedPath;
+    const reason = code === "ENOENT" ? `${missing} does not exist` : code;
     throw new TlsConfigError(
       `Cannot read ${name}: ${reason}. Check the path, and that this user may read the file.`,
     );
   }
+}
+
+/** Reads a file, or a directory with the two files of a Kubernetes TLS Secret. */
+async function readKeystore(path: string): Promise<Buffer> {
+  if (!(await stat(path)).isDirectory()) return readFile(path);
+  const files = ["tls.key", "tls.crt"].map((name) => readFile(join(path, name), "latin1"));
+  return Buffer.from((await Promise.all(files)).join("\n"), "latin1");
 }
 
 async function parseKeystore(source: StoreSource, settings: SecuritySettings) {

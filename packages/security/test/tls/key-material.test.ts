@@ -75,6 +75,14 @@ describe("formats", () => {
     expect(material).toEqual({ key: alice.key, cert: alice.cert + ca.cert, ca: undefined });
   });
 
+  test("a key store may be a directory with tls.key and tls.crt", async () => {
+    const settings = { "ssl.keystore.location": directory };
+    file("tls.key", alice.key.trim());
+    await expect(read(settings)).rejects.toThrow(`${join(directory, "tls.crt")} does not exist`);
+    file("tls.crt", alice.cert);
+    expect(await read(settings)).toEqual({ key: alice.key, cert: alice.cert, ca: undefined });
+  });
+
   test.each(["pkcs8", "sec1"] as const)("decrypts a PEM key in %s format", async (type) => {
     const path = file("encrypted.pem", encrypted(type) + alice.cert);
     const { key } = await read({ "ssl.keystore.location": path, "ssl.key.password": "key-secret" });
