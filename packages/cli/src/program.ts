@@ -20,6 +20,7 @@ import { clusterFinalize } from "./commands/cluster-finalize.ts";
 import { clusterConnections } from "./commands/cluster-connections.ts";
 import { clusterElectLeaders } from "./commands/cluster-elect-leaders.ts";
 import { clusterLogDirs } from "./commands/cluster-log-dirs.ts";
+import { clusterResize } from "./commands/cluster-resize.ts";
 import { clusterUnregister } from "./commands/cluster-unregister.ts";
 import { clusterWait } from "./commands/cluster-wait.ts";
 import { completeWords, completion } from "./commands/completion.ts";
@@ -189,6 +190,7 @@ function operations(context: Context): Command[] {
       clusterLogDirs(context),
       clusterConnections(context),
       clusterBalance(context),
+      clusterResize(context),
       clusterElectLeaders(context),
       clusterWait(context),
       clusterUnregister(context),

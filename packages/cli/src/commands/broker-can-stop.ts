@@ -10,6 +10,7 @@ import { type OutputFormat, outputOption, printObject } from "../output/listing.
 interface Options {
   readonly wait?: boolean;
   readonly waitTimeout?: number;
+  readonly stableFor?: number;
   readonly acceptUnavoidable?: boolean;
   readonly output: OutputFormat;
 }
@@ -31,7 +32,18 @@ export function brokerCanStop(context: Context): Command {
     .argument("<node>", "The id of a broker or controller", parseNodeId)
     .option("--wait", "Wait until the node can stop, unless an obstacle is unavoidable")
     .addOption(
-      new Option("--wait-timeout <time>", "How long --wait may take (default: 10m)")
+      new Option(
+        "--wait-timeout <time>",
+        "How long to wait for obstacles to go away (default: 10m)",
+      )
+        .argParser(duration)
+        .implies({ wait: true }),
+    )
+    .addOption(
+      new Option(
+        "--stable-for <time>",
+        "Wait until there has been no obstacle for this long, so that other restarts go first",
+      )
         .argParser(duration)
         .implies({ wait: true }),
     )
@@ -57,15 +69,22 @@ async function checkUntilDecided(
   const { nodeId, wait = false, waitTimeout = waitMsDefault, acceptUnavoidable = false } = options;
   const deadline = AbortSignal.timeout(waitTimeout);
   let lastReported = "";
+  let clearSinceMs: number | null = null;
   for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
     const check = await admin.checkStop(nodeId);
     const blocking = check.obstacles.filter((each) => !(acceptUnavoidable && each.unavoidable));
     const [first] = blocking;
-    if (first === undefined) return { ...check, canStop: true };
-    if (!wait || deadline.aborted || blocking.some((each) => each.unavoidable)) return check;
-    if (first.message !== lastReported) {
-      stderr.write(`sordini: waiting: ${oneLine(first.message)}\n`);
+    if (first === undefined) {
+      clearSinceMs ??= performance.now();
+      const isStable = performance.now() - clearSinceMs >= (options.stableFor ?? 0);
+      if (isStable) return { ...check, canStop: true };
+    } else {
+      if (!wait || deadline.aborted || blocking.some((each) => each.unavoidable)) return check;
+      if (first.message !== lastReported) {
+        stderr.write(`sordini: waiting: ${oneLine(first.message)}\n`);
+      }
       lastReported = first.message;
+      clearSinceMs = null;
     }
     await setTimeout(pauseMs);
   }

@@ -1,0 +1,123 @@
+import { setTimeout } from "node:timers/promises";
+import type { Command } from "commander";
+import type { Admin, BrokerDescription } from "@sordini/client";
+import { parseNodeId } from "../arguments.ts";
+import { adminCommand, withAdmin } from "../command.ts";
+import type { Context } from "../context.ts";
+import { withProgress } from "../moves/command.ts";
+import { write } from "../output/byte-sink.ts";
+
+/** One run of the command. */
+interface Resize {
+  readonly context: Context;
+  readonly admin: Admin;
+  /** The ids of the brokers that the cluster should have afterwards. */
+  readonly wanted: readonly number[];
+}
+
+/** The polling interval starts short, because most waits are short. */
+const pauseMsMin = 50;
+const pauseMsMax = 1_000;
+
+/** `sordini cluster resize BROKERS` */
+export function clusterResize(context: Context): Command {
+  return adminCommand("resize", {
+    summary:
+      "Make the given brokers the only ones, for tools that start and stop the processes.\n" +
+      "Waits until these brokers are up, drains all others, unregisters those once they have " +
+      "stopped, and starts balancing if a broker is nearly empty. The quorum's voters do not " +
+      "change. The command can be repeated, and does nothing if the cluster already matches.",
+    examples: ["sordini cluster resize 1,2,3 --prepare", "sordini cluster resize 1,2,3"],
+  })
+    .argument("<brokers>", "The ids of all brokers, separated by commas", (text) =>
+      text.split(",").map((id) => parseNodeId(id)),
+    )
+    .option("--prepare", "Only drain the other brokers, so that they can be stopped")
+    .action(async (wanted: number[], options: { readonly prepare?: true }, command: Command) => {
+      await withAdmin(context, command, async (admin) => {
+        const resize = { context, admin, wanted };
+        await (options.prepare ? prepare(resize) : complete(resize));
+      });
+    });
+}
+
+async function prepare(resize: Resize): Promise<void> {
+  await drainOthers(resize);
+  await report(resize, `only brokers ${resize.wanted.join(", ")} are needed`);
+}
+
+async function complete(resize: Resize): Promise<void> {
+  const { admin, wanted } = resize;
+  for (const nodeId of wanted) await waitForBroker(resize, nodeId, "start");
+  for (const nodeId of await drainOthers(resize)) {
+    await waitForBroker(resize, nodeId, "stop");
+    await admin.unregisterBroker(nodeId);
+    await report(resize, `unregistered broker ${nodeId}`);
+  }
+  if (hasNearlyEmptyBroker((await admin.describeCluster()).brokers)) {
+    await admin.startBalancing();
+    await report(resize, "started balancing; `sordini partition status` shows the progress");
+  }
+  await report(resize, `the cluster has brokers ${wanted.join(", ")}`);
+}
+
+/** Moves all replicas to the wanted brokers, and returns the ids of the other brokers. */
+async function drainOthers(resize: Resize): Promise<number[]> {
+  const { context, admin, wanted } = resize;
+  const { brokers } = await admin.describeCluster();
+  for (const { nodeId, mode } of brokers) {
+    if (!wanted.includes(nodeId) || mode !== "draining") continue;
+    await admin.cancelDrain(nodeId);
+    await report(resize, `broker ${nodeId} accepts replicas again`);
+  }
+  const others = brokers.filter(({ nodeId }) => !wanted.includes(nodeId));
+  await startDrains(admin, others);
+  const howToContinue = "The drains continue. Run the command again to follow them.";
+  for (const { nodeId } of others) {
+    await withProgress(context, howToContinue, (options) => admin.waitForDrain(nodeId, options));
+    await report(resize, `broker ${nodeId} is drained`);
+  }
+  return others.map(({ nodeId }) => nodeId);
+}
+
+/**
+ * Starts all drains together, so that replicas do not move to a broker that is leaving too. If the
+ * controller refuses one drain, those that this call has started are cancelled.
+ */
+async function startDrains(admin: Admin, brokers: readonly BrokerDescription[]): Promise<void> {
+  const started: BrokerDescription[] = [];
+  try {
+    for (const broker of brokers.filter(({ mode }) => mode !== "draining")) {
+      await admin.drainBroker(broker.nodeId);
+      started.push(broker);
+    }
+  } catch (error) {
+    for (const { nodeId, mode } of started) {
+      await admin.cancelDrain(nodeId);
+      if (mode === "maintenance") await admin.startMaintenance(nodeId);
+    }
+    throw error;
+  }
+}
+
+async function waitForBroker({ context, admin }: Resize, nodeId: number, event: "start" | "stop") {
+  for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
+    const { brokers } = await admin.describeCluster();
+    const isUp = brokers.some((broker) => broker.nodeId === nodeId && !broker.fenced);
+    if (isUp === (event === "start")) return;
+    if (pauseMs === pauseMsMin) {
+      context.stderr.write(`sordini: waiting for broker ${nodeId} to ${event}\n`);
+    }
+    await setTimeout(pauseMs);
+  }
+}
+
+/** Like the automatic balancer, this looks for a broker with less than half of its share. */
+function hasNearlyEmptyBroker(brokers: readonly BrokerDescription[]): boolean {
+  const share = brokers.reduce((sum, { partitions }) => sum + partitions, 0) / brokers.length;
+  return brokers.some(({ partitions }) => partitions < share / 2);
+}
+
+function report({ context }: Resize, line: string): Promise<void> {
+  return write(context.stdout, `${line}\n`);
+}
