@@ -33,6 +33,8 @@ export const prerequisites: Readonly<Record<string, Prerequisite>> = {
   jq: { probe: "command -v jq" },
   maven: { probe: "command -v mvn" },
   docker: { probe: "docker info && docker compose version" },
+  // The page installs into the current kubectl context, so the user has to opt in.
+  kubernetes: { probe: '[ "$USE_KUBECTL_CONTEXT" = yes ] && [ -n "$REPOSITORY" ] && helm list' },
   kafka: {
     probe: "command -v kafka-topics.sh",
     installer: {

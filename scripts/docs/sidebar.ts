@@ -48,6 +48,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Run a cluster": "operations/cluster",
     "Docker Compose": "operations/compose",
     "The container image": "operations/image",
+    Kubernetes: "operations/kubernetes",
     "Production checklist": "operations/checklist",
     Monitoring: "operations/monitoring",
     "Sizing and disks": "operations/sizing",

@@ -1,0 +1,74 @@
+{{/*
+Everything that the templates derive from the values, as YAML. They read it with
+`$cluster := include "sordini.cluster" . | fromYaml`.
+*/}}
+{{- define "sordini.cluster" -}}
+{{- $name := include "sordini.fullname" . }}
+{{- $domain := printf "%s.svc.%s" .Release.Namespace (trimSuffix "." .Values.clusterDomain) }}
+{{- $firstBrokerId := 100 }}
+{{- $combinedIds := ternary list (until (int .Values.controller.replicaCount)) .Values.controller.controllerOnly }}
+{{- $brokerOnlyIds := untilStep $firstBrokerId (add $firstBrokerId .Values.broker.replicaCount | int) 1 }}
+{{- $client := .Values.listeners.client.protocol }}
+{{- $external := .Values.listeners.external.protocol | default $client }}
+{{- $protocols := list $client (ternary $external $client .Values.externalAccess.enabled) }}
+{{- $tls := contains "SSL" (join "," $protocols) }}
+{{- $sasl := contains "SASL" (join "," $protocols) }}
+{{- $certificates := eq .Values.tls.sslClientAuth "required" }}
+{{- $access := .Values.externalAccess }}
+name: {{ $name | quote }}
+bootstrapHost: {{ $name }}.{{ $domain }}
+podDomain: {{ $name }}-headless.{{ $domain }}
+firstBrokerId: {{ $firstBrokerId }}
+voters:
+  {{- range $id := until (int .Values.controller.replicaCount) }}
+  - {{ $id }}@{{ $name }}-controller-{{ $id }}.{{ $name }}-headless.{{ $domain }}:9093
+  {{- end }}
+brokerIds: {{ concat $combinedIds $brokerOnlyIds | default list | toStrings | toJson }}
+clientProtocol: {{ $client }}
+externalProtocol: {{ $external }}
+nodeProtocol: {{ if $tls }}SSL{{ else if $sasl }}SASL_PLAINTEXT{{ else }}PLAINTEXT{{ end }}
+usesTls: {{ $tls }}
+usesSasl: {{ $sasl }}
+clientsAuthenticate: {{ or (contains "SASL" $client) (and (eq $client "SSL") $certificates) }}
+httpNeedsCertificate: {{ and $certificates (has "SSL" $protocols) (not $sasl) }}
+httpScheme: {{ ternary "https" "http" $tls }}
+passwordSecret: {{ .Values.sasl.existingSecret | default (printf "%s-passwords" $name) | quote }}
+readsServices: {{ and $access.enabled (or (eq $access.service.type "NodePort") (empty $access.host)) }}
+{{- end }}
+
+{{/* Fails for values that the schema allows, but that would not give a working cluster. */}}
+{{- define "sordini.validate" -}}
+{{- $cluster := include "sordini.cluster" . | fromYaml }}
+{{- $sasl := .Values.sasl }}
+{{- if not $cluster.brokerIds }}
+  {{- fail "With controller.controllerOnly, the cluster has no broker. Set broker.replicaCount." }}
+{{- end }}
+{{- if and $cluster.usesTls (not .Values.tls.existingSecret) }}
+  {{- fail "A listener uses TLS. Set tls.existingSecret to a Secret with tls.crt, tls.key and ca.crt." }}
+{{- end }}
+{{- if and (not $cluster.usesTls) (or .Values.tls.existingSecret (ne .Values.tls.sslClientAuth "none")) }}
+  {{- fail "tls is set, but no listener uses it. Set listeners.client.protocol to SSL or SASL_SSL." }}
+{{- end }}
+{{- if and (not $cluster.usesSasl) (or $sasl.client.users $sasl.existingSecret $sasl.passwords) }}
+  {{- fail "sasl is set, but no listener uses it. Set listeners.client.protocol to SASL_SSL or SASL_PLAINTEXT." }}
+{{- end }}
+{{- if and $sasl.existingSecret $sasl.passwords }}
+  {{- fail "Set only one of sasl.existingSecret and sasl.passwords." }}
+{{- end }}
+{{- if or (has "admin" $sasl.client.users) (has "node" $sasl.client.users) }}
+  {{- fail "The chart reserves the users admin and node. Remove them from sasl.client.users." }}
+{{- end }}
+{{- if and $cluster.usesSasl (not $sasl.existingSecret) }}
+  {{- range concat (list "admin") (ternary list (list "node") $cluster.usesTls) $sasl.client.users }}
+    {{- if not (hasKey $sasl.passwords .) }}
+      {{- fail (printf "The user %s has no password. Set sasl.existingSecret or sasl.passwords.%s." . .) }}
+    {{- end }}
+  {{- end }}
+{{- end }}
+{{- $reserved := list "node.id" "broker.id" "process.roles" "listeners" "advertised.listeners" "log.dir" }}
+{{- range concat $reserved (keys (include "sordini.fixedSettings" . | fromYaml) | sortAlpha) }}
+  {{- if hasKey $.Values.extraConfig . }}
+    {{- fail (printf "The chart sets %s itself. Remove it from extraConfig." .) }}
+  {{- end }}
+{{- end }}
+{{- end }}

@@ -1,0 +1,39 @@
+{{- $monitor := .Values.metrics.serviceMonitor }}
+{{- if $monitor.enabled }}
+{{- $cluster := include "sordini.cluster" . | fromYaml }}
+{{- $secret := quote .Values.tls.existingSecret }}
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  name: {{ $cluster.name }}
+  {{- include "sordini.metadata" . | nindent 2 }}
+    {{- with $monitor.labels }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+spec:
+  selector:
+    matchLabels:
+      {{- include "sordini.releaseLabels" . | nindent 6 }}
+      app.kubernetes.io/component: nodes
+  endpoints:
+    - port: {{ $cluster.httpScheme }}
+      scheme: {{ $cluster.httpScheme }}
+      path: /metrics
+      interval: {{ $monitor.interval }}
+      relabelings:
+        # The alerts and the dashboard expect one job for each cluster, named sordini-something.
+        - { action: replace, targetLabel: job, replacement: sordini-{{ .Release.Namespace }}-{{ .Release.Name }} }
+        # A pod keeps its name when it restarts, but not its address.
+        - { action: replace, targetLabel: instance, sourceLabels: [__meta_kubernetes_pod_name] }
+      {{- if $cluster.usesTls }}
+      tlsConfig:
+        serverName: {{ $cluster.bootstrapHost }}
+        ca:
+          secret: { name: {{ $secret }}, key: ca.crt }
+        {{- if $cluster.httpNeedsCertificate }}
+        cert:
+          secret: { name: {{ $secret }}, key: tls.crt }
+        keySecret: { name: {{ $secret }}, key: tls.key }
+        {{- end }}
+      {{- end }}
+{{- end }}

@@ -1,0 +1,156 @@
+# The defaults run three nodes, each of which is a broker and a controller with its own volume.
+# docs/operations/kubernetes.md explains the options. Unknown keys are rejected.
+
+image:
+  repository: ghcr.io/sordini/sordini
+  # The default is the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+  # The names of Secrets with the registry's credentials.
+  pullSecrets: []
+
+# Replaces the prefix of all object names, which is otherwise derived from the release's name.
+fullnameOverride: ""
+clusterDomain: cluster.local
+
+# The voters of the Raft quorum. Their node ids are 0, 1, 2 and so on.
+controller:
+  # 1, 3, 5 or 7. It cannot change after the installation; use broker.replicaCount to grow.
+  replicaCount: 3
+  # If true, these nodes hold no partitions, and broker.replicaCount must be at least 1.
+  controllerOnly: false
+  # These override the top-level values of the same name.
+  resources: {}
+  persistence: {}
+
+# Nodes that are only brokers. Their node ids are 100, 101, 102 and so on.
+broker:
+  # An upgrade fills new brokers, and drains brokers before it removes them.
+  replicaCount: 0
+  # These override the top-level values of the same name.
+  resources: {}
+  persistence: {}
+
+# Each node has its own volume, which outlives the pod and the release. Kubernetes does not allow
+# these values to change after the installation.
+persistence:
+  size: 20Gi
+  # Empty means the cluster's default class.
+  storageClass: ""
+
+# A node does most of its work on one thread. It has no CPU limit, because a throttled node misses
+# heartbeats. Memory that the process does not use serves as page cache.
+resources:
+  requests:
+    cpu: 250m
+    memory: 1Gi
+  limits:
+    memory: 2Gi
+
+# Server settings for all nodes, such as `log.retention.hours: 72`. A change restarts the nodes one
+# at a time. With three brokers or more, topics default to 3 replicas and min.insync.replicas=2.
+extraConfig: {}
+# Environment variables for all nodes, in the format of a container's `env`.
+extraEnvVars: []
+
+# A protocol is PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL. If a listener uses TLS, the nodes use
+# mutual TLS with each other. Otherwise, if a listener uses SASL, they log in to each other.
+listeners:
+  # Port 9092, for clients inside the Kubernetes cluster.
+  client:
+    protocol: PLAINTEXT
+  # Port 9095, for externalAccess. Empty means the protocol of the client listener.
+  external:
+    protocol: ""
+
+tls:
+  # A Secret with tls.crt, tls.key and ca.crt, as cert-manager writes it. The nodes reload it.
+  existingSecret: ""
+  # With `required`, clients of an SSL listener need a certificate from the same CA.
+  sslClientAuth: none
+
+sasl:
+  client:
+    # SCRAM users to create besides the super user `admin`. Each upgrade sets their passwords.
+    users: []
+  # A Secret with one key for each user, including `admin`. If no listener uses TLS, it also needs
+  # the key `node`, with the password that the nodes use with each other. The password of `admin`
+  # must not contain a comma, and that of `node` no double quote or backslash.
+  existingSecret: ""
+  # The same keys as a map, from which the chart creates the Secret. It never generates passwords.
+  passwords: {}
+
+provisioning:
+  # Topics to create after each installation or upgrade. Existing topics are not changed.
+  #   - name: orders
+  #     partitions: 6
+  #     replicationFactor: 3
+  #     config: { retention.ms: 604800000 }
+  topics: []
+
+# Sets broker.rack to a label of the pod's Kubernetes node, and spreads the pods over its values.
+# This creates a ClusterRole that may read nodes.
+rackAwareness:
+  enabled: false
+  topologyKey: topology.kubernetes.io/zone
+
+# Gives each broker a Service of its own, for clients outside the Kubernetes cluster.
+externalAccess:
+  enabled: false
+  # The host that a broker advertises, in which {id} stands for its node id. If it is empty, a
+  # broker advertises the address of its load balancer, or the IP address of its Kubernetes node.
+  host: ""
+  service:
+    # LoadBalancer or NodePort.
+    type: LoadBalancer
+    # {id} stands for the node id here too, for example in a host name for ExternalDNS.
+    annotations: {}
+    loadBalancerSourceRanges: []
+
+# The web console, which every broker serves. Without SASL or client certificates it has no login.
+console:
+  enabled: true
+  service:
+    type: ClusterIP
+    annotations: {}
+
+metrics:
+  # This needs the Prometheus Operator.
+  serviceMonitor:
+    enabled: false
+    interval: 15s
+    # The labels by which your Prometheus selects ServiceMonitors.
+    labels: {}
+
+# Closes the ports between the nodes to all other pods. The lists have the format of a rule's `from`.
+networkPolicy:
+  enabled: false
+  # The peers that may reach the client listener and the HTTP port. The default is this namespace.
+  clients:
+    - podSelector: {}
+  # The peers that may reach only the HTTP port, such as Prometheus or an ingress controller.
+  httpClients: []
+
+# Lets Kubernetes evict only one node at a time.
+pdb:
+  create: true
+
+# A stopping pod waits until the cluster can spare it, for all but the last 45 s of this period.
+terminationGracePeriodSeconds: 300
+
+# If this is empty, the pods prefer different Kubernetes nodes.
+affinity: {}
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""
+podAnnotations: {}
+podLabels: {}
+# On OpenShift, set the three ids to null.
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 1000
+  runAsGroup: 1000
+  fsGroup: 1000
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile:
+    type: RuntimeDefault

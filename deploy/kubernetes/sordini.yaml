@@ -1,0 +1,306 @@
+# Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.
+# `npm run gen:kubernetes` renders this file from deploy/helm/sordini, so do not edit it.
+# Digest: f5f265054affb656
+---
+# Source: sordini/templates/pdb.yaml
+# One budget covers both StatefulSets, because a partition can have replicas in both.
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: sordini
+  namespace: "sordini"
+  labels:
+    app.kubernetes.io/name: sordini
+    app.kubernetes.io/instance: "sordini"
+    app.kubernetes.io/version: "0.2.0"
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: sordini
+      app.kubernetes.io/instance: "sordini"
+      sordini/node: "true"
+---
+# Source: sordini/templates/rbac.yaml
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  name: sordini
+  namespace: "sordini"
+  labels:
+    app.kubernetes.io/name: sordini
+    app.kubernetes.io/instance: "sordini"
+    app.kubernetes.io/version: "0.2.0"
+automountServiceAccountToken: false
+---
+# Source: sordini/templates/configmaps.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: sordini-server
+  namespace: "sordini"
+  labels:
+    app.kubernetes.io/name: sordini
+    app.kubernetes.io/instance: "sordini"
+    app.kubernetes.io/version: "0.2.0"
+data:
+  server.properties: |
+    controller.listener.names=CONTROLLER
+    controller.quorum.auto.join.enable=true
+    controller.quorum.voters=0@sordini-controller-0.sordini-headless.sordini.svc.cluster.local:9093,1@sordini-controller-1.sordini-headless.sordini.svc.cluster.local:9093,2@sordini-controller-2.sordini-headless.sordini.svc.cluster.local:9093
+    default.replication.factor=3
+    inter.broker.listener.name=INTERNAL
+    listener.security.protocol.map=CLIENT:PLAINTEXT,INTERNAL:PLAINTEXT,CONTROLLER:PLAINTEXT
+    log.dirs=/var/lib/kafka/data/log
+    min.insync.replicas=2
+    offsets.topic.replication.factor=3
+    sordini.http.console.enable=true
+    sordini.http.listeners=http://:8080
+    transaction.state.log.min.isr=2
+    transaction.state.log.replication.factor=3
+  before-stop.sh: |
+    # Delays the stop of a node until no partition and no quorum depends on it.
+    # Usage: before-stop.sh SECONDS [OPTION...], with the longest wait and options for `can-stop`.
+    seconds_max=$1
+    shift
+    exec &>/proc/1/fd/2 # Kubernetes discards a hook's output, so it goes to the server's log.
+
+    # The pod's name stops resolving when the release is deleted, and waiting is pointless then.
+    while ((SECONDS < seconds_max)) && getent hosts "$POD_HOST" >/dev/null; do
+      timeout $((seconds_max - SECONDS + 1)) \
+        sordini broker can-stop "$KAFKA_NODE_ID" --accept-unavoidable --wait-timeout 10s "$@"
+      # Exit code 3 means "not yet". After an error, another attempt would not do better.
+      (($? == 3)) || break
+    done
+---
+# Source: sordini/templates/configmaps.yaml
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: sordini-cli
+  namespace: "sordini"
+  labels:
+    app.kubernetes.io/name: sordini
+    app.kubernetes.io/instance: "sordini"
+    app.kubernetes.io/version: "0.2.0"
+data:
+  cluster.json: |
+    {
+      "bootstrap": "sordini.sordini.svc.cluster.local:9092"
+    }
+  # The hook that runs before an upgrade compares these with the new values.
+  broker-ids: "0,1,2"
+  immutable-values: |
+    controller.replicaCount: 3
+    the domain of the pods: sordini-headless.sordini.svc.cluster.local
+    listeners.client.protocol: PLAINTEXT
+    the protocol between the nodes: PLAINTEXT
+---
+# Source: sordini/templates/services.yaml
+# Clients bootstrap from this name, which resolves to the brokers that are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: sordini
+  namespace: "sordini"
+  labels:
+    app.kubernetes.io/name: sordini
+    app.kubernetes.io/instance: "sordini"
+    app.kubernetes.io/version: "0.2.0"
+spec:
+  clusterIP: None
+  selector:
+    app.kubernetes.io/name: sordini
+    app.kubernetes.io/instance: "sordini"
+    sordini/broker: "true"
+  ports:
+    - { name: tcp-client, port: 9092 }
+    - { name: http, port: 8080 }
+---
+# Source: sordini/templates/services.yaml
+# This Service gives each pod its name. The nodes must reach each other before they are ready.
+apiVersion: v1
+kind: Service
+metadata:
+  name: sordini-headless
+  namespace: "sordini"
+  labels:
+    app.kubernetes.io/name: sordini
+    app.kubernetes.io/instance: "sordini"
+    app.kubernetes.io/version: "0.2.0"
+    app.kubernetes.io/component: nodes
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/name: sordini
+    app.kubernetes.io/instance: "sordini"
+    sordini/node: "true"
+  ports:
+    - { name: tcp-client, port: 9092 }
+    - { name: tcp-controller, port: 9093 }
+    - { name: tcp-internal, port: 9094 }
+    - { name: http, port: 8080 }
+---
+# Source: sordini/templates/services.yaml
+apiVersion: v1
+kind: Service
+metadata:
+  name: sordini-console
+  namespace: "sordini"
+  labels:
+    app.kubernetes.io/name: sordini
+    app.kubernetes.io/instance: "sordini"
+    app.kubernetes.io/version: "0.2.0"
+spec:
+  type: ClusterIP
+  # A login exists only on the broker that accepted it.
+  sessionAffinity: ClientIP
+  selector:
+    app.kubernetes.io/name: sordini
+    app.kubernetes.io/instance: "sordini"
+    sordini/broker: "true"
+  ports:
+    - { name: http, port: 8080 }
+---
+# Source: sordini/templates/statefulsets.yaml
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: sordini-controller
+  namespace: "sordini"
+  labels:
+    app.kubernetes.io/name: sordini
+    app.kubernetes.io/instance: "sordini"
+    app.kubernetes.io/version: "0.2.0"
+spec:
+  replicas: 3
+  # The number in a pod's name is its node id.
+  ordinals:
+    start: 0
+  serviceName: sordini-headless
+  # No node is ready without a quorum, so the pods start together. Updates still go one by one.
+  podManagementPolicy: Parallel
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: sordini
+      app.kubernetes.io/instance: "sordini"
+      app.kubernetes.io/component: controller
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/name: sordini
+        app.kubernetes.io/instance: "sordini"
+        sordini/node: "true"
+        sordini/broker: "true"
+        app.kubernetes.io/component: controller
+      annotations:
+        checksum/settings: "c2eecb2e750000e7aae905b523685e7e511899e43a225b94793c9217bac0ad88"
+    spec:
+      serviceAccountName: sordini
+      terminationGracePeriodSeconds: 300
+      # Otherwise a Service named sordini or kafka adds variables that the server reads as settings.
+      enableServiceLinks: false
+      automountServiceAccountToken: false
+      securityContext:
+        fsGroup: 1000
+        fsGroupChangePolicy: OnRootMismatch
+        runAsGroup: 1000
+        runAsNonRoot: true
+        runAsUser: 1000
+        seccompProfile:
+          type: RuntimeDefault
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - weight: 100
+              podAffinityTerm:
+                topologyKey: kubernetes.io/hostname
+                labelSelector:
+                  matchLabels:
+                    app.kubernetes.io/name: sordini
+                    app.kubernetes.io/instance: "sordini"
+                    sordini/node: "true"
+      containers:
+        - name: sordini
+          image: ghcr.io/sordini/sordini:0.2.0
+          imagePullPolicy: IfNotPresent
+          securityContext:
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities:
+              drop: [ALL]
+          resources:
+            limits:
+              memory: 2Gi
+            requests:
+              cpu: 250m
+              memory: 1Gi
+          env:
+            - name: KAFKA_NODE_ID
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['apps.kubernetes.io/pod-index']
+            - name: POD_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: POD_HOST
+              value: $(POD_NAME).sordini-headless.sordini.svc.cluster.local
+            - name: KAFKA_PROCESS_ROLES
+              value: broker,controller
+            - name: KAFKA_LISTENERS
+              value: CLIENT://:9092,INTERNAL://:9094,CONTROLLER://:9093
+            - name: KAFKA_ADVERTISED_LISTENERS
+              value: CLIENT://$(POD_HOST):9092,INTERNAL://$(POD_HOST):9094
+            - { name: XDG_CONFIG_HOME, value: /etc }
+            - { name: SORDINI_PROFILE, value: cluster }
+          ports:
+            - { name: client, containerPort: 9092 }
+            - { name: internal, containerPort: 9094 }
+            - { name: controller, containerPort: 9093 }
+            - { name: http, containerPort: 8080 }
+          # A node is ready once its replicas are back in sync, which paces a rolling update.
+          readinessProbe:
+            httpGet: { path: /healthz/ready, port: http, scheme: HTTP }
+            periodSeconds: 2
+            timeoutSeconds: 5
+          livenessProbe:
+            httpGet: { path: /healthz/live, port: http, scheme: HTTP }
+            periodSeconds: 10
+            timeoutSeconds: 5
+            failureThreshold: 6
+          lifecycle:
+            preStop:
+              exec:
+                command:
+                  - bash
+                  - /etc/sordini/chart/before-stop.sh
+                  - "255"
+          terminationMessagePolicy: FallbackToLogsOnError
+          volumeMounts:
+            - { name: data, mountPath: /var/lib/kafka/data }
+            - { name: chart, mountPath: /mnt/shared/config, readOnly: true }
+            - { name: chart, mountPath: /etc/sordini/chart, readOnly: true }
+            - { name: tmp, mountPath: /tmp }
+            - { name: cli, mountPath: /etc/sordini/profiles, readOnly: true }
+      volumes:
+        - name: chart
+          configMap:
+            name: sordini-server
+        - name: tmp
+          emptyDir: { sizeLimit: 256Mi }
+        - name: cli
+          configMap:
+            name: sordini-cli
+            optional: false
+  volumeClaimTemplates:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests:
+            storage: 20Gi
