@@ -49,7 +49,7 @@ jobs:
             echo "::error::The tag is $GITHUB_REF_NAME, but the packages have version $version."
             exit 1
           fi
-      - run: helm lint --strict deploy/helm/sordini
+      - run: npm run chaos:kubernetes # Without a cluster, it checks how the chart renders.
       - run: npm run test:packed
       - run: npm run chaos:docker
 

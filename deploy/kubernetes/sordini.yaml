@@ -1,6 +1,6 @@
 # Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.
 # `npm run gen:kubernetes` renders this file from deploy/helm/sordini, so do not edit it.
-# Digest: f5f265054affb656
+# Digest: fad4d80de73714b9
 ---
 # Source: sordini/templates/pdb.yaml
 # One budget covers both StatefulSets, because a partition can have replicas in both.
@@ -65,8 +65,9 @@ data:
     shift
     exec &>/proc/1/fd/2 # Kubernetes discards a hook's output, so it goes to the server's log.
 
-    # The pod's name stops resolving when the release is deleted, and waiting is pointless then.
-    while ((SECONDS < seconds_max)) && getent hosts "$POD_HOST" >/dev/null; do
+    # The Service's name stops resolving when the release is deleted, and waiting is pointless then.
+    service=${POD_HOST#*.}
+    while ((SECONDS < seconds_max)) && getent hosts "$service" >/dev/null; do
       timeout $((seconds_max - SECONDS + 1)) \
         sordini broker can-stop "$KAFKA_NODE_ID" --accept-unavoidable --wait-timeout 10s "$@"
       # Exit code 3 means "not yet". After an error, another attempt would not do better.

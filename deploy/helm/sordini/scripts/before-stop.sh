@@ -4,8 +4,9 @@ seconds_max=$1
 shift
 exec &>/proc/1/fd/2 # Kubernetes discards a hook's output, so it goes to the server's log.
 
-# The pod's name stops resolving when the release is deleted, and waiting is pointless then.
-while ((SECONDS < seconds_max)) && getent hosts "$POD_HOST" >/dev/null; do
+# The Service's name stops resolving when the release is deleted, and waiting is pointless then.
+service=${POD_HOST#*.}
+while ((SECONDS < seconds_max)) && getent hosts "$service" >/dev/null; do
   timeout $((seconds_max - SECONDS + 1)) \
     sordini broker can-stop "$KAFKA_NODE_ID" --accept-unavoidable --wait-timeout 10s "$@"
   # Exit code 3 means "not yet". After an error, another attempt would not do better.

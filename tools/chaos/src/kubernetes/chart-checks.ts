@@ -1,0 +1,91 @@
+import assert from "node:assert/strict";
+import { chartDirectory, run } from "./command.ts";
+import type { Namespace } from "./namespace.ts";
+
+const tls = { existingSecret: "tls" };
+const clientsUse = (protocol: string) => ({ listeners: { client: { protocol } } });
+const topic = { name: "orders", partitions: 6, config: { "retention.ms": 604_800_000 } };
+
+/** Values that together use every option, except for the ServiceMonitor, which needs a CRD. */
+const validValues: readonly object[] = [
+  {},
+  { controller: { replicaCount: 1 }, console: { enabled: false }, pdb: { create: false } },
+  {
+    controller: { controllerOnly: true, persistence: { size: "1Gi" } },
+    broker: { replicaCount: 3, resources: { limits: { memory: "4Gi" } } },
+    persistence: { storageClass: "fast" },
+    rackAwareness: { enabled: true },
+    provisioning: { topics: [topic] },
+    extraConfig: { "log.retention.ms": 604_800_000, "auto.create.topics.enable": false },
+    extraEnvVars: [{ name: "TZ", value: "UTC" }],
+    image: { pullSecrets: ["registry"] },
+    nodeSelector: { disk: "ssd" },
+    tolerations: [{ key: "dedicated", operator: "Exists" }],
+    podLabels: { team: "data" },
+  },
+  {
+    ...clientsUse("SSL"),
+    tls: { ...tls, sslClientAuth: "required" },
+    externalAccess: { enabled: true, service: { type: "NodePort" } },
+  },
+  {
+    ...clientsUse("SASL_PLAINTEXT"),
+    sasl: { client: { users: ["shop"] }, passwords: { admin: "a", node: "n", shop: "s" } },
+  },
+  {
+    listeners: { external: { protocol: "SASL_SSL" } },
+    tls,
+    sasl: { existingSecret: "passwords" },
+    externalAccess: {
+      enabled: true,
+      host: "kafka-{id}.example.com",
+      service: { annotations: { host: "kafka-{id}" }, loadBalancerSourceRanges: ["10.0.0.0/8"] },
+    },
+    networkPolicy: { enabled: true, httpClients: [{ namespaceSelector: {} }] },
+  },
+];
+
+const invalidValues: readonly (readonly [values: object, message: RegExp])[] = [
+  [{ replicaCount: 3 }, /replicaCount/],
+  [{ controller: { replicas: 3 } }, /replicas/],
+  [{ controller: { replicaCount: 2 } }, /controller.replicaCount/],
+  [{ controller: { controllerOnly: true } }, /has no broker/],
+  [clientsUse("SSL"), /Set tls.existingSecret/],
+  [{ tls }, /no listener uses it/],
+  [{ sasl: { client: { users: ["shop"] } } }, /no listener uses it/],
+  [clientsUse("SASL_PLAINTEXT"), /admin has no password/],
+  [{ extraConfig: { "controller.quorum.voters": "" } }, /The chart sets/],
+];
+
+/** Checks what needs only helm. */
+export async function checkRendering(): Promise<void> {
+  await run(["helm", "lint", "--strict", chartDirectory]);
+  for (const values of validValues) {
+    const [first, second] = await Promise.all([render(values), render(values)]);
+    assert.equal(first, second, "A template contains a random value");
+    assert.doesNotMatch(first, /\de\+\d\d\b|<no value>|<nil>/);
+  }
+  for (const [values, message] of invalidValues) await assert.rejects(render(values), message);
+
+  const brokers = await Promise.all([0, 2].map((replicaCount) => controllerSet(replicaCount)));
+  assert.equal(brokers[0], brokers[1], "Adding brokers would restart the controllers");
+}
+
+/** Lets the API server validate all objects and admit all pods, without creating them. */
+export async function checkWithApiServer(namespace: Namespace): Promise<void> {
+  const strictly = ["--dry-run=server", "--validate=strict", "--warnings-as-errors"];
+  const create = namespace.kubectlCommand("create", ...strictly, "--filename", "-");
+  for (const values of validValues) await run(create, await render(values, namespace.name));
+}
+
+async function controllerSet(replicaCount: number): Promise<string | undefined> {
+  const objects = (await render({ broker: { replicaCount } })).split("\n---\n");
+  const found = objects.find((text) => /StatefulSet\nmetadata:\n.*-controller\n/.test(text));
+  assert.ok(found, "The chart has no StatefulSet for the controllers");
+  return found.trim();
+}
+
+function render(values: object, namespace = "default"): Promise<string> {
+  const options = ["--namespace", namespace, "--kube-version", "1.28.0", "--values", "-"];
+  return run(["helm", "template", "sordini", chartDirectory, ...options], JSON.stringify(values));
+}
