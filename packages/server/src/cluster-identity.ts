@@ -23,7 +23,10 @@ import { systemClock } from "./ports/time.ts";
 import { ServerError } from "./server-error.ts";
 import { storedCluster } from "./stored-cluster.ts";
 
-const requestTimeoutMs = 500;
+// Each poll opens new connections. The timeout starts short, so that a dead controller delays a
+// start only briefly, and grows, so that a slow DNS lookup or TLS handshake cannot prevent it.
+const timeoutMsMin = 500;
+const timeoutMsMax = 8_000;
 const retryPauseMs = 25;
 
 interface ClusterIdOptions {
@@ -65,12 +68,14 @@ async function negotiateClusterId(options: ClusterIdOptions): Promise<Uuid | nul
     clock: systemClock,
     resolvedMessage: "Obtained the cluster id",
   });
+  const { channelTo } = listenerContext.nodes;
+  let timeoutMs = timeoutMsMin;
   try {
     while (!stop.aborted) {
-      const { responses, unreachable } = await pollControllers(
-        config,
-        listenerContext.nodes.channelTo,
-      );
+      const startMs = systemClock.monotonicMs();
+      const { responses, unreachable } = await pollControllers(config, channelTo, timeoutMs);
+      const wasSlow = systemClock.monotonicMs() - startMs > timeoutMs / 2;
+      if (wasSlow) timeoutMs = Math.min(2 * timeoutMs, timeoutMsMax);
       const step = nextIdentityStep({ nodeId, voters, responses });
       if (step.kind === "adopt") return step.clusterId;
       if (step.kind === "generate") return randomUuid(rng);
@@ -101,11 +106,12 @@ interface PollResult {
 async function pollControllers(
   { nodeId, voters }: ServerConfig,
   channelTo: ChannelTo,
+  timeoutMs: number,
 ): Promise<PollResult> {
   const others = voters.filter((voter) => voter.nodeId !== nodeId);
   const results = await Promise.allSettled(
     others.map((each) =>
-      identify(each, requestTimeoutMs, channelTo({ role: "controller", nodeId: each.nodeId })),
+      identify(each, timeoutMs, channelTo({ role: "controller", nodeId: each.nodeId })),
     ),
   );
   const responses = new Map<NodeId, Uuid | null>();
