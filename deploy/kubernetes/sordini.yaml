@@ -1,6 +1,6 @@
 # Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.
 # `npm run gen:kubernetes` renders this file from deploy/helm/sordini, so do not edit it.
-# Digest: fad4d80de73714b9
+# Digest: c37f4a653c5decf4
 ---
 # Source: sordini/templates/pdb.yaml
 # One budget covers both StatefulSets, because a partition can have replicas in both.

@@ -312,8 +312,9 @@ function entriesOf(user: Package, root: Package): string[] {
   ];
 }
 
-// Vitest loads these files itself.
+// Vitest or Helm loads these files itself.
 const toolEntries = [
+  "deploy/helm/sordini/scripts/discover.mjs",
   "vitest.config.ts",
   "scripts/slowest-files-reporter.ts",
   "scripts/passed-failed-reporter.ts",

@@ -2,7 +2,7 @@
 {{- $brokerIds := join "," $cluster.brokerIds }}
 
 {{- define "sordini.provisioningScript" -}}
-sordini cluster resize "$BROKER_IDS" --timeout 5m
+sordini cluster resize "$BROKER_IDS" --timeout 30m
 {{- range .Values.sasl.client.users }}
 sordini user set {{ . }} --password-stdin </etc/sordini/passwords/{{ . }}
 {{- end }}
