@@ -31,6 +31,8 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
   },
   Migrate: {
     "From Apache Kafka": "migrate/from-kafka",
+    "Live migration": "migrate/live-migration",
+    "ZooKeeper-era tutorials": "migrate/zookeeper-tutorials",
     "Protocol differences": "migrate/protocol-differences",
     "Kafka's shell tools": "migrate/kafka-tools",
     "From kafkajs": "migrate/from-kafkajs",
@@ -43,6 +45,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     Spark: "integrations/spark",
     Flink: "integrations/flink",
     FastAPI: "integrations/fastapi",
+    NestJS: "integrations/nestjs",
   },
   Operations: {
     "Run a cluster": "operations/cluster",
