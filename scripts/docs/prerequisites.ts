@@ -27,7 +27,9 @@ export interface Prerequisite {
 const hasPython = "python3 -c 'import ensurepip, venv'";
 
 export const prerequisites: Readonly<Record<string, Prerequisite>> = {
+  // A block with `install` may run npm in the checkout, and one with `npm` only outside of it.
   install: { probe: "npm --version" },
+  npm: { probe: "npm --version" },
   python: { probe: hasPython },
   kcat: { probe: "command -v kcat" },
   jq: { probe: "command -v jq" },

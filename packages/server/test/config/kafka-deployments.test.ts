@@ -139,7 +139,7 @@ test("a size above the supported maximum is reduced to it, with a warning", () =
 
 test("zookeeper.connect is ignored with KRaft settings and rejected without them", () => {
   const zookeeper = { KAFKA_ZOOKEEPER_CONNECT: "zookeeper:2181" };
-  expect(() => load(zookeeper)).toThrow("ZooKeeper is not supported");
+  expect(() => load(zookeeper)).toThrow(/ZooKeeper is not supported.*zookeeper-tutorials\.md/);
   const { notices } = load({ ...zookeeper, KAFKA_PROCESS_ROLES: "broker,controller" });
   expect(notices).toMatchObject([{ level: "info" }]);
 });

@@ -57,7 +57,8 @@ Kafka's.
 
 ${featureTable()}
 
-MirrorMaker has not been tested.
+MirrorMaker 2 works in both directions, with the offsets of groups. \`npm run compat:integrations\`
+runs the [live migration](./migrate/live-migration.md) against Apache Kafka.
 
 ## Clients
 
