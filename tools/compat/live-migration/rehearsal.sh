@@ -39,11 +39,12 @@ END
 # Writes an aborted transaction and then a committed one. The mirror leaves out the first, so a
 # record has different offsets in the two clusters, and an untranslated offset would skip records.
 write_history() {
-  local writer=(kcat -P -b "$1" -t orders -K : -X transactional.id=history) input writer_pid
+  local writer=(kcat -P -q -m 60 -b "$1" -t orders -K : -X transactional.id=history) input writer_pid
   exec {input}> >(exec "${writer[@]}")
   writer_pid=$!
   seq 4000 | sed 's/.*/&:aborted/' >&"$input"
-  timeout 120 kcat -C -q -b "$1" -t orders -c 3000 -X isolation.level=read_uncommitted >/dev/null
+  timeout --foreground 120 kcat -C -q -m 60 -b "$1" -t orders -c 3000 -X isolation.level=read_uncommitted \
+    >/dev/null
   kill -KILL "$writer_pid"
   exec {input}>&-
   # A new producer with the same transactional id makes Kafka abort the open transaction.
@@ -71,7 +72,7 @@ stop_producers() {
 # start_consumers ADDRESS: joins the group "billing", and logs each record that it processes.
 start_consumers() {
   local log=$rehearsal/consumer-$((++consumer_runs))
-  kcat -q -u -b "$1" -X auto.offset.reset=earliest -X auto.commit.interval.ms=1000 \
+  kcat -q -u -m 60 -b "$1" -X auto.offset.reset=earliest -X auto.commit.interval.ms=1000 \
     -G billing orders >"$log" &
   consumer_pid=$!
   wait_until has_lines 300 "$log"
@@ -89,7 +90,7 @@ check_rehearsal() {
   jq -rR 'fromjson? | select(.name == "producer_send_success").value' "$dir"/producer-* |
     sort - "$dir/history" >"$dir/acknowledged"
   wait_until has_processed_everything || return 1
-  kcat -C -q -e -b "$1" -t orders -f '%s %p\n' >"$dir/log" || return 1
+  kcat -C -q -e -m 60 -b "$1" -t orders -f '%s %p\n' >"$dir/log" || return 1
   cut -d ' ' -f 1 "$dir/log" | sort >"$dir/stored"
 
   lost=$(comm -23 "$dir/acknowledged" "$dir/stored" | wc -l)

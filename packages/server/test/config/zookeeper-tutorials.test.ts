@@ -15,11 +15,11 @@ function load(environment: Readonly<Record<string, string>>) {
   return loadConfig([...image, ...environmentProperties(environment)], machine).config;
 }
 
-/** These are the variables of a typical tutorial, without KAFKA_ZOOKEEPER_CONNECT. */
+/** These are the variables of a typical tutorial, after the changes that the page describes. */
 const tutorial = {
   KAFKA_BROKER_ID: "2",
   KAFKA_ADVERTISED_LISTENERS: "PLAINTEXT://kafka-2:29092,PLAINTEXT_HOST://localhost:9092",
-  KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: "PLAINTEXT:PLAINTEXT,PLAINTEXT_HOST:PLAINTEXT",
+  KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: "PLAINTEXT:PLAINTEXT,PLAINTEXT_HOST:PLAINTEXT,CONTROLLER:PLAINTEXT",
   KAFKA_INTER_BROKER_LISTENER_NAME: "PLAINTEXT",
   KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: "1",
 };
