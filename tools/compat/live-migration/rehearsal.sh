@@ -59,8 +59,10 @@ stop_kafka() {
 # start_producers ADDRESS: writes 100 records a second, and logs each acknowledgement.
 start_producers() {
   local log=$rehearsal/producer-$((++producer_runs))
+  echo linger.ms=200 >"$rehearsal/producer.properties"
   kafka-verifiable-producer.sh --bootstrap-server "$1" --topic orders --throughput 100 \
-    --repeating-keys 30 --value-prefix "$producer_runs" >"$log" &
+    --repeating-keys 30 --value-prefix "$producer_runs" \
+    --command-config "$rehearsal/producer.properties" >"$log" &
   producer_pid=$!
   wait_until has_lines 300 "$log"
 }
