@@ -29,6 +29,7 @@ export const computedMessages: Readonly<Record<string, readonly string[]>> = {
     "SASL mechanisms are set, but no listener uses SASL ...",
     "Every client may do everything, because authorizer.class.name is not set",
     "No client matches ...",
+    "Ignoring the formatted cluster id ...",
     "The data in ... will be lost when this container is removed...",
     "ACLs are not enforced in audit-only mode",
     "This node does not listen on its port in controller.quorum.voters ...",

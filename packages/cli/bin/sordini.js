@@ -7,7 +7,9 @@ void start(); // The bundle is CommonJS, so there is no top-level await.
 
 async function start() {
   // As process 1 of a container, a server must handle stop signals from the very start.
-  if (process.argv[2] === "server") (await import("@sordini/server/stop-signals")).listenForStop();
+  const [command, tool] = process.argv.slice(2);
+  const isServer = command === "server" || (command === "kafka" && tool === "server-start");
+  if (isServer) (await import("@sordini/server/stop-signals")).listenForStop();
   (await import("@sordini/server/own-sources")).resolveOwnSources();
   await import("../src/main.ts");
 }

@@ -36,6 +36,7 @@ import {
   raftService,
 } from "@sordini/rpc";
 import { adviceFor, FileError, KeyValueStoreError } from "@sordini/storage";
+import { readBootstrap } from "./config/bootstrap-file.ts";
 import { advertisedEndpoint } from "./config/controllers.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import type { ListenerContext } from "./connections/listener-context.ts";
@@ -151,8 +152,16 @@ export class ControllerNode {
   }
 }
 
-/** A controller without initial users does not load the code for SCRAM. */
+/** Returns the users of `kafka-storage format` and the configured ones, which take precedence. */
 async function loadInitialUsers(config: ServerConfig): Promise<readonly InitialCredential[]> {
+  const configured = await loadConfiguredUsers(config);
+  const names = new Set(configured.map(({ user }) => user));
+  const formatted = readBootstrap(config)?.users ?? [];
+  return [...formatted.filter(({ user }) => !names.has(user)), ...configured];
+}
+
+/** A controller without initial users does not load the code for SCRAM. */
+async function loadConfiguredUsers(config: ServerConfig): Promise<readonly InitialCredential[]> {
   const keys = ["sordini.initial.users", "sordini.initial.users.file"];
   if (!keys.some((key) => config.settings.has(key))) return [];
   const { readInitialUsers } = await import("./config/initial-users.ts");

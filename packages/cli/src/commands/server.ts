@@ -1,9 +1,8 @@
-import { setImmediate } from "node:timers/promises";
 import type { Command } from "commander";
 import { collected } from "../arguments.ts";
+import { becomeServer } from "../become-server.ts";
 import { describedCommand } from "../command.ts";
 import type { Context } from "../context.ts";
-import { Exit } from "../errors.ts";
 
 interface Options {
   readonly config: string;
@@ -26,17 +25,7 @@ export function server({ environment }: Context): Command {
       "Override a setting from the file or the environment; repeatable",
       collected((text) => text),
     )
-    .action(async ({ config, override = [] }: Options) => {
-      const { preloadBuiltins, restartWithServerFlags } = await import(
-        "@sordini/server/node-flags"
-      );
-      // Restarting the process would discard a pending stop signal, so let it arrive first.
-      const { listenForStop } = await import("@sordini/server/stop-signals");
-      const stop = listenForStop();
-      await setImmediate();
-      if (!stop.aborted) restartWithServerFlags();
-      preloadBuiltins();
-      const { runServer } = await import("@sordini/server");
-      throw new Exit(await runServer({ configFile: config, overrides: override, environment }));
-    });
+    .action(({ config, override = [] }: Options) =>
+      becomeServer({ configFile: config, overrides: override, environment }),
+    );
 }

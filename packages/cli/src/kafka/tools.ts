@@ -45,4 +45,14 @@ export const kafkaTools: readonly ToolEntry[] = [
     summary: "List, describe and delete consumer groups, and reset their offsets.",
     load: () => import("./consumer-groups/tool.ts"),
   },
+  {
+    name: "storage",
+    summary: "Format and inspect a node's log directory.",
+    load: () => import("./storage.ts"),
+  },
+  {
+    name: "server-start",
+    summary: "Run a server.",
+    load: () => import("./server-start.ts"),
+  },
 ];

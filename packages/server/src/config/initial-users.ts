@@ -39,9 +39,27 @@ export async function readInitialUsers(
     ...(config.settings.has(inlineKey) ? inlineEntries(config.text(inlineKey)) : []),
     ...(config.settings.has(fileKey) ? await fileEntries(config.text(fileKey)) : []),
   ];
+  return credentialsOf(entries, parseEntry);
+}
+
+/** Returns the credentials for the values of `kafka-storage --add-scram`. Throws ConfigError. */
+export async function credentialsOfAddScram(
+  values: readonly string[],
+): Promise<InitialCredential[]> {
+  const entries = values.map((text, index) => ({
+    text,
+    location: `Value ${index + 1} of --add-scram`,
+  }));
+  return credentialsOf(entries, (entry) => [parseAddScram(entry)]);
+}
+
+async function credentialsOf(
+  entries: readonly Entry[],
+  parse: (entry: Entry) => Definition[],
+): Promise<InitialCredential[]> {
   const credentials = new Map<string, InitialCredential>();
   for (const entry of entries) {
-    for (const definition of parseEntry(entry)) {
+    for (const definition of parse(entry)) {
       const credential = await credentialOf(definition);
       const problem = checkInitialCredential(credential);
       if (problem !== null) throw invalid(entry, problem.message);

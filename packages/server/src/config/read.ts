@@ -1,5 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync } from "node:fs";
+import { bootstrapProperties, noticesOfBootstrap, readBootstrap } from "./bootstrap-file.ts";
 import { containerDefaults, noticesOfVolumes, thisContainer } from "./container.ts";
 import { applyImageConventions } from "./images/apply.ts";
 import type { MountedFiles } from "./images/convention.ts";
@@ -36,9 +37,9 @@ export async function readConfigResolvingHosts(sources: ConfigSources): Promise<
 function readConfigOn(machine: Machine, sources: ConfigSources): LoadedConfig {
   const given = readProperties(sources);
   const container = thisContainer(sources.environment);
-  if (container === null) return loadConfig(given, machine);
+  if (container === null) return loadWithBootstrap(given, machine);
   const properties = [...given, ...containerDefaults(container, given)];
-  const { config, notices } = loadConfig(properties, machine);
+  const { config, notices } = loadWithBootstrap(properties, machine);
   return { config, notices: [...notices, ...noticesOfVolumes(container, config.logDirectory)] };
 }
 
@@ -46,6 +47,16 @@ const mountedFiles: MountedFiles = {
   exists: existsSync,
   read: (path) => readFileSync(path, "utf8"),
 };
+
+/** Loads the settings twice if the node was formatted, because they locate its bootstrap file. */
+function loadWithBootstrap(properties: readonly Property[], machine: Machine): LoadedConfig {
+  const loaded = loadConfig(properties, machine);
+  const bootstrap = readBootstrap(loaded.config);
+  if (bootstrap === null) return loaded;
+  const formatted = [...bootstrapProperties(bootstrap), ...properties];
+  const { config, notices } = loadConfig(formatted, machine);
+  return { config, notices: [...notices, ...noticesOfBootstrap(bootstrap, config)] };
+}
 
 function readProperties({ configFile, overrides, environment }: ConfigSources): Property[] {
   return applyImageConventions({
