@@ -4,7 +4,7 @@ x-node: &node
   healthcheck:
     test: [CMD, /opt/kafka/bin/kafka-topics.sh, --bootstrap-server, "localhost:19092", --list]
     interval: 10s
-    timeout: 30s
+    timeout: 2m
     retries: 30
 
 x-environment: &environment

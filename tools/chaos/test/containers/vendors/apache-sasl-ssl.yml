@@ -36,7 +36,7 @@ services:
         /opt/kafka/bin/kafka-broker-api-versions.sh --bootstrap-server broker:19094
         --command-config /etc/kafka/secrets/plain.properties
       interval: 5s
-      timeout: 30s
+      timeout: 2m
       retries: 30
 
   create-topic:

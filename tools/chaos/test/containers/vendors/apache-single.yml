@@ -25,7 +25,7 @@ services:
     healthcheck:
       test: /opt/kafka/bin/kafka-broker-api-versions.sh --bootstrap-server localhost:9092 > /dev/null 2>&1
       interval: 5s
-      timeout: 30s
+      timeout: 2m
       retries: 30
 
   create-topic:

@@ -4,7 +4,7 @@ x-node: &node
   healthcheck:
     test: kafka-broker-api-versions.sh --bootstrap-server localhost:9092
     interval: 10s
-    timeout: 30s
+    timeout: 2m
     retries: 30
 
 x-environment: &environment

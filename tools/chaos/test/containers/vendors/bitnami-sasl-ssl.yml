@@ -7,7 +7,7 @@ x-node: &node
       kafka-topics.sh --bootstrap-server localhost:9092
       --command-config /etc/kafka/secrets/scram.properties --list
     interval: 10s
-    timeout: 30s
+    timeout: 2m
     retries: 30
 
 x-environment: &environment

@@ -20,7 +20,7 @@ services:
     healthcheck:
       test: [CMD-SHELL, "kafka-topics.sh --bootstrap-server 127.0.0.1:9092 --list"]
       interval: 5s
-      timeout: 30s
+      timeout: 2m
       retries: 30
 
   create-topic:

@@ -4,7 +4,7 @@ x-node: &node
   healthcheck:
     test: kafka-topics --bootstrap-server $$(hostname):29092 --list
     interval: 10s
-    timeout: 30s
+    timeout: 2m
     retries: 30
 
 x-environment: &environment

@@ -42,7 +42,7 @@ services:
         kafka-topics --bootstrap-server broker:29092
         --command-config /etc/kafka/secrets/plain.properties --list
       interval: 5s
-      timeout: 30s
+      timeout: 2m
       retries: 30
 
   create-topic:

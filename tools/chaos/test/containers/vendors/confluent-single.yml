@@ -27,7 +27,7 @@ services:
     healthcheck:
       test: [CMD, kafka-broker-api-versions, --bootstrap-server, "broker:29092"]
       interval: 5s
-      timeout: 30s
+      timeout: 2m
       retries: 30
 
   create-topic:
