@@ -8,7 +8,12 @@ import { runIn } from "../support/console.ts";
 import { temporaryDirectory } from "../support/temporary.ts";
 
 test("a server uses the formatted id, voter and user, and is ready when it says so", async () => {
-  const [port, controllerPort, unusedPort] = await freePorts(3);
+  const [port, brokerPort, controllerPort, unusedPort] = await freePorts(4);
+  const listeners = [
+    `CLIENT://127.0.0.1:${port}`,
+    `BROKER://127.0.0.1:${brokerPort}`,
+    `CONTROLLER://127.0.0.1:${controllerPort}`,
+  ];
   const directory = temporaryDirectory();
   const file = join(directory, "server.properties");
   const settings = [
@@ -16,8 +21,9 @@ test("a server uses the formatted id, voter and user, and is ready when it says 
     "node.id=1",
     // Without --standalone, the node would wait for this controller forever.
     `controller.quorum.bootstrap.servers=127.0.0.1:${unusedPort}`,
-    `listeners=CLIENT://127.0.0.1:${port},CONTROLLER://127.0.0.1:${controllerPort}`,
-    "listener.security.protocol.map=CLIENT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT",
+    `listeners=${listeners.join(",")}`,
+    "listener.security.protocol.map=CLIENT:SASL_PLAINTEXT,BROKER:PLAINTEXT,CONTROLLER:PLAINTEXT",
+    "inter.broker.listener.name=BROKER",
     "sasl.enabled.mechanisms=SCRAM-SHA-256",
     `log.dirs=${join(directory, "data")}`,
   ];
@@ -28,7 +34,8 @@ test("a server uses the formatted id, voter and user, and is ready when it says 
 
   const start = ["kafka", "server-start", file, "--override", "num.partitions=2"];
   await using server = new Sordini(start);
-  await expect.poll(() => server.stdout, { timeout: 60_000 }).toContain("Kafka Server started");
+  const output = () => server.stdout + server.stderr;
+  await expect.poll(output, { timeout: 60_000 }).toContain("Kafka Server started");
   expect(server.stdout).toContain("Transitioning from RECOVERY to RUNNING");
   {
     const sasl = { mechanism: "scram-sha-256", username: "alice", password: "secret" } as const;
