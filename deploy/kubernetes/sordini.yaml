@@ -1,6 +1,6 @@
 # Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.
 # `npm run gen:kubernetes` renders this file from deploy/helm/sordini, so do not edit it.
-# Digest: c37f4a653c5decf4
+# Digest: 593353bdcc4fd937
 ---
 # Source: sordini/templates/pdb.yaml
 # One budget covers both StatefulSets, because a partition can have replicas in both.
@@ -271,6 +271,8 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+            # A node that hangs serves no client, so it does not wait until the cluster can spare it.
+            terminationGracePeriodSeconds: 30
           lifecycle:
             preStop:
               exec:

@@ -77,6 +77,8 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+            # A node that hangs serves no client, so it does not wait until the cluster can spare it.
+            terminationGracePeriodSeconds: 30
           lifecycle:
             preStop:
               exec:
