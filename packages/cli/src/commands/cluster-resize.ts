@@ -4,7 +4,9 @@ import type { Admin, BrokerDescription } from "@sordini/client";
 import { parseNodeId } from "../arguments.ts";
 import { adminCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
+import { UserError } from "../errors.ts";
 import { withProgress } from "../moves/command.ts";
+import { counted } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
 
 /** One run of the command. */
@@ -71,6 +73,7 @@ async function drainOthers(resize: Resize): Promise<number[]> {
     await report(resize, `broker ${nodeId} accepts replicas again`);
   }
   const others = brokers.filter(({ nodeId }) => !wanted.includes(nodeId));
+  if (others.length > 0) await checkReplicationFactors(admin, brokers.length - others.length);
   await startDrains(admin, others);
   const howToContinue = "The drains continue. Run the command again to follow them.";
   for (const { nodeId } of others) {
@@ -78,6 +81,21 @@ async function drainOthers(resize: Resize): Promise<number[]> {
     await report(resize, `broker ${nodeId} is drained`);
   }
   return others.map(({ nodeId }) => nodeId);
+}
+
+/** The controller would refuse only the last drain, when the others are already running. */
+async function checkReplicationFactors(admin: Admin, brokersLeft: number): Promise<void> {
+  const names = (await admin.listTopics()).map(({ name }) => name);
+  for (const { name, partitions } of await admin.describeTopics(names)) {
+    const factors = partitions.map(({ replicas, removing }) => replicas.length - removing.length);
+    const factor = factors.find((each) => each > brokersLeft);
+    if (factor === undefined) continue;
+    const left = counted(brokersLeft, "broker");
+    throw new UserError(
+      `topic ${name} has replication factor ${factor}, but only ${left} would remain. ` +
+        "Add a broker or lower the replication factor first.",
+    );
+  }
 }
 
 /**

@@ -23,6 +23,8 @@ async function resize(states: Broker[][], ...args: string[]) {
       const defaults = { fenced: false, mode: "active", partitions: 6 };
       return { brokers: brokers.map((broker) => ({ ...defaults, ...broker })) };
     },
+    listTopics: async () => [{ name: "orders" }],
+    describeTopics: async () => [{ name: "orders", partitions: [{ replicas: [1], removing: [] }] }],
     drainBroker: recorded("drain"),
     waitForDrain: recorded("await"),
     cancelDrain: recorded("cancel"),
@@ -43,6 +45,14 @@ test("changes nothing in a cluster that already matches", async () => {
 test("--prepare starts all drains before it waits for one, and unregisters nothing", async () => {
   const { changes } = await resize([[one, { nodeId: 4 }, { nodeId: 5 }]], "1,2", "--prepare");
   expect(changes).toEqual(["drain 4", "drain 5", "await 4", "await 5"]);
+});
+
+test("starts no drain if too few of the registered brokers would remain", async () => {
+  expect(await resize([[one, { nodeId: 2 }]], "4,5", "--prepare")).toMatchObject({
+    changes: [],
+    stderr: expect.stringContaining("orders has replication factor 1, but only 0 brokers"),
+    exitCode: 1,
+  });
 });
 
 test("a refused drain restores the modes of the other brokers", async () => {
