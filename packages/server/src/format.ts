@@ -18,6 +18,8 @@ import { storedCluster } from "./stored-cluster.ts";
 // This module implements Kafka's storage tool. Formatting writes only the bootstrap file, and the
 // first start creates everything else, as it does without formatting (docs/adr/0067).
 
+export { isOperatorError } from "./operator-error.ts";
+
 /** How a controller finds the first voters (KIP-853). */
 export type InitialQuorum =
   | { readonly kind: "configured" }

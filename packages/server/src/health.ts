@@ -3,9 +3,9 @@ import type { Listener } from "@sordini/configs";
 import { checkHealth, type NodeRole } from "@sordini/grpc-listener/health-check";
 import { FileError } from "@sordini/storage";
 import { ConfigError } from "./config/load.ts";
-import { PropertiesError } from "./config/properties.ts";
 import { type ConfigSources, readConfig } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
+import { isOperatorError } from "./operator-error.ts";
 import { localSecurityOf } from "./peers/local-security.ts";
 import { ServerError } from "./server-error.ts";
 import { findServerProcess } from "./server-process.ts";
@@ -34,8 +34,7 @@ export async function checkServerHealth(
     );
     return problems.find((problem) => problem !== null) ?? null;
   } catch (error) {
-    const isInvalidConfig = error instanceof ConfigError || error instanceof PropertiesError;
-    if (!isInvalidConfig && !(error instanceof ServerError)) throw error;
+    if (!isOperatorError(error)) throw error;
     return error.message;
   }
 }
@@ -50,7 +49,7 @@ export async function checkRunningServerHealth(timeoutMs: number): Promise<strin
     process.chdir(workingDirectory);
     return await checkServerHealth(sources, timeoutMs);
   } catch (error) {
-    if (!(error instanceof ServerError)) throw error;
+    if (!isOperatorError(error)) throw error;
     return error.message;
   }
 }

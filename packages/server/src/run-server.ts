@@ -3,14 +3,13 @@ import type { LogSink } from "@sordini/base";
 import { shutdownMsMax } from "@sordini/broker";
 import { cacheLoadedCode } from "./compile-cache.ts";
 import { isInContainer } from "./config/container.ts";
-import { ConfigError } from "./config/load.ts";
-import { PropertiesError } from "./config/properties.ts";
 import { type ConfigSources, readConfigResolvingHosts } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import { scheduleCompileCacheFlush } from "./flush-compile-cache.ts";
 import type { HttpListener } from "./http/http-listener.ts";
 import { collectWithinLimit } from "./memory-limit.ts";
 import { tuneProcess } from "./node-flags.ts";
+import { isOperatorError } from "./operator-error.ts";
 import { LineOutput } from "./ports/line-output.ts";
 import { createLog, type ServerLog } from "./ports/log.ts";
 import { type RunningServer, startServer } from "./server.ts";
@@ -53,7 +52,7 @@ export async function runServer(
     return 1;
   } catch (error) {
     if (!isOperatorError(error)) throw error;
-    stderr.write(`sordini: ${(error as Error).message}\n`);
+    stderr.write(`sordini: ${error.message}\n`);
     return 1;
   }
 }
@@ -177,10 +176,4 @@ async function shutDown(server: RunningServer, stderr: LineOutput): Promise<void
   }, shutdownMsMax);
   await server.stop();
   clearTimeout(timeout);
-}
-
-function isOperatorError(error: unknown): boolean {
-  return (
-    error instanceof ConfigError || error instanceof PropertiesError || error instanceof ServerError
-  );
 }

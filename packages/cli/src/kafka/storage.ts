@@ -3,9 +3,12 @@ import {
   describeStorage,
   formatStorage,
   type InitialQuorum,
+  isOperatorError,
   randomClusterId,
 } from "@sordini/server/format";
-import { Exit, exitCodes } from "../errors.ts";
+import type { Context } from "../context.ts";
+import { Exit, exitCodes, UserError } from "../errors.ts";
+import { errorMessage } from "./errors.ts";
 import {
   aliased,
   type CommandLine,
@@ -43,6 +46,7 @@ const formatFlags = {
 const format = defineTool({
   description: "Choose the cluster id, the first voters and the first users of a new node.",
   flags: formatFlags,
+  printError,
   async run(commandLine, { environment, stdout }) {
     const { options } = commandLine;
     const sources = { configFile: required(options, "config"), environment, overrides: [] };
@@ -56,12 +60,12 @@ const format = defineTool({
       return printLines(stdout, [`Formatting ${kind} directory ${directory}.`]);
     }
     if (found !== clusterId) {
-      throw new Error(
+      throw new UserError(
         `Invalid cluster.id in: ${directory}. Expected ${clusterId}, but read ${found}`,
       );
     }
     if (!options["ignore-formatted"]) {
-      throw new Error(
+      throw new UserError(
         `Log directory ${directory} is already formatted. ` +
           "Use --ignore-formatted to ignore this directory and format the others.",
       );
@@ -73,6 +77,7 @@ const format = defineTool({
 const info = defineTool({
   description: "Show the cluster and the node that the log directory belongs to.",
   flags: { config },
+  printError,
   async run({ options }, { environment, stdout }) {
     const sources = { configFile: required(options, "config"), environment, overrides: [] };
     const { directory, clusterId, directoryId, nodeId } = await describeStorage(sources);
@@ -105,6 +110,10 @@ export const tool = defineSubcommands("Format and inspect a node's log directory
   format,
   "random-uuid": randomUuid,
 });
+
+function printError(error: unknown, { stderr }: Context): Promise<void> {
+  return printLines(stderr, [isOperatorError(error) ? error.message : errorMessage(error)]);
+}
 
 function initialQuorumOf(commandLine: CommandLine<typeof formatFlags>): InitialQuorum {
   forbidTogether(commandLine, "standalone", ["no-initial-controllers", "initial-controllers"]);

@@ -69,7 +69,9 @@ describe("kafka-storage", () => {
     const { storage, bootstrap } = newNode();
     await storage("format -t one -s");
     const before = bootstrap();
-    expect((await storage("format -t one -N")).stderr).toContain("is already formatted");
+    expect((await storage("format -t one -N")).stderr).toMatch(
+      /^Log directory .* is already formatted/,
+    );
     expect((await storage("format -t two -N -g")).stderr).toContain("Expected two, but read one");
     expect(await storage("format -t one -N --ignore-formatted")).toMatchObject({
       exitCode: 0,
@@ -98,6 +100,7 @@ describe("kafka-storage", () => {
     const { storage, directory } = newNode(setting);
     const { exitCode, stderr } = await storage(`format ${flags}`);
     expect(stderr).toContain(message);
+    expect(stderr).not.toContain("this is a bug");
     expect([exitCode, existsSync(directory)]).toEqual([1, false]);
   });
 });
