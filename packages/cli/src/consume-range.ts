@@ -1,6 +1,7 @@
 import type { Admin, ListedOffset, Source, StartPosition, TopicPartition } from "@sordini/client";
 import { startPosition, suggesting, wholeNumber } from "./arguments.ts";
 import { UserError } from "./errors.ts";
+import { partitionName } from "./partition-name.ts";
 
 // Resolves the `--from` and `--until` options of `sordini consume` to offsets.
 
@@ -80,7 +81,6 @@ async function findLimits(
 }
 
 function byPartition(listed: readonly ListedOffset[], otherwise: number): Range["limitOf"] {
-  const keyOf = ({ topic, partition }: TopicPartition): string => `${topic}-${partition}`;
-  const offsets = new Map(listed.map((each) => [keyOf(each), each.offset]));
-  return (topicPartition) => offsets.get(keyOf(topicPartition)) ?? otherwise;
+  const offsets = new Map(listed.map((each) => [partitionName(each), each.offset]));
+  return (topicPartition) => offsets.get(partitionName(topicPartition)) ?? otherwise;
 }

@@ -7,8 +7,8 @@ import { inTime } from "./output/amounts.ts";
  */
 const graceMs = 500;
 
-/** Node runs a timer with a longer delay immediately. */
-const timerMsMax = 2 ** 31 - 1;
+/** The longest delay of a timer, almost 25 days. Node runs one with a longer delay at once. */
+export const timerMsMax = 2 ** 31 - 1;
 
 /** A command did not finish within `--timeout`. */
 export class DeadlineError extends UserError {

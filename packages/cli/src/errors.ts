@@ -48,21 +48,19 @@ export function explain(error: unknown, { debug }: { readonly debug: boolean }):
 
 /** Returns whether the same command may succeed later. */
 export function isRetriable(error: unknown): boolean {
-  return partsOf(error).every(
-    (part) => part instanceof Error && isSdkError(part) && part.retriable,
-  );
+  return partsOf(error).every((part) => isSdkError(part) && part.retriable);
 }
 
 /** Splits an error into those of its failed items, each of which is printed on its own line. */
 function partsOf(error: unknown): readonly unknown[] {
   if (error instanceof AggregateError) return error.errors;
-  const items = error instanceof Error && isSdkError(error) ? error.items : undefined;
+  const items = isSdkError(error) ? error.items : undefined;
   return items?.flatMap((item) => item.error ?? []) ?? [error];
 }
 
 /** Returns a `topic-partition: ` prefix if the message does not already name the partition. */
 function partitionPrefix(error: unknown): string {
-  if (!(error instanceof Error && isSdkError(error))) return "";
+  if (!isSdkError(error)) return "";
   const { topic, partition, message } = error;
   if (topic === undefined || partition === undefined) return "";
   const isNamed = message.includes(`"${topic}"`) || message.includes(`${topic}-${partition}`);
@@ -78,9 +76,9 @@ export function messageOf(error: unknown): string {
   return `unexpected: ${error.message} (this is a bug; --debug prints the stack trace)`;
 }
 
-/** Checks the shape instead of the class, to avoid loading the SDK. */
-function isSdkError(error: Error): error is SordiniError {
-  return "code" in error && "retriable" in error;
+/** Returns whether the SDK raised `error`. It checks the shape, to avoid loading the SDK. */
+export function isSdkError(error: unknown): error is SordiniError {
+  return error instanceof Error && "code" in error && "retriable" in error;
 }
 
 function isSystemError(error: Error): error is NodeJS.ErrnoException {

@@ -1,6 +1,12 @@
-import { type Admin, SordiniError, type TopicDescription } from "@sordini/client";
-import type { ListedOffset, TopicPartition } from "@sordini/client";
+import {
+  type Admin,
+  type ListedOffset,
+  SordiniError,
+  type TopicDescription,
+  type TopicPartition,
+} from "@sordini/client";
 import { DeadlineError, withDeadline } from "./deadline.ts";
+import { partitionName } from "./partition-name.ts";
 
 /** What a partition's leader stores. A value is null if the leader did not report it. */
 export interface PartitionUsage {
@@ -31,18 +37,19 @@ export async function readUsage(
 
   const readOffsets = async (partitions: readonly TopicPartition[]): Promise<void> => {
     const store = (offsets: Map<string, number | null>, listed: readonly ListedOffset[]): void => {
-      for (const each of listed) offsets.set(nameOf(each), each.offset);
+      for (const each of listed) offsets.set(partitionName(each), each.offset);
     };
     // The start is read first, so that it cannot be beyond the end.
     store(startOffsets, await admin.listOffsets(partitions, "earliest"));
     store(endOffsets, await admin.listOffsets(partitions, "latest"));
   };
   const readSizes = async (leader: number, partitions: readonly TopicPartition[]) => {
-    const ofLeader = new Set(partitions.map(nameOf));
+    const ofLeader = new Set(partitions.map(partitionName));
     for (const { logDirs, error } of await admin.describeLogDirs([leader])) {
       if (error !== null) throw error;
       for (const replica of logDirs.flatMap(({ replicas }) => replicas)) {
-        if (ofLeader.has(nameOf(replica))) sizes.set(nameOf(replica), replica.sizeBytes);
+        if (ofLeader.has(partitionName(replica)))
+          sizes.set(partitionName(replica), replica.sizeBytes);
       }
     }
   };
@@ -59,9 +66,9 @@ export async function readUsage(
   );
   return {
     usageOf: (partition) => ({
-      startOffset: startOffsets.get(nameOf(partition)) ?? null,
-      endOffset: endOffsets.get(nameOf(partition)) ?? null,
-      sizeBytes: sizes.get(nameOf(partition)) ?? null,
+      startOffset: startOffsets.get(partitionName(partition)) ?? null,
+      endOffset: endOffsets.get(partitionName(partition)) ?? null,
+      sizeBytes: sizes.get(partitionName(partition)) ?? null,
     }),
     warnings: [...warnings].sort(),
   };
@@ -91,8 +98,4 @@ function warningOf(
   if (!(error instanceof SordiniError)) throw error;
   if (error.code !== "CLUSTER_AUTHORIZATION_FAILED") return `${unknown}: ${error.message}`;
   return `The ${what} are hidden, because you lack the describe permission on the cluster`;
-}
-
-function nameOf({ topic, partition }: TopicPartition): string {
-  return `${topic}-${partition}`;
 }

@@ -6,6 +6,7 @@ import {
   bootstrapFileName,
   readBootstrap,
 } from "./config/bootstrap-file.ts";
+import { withoutDirectoryIds } from "./config/environment.ts";
 import { credentialsOfAddScram } from "./config/initial-users.ts";
 import { type ConfigSources, readConfig, readConfigResolvingHosts } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
@@ -132,5 +133,5 @@ function initialVoters(config: ServerConfig, quorum: InitialQuorum): string | nu
     );
   }
   if (quorum.kind === "standalone") return `${config.nodeId}@${formatEndpoint(ownController)}`;
-  return quorum.controllers.replace(/:[\w-]{22}(?=\s*(,|$))/g, "");
+  return withoutDirectoryIds(quorum.controllers);
 }

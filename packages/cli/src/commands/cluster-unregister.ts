@@ -6,6 +6,7 @@ import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
+import { partitionName } from "../partition-name.ts";
 
 /** A partition whose only in-sync replica is on the broker that is being unregistered. */
 interface AtRiskPartition extends TopicPartition {
@@ -87,11 +88,11 @@ function description(broker: number, atRisk: readonly AtRiskPartition[]): string
   const lines = atRisk.map((each) => {
     const { successors, fencedReplicas } = each;
     if (successors.length > 0) {
-      return `${nameOf(each)}: broker ${successors[0]} will lead, and may lack recent records`;
+      return `${partitionName(each)}: broker ${successors[0]} will lead, and may lack recent records`;
     }
     if (fencedReplicas.length > 0)
-      return `${nameOf(each)}: start broker ${fencedReplicas.join(" or ")} first`;
-    return `${nameOf(each)}: there is no other replica, so all records will be lost`;
+      return `${partitionName(each)}: start broker ${fencedReplicas.join(" or ")} first`;
+    return `${partitionName(each)}: there is no other replica, so all records will be lost`;
   });
   return [heading, ...lines.map((line) => `  ${line}`), ""].join("\n");
 }
@@ -103,7 +104,7 @@ async function electSuccessors(admin: Admin, atRisk: readonly AtRiskPartition[])
   );
   const blocked = waiting.filter(({ successors }) => successors.length === 0);
   if (blocked.length > 0) {
-    const names = blocked.map(nameOf).join(", ");
+    const names = blocked.map(partitionName).join(", ");
     throw new UserError(`no other replica of ${names} is online. Start their brokers first.`);
   }
   if (waiting.length === 0) return;
@@ -115,8 +116,4 @@ async function electSuccessors(admin: Admin, atRisk: readonly AtRiskPartition[])
 
 function alreadyHasLeader(code: string): boolean {
   return code === "ELECTION_NOT_NEEDED";
-}
-
-function nameOf({ topic, partition }: TopicPartition): string {
-  return `${topic}-${partition}`;
 }

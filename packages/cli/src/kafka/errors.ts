@@ -1,5 +1,5 @@
 import type { ErrorCode, SordiniError } from "@sordini/client";
-import { messageOf, oneLine } from "../errors.ts";
+import { isSdkError, messageOf, oneLine } from "../errors.ts";
 
 /** An error code in a response that a tool received without the SDK. */
 export class BrokerError extends Error {
@@ -24,11 +24,6 @@ const irregularExceptions: ReadonlyMap<string, string> = new Map([
   ["TLS_HANDSHAKE_FAILED", "SslAuthentication"],
 ]);
 
-/** Returns whether the SDK raised `error`. It checks the shape, to avoid loading the SDK. */
-export function isClientError(error: unknown): error is SordiniError {
-  return error instanceof Error && "code" in error && "retriable" in error;
-}
-
 /** Returns an error's message, without advice that names the flags of other commands. */
 export function errorMessage(error: unknown): string {
   return oneLine(hasErrorCode(error) ? error.message : messageOf(error));
@@ -45,7 +40,7 @@ export function exceptionText(error: unknown): string {
 }
 
 function hasErrorCode(error: unknown): error is SordiniError | BrokerError {
-  return isClientError(error) || error instanceof BrokerError;
+  return isSdkError(error) || error instanceof BrokerError;
 }
 
 /** Converts TOPIC_AUTHORIZATION_FAILED to TopicAuthorization. */

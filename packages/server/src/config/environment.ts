@@ -5,7 +5,7 @@ import type { Property } from "./properties.ts";
 const notSettings =
   /^KAFKA_((\w+_)?OPTS|(JMX|LOG4J|TOOLS_LOG4J)_\w+|HOME|VERSION|ENABLE_KRAFT|VOLUME_DIR)$/;
 
-/** These variables steer the start script of Bitnami's image, or configure its client tools. */
+/** These variables control the start script of Bitnami's image, or configure its client tools. */
 const bitnamiScriptVariables = new Set([
   "KAFKA_CLIENT_LISTENER",
   "KAFKA_CLIENT_LISTENER_NAME",
@@ -76,9 +76,14 @@ function jaasFileProperties(javaOptions: string): Property[] {
 
 function valueOf(variable: string, text: string): string {
   if (variable === log4jLevel) return logLevels[text.toUpperCase()] ?? text;
-  if (variable === initialControllers) return text.replace(/:[\w-]{22}(?=\s*(,|$))/g, "");
+  if (variable === initialControllers) return withoutDirectoryIds(text);
   // The Kafka images copy a value into a properties file, where a backslash continues a line.
   return text.replace(/\\\r?\n[ \t]*/g, "");
+}
+
+/** Converts Kafka's `id@host:port:directoryId,...` to the format of `controller.quorum.voters`. */
+export function withoutDirectoryIds(controllers: string): string {
+  return controllers.replace(/:[\w-]{22}(?=\s*(,|$))/g, "");
 }
 
 function settingOf(variable: string): string | null {

@@ -1,6 +1,5 @@
-import { readFileSync } from "node:fs";
-import { parseProperties, PropertiesError } from "@sordini/server/properties";
 import { UsageError } from "../flags.ts";
+import { readPropertiesFile } from "../properties.ts";
 import type { ConfigsOptions } from "./flags.ts";
 
 /** The new value of each key. Null removes the key. */
@@ -12,7 +11,7 @@ export function changesOf(options: ConfigsOptions): Changes {
   if (list !== undefined && file !== undefined) {
     throw new UsageError("Only one of --add-config or --add-config-file must be specified");
   }
-  const added = new Map([...parseSettings(list), ...readSettings(file)]);
+  const added = new Map([...parseSettings(list), ...readPropertiesFile(file)]);
   const deleted = deletions.flatMap((keys) => keys.split(",")).map((key) => key.trim());
   if (added.size + deleted.length === 0) {
     throw new UsageError(
@@ -39,13 +38,4 @@ function parseSettings(list: string | undefined): [key: string, value: string][]
     }
     return [key.trim(), value.replaceAll(/[[\]]/g, "").trim()];
   });
-}
-
-function readSettings(file: string | undefined): [key: string, value: string][] {
-  if (file === undefined) return [];
-  try {
-    return parseProperties(readFileSync(file, "utf8"), file).map(({ key, value }) => [key, value]);
-  } catch (error) {
-    throw error instanceof PropertiesError ? new UsageError(error.message) : error;
-  }
 }

@@ -9,7 +9,7 @@ import {
 import type { Admin } from "@sordini/client";
 import { randomSalt, saltPassword } from "@sordini/security/sasl-client";
 import { apis } from "@sordini/wire";
-import { isClientError } from "../errors.ts";
+import { isSdkError } from "../../errors.ts";
 import { UsageError } from "../flags.ts";
 import { requestAnyBroker, throwIfFailed } from "../protocol/broker-connection.ts";
 import type { Changes } from "./changes.ts";
@@ -54,7 +54,7 @@ export async function describeCredentials(admin: Admin, user: string | undefined
   const users = await admin
     .describeUsers(user === undefined ? undefined : [user])
     .catch((error: unknown) => {
-      if (isClientError(error) && error.code === "RESOURCE_NOT_FOUND") return [];
+      if (isSdkError(error) && error.code === "RESOURCE_NOT_FOUND") return [];
       throw error;
     });
   return users.map(({ name, credentials }) => {

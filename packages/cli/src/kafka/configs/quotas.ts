@@ -3,6 +3,7 @@
 import type { Admin, QuotaDescription, QuotaEntity } from "@sordini/client";
 import { keyOfQuota, type QuotaName, quotaNames } from "../../quotas.ts";
 import { UsageError } from "../flags.ts";
+import { formatDouble } from "../java-numbers.ts";
 import { inHashMapOrder, stringHash } from "../java-order.ts";
 import type { Changes } from "./changes.ts";
 import type { Entities } from "./entities.ts";
@@ -75,7 +76,7 @@ function quotaLine({ entity, limits }: QuotaDescription): string {
     return limit === undefined ? [] : [{ key, limit }];
   });
   const values = inHashMapOrder(given, ({ key }) => stringHash(key), 0).map(
-    ({ key, limit }) => `${key}=${javaDouble(limit)}`,
+    ({ key, limit }) => `${key}=${formatDouble(limit)}`,
   );
   return `Quota configs for ${subject.join(", ")} are ${values.join(", ")}`;
 }
@@ -86,11 +87,4 @@ function entityHash({ entity }: QuotaDescription): number {
     const name = entity[field];
     return name === undefined ? hash : (hash + (stringHash(javaKey) ^ stringHash(name ?? ""))) | 0;
   }, 31);
-}
-
-/** Formats a positive number as Java does: 1024.0, 12.5 or 2.0E7. */
-function javaDouble(value: number): string {
-  const isPlain = value >= 1e-3 && value < 1e7;
-  const text = isPlain ? String(value) : value.toExponential().replace(/e\+?/, "E");
-  return text.replace(/^\d+(?=E|$)/, "$&.0");
 }

@@ -1,5 +1,6 @@
 import { UserError } from "../../errors.ts";
 import { UsageError } from "../flags.ts";
+import { formatDouble, formatFloat } from "../java-numbers.ts";
 
 /** Returns what Java prints for the value. Throws UserError if the bytes are not such a value. */
 export type Deserializer = (bytes: Buffer) => string | Uint8Array;
@@ -14,8 +15,8 @@ const deserializers: ReadonlyMap<string, Deserializer> = new Map([
   fixedSize("Short", 2, (bytes) => bytes.readInt16BE()),
   fixedSize("Integer", 4, (bytes) => bytes.readInt32BE()),
   fixedSize("Long", 8, (bytes) => bytes.readBigInt64BE()),
-  fixedSize("Float", 4, (bytes) => javaDecimal(shortestFloat(bytes.readFloatBE()))),
-  fixedSize("Double", 8, (bytes) => javaDecimal(bytes.readDoubleBE())),
+  fixedSize("Float", 4, (bytes) => formatFloat(bytes.readFloatBE())),
+  fixedSize("Double", 8, (bytes) => formatDouble(bytes.readDoubleBE())),
 ]);
 
 /** Returns the deserializer with this Java class name. Throws UsageError if there is none. */
@@ -47,23 +48,4 @@ function fixedSize(
 function escapeBytes(bytes: Buffer): string {
   const hex = (character: string) => character.charCodeAt(0).toString(16).toUpperCase();
   return bytes.toString("latin1").replaceAll(/[^ -~]|\\/g, (c) => `\\x${hex(c).padStart(2, "0")}`);
-}
-
-/** Returns the number with the fewest digits that rounds to the same 32-bit float. */
-function shortestFloat(value: number): number {
-  if (value === 0 || !Number.isFinite(value)) return value;
-  for (let digits = 1; ; digits++) {
-    const rounded = Number(value.toPrecision(digits));
-    if (Math.fround(rounded) === value) return rounded;
-  }
-}
-
-/** Formats a number as Java's Double.toString does: `12.0`, `0.001`, `1.0E7` or `1.5E-4`. */
-function javaDecimal(value: number): string {
-  if (!Number.isFinite(value)) return String(value);
-  if (value === 0) return Object.is(value, -0) ? "-0.0" : "0.0";
-  const withPoint = (digits: string) => (digits.includes(".") ? digits : `${digits}.0`);
-  if (Math.abs(value) >= 1e-3 && Math.abs(value) < 1e7) return withPoint(String(value));
-  const [digits = "", exponent] = value.toExponential().split("e");
-  return `${withPoint(digits)}E${Number(exponent)}`;
 }

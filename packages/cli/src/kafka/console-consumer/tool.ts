@@ -1,4 +1,5 @@
 import type { Context } from "../../context.ts";
+import { timerMsMax } from "../../deadline.ts";
 import { interruptible } from "../../signals.ts";
 import { connect, readConnection } from "../connection.ts";
 import { deprecationNotices } from "../deprecated-flags.ts";
@@ -23,9 +24,6 @@ export const tool = defineTool({
   run,
 });
 
-/** The longest delay that a timer supports, which is almost 25 days. */
-const foreverMs = 2 ** 31 - 1;
-
 async function run({ options, occurrences }: CommandLine<typeof flags>, context: Context) {
   const source = sourceOf(options);
   const notices = deprecationNotices(occurrences, renamings).map((each) => `Option ${each}`);
@@ -42,15 +40,15 @@ async function run({ options, occurrences }: CommandLine<typeof flags>, context:
   ]);
 
   // Like Kafka's consumer, this one waits for the brokers and the topic for as long as it takes.
-  const patient = { ...connection, timeoutMs: foreverMs };
-  await using client = await connect(context, patient, "console-consumer");
+  const withoutTimeout = { ...connection, timeoutMs: timerMsMax };
+  await using client = await connect(context, withoutTimeout, "console-consumer");
   const { "max-messages": countMax = -1, "timeout-ms": timeoutMs = -1 } = options;
   const printer = new Printer(context, {
-    consumer: client.consumer({ ...consumerOptions, topicTimeoutMs: foreverMs }),
+    consumer: client.consumer({ ...consumerOptions, topicTimeoutMs: timerMsMax }),
     commits: consumerOptions.group !== undefined && consumerOptions.autoCommitMs !== false,
     format,
     countMax: countMax === -1 ? Number.POSITIVE_INFINITY : countMax,
-    idleTimeoutMs: timeoutMs < 0 ? null : Math.min(timeoutMs, foreverMs),
+    idleTimeoutMs: timeoutMs < 0 ? null : Math.min(timeoutMs, timerMsMax),
     skipsErrors: options["skip-message-on-error"],
   });
   await interruptible(context, (stop) => printer.run(source, stop));

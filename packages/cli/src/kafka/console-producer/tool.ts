@@ -1,5 +1,6 @@
 import type { ProducerOptions } from "@sordini/client";
 import type { Context } from "../../context.ts";
+import { timerMsMax } from "../../deadline.ts";
 import { interruptible } from "../../signals.ts";
 import { connect, readConnection } from "../connection.ts";
 import { deprecationNotices } from "../deprecated-flags.ts";
@@ -26,9 +27,8 @@ export const tool = defineTool({
   printError: (error, { stderr }) => printLines(stderr, [`ERROR ${exceptionText(error)}`]),
 });
 
-/** The default of `max.block.ms`, and the longest delay that a timer supports. */
+/** The default of `max.block.ms`. */
 const maxBlockMsDefault = 60_000;
-const maxBlockMsMax = 2 ** 31 - 1;
 
 async function run({ options, occurrences }: CommandLine<typeof flags>, context: Context) {
   const topic = required(options, "topic");
@@ -39,10 +39,7 @@ async function run({ options, occurrences }: CommandLine<typeof flags>, context:
   const reader = new LineReader(readerProperties);
   const connection = await readProducerConnection(context, options);
   const properties = new Properties([...connection.properties, ...propertiesOfFlags(options)]);
-  const maxBlockMs = Math.min(
-    properties.number("max.block.ms") ?? maxBlockMsDefault,
-    maxBlockMsMax,
-  );
+  const maxBlockMs = Math.min(properties.number("max.block.ms") ?? maxBlockMsDefault, timerMsMax);
   const producerOptions = producerOptionsOf(properties);
   await warnOfIgnored(context, [
     ...ignoredFlags(options),

@@ -1,5 +1,6 @@
 import type { SordiniError } from "@sordini/client";
-import { exceptionText, isClientError } from "../errors.ts";
+import { isSdkError } from "../../errors.ts";
+import { exceptionText } from "../errors.ts";
 
 /** A column of one of the tool's tables. */
 export interface Column<Row> {
@@ -51,7 +52,7 @@ const refusals: ReadonlyMap<string, string> = new Map([
 
 /** Returns whether the cluster refused a request. Kafka's tool then still exits with code 0. */
 export function isRefusal(error: unknown): error is SordiniError {
-  return isClientError(error) && refusals.has(error.code);
+  return isSdkError(error) && refusals.has(error.code);
 }
 
 /** Resolves to the refusal with which `request` rejects, or to null if it succeeds. */

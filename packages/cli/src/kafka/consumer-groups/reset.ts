@@ -1,5 +1,6 @@
 import type { Admin, GroupState, StartPosition, TopicPartition } from "@sordini/client";
 import type { Context } from "../../context.ts";
+import { partitionName } from "../../partition-name.ts";
 import { UsageError } from "../flags.ts";
 import { inHashMapOrder, stringHash } from "../java-order.ts";
 import { printLines } from "../tool.ts";
@@ -88,7 +89,7 @@ async function plan(group: string, { admin, options, scenario, context }: Reset)
 
   const planned: GroupOffset[] = [];
   for (const { topic, partition, offset: end } of inHashMapOrder(partitions, partitionHash)) {
-    const name = nameOf({ topic, partition });
+    const name = partitionName({ topic, partition });
     const log = { name, start: starts.get(name) ?? 0, end: end ?? 0 };
     const base = found.get(name) ?? null;
     if (scenario.kind === "time" && base === null) {
@@ -159,12 +160,8 @@ function partitionOf({ topic, partition }: TopicPartition): TopicPartition {
   return { topic, partition };
 }
 
-function nameOf({ topic, partition }: TopicPartition): string {
-  return `${topic}-${partition}`;
-}
-
 function byPartition(offsets: readonly (TopicPartition & { readonly offset: number | null })[]) {
-  return new Map(offsets.map((each) => [nameOf(each), each.offset]));
+  return new Map(offsets.map((each) => [partitionName(each), each.offset]));
 }
 
 /** Returns the `hashCode()` of Java's TopicPartition. */

@@ -1,5 +1,5 @@
 import { connect, isIP, type Socket } from "node:net";
-import { type Endpoint, errorName } from "@sordini/base";
+import { type Endpoint, errorName, parseEndpoint } from "@sordini/base";
 import type { SaslOptions, TlsOptions } from "@sordini/security";
 import { type Api, apis, decodeResponse, type Draft, encodeRequest } from "@sordini/wire";
 import { UserError } from "../../errors.ts";
@@ -126,8 +126,10 @@ export async function requestAnyBroker<A extends Api>(
 ) {
   const failures: string[] = [];
   for (const address of options.bootstrap.match(/[^\s,]+/g) ?? []) {
+    const endpoint = parseEndpoint(address);
+    if (endpoint === null) throw new UserError(`${address} is not a valid HOST:PORT`);
     try {
-      using connection = await BrokerConnection.open(endpointOf(address), options);
+      using connection = await BrokerConnection.open(endpoint, options);
       return await connection.request(api, version, request);
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
@@ -136,12 +138,6 @@ export async function requestAnyBroker<A extends Api>(
   }
   const name = api.name.replaceAll(/\B(?=[A-Z])/g, "_").toUpperCase();
   throw new UserError(`Request ${name} failed on brokers [${failures.join(", ")}]`);
-}
-
-function endpointOf(address: string): Endpoint {
-  const colon = address.lastIndexOf(":");
-  const host = address.slice(0, colon).replace(/^\[(.*)\]$/, "$1");
-  return { host, port: Number(address.slice(colon + 1)) };
 }
 
 async function connectTls({ host, port }: Endpoint, options: TlsOptions): Promise<Socket> {

@@ -1,6 +1,5 @@
 import type { Admin, NewTopic, ReplicaAssignment } from "@sordini/client";
-import { UserError } from "../../errors.ts";
-import { isClientError } from "../errors.ts";
+import { isSdkError, UserError } from "../../errors.ts";
 import { required } from "../flags.ts";
 import type { TopicsOptions } from "./flags.ts";
 import { existingTopics } from "./select.ts";
@@ -14,7 +13,7 @@ export async function createTopic(admin: Admin, options: TopicsOptions): Promise
     await admin.createTopics([topic]);
     return [`Created topic ${topic.name}.`];
   } catch (error) {
-    const exists = isClientError(error) && error.code === "TOPIC_ALREADY_EXISTS";
+    const exists = isSdkError(error) && error.code === "TOPIC_ALREADY_EXISTS";
     if (exists && options["if-not-exists"]) return [];
     throw error;
   }
@@ -41,6 +40,7 @@ export async function deleteTopics(admin: Admin, options: TopicsOptions): Promis
   return [];
 }
 
+/** Throws UserError and not UsageError, because Kafka's tool reports these mistakes on stdout. */
 function newTopicOf(options: TopicsOptions): NewTopic {
   const { partitions, "replication-factor": replicationFactor } = options;
   const assignments = parseAssignments(options["replica-assignment"]);
