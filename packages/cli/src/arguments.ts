@@ -67,7 +67,7 @@ export function bootstrapAddresses(text: string): string {
   throw new InvalidArgumentError("Expected HOST:PORT or HOST, or several separated by commas.");
 }
 
-/** A number is a port or a count of brokers, and a leading dash means that the value is missing. */
+/** A number is not a host but a port, and a word with a leading dash is the next flag. */
 function isBareHost(text: string): boolean {
   return /^(?!\d+$)(\w[\w.-]*|\[.*\])$/.test(text.trim());
 }

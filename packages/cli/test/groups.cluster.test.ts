@@ -128,7 +128,7 @@ test("offsets of an active group cannot be reset or deleted", async () => {
     expect(await run("group reset busy --to latest --dry-run")).toMatchObject({
       exitCode: 0,
       stdout: expect.stringMatching(/^would reset group busy\n.*\norders +0 +2 +10 /s),
-      stderr: "sordini: group busy has 1 active member; stop the group before the reset\n",
+      stderr: "sordini: group busy has 1 active member; stop its consumers before you reset it\n",
     });
     await refused("group delete busy", "has active members");
     const both = "group delete-offsets busy --topic orders --topic refunds";

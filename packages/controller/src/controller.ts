@@ -175,7 +175,7 @@ export class Controller {
   }
 
   /** True if this node is expected to become a voter automatically, and is not one yet. */
-  get isAwaitingVote(): boolean {
+  get isJoiningQuorum(): boolean {
     if (!this.#options.config.autoJoin) return false;
     const { log, commit } = this.#node.core;
     return !this.isCaughtUp || !isMember(log.voters.at(commit), this.self);

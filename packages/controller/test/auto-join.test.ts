@@ -21,7 +21,7 @@ function voterIds({ controller }: Node): number[] {
 }
 
 function untilVoting(world: World, node: Node): Promise<void> {
-  return world.time.runUntil(() => !node.controller.isAwaitingVote);
+  return world.time.runUntil(() => !node.controller.isJoiningQuorum);
 }
 
 describe("controller.quorum.auto.join.enable", () => {
@@ -29,7 +29,7 @@ describe("controller.quorum.auto.join.enable", () => {
     const world = await World.started(options);
     const [lost] = (await followers(world)) as [Node];
     await loseDisk(lost);
-    expect(lost.controller.isAwaitingVote).toBe(true);
+    expect(lost.controller.isJoiningQuorum).toBe(true);
     await untilVoting(world, lost);
     expect(voterIds(lost)).toEqual([1, 2, 3]);
 
@@ -58,7 +58,7 @@ describe("controller.quorum.auto.join.enable", () => {
     await world.time.runFor(10 * voterSilentMs);
     expect(currentVoters(leader.controller.raft.core)).toMatchObject(voters);
     expect(world.nodes.filter(({ controller }) => controller.isActive)).toEqual([]);
-    expect(lost.map(({ controller }) => controller.isAwaitingVote)).toEqual([true, true]);
+    expect(lost.map(({ controller }) => controller.isJoiningQuorum)).toEqual([true, true]);
   });
 
   test("a new controller joins, and can be removed only after it has stopped", async () => {
@@ -82,6 +82,6 @@ describe("controller.quorum.auto.join.enable", () => {
     const world = await World.started({ supportedLevel: 2, spares: 1 });
     await world.time.runFor(10 * voterSilentMs);
     expect(voterIds(await world.active())).toEqual([1, 2, 3]);
-    expect(world.node(4).controller.isAwaitingVote).toBe(false);
+    expect(world.node(4).controller.isJoiningQuorum).toBe(false);
   });
 });

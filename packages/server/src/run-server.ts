@@ -20,7 +20,7 @@ import { listenForStop, whenStopped } from "./stop-signals.ts";
 const restartRetryMs = 5_000;
 
 export interface RunOptions {
-  /** Whether Kafka's startup lines follow the line on stdout. They do by default in the image. */
+  /** Whether to print Kafka's startup lines too. The default is true only in the image. */
   readonly printsKafkaLines?: boolean;
 }
 

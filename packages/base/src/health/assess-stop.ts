@@ -46,7 +46,10 @@ function checkQuorum({ brokers }: ClusterFacts, quorum: QuorumFacts, stopped: No
   return [{ code: "quorum", unavoidable, message, ...sampleOf(missing) } as const];
 }
 
-/** A drained broker that has stopped may have restarted as a node that is only a controller. */
+/**
+ * A broker that does not respond suggests that the controller in the same process is down too. A
+ * drained and fenced broker does not, because its node may now run only the controller role.
+ */
 function suggestsDeadNode({ probe, isFenced, mode }: BrokerFacts): boolean {
   return probe.kind === "silent" && !(isFenced && mode === "draining");
 }

@@ -25,13 +25,13 @@ const pauseMsMax = 1_000;
 export function clusterResize(context: Context): Command {
   return adminCommand("resize", {
     summary:
-      "Make the given brokers the only ones, for tools that start and stop the processes.\n" +
-      "Waits until these brokers are up, drains all others, unregisters those once they have " +
-      "stopped, and starts balancing if a broker is nearly empty. The quorum's voters do not " +
-      "change. The command can be repeated, and does nothing if the cluster already matches.",
+      "Grow or shrink the cluster to the given brokers, while you start and stop the processes.\n" +
+      "Waits until these brokers are up, drains all others, unregisters them once they have " +
+      "stopped, and starts balancing if a broker has less than half of its share of replicas. " +
+      "The quorum's voters do not change. The command is safe to repeat.",
     examples: ["sordini cluster resize 1,2,3 --prepare", "sordini cluster resize 1,2,3"],
   })
-    .argument("<brokers>", "The ids of all brokers, separated by commas", (text) =>
+    .argument("<brokers>", "The ids of the brokers to keep or add, separated by commas", (text) =>
       text.split(",").map((id) => parseNodeId(id)),
     )
     .option("--prepare", "Only drain the other brokers, so that they can be stopped")

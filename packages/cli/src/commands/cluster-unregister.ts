@@ -88,7 +88,8 @@ function description(broker: number, atRisk: readonly AtRiskPartition[]): string
   const lines = atRisk.map((each) => {
     const { successors, fencedReplicas } = each;
     if (successors.length > 0) {
-      return `${partitionName(each)}: broker ${successors[0]} will lead, and may lack recent records`;
+      const name = partitionName(each);
+      return `${name}: broker ${successors[0]} will lead, and may lack recent records`;
     }
     if (fencedReplicas.length > 0)
       return `${partitionName(each)}: start broker ${fencedReplicas.join(" or ")} first`;

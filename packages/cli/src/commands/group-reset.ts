@@ -87,7 +87,7 @@ export function groupReset(context: Context): Command {
         if (dryRun && memberCount > 0) {
           const members = counted(memberCount, "active member");
           printWarnings(context, [
-            `group ${group} has ${members}; stop the group before the reset`,
+            `group ${group} has ${members}; stop its consumers before you reset it`,
           ]);
         }
       });

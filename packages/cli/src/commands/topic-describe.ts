@@ -75,6 +75,7 @@ export function topicDescribe(context: Context): Command {
     )
     .addOption(outputOption())
     .action(async (named: readonly string[], { output, timeout }: Options, command: Command) => {
+      // A broker that is down must not use up `--timeout`, or nothing would be shown.
       const timeoutMs = Math.min(usageMsMax, (timeout ?? Infinity) / 3);
       await withAdmin(context, command, async (admin) => {
         const names = named.length > 0 ? [...new Set(named)] : await allTopicNames(admin);

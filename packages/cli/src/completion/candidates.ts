@@ -16,7 +16,7 @@ export interface Candidate {
 /** The words that fit at the cursor, or "files" if the shell should complete a path. */
 export type Completion = readonly Candidate[] | "files";
 
-/** How long a user waits for the names of topics and groups, at most. */
+/** The timeout for listing topics or groups, during which the user's shell is blocked. */
 const lookupMs = 2_000;
 
 /**

@@ -92,7 +92,7 @@ async function reportOf(broker: Broker, connection: ToolConnection): Promise<str
   }
 }
 
-/** No supported broker is newer than Kafka 4.3's client, which can use its latest version. */
+/** `usable` is always the broker's highest version, because Kafka 4.3's client supports it too. */
 function apiLine(key: number, range: VersionRange | undefined): string {
   const name = `${apiByKey.get(key)?.name ?? otherApis.get(key) ?? "UNKNOWN"}(${key})`;
   if (range === undefined) return `${name}: UNSUPPORTED`;

@@ -3,7 +3,8 @@
  * tools print several lists in that order, and scripts that compare whole lines depend on it.
  *
  * @param hashOf Returns the `hashCode()` of an item's key.
- * @param initialCapacity The argument of the map's constructor.
+ * @param initialCapacity The argument of the map's constructor. Pass 0 for a map that Java sizes to
+ *   fit its items.
  */
 export function inHashMapOrder<T>(
   items: readonly T[],

@@ -94,7 +94,7 @@ const unsupportedKeys: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * Returns the unread client properties, which only tune the Java client or are unknown to it too.
+ * Returns the unread client properties. They only tune the Java client, or are unknown even to it.
  * Throws UsageError for one that cannot be ignored safely.
  */
 export function ignoredClientProperties(properties: Properties): string[] {

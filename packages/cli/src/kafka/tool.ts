@@ -26,7 +26,7 @@ export interface ToolDefinition<F extends Flags> {
   readonly description: string;
   /** `--help` and `--version` are added to these. */
   readonly flags: F;
-  /** Whether the tool reads `operands`. Otherwise they get a warning, where Kafka is silent. */
+  /** Whether the tool reads `operands`. If not, each one causes a warning. */
   readonly takesOperands?: boolean;
   readonly run: (commandLine: CommandLine<F>, context: Context) => Promise<void>;
   /** Prints an error other than a UsageError. By default, `exceptionText` goes to stderr. */

@@ -84,8 +84,8 @@ export class Brokers {
   /**
    * Tries brokers in rotation until one responds. A non-retriable error is thrown immediately.
    * After `timeoutMs`, rejects with ConnectionError if no address was reachable and otherwise with
-   * TimeoutError. A read-only call tries every address at least once, even after the deadline,
-   * when an attempt gets at most a second.
+   * TimeoutError. A read-only call tries every address at least once, even after the deadline.
+   * Such a late attempt may take at most a second.
    * An AuthenticationError concerns one broker, so it is thrown only after all have been tried.
    */
   async call<M extends Method>(
@@ -96,7 +96,8 @@ export class Brokers {
     const { requestTimeoutMs, runtime } = this.#options;
     const { clock, rng } = runtime;
     const { timeoutMs = requestTimeoutMs, onFailed } = options;
-    const attemptMs = options.attemptMs === undefined ? timeoutMs : this.#limit(options.attemptMs);
+    const attemptMs =
+      options.attemptMs === undefined ? timeoutMs : this.#capAttemptMs(options.attemptMs);
     const startMs = clock.monotonicMs();
     const isReadOnly = options.attemptMs !== undefined;
     // A write spends its whole timeout on one broker, so find a reachable broker first.
@@ -197,7 +198,7 @@ export class Brokers {
   }
 
   /** With a short request timeout, a broker that hangs must still leave time to try another. */
-  #limit(attemptMs: number): number {
+  #capAttemptMs(attemptMs: number): number {
     if (this.#addresses.length === 1) return attemptMs;
     return Math.min(attemptMs, Math.max(this.requestTimeoutMs / 2, attemptTimeoutMsMax));
   }

@@ -75,9 +75,9 @@ export class AutoJoin {
 }
 
 /**
- * Returns the next change that an active observer needs in order to vote, or null. If its node id
- * votes with another directory, that voter is removed first, but only if it is silent: two running
- * processes with one id would otherwise keep replacing each other.
+ * Returns the next change that an active observer needs to become a voter, or null. If a voter has
+ * the same node id and another directory id, it is removed first, but only if it is not active. Two
+ * running processes with one node id would otherwise keep replacing each other.
  */
 function nextVoterChange(node: QuorumView): QuorumChange | null {
   const voters = currentVoters(node.core);

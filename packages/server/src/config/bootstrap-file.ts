@@ -47,7 +47,7 @@ export function bootstrapProperties({ clusterId, voters }: Bootstrap): Property[
   ];
 }
 
-/** Warns if a setting overrides the formatted cluster id, as Testcontainers for Go makes it do. */
+/** Warns if a setting overrides the formatted cluster id, as happens with Testcontainers for Go. */
 export function noticesOfBootstrap(bootstrap: Bootstrap, { clusterId }: ServerConfig): Notice[] {
   if (clusterId === bootstrap.clusterId) return [];
   const reason = `because ${clusterId} is configured`;

@@ -96,7 +96,7 @@ export function noticesOfVolumes(container: Container, logDirectory: string): No
   return [{ level: "warn", message }];
 }
 
-/** A node never abandons its data because a volume was added later. */
+/** A node that already has data keeps using it, even if a volume is mounted later. */
 function defaultLogDirectory(container: Container): string {
   if (container.hasDataInImageVolume) return imageVolume;
   return mountedLogDirectory(container) ?? imageVolume;

@@ -104,7 +104,7 @@ function checkZooKeeper(
   if (key !== "zookeeper.connect" || value.trim() === "") return null;
   const roles = latest.get("process.roles");
   if (roles !== undefined && (roles.origin !== "file" || origin === "file")) return null;
-  return "ZooKeeper is not supported. Follow docs/migrate/zookeeper-tutorials.md.";
+  return "ZooKeeper is not supported. Remove the key, and see docs/migrate/zookeeper-tutorials.md.";
 }
 
 function checkConfigProvider(

@@ -66,7 +66,7 @@ export class Readiness {
   #checkCaughtUp({ nodeId, metadata, controller }: ServedNode): string | null {
     const { image, isCaughtUp } = metadata;
     if (!isCaughtUp) return "The node has not caught up with the controller quorum";
-    if (controller?.isAwaitingVote === true) return "The controller is not a voter yet";
+    if (controller?.isJoiningQuorum === true) return "The controller is not a voter yet";
     const count = this.#laggingCounts.get(image) ?? countLaggingReplicas(image, nodeId);
     this.#laggingCounts.set(image, count);
     if (count === 0) return null;

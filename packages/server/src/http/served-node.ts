@@ -24,7 +24,7 @@ export interface ServedNode {
   /** The broker's copy, or the controller's on a node without a broker. */
   readonly metadata: NodeMetadata;
   /** Null on a broker-only node. */
-  readonly controller: { readonly isAwaitingVote: boolean } | null;
+  readonly controller: { readonly isJoiningQuorum: boolean } | null;
   /** Null on a controller-only node. */
   readonly broker: {
     readonly isFenced: boolean;

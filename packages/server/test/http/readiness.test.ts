@@ -16,7 +16,7 @@ function imageWith(...states: Partial<PartitionState>[]): Image {
 function startNode(image: Image) {
   const broker = { isFenced: false, offlineDirectories: [] as string[] };
   const metadata = { image, isCaughtUp: true };
-  const controller = { isAwaitingVote: false };
+  const controller = { isJoiningQuorum: false };
   return {
     nodeId: 1,
     metadata,
@@ -48,9 +48,9 @@ test("O17: a broker is ready once its replicas are in sync, and then stays ready
 
 test("a controller that joins the quorum automatically is ready once it votes", () => {
   const { node, check } = setUp(imageWith(inSync));
-  node.controller.isAwaitingVote = true;
+  node.controller.isJoiningQuorum = true;
   expect(check()).toBe("The controller is not a voter yet");
-  node.controller.isAwaitingVote = false;
+  node.controller.isJoiningQuorum = false;
   expect(check()).toBeNull();
 });
 

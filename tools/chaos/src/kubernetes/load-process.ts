@@ -20,7 +20,7 @@ export interface LoadSettings {
   readonly partitions: number;
 }
 
-/** It is sent once all replicas are in sync, and every partition has accepted a new record. */
+/** A report is sent once all replicas are in sync and each partition has accepted a new record. */
 export interface LoadReport {
   readonly acknowledged: number;
   /** The longest time that a record has waited for its acknowledgement since the last report. */

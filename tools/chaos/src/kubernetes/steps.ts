@@ -7,7 +7,7 @@ import type { LoadPod } from "./load-pod.ts";
 import type { Namespace } from "./namespace.ts";
 import { podOf, type Release } from "./release.ts";
 
-interface Stage {
+interface StepContext {
   readonly namespace: Namespace;
   readonly release: Release;
   readonly load: LoadPod;
@@ -21,7 +21,7 @@ const fiveNodes = [...controllers, 100, 101];
 const waitMsMax = 300_000;
 
 /** The steps run in this order, and each begins with all replicas in sync. */
-export const steps: Readonly<Record<string, (stage: Stage) => Promise<void>>> = {
+export const steps: Readonly<Record<string, (context: StepContext) => Promise<void>>> = {
   "delete the leader's pod without a grace period": deleteLeader,
   "a second eviction is refused": evictTwo,
   "scale from 3 to 5 brokers": scaleUp,
@@ -35,13 +35,13 @@ export const steps: Readonly<Record<string, (stage: Stage) => Promise<void>>> = 
 };
 
 /** The active controller also leads a third of the partitions. */
-async function deleteLeader({ namespace, release }: Stage): Promise<void> {
+async function deleteLeader({ namespace, release }: StepContext): Promise<void> {
   const { leaderId } = await release.describeQuorum();
   await namespace.kubectl("delete", "pod", podOf(leaderId), "--now");
   await release.untilReady(leaderId);
 }
 
-async function evictTwo({ namespace, release }: Stage): Promise<void> {
+async function evictTwo({ namespace, release }: StepContext): Promise<void> {
   const evict = (nodeId: number) => {
     const path = `/api/v1/namespaces/${namespace.name}/pods/${podOf(nodeId)}/eviction`;
     const body = { apiVersion: "policy/v1", kind: "Eviction", metadata: { name: podOf(nodeId) } };
@@ -57,13 +57,13 @@ async function evictTwo({ namespace, release }: Stage): Promise<void> {
   await release.untilReady(1);
 }
 
-async function scaleUp({ release }: Stage): Promise<void> {
+async function scaleUp({ release }: StepContext): Promise<void> {
   await release.upgrade({ broker: { replicaCount: 2 } });
   await expectBrokers(release, fiveNodes);
 }
 
 /** The pods of the two StatefulSets must restart one after another. */
-async function upgrade({ namespace, release }: Stage): Promise<void> {
+async function upgrade({ namespace, release }: StepContext): Promise<void> {
   const podUids = () => Promise.all(fiveNodes.map((nodeId) => podUid(namespace, nodeId)));
   const before = await podUids();
   await release.upgrade({ extraConfig: { "log.retention.hours": 72 } });
@@ -80,12 +80,12 @@ async function upgrade({ namespace, release }: Stage): Promise<void> {
   assert.ok(firstBroker > lastController, "A broker has not waited for the controllers' update");
 }
 
-async function scaleDown({ release }: Stage): Promise<void> {
+async function scaleDown({ release }: StepContext): Promise<void> {
   await release.upgrade({ broker: { replicaCount: 0 } });
   await expectBrokers(release, controllers);
 }
 
-async function loseVolume({ namespace, release }: Stage): Promise<void> {
+async function loseVolume({ namespace, release }: StepContext): Promise<void> {
   const nodeId = 2;
   const directoryOf = async () => {
     const { voters } = await release.describeQuorum();
@@ -102,13 +102,13 @@ async function loseVolume({ namespace, release }: Stage): Promise<void> {
   assert.notEqual(await directoryOf(), before, "The new volume has no vote");
 }
 
-async function rotateCertificate(stage: Stage): Promise<void> {
-  const { namespace, release, load } = stage;
+async function rotateCertificate(context: StepContext): Promise<void> {
+  const { namespace, release, load } = context;
   const pods = controllers.map(podOf);
   const field = "--output=jsonpath={.items[*].status.containerStatuses[*].containerID}";
   const containers = () => namespace.kubectl("get", "pods", ...pods, field);
   const before = await containers();
-  const secret = await stage.issueCertificate();
+  const secret = await context.issueCertificate();
   await namespace.applySecret(tlsSecretName, secret);
   // A change of the pod makes the kubelet update its files now, instead of in a minute or two.
   await namespace.kubectl("annotate", "pods", ...pods, "rotated=true");
@@ -121,12 +121,12 @@ async function rotateCertificate(stage: Stage): Promise<void> {
   assert.equal(await containers(), before, "A node has restarted");
 }
 
-async function rollBack({ release }: Stage): Promise<void> {
+async function rollBack({ release }: StepContext): Promise<void> {
   await release.rollBack((await release.revision()) - 1);
   await expectBrokers(release, fiveNodes);
 }
 
-async function refuseUpgrades({ namespace, release }: Stage): Promise<void> {
+async function refuseUpgrades({ namespace, release }: StepContext): Promise<void> {
   const expectRefusal = async (controller: object, reason: RegExp) => {
     await assert.rejects(release.upgrade({ controller }), /pre-upgrade/);
     assert.match(await namespace.kubectl("logs", "job/sordini-prepare"), reason);

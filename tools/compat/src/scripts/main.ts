@@ -6,7 +6,7 @@ import { kafkaVersion } from "../clients/java.ts";
 import { compareWithKafka, compareWithRecording } from "./run.ts";
 import type { Scenario } from "./scenario.ts";
 import { scenarios } from "./scenarios.ts";
-import { kafkaToolbox } from "./toolboxes.ts";
+import { kafkaToolRunner } from "./tool-runners.ts";
 
 const help = `Runs the shell tools of Kafka ${kafkaVersion} and \`sordini kafka\` against
 the same Sordini cluster, compares their output and exit codes, and records Kafka's for the tests.
@@ -34,12 +34,12 @@ async function main(): Promise<number> {
     return 0;
   }
   try {
-    const toolbox = command.recorded ? null : await kafkaToolbox();
+    const runTool = command.recorded ? null : await kafkaToolRunner();
     let failures = 0;
     for (const scenario of command.selected) {
-      const differences = await (toolbox === null
+      const differences = await (runTool === null
         ? compareWithRecording(scenario)
-        : compareWithKafka(scenario, toolbox));
+        : compareWithKafka(scenario, runTool));
       report(scenario, differences);
       failures += differences.length;
     }

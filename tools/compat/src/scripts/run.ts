@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { type Admin, Client } from "@sordini/client";
 import { type Cluster, startCluster } from "@sordini/testing";
 import type { Scenario, Step } from "./scenario.ts";
-import { sordiniToolbox, type Toolbox } from "./toolboxes.ts";
+import { sordiniToolRunner, type ToolRunner } from "./tool-runners.ts";
 import {
   differencesOf,
   entryOf,
@@ -15,19 +15,19 @@ import {
 } from "./transcript.ts";
 
 /** Runs both sets of tools against one cluster, records Kafka's, and returns the differences. */
-export async function compareWithKafka(scenario: Scenario, toolbox: Toolbox): Promise<string[]> {
+export async function compareWithKafka(scenario: Scenario, runTool: ToolRunner): Promise<string[]> {
   await using cluster = await startClusterOf(scenario);
-  const kafka = await runPass(scenario, { cluster, toolbox });
+  const kafka = await runPass(scenario, { cluster, runTool });
   writeRecording(scenario, kafka);
   await removeData(cluster);
-  const sordini = await runPass(scenario, { cluster, toolbox: sordiniToolbox });
+  const sordini = await runPass(scenario, { cluster, runTool: sordiniToolRunner });
   return differencesOf({ kafka, sordini });
 }
 
 /** Runs Sordini's tools, and returns their differences from the recording. It needs no Java. */
 export async function compareWithRecording(scenario: Scenario): Promise<string[]> {
   await using cluster = await startClusterOf(scenario);
-  const sordini = await runPass(scenario, { cluster, toolbox: sordiniToolbox });
+  const sordini = await runPass(scenario, { cluster, runTool: sordiniToolRunner });
   return differencesOf({ kafka: readRecording(scenario), sordini });
 }
 
@@ -37,7 +37,7 @@ function startClusterOf(scenario: Scenario): Promise<Cluster> {
 
 interface Pass {
   readonly cluster: Cluster;
-  readonly toolbox: Toolbox;
+  readonly runTool: ToolRunner;
 }
 
 async function runPass(scenario: Scenario, pass: Pass): Promise<Transcript> {
@@ -65,7 +65,7 @@ async function removeData(cluster: Cluster): Promise<void> {
   await admin.deleteTopics(topics.filter((name) => !name.startsWith("__")));
 }
 
-async function runStep(step: Step, { cluster, toolbox }: Pass, admin: Admin): Promise<Outcome> {
+async function runStep(step: Step, { cluster, runTool }: Pass, admin: Admin): Promise<Outcome> {
   using directory = mkdtempDisposableSync(join(tmpdir(), "sordini-scripts-"));
   const values = await generatedValues(admin);
   values.set("SERVER", cluster.bootstrap);
@@ -78,7 +78,7 @@ async function runStep(step: Step, { cluster, toolbox }: Pass, admin: Admin): Pr
   let line = namesServer ? step.line : `${step.line} --bootstrap-server SERVER`;
   for (const [word, value] of values) line = line.replaceAll(word, value);
   const words = (line.match(/('[^']*'|[^ '])+/g) ?? []).map((word) => word.replaceAll("'", ""));
-  const { exitCode, stdout, stderr } = await toolbox(words, step.stdin ?? "");
+  const { exitCode, stdout, stderr } = await runTool(words, step.stdin ?? "");
 
   const normalize = (output: string) => {
     let text = output;

@@ -30,7 +30,7 @@ export function entryOf(step: Step, { exitCode, stdout, stderr }: Outcome): stri
   ].join("\n");
 }
 
-/** Describes each step whose entries differ. A tool that hung or a pattern that missed is one. */
+/** Describes each step whose entries differ, whose tool hung, or whose `stderr` did not match. */
 export function differencesOf(transcripts: Record<"kafka" | "sordini", Transcript>): string[] {
   const { kafka, sordini } = transcripts;
   const length = Math.max(kafka.length, sordini.length);

@@ -142,7 +142,7 @@ export type ShapeOverrides = Partial<Omit<Shape, NestedKey>> & {
 /** Draws a shape, applies the overrides, and adjusts the values that depend on each other. */
 export function drawShape(chance: Chance, overrides: ShapeOverrides = {}): Shape {
   const random = drawValues(chance);
-  // This is drawn last, so that it did not change the other values of the remembered seeds.
+  // This is drawn last, so that the remembered seeds keep their other values.
   const autoJoin = chance.isHit(0.125);
   const drawn = {
     ...random,

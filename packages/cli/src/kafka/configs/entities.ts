@@ -1,7 +1,7 @@
 import { type CommandLine, UsageError } from "../flags.ts";
 import type { flags } from "./flags.ts";
 
-/** The entity types whose settings are configs. The others have quotas, and users credentials. */
+/** The entity types that have configs. The others have quotas, and users also have credentials. */
 const resourceTypes = ["topics", "brokers", "groups"] as const;
 const entityTypes = [...resourceTypes, "clients", "users", "ips"] as const;
 
@@ -59,7 +59,7 @@ export function entitiesOf(commandLine: CommandLine<typeof flags>): Entities {
   return entities;
 }
 
-/** Pairs each `--entity-type` with the `--entity-name` or `--entity-default` of the same rank. */
+/** Pairs the nth `--entity-type` with the nth `--entity-name` or `--entity-default`. */
 function spelledOutEntities({ options, occurrences }: CommandLine<typeof flags>): Entity[] {
   const names = occurrences
     .filter(({ name }) => name === "entity-name" || name === "entity-default")

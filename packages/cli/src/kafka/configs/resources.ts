@@ -8,6 +8,7 @@ import { requestAnyBroker } from "../protocol/broker-connection.ts";
 import type { Changes } from "./changes.ts";
 import { type Entity, type ResourceType, singular } from "./entities.ts";
 
+/** A cluster, reached through the SDK and, for what the SDK lacks, through Kafka's protocol. */
 export interface Cluster {
   readonly admin: Admin;
   readonly connection: ToolConnection;

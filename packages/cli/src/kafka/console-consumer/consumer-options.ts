@@ -42,7 +42,7 @@ function startOf(options: ConsumerFlags, properties: Properties, nowMs: number):
   throw invalidValue("auto.offset.reset", { value, expected });
 }
 
-/** Like Kafka's tool, the consumer joins a group of its own if none is given, and never commits. */
+/** As in Kafka, a consumer without a group joins a random one, and by default does not commit. */
 function groupOptionsOf(options: ConsumerFlags, properties: Properties) {
   const group = givenGroup(options, properties);
   if (options.partition !== undefined) {

@@ -7,7 +7,7 @@ import { counted } from "../../output/amounts.ts";
 import { exceptionText } from "../errors.ts";
 import { type LineReader, splitAtCarriageReturns } from "./line-reader.ts";
 
-export interface Sending {
+export interface SendOptions {
   readonly producer: Producer;
   readonly topic: string;
   readonly reader: LineReader;
@@ -26,8 +26,8 @@ const stopGraceMs = 5_000;
  * Sends each line of stdin, and resolves once all records are acknowledged. Each record that fails
  * is reported at once, and makes this reject at the end. With `isSync`, it also ends the input.
  */
-export async function sendLines(context: Context, sending: Sending): Promise<void> {
-  const { producer, topic, reader, isSync, stop } = sending;
+export async function sendLines(context: Context, options: SendOptions): Promise<void> {
+  const { producer, topic, reader, isSync, stop } = options;
   let failures = 0;
   const onFailure = (error: unknown): void => {
     failures++;
@@ -51,7 +51,7 @@ export async function sendLines(context: Context, sending: Sending): Promise<voi
     reading: for await (const lines of promptedLines(context, stop)) {
       for (const line of lines) {
         const record = reader.read(line);
-        while (!tryEnqueue(record)) await waitUntilReady(sending);
+        while (!tryEnqueue(record)) await waitUntilReady(options);
         if (!isSync) continue;
         await producer.flush();
         if (failures > 0) break reading;
@@ -81,7 +81,7 @@ async function* promptedLines(
   }
 }
 
-async function waitUntilReady({ producer, topic, maxBlockMs, stop }: Sending): Promise<void> {
+async function waitUntilReady({ producer, topic, maxBlockMs, stop }: SendOptions): Promise<void> {
   const timeout = AbortSignal.timeout(maxBlockMs);
   try {
     await producer.ready(topic, { signal: AbortSignal.any([stop, timeout]) });

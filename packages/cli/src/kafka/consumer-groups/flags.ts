@@ -70,8 +70,8 @@ const modes = ["dry-run", "execute"] as const;
 const views = ["members", "offsets", "state"] as const;
 
 /**
- * The flags that each action reads. Kafka's tool ignores most others, so that it would delete a
- * group in spite of `--dry-run`.
+ * The flags that each action reads. Any other flag is an error. Kafka's tool ignores most of those,
+ * and so it deletes a group in spite of `--dry-run`.
  */
 const flagsOfAction: Readonly<Record<Action, readonly FlagName[]>> = {
   list: ["state", "type", "all-groups"],

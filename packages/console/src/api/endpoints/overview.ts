@@ -1,6 +1,6 @@
 import { formatEndpoint } from "@sordini/base";
-import * as v from "valibot";
 import { isInternalTopic } from "@sordini/base/internal-topics";
+import * as v from "valibot";
 import { query } from "../endpoint.ts";
 import { throwIfAllFailed } from "../failures.ts";
 

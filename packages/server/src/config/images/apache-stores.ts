@@ -1,6 +1,6 @@
 import { ConfigError } from "../given-settings.ts";
 import type { Property } from "../properties.ts";
-import { type ConventionInput, type Convention, derived, readSecret } from "./convention.ts";
+import { type ConventionInput, type Convention, derived, readMountedFile } from "./convention.ts";
 
 const secretsDirectory = "/etc/kafka/secrets";
 
@@ -30,7 +30,7 @@ function translateRule(
   if (name === undefined) return [];
   const path = `${secretsDirectory}/${name}`;
   const description = `the file in ${secretsDirectory} that ${variable} names`;
-  const value = use === "path" ? path : readSecret(input.files, { path, description });
+  const value = use === "path" ? path : readMountedFile(input.files, { path, description });
   const direct = input.setting(key);
   if (direct?.origin === "environment" && direct.value !== value) {
     throw new ConfigError(`${variable} conflicts with ${direct.source}. Set only one of them.`);

@@ -10,7 +10,7 @@ import {
   type ConventionInput,
   type Convention,
   type MountedFiles,
-  readSecret,
+  readMountedFile,
   type Variables,
 } from "./convention.ts";
 import { withoutServiceLinks } from "./service-links.ts";
@@ -56,7 +56,7 @@ function bitnamiPropertiesOf({ environment, files }: ImageInput): Property[] {
   if (!isInContainer(environment)) return [];
   const path = `${mountedConfigDirectory({ variables: environment })}/server.properties`;
   if (!files.exists(path)) return [];
-  return parseProperties(readSecret(files, { path, description: path }), path);
+  return parseProperties(readMountedFile(files, { path, description: path }), path);
 }
 
 function select(variables: Variables, isSelected: (name: string) => boolean): Variables {

@@ -113,7 +113,7 @@ function controllerMechanismOf(input: ConventionInput): Property[] {
   );
 }
 
-/** One entry serves all listeners, because only those between nodes accept the nodes' password. */
+/** One entry serves all listeners, because a client-only listener rejects the nodes' login. */
 function brokerJaasOf(broker: Login | undefined, clients: readonly Login[]): Property[] {
   if (broker === undefined && clients.length === 0) return [];
   const source = clients.length > 0 ? clientVariables.user : brokerVariables.password;

@@ -1,7 +1,7 @@
 import { ConfigError } from "../given-settings.ts";
 import type { Property } from "../properties.ts";
 import { findConfigFile, mountedConfigDirectory } from "./bitnami-files.ts";
-import { type ConventionInput, type Convention, derived, readSecret } from "./convention.ts";
+import { type ConventionInput, type Convention, derived, readMountedFile } from "./convention.ts";
 
 /** What one value of `KAFKA_TLS_TYPE` means. */
 interface StoreFormat {
@@ -69,7 +69,7 @@ function keyStoreOf({ keyStore }: StoreFormat, input: ConventionInput): Property
       const value = `${mountedConfigDirectory(input)}/certs/${name}`;
       return [derived("Bitnami's default", { key: "ssl.keystore.location", value })];
     }
-    const value = use === "path" ? path : readSecret(files, { path, description: path });
+    const value = use === "path" ? path : readMountedFile(files, { path, description: path });
     properties.push(derived(path, { key, value }));
   }
   return properties;

@@ -1,4 +1,4 @@
-import { type MountedFiles, readSecret, type Variables } from "./convention.ts";
+import { type MountedFiles, readMountedFile, type Variables } from "./convention.ts";
 
 /** The older names that Bitnami's image still accepts, and their current names. */
 const currentNames: Readonly<Record<string, string>> = {
@@ -35,7 +35,7 @@ export function resolveBitnamiVariables(variables: Variables, files: MountedFile
     } else if (nameInFile && readableFromFile.some((pattern) => pattern.test(nameInFile))) {
       delete resolved[name];
       const description = `the file that ${name} names`;
-      if (value) resolved[nameInFile] = readSecret(files, { path: value, description });
+      if (value) resolved[nameInFile] = readMountedFile(files, { path: value, description });
     }
   }
   return resolved;

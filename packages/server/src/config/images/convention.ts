@@ -37,7 +37,7 @@ export function derived(source: string, setting: { key: string; value: string })
  * Returns the text of a file without its final line breaks. Throws a ConfigError that calls the
  * file `description`. The path is not shown, because users sometimes put a password in its place.
  */
-export function readSecret(
+export function readMountedFile(
   files: MountedFiles,
   { path, description }: { readonly path: string; readonly description: string },
 ): string {

@@ -30,7 +30,7 @@ test("the variables name the stores and their passwords in /etc/kafka/secrets", 
   expect([...loaded.config.settings.values()].join()).not.toContain("-secret");
 });
 
-test("a password in the place of a file name stops the start, and is not shown", () => {
+test("a password in the place of a file name is an error, and is not shown", () => {
   const load = () => loadInImage({ ...variables, KAFKA_SSL_KEY_CREDENTIALS: "hunter2" }, secrets);
   expect(load).toThrow("/etc/kafka/secrets that KAFKA_SSL_KEY_CREDENTIALS names (ENOENT)");
   expect(load).not.toThrow("hunter2");

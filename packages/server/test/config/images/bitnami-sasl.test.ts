@@ -68,7 +68,7 @@ test.each([
   [{ KAFKA_CLIENT_PASSWORDS: "one-secret" }, "has 2 entries and KAFKA_CLIENT_PASSWORDS has 1"],
   [{ KAFKA_CLIENT_USERS: "a:b,c" }, "contains a colon"],
   [{ SORDINI_INITIAL_USERS: "eve:secret" }, "conflicts with SORDINI_INITIAL_USERS"],
-])("%j stops the start without showing a password", (changes, message) => {
+])("%j is an error that shows no password", (changes, message) => {
   const load = () => loadInImage({ ...variables, ...changes });
   expect(load).toThrow(message);
   expect(load).not.toThrow("secret");

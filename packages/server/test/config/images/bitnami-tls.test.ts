@@ -65,6 +65,6 @@ test.each([
   [{ KAFKA_TLS_TYPE: "P12" }, "KAFKA_TLS_TYPE=P12 is not valid"],
   [{ KAFKA_TLS_CLIENT_AUTH: "yes" }, "KAFKA_TLS_CLIENT_AUTH: ssl.client.auth=yes is not"],
   [{ KAFKA_TLS_OUTSID_CLIENT_AUTH: "required" }, "applies to no listener"],
-])("%j stops the start", (variables, message) => {
+])("%j is an error", (variables, message) => {
   expect(() => loadInImage({ ...listeners, ...variables }, storesIn(certs))).toThrow(message);
 });

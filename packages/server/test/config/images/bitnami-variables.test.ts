@@ -7,7 +7,7 @@ test("NAME_FILE replaces NAME by the contents of a file", () => {
   expect([config.clusterId, notices]).toEqual(["new", []]);
 });
 
-test("a file that cannot be read stops the start", () => {
+test("a file that cannot be read is an error", () => {
   expect(() => loadInImage({ KAFKA_CLIENT_PASSWORDS_FILE: "/run/missing" })).toThrow(
     "Cannot read the file that KAFKA_CLIENT_PASSWORDS_FILE names (ENOENT)",
   );
@@ -42,6 +42,6 @@ test.each([
   ["KAFKA_TLS_INTER_BROKER_AUTH", "Bitnami's variables for TLS"],
   ["KAFKA_INTER_BROKER_CLIENT_SECRET", "Bitnami's variables for SASL"],
   ["KAFKA_CFG_CLIENT_USERS", "Bitnami's variables for SASL"],
-])("%s is not supported, and stops the start", (name, advice) => {
+])("%s is not supported, and is an error", (name, advice) => {
   expect(() => loadInImage({ [name]: "x" })).toThrow(advice);
 });

@@ -2,7 +2,7 @@ import type { Mutant } from "../mutant.ts";
 
 export default {
   name: "controller-lost-voter-never-replaced",
-  what: "The leader takes a controller with a new disk for the voter that had the old one.",
+  what: "The leader mistakes a controller with a new disk for the voter that had the old one.",
   breaks: ["L9"],
   edits: [
     {

@@ -8,13 +8,13 @@ import { toolClasses } from "../kafka-scripts.ts";
 import type { Outcome } from "./transcript.ts";
 
 /** Runs a command line whose first word is a script such as `kafka-topics.sh`. */
-export type Toolbox = (words: readonly string[], stdin: string) => Promise<Outcome>;
+export type ToolRunner = (words: readonly string[], stdin: string) => Promise<Outcome>;
 
 /** The time after which a tool is stopped. */
 const stepMsMax = 120_000;
 
 /** Runs `sordini kafka TOOL` inside this process, which is many times cheaper than starting one. */
-export const sordiniToolbox: Toolbox = async ([script = "", ...flags], stdin) => {
+export const sordiniToolRunner: ToolRunner = async ([script = "", ...flags], stdin) => {
   const [stdout, stderr] = [new PassThrough(), new PassThrough()];
   const printed = Promise.all([text(stdout), text(stderr)]);
   const signals = new EventEmitter();
@@ -30,8 +30,8 @@ export const sordiniToolbox: Toolbox = async ([script = "", ...flags], stdin) =>
   return { exitCode, stdout: output, stderr: errors };
 };
 
-/** Returns Kafka's own tools. Rejects with a MissingRuntimeError if Java is not installed. */
-export async function kafkaToolbox(): Promise<Toolbox> {
+/** Returns a runner of Kafka's own tools. Rejects with MissingRuntimeError without Java. */
+export async function kafkaToolRunner(): Promise<ToolRunner> {
   // Some tools report their errors only in the log.
   const java = await javaCommand({ logLevel: "error" });
   return ([script = "", ...flags], stdin) =>
