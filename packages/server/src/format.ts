@@ -1,3 +1,4 @@
+import { resolve } from "node:path";
 import { formatEndpoint, isFailure, randomUuid, utf8Encode } from "@sordini/base";
 import { findKafkaLogs, kafkaLogsMessage, readMetaProperties, replaceFile } from "@sordini/storage";
 import {
@@ -55,7 +56,7 @@ export function randomClusterId(): string {
 /** Describes the node's directory without changing it. Throws ConfigError or ServerError. */
 export async function describeStorage(sources: ConfigSources): Promise<StorageInfo> {
   const { config } = readConfig(sources);
-  const directory = bootstrapDirectoryOf(config);
+  const directory = mainDirectoryOf(config);
   const meta = await readMetaProperties(new NodeFiles(), directory);
   if (meta !== null && isFailure(meta)) throw new ServerError(meta.message);
   return {
@@ -85,18 +86,25 @@ export async function formatStorage(sources: ConfigSources, options: FormatOptio
 async function writeBootstrap(config: ServerConfig, bootstrap: Bootstrap): Promise<void> {
   const files = new NodeFiles();
   const directory = bootstrapDirectoryOf(config);
-  const kafkaLogs = await findKafkaLogs(files, directory);
-  if (kafkaLogs !== null) throw new ServerError(kafkaLogsMessage(directory, kafkaLogs));
+  for (const each of new Set([mainDirectoryOf(config), directory])) {
+    const kafkaLogs = await findKafkaLogs(files, each);
+    if (kafkaLogs !== null) throw new ServerError(kafkaLogsMessage(each, kafkaLogs));
+  }
   const locks = await lockNodeDirectories(config);
   try {
     if ((await formattedClusterId(config)) !== null) {
-      throw new ServerError(`Log directory ${directory} is already formatted.`);
+      throw new ServerError(`Log directory ${mainDirectoryOf(config)} is already formatted.`);
     }
     const bytes = utf8Encode(`${JSON.stringify(bootstrap, null, 2)}\n`);
     await replaceFile(files, { directory, name: bootstrapFileName, bytes });
   } finally {
     await locks.release();
   }
+}
+
+/** A node that is only a controller may have no log directory. */
+function mainDirectoryOf({ isBroker, logDirectory, metadataDirectory }: ServerConfig): string {
+  return resolve(isBroker ? logDirectory : (metadataDirectory ?? logDirectory));
 }
 
 async function formattedClusterId(config: ServerConfig): Promise<string | null> {

@@ -22,7 +22,7 @@ function newNode(...settings: string[]) {
   return {
     directory,
     storage: (line: string) => runIn({}, ["kafka", "storage", ...line.split(" "), "-c", file]),
-    bootstrap: () => readFileSync(join(directory, "bootstrap.json"), "utf8"),
+    bootstrap: () => readFileSync(join(directory, "__cluster_metadata-0/bootstrap.json"), "utf8"),
   };
 }
 

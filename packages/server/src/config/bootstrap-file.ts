@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { InitialCredential } from "@sordini/metadata";
+import { metadataDirectoryOf } from "../node-directories.ts";
 import { ConfigError } from "./given-settings.ts";
 import type { Notice } from "./notices.ts";
 import type { Property } from "./properties.ts";
@@ -17,10 +18,13 @@ export interface Bootstrap {
 
 export const bootstrapFileName = "bootstrap.json";
 
-/** Returns the directory of the file. A controller may have no log directory. */
+/**
+ * Returns the directory of the file. A controller keeps it with the metadata log, so that it never
+ * outlives that log. Otherwise a node that was formatted as the only voter would found a second
+ * cluster with the same id, and with the first users, once its log is lost.
+ */
 export function bootstrapDirectoryOf(config: ServerConfig): string {
-  const { isBroker, logDirectory, metadataDirectory } = config;
-  return resolve(isBroker ? logDirectory : (metadataDirectory ?? logDirectory));
+  return config.isController ? metadataDirectoryOf(config) : resolve(config.logDirectory);
 }
 
 /** Returns null if the node's directory was never formatted. Throws ConfigError. */
