@@ -61,7 +61,7 @@ export function parseMounts(mountInfo: string): Mount[] {
     .split("\n")
     .map((line) => {
       const [, , , source = "", path = ""] = line.split(" ");
-      const isAnonymous = /\/volumes\/[0-9a-f]{64}(\/_data)?$/.test(source);
+      const isAnonymous = /\/[0-9a-f]{64}(\/_data)?$/.test(source);
       return { path, isPersistent: path !== "/" && !isAnonymous };
     });
 }
