@@ -103,6 +103,10 @@ export function parseCommandLine<F extends Flags>(
       operands.push(word);
     } else {
       const [name, flag] = findFlag(flags, spelling);
+      // Kafka's tools drop such a value, so that `--execute=false` executes.
+      if (flag.valueName === null && flag.description !== null && attached !== undefined) {
+        throw new UsageError(`Option ${name} takes no argument`);
+      }
       const value = flag.valueName === null ? "" : (attached ?? takeValue(flag, remaining));
       if (value === undefined) throw new UsageError(`Option ${name} requires an argument`);
       occurrences.push({ name, value });

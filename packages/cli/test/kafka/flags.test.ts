@@ -7,6 +7,7 @@ import {
   text,
   toggle,
 } from "../../src/kafka/flags.ts";
+import { wholeNamePattern } from "../../src/kafka/java-pattern.ts";
 import { kafkaTools } from "../../src/kafka/tools.ts";
 import { runIn } from "../support/console.ts";
 
@@ -32,9 +33,10 @@ test.each([
   ["--lis", "lis is not a recognized option"],
   ["--constructor", "constructor is not a recognized option"],
   ["--topic", "Option topic requires an argument"],
+  ["--list=false", "Option list takes no argument"],
   ["--topic a -t b", "Found multiple arguments for option topic, but you asked for only one"],
   ["--partitions many", "Cannot parse argument 'many' of option partitions"],
-])("%s is refused in Kafka's words", (line, message) => {
+])("%s is refused", (line, message) => {
   expect(() => parseCommandLine(flags, line.split(" "))).toThrow(message);
 });
 
@@ -69,4 +71,23 @@ test("an invalid list of configs is not quoted, because it may contain a passwor
   const { exitCode, stderr } = await kafka(line);
   expect(exitCode).toBe(1);
   expect(stderr).not.toContain("hunter2");
+});
+
+test.each([
+  String.raw`(?!\Qkeep\E).*`,
+  String.raw`[^\p{Lower}]+`,
+  "[a-z&&t]+",
+  "[^a[k]]*.*",
+  "[^]k]*",
+  "a)|(.*",
+])("the pattern %s is refused, because it could match more than in Java", (pattern) => {
+  expect(() => wholeNamePattern(pattern)).toThrow(`${pattern} is an invalid regex.`);
+});
+
+test("a pattern must match a whole name", () => {
+  const pattern = wholeNamePattern(String.raw`a|b\-[\w.]\d+`);
+  expect(["a", "ab", "b-.12", "xb-.12"].filter((name) => pattern.test(name))).toEqual([
+    "a",
+    "b-.12",
+  ]);
 });

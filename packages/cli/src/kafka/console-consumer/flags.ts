@@ -10,6 +10,7 @@ import {
   unsupported,
   UsageError,
 } from "../flags.ts";
+import { wholeNamePattern } from "../java-pattern.ts";
 
 const formatterHelp =
   "What to print: print.timestamp, print.partition, print.offset, print.epoch, print.headers, " +
@@ -72,14 +73,6 @@ export function sourceOf(options: ConsumerFlags): Source {
   if (!options["from-beginning"]) return { topic, partition, from: parseOffset(offset) };
   if (offset === undefined) return { topic, partition, from: "earliest" };
   throw new UsageError("Options from-beginning and offset cannot be specified together.");
-}
-
-function wholeNamePattern(pattern: string): RegExp {
-  try {
-    return new RegExp(`^(?:${pattern})$`);
-  } catch (cause) {
-    throw new UsageError(`--include ${pattern} is not a valid regular expression.`, { cause });
-  }
 }
 
 function parseOffset(offset = "latest"): Offset {

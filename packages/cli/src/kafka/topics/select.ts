@@ -1,5 +1,6 @@
 import type { Admin } from "@sordini/client";
 import { UserError } from "../../errors.ts";
+import { wholeNamePattern } from "../java-pattern.ts";
 import type { TopicsOptions } from "./flags.ts";
 
 /** The topics that Kafka's tools consider internal. */
@@ -41,10 +42,5 @@ function topicPattern(text: string): RegExp {
     .replaceAll(",", "|")
     .replaceAll(" ", "")
     .replaceAll(/^["']+|["']+$/g, "");
-  try {
-    // Compiling the source alone first keeps a stray parenthesis from escaping the anchors.
-    return new RegExp(`^(?:${new RegExp(source).source})$`);
-  } catch (cause) {
-    throw new UserError(`${source} is an invalid regex.`, { cause });
-  }
+  return wholeNamePattern(source);
 }
