@@ -20,7 +20,8 @@ _sordini() {
     read -r kind
     while IFS=$'\t' read -r value description; do
       printf -v value %q "@{value#"$kept"}"
-      COMPREPLY+=("$value")
+      # Bash writes unprintable text as $'...', which protects nothing after an opening quote.
+      [[ $value == \$\'* ]] || COMPREPLY+=("$value")
     done
   } < <("@{words[0]}" __complete -- "@{words[@]:1}" 2>/dev/null)
   if [[ $kind == files ]]; then compopt -o default 2>/dev/null; fi
