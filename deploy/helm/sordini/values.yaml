@@ -9,7 +9,8 @@ image:
   # The names of Secrets with the registry's credentials.
   pullSecrets: []
 
-# Replaces the prefix of all object names, which is otherwise derived from the release's name.
+# Replaces the prefix of the object names, which is otherwise derived from the release's name. It
+# cannot change after the installation.
 fullnameOverride: ""
 clusterDomain: cluster.local
 

@@ -30,6 +30,7 @@ nodeProtocol: {{ if $tls }}SSL{{ else if $sasl }}SASL_PLAINTEXT{{ else }}PLAINTE
 usesTls: {{ $tls }}
 usesSasl: {{ $sasl }}
 clientsAuthenticate: {{ or (contains "SASL" $client) (and (eq $client "SSL") $certificates) }}
+usesCertificates: {{ and $certificates (has "SSL" $protocols) }}
 httpNeedsCertificate: {{ and $certificates (has "SSL" $protocols) (not $sasl) }}
 httpScheme: {{ ternary "https" "http" $tls }}
 passwordSecret: {{ .Values.sasl.existingSecret | default (printf "%s-passwords" $name) | quote }}
@@ -48,6 +49,12 @@ readsServices: {{ and $access.enabled (or (eq $access.service.type "NodePort") (
 {{- end }}
 {{- if and (not $cluster.usesTls) (or .Values.tls.existingSecret (ne .Values.tls.sslClientAuth "none")) }}
   {{- fail "tls is set, but no listener uses it. Set listeners.client.protocol to SSL or SASL_SSL." }}
+{{- end }}
+{{- if and (eq .Values.tls.sslClientAuth "required") (not $cluster.usesCertificates) }}
+  {{- fail "tls.sslClientAuth applies only to a listener with the protocol SSL. Clients of SASL_SSL log in instead." }}
+{{- end }}
+{{- if contains "," (get $sasl.passwords "admin") }}
+  {{- fail "The password of admin must not contain a comma. Change sasl.passwords.admin." }}
 {{- end }}
 {{- if and (not $cluster.usesSasl) (or $sasl.client.users $sasl.existingSecret $sasl.passwords) }}
   {{- fail "sasl is set, but no listener uses it. Set listeners.client.protocol to SASL_SSL or SASL_PLAINTEXT." }}

@@ -1,7 +1,18 @@
 {{/* The prefix of all names. It leaves space for suffixes within the 63 characters of a label. */}}
 {{- define "sordini.fullname" -}}
-{{- $derived := ternary .Release.Name (printf "%s-sordini" .Release.Name) (contains "sordini" .Release.Name) -}}
-{{- .Values.fullnameOverride | default $derived | trunc 40 | trimSuffix "-" -}}
+{{- .Values.fullnameOverride | default (include "sordini.releaseName" .) | trunc 40 | trimSuffix "-" -}}
+{{- end }}
+
+{{- define "sordini.releaseName" -}}
+{{- ternary .Release.Name (printf "%s-sordini" .Release.Name) (contains "sordini" .Release.Name) -}}
+{{- end }}
+
+{{/*
+This name ignores fullnameOverride, so that the hook before an upgrade finds the installed values
+even if that value changes. With new names, the upgrade would replace the nodes by empty ones.
+*/}}
+{{- define "sordini.cliConfigMap" -}}
+{{ include "sordini.releaseName" . }}-cli
 {{- end }}
 
 {{/* The labels of all of the release's pods, including those of hooks. */}}

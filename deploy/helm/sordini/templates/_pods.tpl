@@ -64,7 +64,7 @@ The volumes of sordini.mounts. Takes `root`, the `users` whose passwords the pod
   emptyDir: { sizeLimit: 256Mi }
 - name: cli
   configMap:
-    name: {{ $cluster.name }}-cli
+    name: {{ include "sordini.cliConfigMap" .root }}
     optional: {{ .optional }}
 {{- if $cluster.usesTls }}
 - name: tls

@@ -18,7 +18,7 @@ data:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ $cluster.name }}-cli
+  name: {{ include "sordini.cliConfigMap" . }}
   {{- include "sordini.metadata" . | nindent 2 }}
 data:
   cluster.json: |

@@ -54,6 +54,14 @@ const invalidValues: readonly (readonly [values: object, message: RegExp])[] = [
   [{ tls }, /no listener uses it/],
   [{ sasl: { client: { users: ["shop"] } } }, /no listener uses it/],
   [clientsUse("SASL_PLAINTEXT"), /admin has no password/],
+  [
+    { ...clientsUse("SASL_SSL"), tls: { ...tls, sslClientAuth: "required" } },
+    /applies only to a listener with the protocol SSL/,
+  ],
+  [
+    { ...clientsUse("SASL_PLAINTEXT"), sasl: { passwords: { admin: "a,b:c", node: "n" } } },
+    /must not contain a comma/,
+  ],
   [{ extraConfig: { "controller.quorum.voters": "" } }, /The chart sets/],
 ];
 
@@ -69,6 +77,9 @@ export async function checkRendering(): Promise<void> {
 
   const brokers = await Promise.all([0, 2].map((replicaCount) => controllerSet(replicaCount)));
   assert.equal(brokers[0], brokers[1], "Adding brokers would restart the controllers");
+
+  const mounted = await Promise.all(["", "other"].map((name) => configMapOfFirstHook(name)));
+  assert.equal(mounted[0], mounted[1], "An upgrade with new names would start an empty cluster");
 }
 
 /** Lets the API server validate all objects and admit all pods, without creating them. */
@@ -83,6 +94,13 @@ async function controllerSet(replicaCount: number): Promise<string | undefined> 
   const found = objects.find((text) => /StatefulSet\nmetadata:\n.*-controller\n/.test(text));
   assert.ok(found, "The chart has no StatefulSet for the controllers");
   return found.trim();
+}
+
+/** Returns the ConfigMap from which the hook before an upgrade reads the installed values. */
+async function configMapOfFirstHook(fullnameOverride: string): Promise<string> {
+  const [, name] = /name: (\S+)\n +optional: true/.exec(await render({ fullnameOverride })) ?? [];
+  assert.ok(name, "The hook before an upgrade mounts no ConfigMap");
+  return name;
 }
 
 function render(values: object, namespace = "default"): Promise<string> {
