@@ -50,7 +50,7 @@ const habitsIntro = `## Spellings from other tools
 Commands also accept what people are used to from Kafka's scripts, kcat and rpk. Every noun has a
 plural, as in \`topics ls\`. A topic or group argument can be written as \`--topic NAME\` or
 \`--group NAME\`. A command's own option takes precedence, so \`cluster wait --brokers 3\` still
-waits for three brokers. As in Kafka, \`--to-datetime\` is in UTC unless it names a zone.
+waits for three brokers.
 `;
 
 const commonOptions = ["--bootstrap", "--debug"];
@@ -78,9 +78,9 @@ export function cliPage(): string {
 }
 
 function habitRows(): string[][] {
-  const options = optionAliases.map(({ flag, option, value = "{}", command }) => [
-    code(value.includes("{}") ? `${flag} X` : flag),
-    code(`${option} ${value.replace("{}", "X")}`),
+  const options = optionAliases.map(({ flag, option, value, command }) => [
+    code(value === undefined ? `${flag} X` : flag),
+    code(`${option} ${value ?? "X"}`),
     command === undefined ? "Any command with that option" : code(command),
   ]);
   const commands = [...commandAliases].map((names) => [...names.map(code), "As a command"]);

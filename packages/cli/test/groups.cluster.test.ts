@@ -120,7 +120,7 @@ test("classic members start at the reset offsets, and their lag is shown", async
 });
 
 test("offsets of an active group cannot be reset or deleted", async () => {
-  await outputOf("group reset busy --create --topic orders --topic refunds --to-earliest");
+  await outputOf("group reset busy --create --topic orders --topic refunds --to earliest");
   {
     await using _ = await member("busy");
     const message = 'Group "busy" has active members ("kafkajs" at 127.0.0.1). Stop them first.';

@@ -19,13 +19,7 @@ test.each([
   ["--brokers=a groups rm ls", "--bootstrap a group delete ls"],
   ["topic create --topic t --replicas 3", "topic create t --replication-factor 3"],
   ["consume --topic=t --from-beginning --max-messages 5", "consume t --from start --count 5"],
-  ["group reset --group g --topic t --to-earliest", "group reset g --topic t --to earliest"],
-  ["group reset g --to-offset 7", "group reset g --to 7"],
-  ["group reset g --to-datetime 2026-11-01T08:00:00", "group reset g --to @2026-11-01T08:00:00Z"],
-  [
-    "group reset g --to-datetime 2026-11-01T08:00+01:00",
-    "group reset g --to @2026-11-01T08:00+01:00",
-  ],
+  ["group reset --group g --topic t --to 7", "group reset g --topic t --to 7"],
 ])("%s means %s", (habit, native) => {
   expect(translate(habit)).toBe(native);
 });
@@ -45,8 +39,9 @@ test.each([
 test.each([
   ["topic --bootstrap-server a:1 --list", "unknown option '--list': use `sordini topic list`"],
   ["groups --reset-offsets --group g", "use `sordini group reset`"],
-  ["group reset g --to-earliest --execute", "the offsets are reset unless you add --dry-run"],
-  ["group reset g --to-earliest --to-latest", "cannot be used with option '--to-earliest'"],
+  // Without --execute, Kafka's tool only shows the offsets, so this must not change them.
+  ["group reset --group g --topic t --to-latest", "use --to latest, which resets the offsets"],
+  ["group reset g --to earliest --execute", "the offsets are reset unless you add --dry-run"],
   ["consume t --from-beginning=false", "option '--from-beginning' takes no value"],
   ["topic list --brokers", "option '--brokers' needs a value"],
   ["cluster wait --brokers a:1", "For their addresses, use -b."],

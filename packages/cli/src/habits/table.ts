@@ -6,10 +6,8 @@ export interface OptionAlias {
   readonly flag: string;
   /** The native option. The alias works in every command that has it. */
   readonly option: string;
-  /** The option's value, in which `{}` stands for the value of the alias. Default: `{}`. */
+  /** The option's value, if the alias takes none of its own. */
   readonly value?: string;
-  /** Adapts the value of the alias, if the other tool interprets it differently. */
-  readonly convert?: (value: string) => string;
   /** Limits the alias to one command, if the native option means something else in others. */
   readonly command?: string;
 }
@@ -24,10 +22,6 @@ export const optionAliases: readonly OptionAlias[] = [
   { flag: "--offset", option: "--from", command: "consume" },
   { flag: "--max-messages", option: "--count", command: "consume" },
   { flag: "--isolation-level", option: "--isolation", command: "consume" },
-  { flag: "--to-earliest", option: "--to", value: "earliest", command: "group reset" },
-  { flag: "--to-latest", option: "--to", value: "latest", command: "group reset" },
-  { flag: "--to-offset", option: "--to", command: "group reset" },
-  { flag: "--to-datetime", option: "--to", value: "@{}", convert: inUtc, command: "group reset" },
 ];
 
 /** An option that has no exact equivalent, so the command fails and names the right form. */
@@ -50,7 +44,11 @@ export const optionHints: readonly OptionHint[] = [
     command: "group reset",
     advice: "leave it out, because all topics of the group are reset unless you add --topic",
   },
-  { flag: "--by-duration", command: "group reset", advice: "use --to with an age, as in @-90m" },
+  resetHint("--to-earliest", "--to earliest"),
+  resetHint("--to-latest", "--to latest"),
+  resetHint("--to-offset", "--to OFFSET"),
+  resetHint("--to-datetime", "--to with a time, as in @2026-11-01T08:00Z"),
+  resetHint("--by-duration", "--to with an age, as in @-90m"),
   { flag: "--to-current", command: "group reset", advice: "use --shift-by 0" },
   {
     flag: "--property",
@@ -72,7 +70,8 @@ export const commandAliases: ReadonlyMap<string, string> = new Map([
   ["transactions", "txn"],
 ]);
 
-/** Kafka reads a time without a zone as UTC, whereas `@TIME` reads it as local time. */
-function inUtc(time: string): string {
-  return /T[\d:.]+$/.test(time) ? `${time}Z` : time;
+/** These flags are not aliases, because in Kafka they change nothing without `--execute`. */
+function resetHint(flag: string, native: string): OptionHint {
+  const advice = `use ${native}, which resets the offsets unless you add --dry-run`;
+  return { flag, command: "group reset", advice };
 }

@@ -11,7 +11,6 @@ import { type OptionAlias, optionAliases, optionHints } from "./table.ts";
 export function translateHabits(program: Command, commandLine: readonly string[]): string[] {
   const rest = [...commandLine];
   const native: string[] = [];
-  const usedAliases: OptionAlias[] = [];
   let command = program;
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     if (word === "--") return [...native, word, ...rest];
@@ -29,16 +28,10 @@ export function translateHabits(program: Command, commandLine: readonly string[]
       const valueCount = option.required && value === undefined ? 1 : 0;
       native.push(word, ...rest.splice(0, valueCount));
     } else if (alias !== undefined) {
-      checkNoConflict(command, alias, usedAliases);
-      usedAliases.push(alias);
-      const { value: template = "{}", convert = String } = alias;
-      if (value !== undefined && !template.includes("{}")) {
+      if (value !== undefined && alias.value !== undefined) {
         command.error(`error: option '${flag}' takes no value`);
       }
-      native.push(
-        alias.option,
-        template.replace("{}", () => convert(takeValue())),
-      );
+      native.push(alias.option, alias.value ?? takeValue());
     } else if (namesFirstArgument(command, flag)) {
       native.push(takeValue());
     } else {
@@ -56,13 +49,6 @@ function findAlias(command: Command, flag: string): OptionAlias | undefined {
       findOption(command, alias.option) !== undefined &&
       (alias.command === undefined || alias.command === pathOf(command)),
   );
-}
-
-/** Without this check, the last of `--to-earliest --to-latest` would silently win. */
-function checkNoConflict(command: Command, alias: OptionAlias, used: readonly OptionAlias[]): void {
-  const other = used.find(({ flag, option }) => option === alias.option && flag !== alias.flag);
-  if (other === undefined) return;
-  command.error(`error: option '${alias.flag}' cannot be used with option '${other.flag}'`);
 }
 
 /** Kafka's scripts take `--topic NAME` and `--group NAME` where our commands take an argument. */
