@@ -57,7 +57,7 @@ describe("the defaults of the image", () => {
     expect(noticesOfVolumes(container, directory)).toEqual([]);
   });
 
-  test("recognize an anonymous volume if the engine keeps its volumes on a disk of their own", () => {
+  test("recognize an anonymous volume if the volumes have a disk of their own", () => {
     const mounts = parseMounts(
       `2 1 8:16 /${"a1".repeat(32)}/_data /var/lib/kafka/data rw - ext4 /dev/sdb rw\n` +
         "3 1 8:16 /kafka/_data /bitnami/kafka rw - ext4 /dev/sdb rw\n",
