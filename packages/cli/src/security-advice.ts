@@ -1,5 +1,7 @@
+type Replacements = readonly (readonly [sdk: string, replacement: string])[];
+
 /** The SDK's name of each security option, and what a user of the CLI sets instead. */
-const replacements: readonly (readonly [sdk: string, cli: string])[] = [
+const cliOptions: Replacements = [
   ["the credentials in the sasl option", "the user and the password or token"],
   ["the function in the sasl option", "--sasl-token-file"],
   ["the sasl option", "--sasl-user"],
@@ -13,12 +15,39 @@ const replacements: readonly (readonly [sdk: string, cli: string])[] = [
   ["tls.servername", "--tls-server-name"],
 ];
 
+/** Kafka's tools have no options for TLS and SASL, and read client properties instead. */
+const clientProperties: Replacements = [
+  ["the credentials in the sasl option", "the user and the password in sasl.jaas.config"],
+  ["the function in the sasl option", "SORDINI_SASL_TOKEN"],
+  [
+    "pass the sasl option",
+    "set security.protocol, sasl.mechanism and sasl.jaas.config with --command-config",
+  ],
+  ["remove the sasl option", "set security.protocol to SSL or PLAINTEXT"],
+  ["pass the tls option", "set security.protocol to SSL or SASL_SSL with --command-config"],
+  ["remove the tls option", "set security.protocol to PLAINTEXT or SASL_PLAINTEXT"],
+  ["tls.ca", "ssl.truststore.location"],
+  ["tls.cert, tls.key and tls.passphrase", "ssl.keystore.location and ssl.key.password"],
+  ["pass tls.cert and tls.key", "set ssl.keystore.location"],
+  ["tls.cert", "certificate in ssl.keystore.location"],
+  [", or set tls.servername", ""],
+];
+
 /** The SDK appends its advice to a cause. The cause may quote a topic's name, so it is kept. */
 const advice = /; (?:pass|check|connect|remove|set) [^;"]*/g;
 
 /** Rewrites the SDK's advice about TLS and SASL so that it names the CLI's options. */
 export function withCliAdvice(message: string): string {
+  return rewriteAdvice(message, cliOptions);
+}
+
+/** Rewrites the SDK's advice about TLS and SASL so that it names Kafka's client properties. */
+export function withPropertyAdvice(message: string): string {
+  return rewriteAdvice(message, clientProperties);
+}
+
+function rewriteAdvice(message: string, replacements: Replacements): string {
   return message.replaceAll(advice, (text) =>
-    replacements.reduce((result, [sdk, cli]) => result.replace(sdk, cli), text),
+    replacements.reduce((result, [sdk, replacement]) => result.replace(sdk, replacement), text),
   );
 }

@@ -41,11 +41,14 @@ test.each([
   ["consume t -g ", ["billing"]],
   ["group reset ", ["billing"]],
   ["group reset billing --topic o", ["orders"]],
+  ["kafka topics --list --bootstrap", ["--bootstrap-server"]],
+  ["kafka cluster c", ["cluster-id"]],
+  ["kafka cluster unregister --i", ["--id"]],
 ])("%j completes to %j", async (line, values) => {
   expect(await complete(line)).toMatchObject({ kind: "words", values, stderr: "", exitCode: 0 });
 });
 
-test.each(["--tls-ca ", "log dump ", "dev --data x"])("%j completes to a path", async (line) => {
+test.each(["--tls-ca ", "log dump ", "dev --data x", "kafka topics --command-config "])("%j completes to a path", async (line) => {
   expect(await complete(line)).toMatchObject({ kind: "files", values: [] });
 });
 

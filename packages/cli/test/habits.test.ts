@@ -27,6 +27,7 @@ test.each([
 test.each([
   "cluster wait --brokers 3",
   "dev --brokers 1",
+  "topic create t -c retention.ms=7d",
   "cluster log-dirs --replicas",
   "topic redrive t --to-earliest",
   "produce t --fixed-key --brokers",
@@ -45,6 +46,8 @@ test.each([
   ["consume t --from-beginning=false", "option '--from-beginning' takes no value"],
   ["topic list --brokers", "option '--brokers' needs a value"],
   ["cluster wait --brokers a:1", "For their addresses, use -b."],
+  ["topic create t retention.ms=7d", "write --config before each setting"],
+  ["topic alter t retention.ms=7d", "write --config before each setting"],
   ["produce t --fixed-key a -k :", "cannot be used with option '-k, --key <separator>'"],
   ["produce t --fixed-key a -i jsonl", "--fixed-key is for text input"],
 ])("%s fails with advice", async (line, advice) => {

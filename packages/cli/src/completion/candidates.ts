@@ -2,10 +2,12 @@ import type { Argument, Command, Option } from "commander";
 import { isInternalTopic } from "@sordini/base/internal-topics";
 import type { Admin } from "@sordini/client";
 import { suggestionsOf, topicsOrPartitions } from "../arguments.ts";
-import { findCommand, kindOf } from "../command-tree.ts";
+import { findCommand, kindOf, pathOf } from "../command-tree.ts";
 import { withClient } from "../command.ts";
 import { ProfileStore } from "../connection/profiles.ts";
 import type { Context } from "../context.ts";
+import type { Tool } from "../kafka/tool.ts";
+import { kafkaTools } from "../kafka/tools.ts";
 import { locate, type Position } from "./position.ts";
 
 export interface Candidate {
@@ -39,6 +41,8 @@ export async function complete(
 
 async function candidatesAt(context: Context, position: Position): Promise<Completion> {
   const { command, option, operands, typed } = position;
+  const kafkaTool = kafkaTools.find(({ name }) => pathOf(command) === `kafka ${name}`);
+  if (kafkaTool !== undefined) return wordsOfTool((await kafkaTool.load()).tool, position);
   if (option !== undefined) return valuesOf(context, position, option);
   if (typed.startsWith("-")) return flagsOf(command);
   if (command.commands.length > 0) return operands.length === 0 ? subcommandsOf(command) : [];
@@ -52,6 +56,13 @@ async function candidatesAt(context: Context, position: Position): Promise<Compl
   const { registeredArguments: all } = command;
   const argument = all[operands.length] ?? all.find(({ variadic }) => variadic);
   return argument === undefined ? [] : valuesOf(context, position, argument);
+}
+
+/** Kafka's tools are not in the command tree, so their flags and subcommands come from `--help`. */
+function wordsOfTool(tool: Tool, { operands, typed }: Position): Completion {
+  const { usage, subcommands } = tool.subcommands?.[operands[0] ?? ""] ?? tool;
+  if (subcommands === undefined && !typed.startsWith("-")) return "files";
+  return usage.map(([syntax, description]) => ({ value: syntax.replace(/[, ].*/, ""), description }));
 }
 
 function rootOf(command: Command): Command | undefined {

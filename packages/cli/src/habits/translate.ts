@@ -36,6 +36,7 @@ export function translateHabits(program: Command, commandLine: readonly string[]
       native.push(takeValue());
     } else {
       checkNoHint(command, flag);
+      checkNoBareSetting(command, word);
       native.push(word);
     }
   }
@@ -66,4 +67,12 @@ function checkNoHint(command: Command, flag: string): void {
       ? optionHints.find((hint) => hint.flag === flag && hint.command === path)?.advice
       : `use \`sordini ${pathOf(verb)}\``;
   if (advice !== undefined) command.error(`error: unknown option '${flag}': ${advice}`);
+}
+
+/** Otherwise `topic create t retention.ms=7d` would create `t` without the setting, and then fail. */
+function checkNoBareSetting(command: Command, word: string): void {
+  const option = command.options.find(({ flags }) => flags.endsWith("<key=value>"));
+  const key = /^(\w[\w.]*)=/.exec(word)?.[1];
+  if (option === undefined || key === undefined) return;
+  command.error(`error: unexpected setting '${key}': write --${option.name()} before each setting`);
 }

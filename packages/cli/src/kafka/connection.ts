@@ -4,6 +4,7 @@ import { bootstrapAddresses } from "../arguments.ts";
 import { type Connection, securityOf } from "../connection/resolve.ts";
 import type { Context } from "../context.ts";
 import { oneLine, UserError } from "../errors.ts";
+import { withPropertyAdvice } from "../security-advice.ts";
 import { type Options, text, unsupported, UsageError } from "./flags.ts";
 
 /** The flags with which every tool finds its cluster. */
@@ -67,7 +68,7 @@ export function connect(
     tls,
     sasl,
     requestTimeoutMs: timeoutMs,
-    onWaiting: ({ message }) => context.stderr.write(`WARN ${oneLine(message)}\n`),
+    onWaiting: ({ message }) => context.stderr.write(`WARN ${oneLine(withPropertyAdvice(message))}\n`),
   });
 }
 
