@@ -72,6 +72,27 @@ readsServices: {{ and $access.enabled (or (eq $access.service.type "NodePort") (
     {{- end }}
   {{- end }}
 {{- end }}
+{{- range keys (omit $sasl.passwords "admin" "node") | sortAlpha }}
+  {{- if not (has . $sasl.client.users) }}
+    {{- fail (printf "The user %s has a password, but would not be created. Add %s to sasl.client.users." . .) }}
+  {{- end }}
+{{- end }}
+{{- $config := .Values.extraConfig }}
+{{- $hooksAllowed := or (contains "SASL" $cluster.clientProtocol) (get $config "super.users") (get $config "allow.everyone.if.no.acl.found") }}
+{{- if and (get $config "authorizer.class.name") (not $hooksAllowed) }}
+  {{- fail "The authorizer would deny the hooks. Use SASL in listeners.client.protocol, or add their principal to super.users in extraConfig." }}
+{{- end }}
+{{- $brokerCount := len $cluster.brokerIds }}
+{{- range .Values.provisioning.topics }}
+  {{- if gt (int .replicationFactor) $brokerCount }}
+    {{- fail (printf "The topic %s has replicationFactor %v, but the cluster has only %d brokers." .name .replicationFactor $brokerCount) }}
+  {{- end }}
+{{- end }}
+{{- with .Values.externalAccess }}
+  {{- if and .enabled .host (eq .service.type "LoadBalancer") (gt $brokerCount 1) (not (contains "{id}" .host)) }}
+    {{- fail "All brokers would advertise the same address. externalAccess.host must contain {id}, as in kafka-{id}.example.com." }}
+  {{- end }}
+{{- end }}
 {{- $reserved := list "node.id" "broker.id" "process.roles" "listeners" "advertised.listeners" "log.dir" }}
 {{- range concat $reserved (keys (include "sordini.fixedSettings" . | fromYaml) | sortAlpha) }}
   {{- if hasKey $.Values.extraConfig . }}

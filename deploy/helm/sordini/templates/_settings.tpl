@@ -4,6 +4,11 @@
 {{- range $key, $value := merge (include "sordini.fixedSettings" . | fromYaml) .Values.extraConfig }}
   {{- $_ := set $settings $key $value }}
 {{- end }}
+{{- if (include "sordini.cluster" . | fromYaml).usesSasl }}
+  {{- /* The hooks log in as admin, so extraConfig can only add super users. */}}
+  {{- $superUsers := prepend (get $settings "super.users" | toString | splitList ";") "User:admin" }}
+  {{- $_ := set $settings "super.users" ($superUsers | compact | uniq | join ";") }}
+{{- end }}
 {{- range $key, $value := $settings }}
 {{ $key }}={{ include "sordini.scalar" $value | replace "\\" "\\\\" | replace "\n" "\\n" }}
 {{- end }}
@@ -45,7 +50,6 @@ min.insync.replicas: {{ max 1 (sub $replicas 1) }}
 transaction.state.log.min.isr: {{ max 1 (sub $replicas 1) }}
 {{- if $cluster.usesSasl }}
 sasl.enabled.mechanisms: SCRAM-SHA-512,SCRAM-SHA-256,PLAIN
-super.users: User:admin
 {{- end }}
 {{- if $cluster.httpNeedsCertificate }}
 sordini.http.authentication: certificate

@@ -62,7 +62,10 @@ async function candidatesAt(context: Context, position: Position): Promise<Compl
 function wordsOfTool(tool: Tool, { operands, typed }: Position): Completion {
   const { usage, subcommands } = tool.subcommands?.[operands[0] ?? ""] ?? tool;
   if (subcommands === undefined && !typed.startsWith("-")) return "files";
-  return usage.map(([syntax, description]) => ({ value: syntax.replace(/[, ].*/, ""), description }));
+  return usage.map(([syntax, description]) => ({
+    value: syntax.replace(/[, ].*/, ""),
+    description,
+  }));
 }
 
 function rootOf(command: Command): Command | undefined {

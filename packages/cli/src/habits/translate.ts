@@ -69,7 +69,7 @@ function checkNoHint(command: Command, flag: string): void {
   if (advice !== undefined) command.error(`error: unknown option '${flag}': ${advice}`);
 }
 
-/** Otherwise `topic create t retention.ms=7d` would create `t` without the setting, and then fail. */
+/** Otherwise `topic create t retention.ms=7d` would create `t` without the setting. */
 function checkNoBareSetting(command: Command, word: string): void {
   const option = command.options.find(({ flags }) => flags.endsWith("<key=value>"));
   const key = /^(\w[\w.]*)=/.exec(word)?.[1];

@@ -68,7 +68,8 @@ export function connect(
     tls,
     sasl,
     requestTimeoutMs: timeoutMs,
-    onWaiting: ({ message }) => context.stderr.write(`WARN ${oneLine(withPropertyAdvice(message))}\n`),
+    onWaiting: ({ message }) =>
+      context.stderr.write(`WARN ${oneLine(withPropertyAdvice(message))}\n`),
   });
 }
 

@@ -50,6 +50,13 @@ const invalidValues: readonly (readonly [values: object, message: RegExp])[] = [
   [{ controller: { replicas: 3 } }, /replicas/],
   [{ controller: { replicaCount: 2 } }, /controller.replicaCount/],
   [{ controller: { controllerOnly: true } }, /has no broker/],
+  [{ externalAccess: { enabled: true, host: "kafka.example.com" } }, /must contain \{id\}/],
+  [{ provisioning: { topics: [{ name: "a", replicationFactor: 4 }] } }, /only 3 brokers/],
+  [{ extraConfig: { "authorizer.class.name": "StandardAuthorizer" } }, /would deny the hooks/],
+  [
+    { ...clientsUse("SASL_SSL"), tls, sasl: { passwords: { admin: "a", shop: "s" } } },
+    /Add shop to sasl.client.users/,
+  ],
   [clientsUse("SSL"), /Set tls.existingSecret/],
   [{ tls }, /no listener uses it/],
   [{ sasl: { client: { users: ["shop"] } } }, /no listener uses it/],
@@ -74,6 +81,13 @@ export async function checkRendering(): Promise<void> {
     assert.doesNotMatch(first, /\de\+\d\d\b|<no value>|<nil>/);
   }
   for (const [values, message] of invalidValues) await assert.rejects(render(values), message);
+
+  const withSuperUser = await render({
+    ...clientsUse("SASL_PLAINTEXT"),
+    sasl: { existingSecret: "passwords" },
+    extraConfig: { "super.users": "User:ops" },
+  });
+  assert.match(withSuperUser, /super\.users=User:admin;User:ops\n/);
 
   const brokers = await Promise.all([0, 2].map((replicaCount) => controllerSet(replicaCount)));
   assert.equal(brokers[0], brokers[1], "Adding brokers would restart the controllers");
