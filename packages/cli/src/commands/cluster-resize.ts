@@ -34,7 +34,7 @@ export function clusterResize(context: Context): Command {
     .argument("<brokers>", "The ids of the brokers to keep or add, separated by commas", (text) =>
       text.split(",").map((id) => parseNodeId(id)),
     )
-    .option("--prepare", "Only drain the other brokers, so that they can be stopped")
+    .option("--prepare", "Only drain the other brokers, and cancel the drains of the given ones")
     .action(async (wanted: number[], options: { readonly prepare?: true }, command: Command) => {
       await withAdmin(context, command, async (admin) => {
         const resize = { context, admin, wanted };
@@ -44,6 +44,10 @@ export function clusterResize(context: Context): Command {
 }
 
 async function prepare(resize: Resize): Promise<void> {
+  for (const nodeId of await wantedButDraining(resize)) {
+    await resize.admin.cancelDrain(nodeId);
+    await report(resize, `broker ${nodeId} accepts replicas again`);
+  }
   await drainOthers(resize);
   await report(resize, `only brokers ${resize.wanted.join(", ")} are needed`);
 }
@@ -51,6 +55,13 @@ async function prepare(resize: Resize): Promise<void> {
 async function complete(resize: Resize): Promise<void> {
   const { admin, wanted } = resize;
   for (const nodeId of wanted) await waitForBroker(resize, nodeId, "start");
+  // The wait may have been long, and a later resize may be about to stop a broker that it drained.
+  const [draining] = await wantedButDraining(resize);
+  if (draining !== undefined) {
+    throw new UserError(
+      `broker ${draining} is being drained. To keep it, run this command with --prepare first.`,
+    );
+  }
   for (const nodeId of await drainOthers(resize)) {
     await waitForBroker(resize, nodeId, "stop");
     await admin.unregisterBroker(nodeId);
@@ -63,15 +74,17 @@ async function complete(resize: Resize): Promise<void> {
   await report(resize, `the cluster has brokers ${wanted.join(", ")}`);
 }
 
+async function wantedButDraining({ admin, wanted }: Resize): Promise<number[]> {
+  const { brokers } = await admin.describeCluster();
+  return brokers
+    .filter(({ nodeId, mode }) => wanted.includes(nodeId) && mode === "draining")
+    .map(({ nodeId }) => nodeId);
+}
+
 /** Moves all replicas to the wanted brokers, and returns the ids of the other brokers. */
 async function drainOthers(resize: Resize): Promise<number[]> {
   const { context, admin, wanted } = resize;
   const { brokers } = await admin.describeCluster();
-  for (const { nodeId, mode } of brokers) {
-    if (!wanted.includes(nodeId) || mode !== "draining") continue;
-    await admin.cancelDrain(nodeId);
-    await report(resize, `broker ${nodeId} accepts replicas again`);
-  }
   const others = brokers.filter(({ nodeId }) => !wanted.includes(nodeId));
   if (others.length > 0) await checkReplicationFactors(admin, brokers.length - others.length);
   await startDrains(admin, others);

@@ -69,9 +69,19 @@ test("cancels the drain of a broker that is wanted after all", async () => {
   expect(changes).toEqual(["cancel 2"]);
 });
 
+test("an earlier run that was still waiting does not cancel the drain of a later one", async () => {
+  const later: Broker[] = [one, { nodeId: 2, mode: "draining", partitions: 0 }, { nodeId: 4 }];
+  const earlier = [one, { nodeId: 2 }];
+  expect(await resize([earlier, earlier, earlier, later], "1,2,4")).toMatchObject({
+    changes: [],
+    stderr: expect.stringContaining("broker 2 is being drained"),
+    exitCode: 1,
+  });
+});
+
 test("unregisters a broker only after it has stopped", async () => {
   const running: Broker[] = [one, { nodeId: 2, mode: "draining" }];
-  const states = [running, running, running, [one, { nodeId: 2, fenced: true }]];
+  const states = [running, running, running, running, [one, { nodeId: 2, fenced: true }]];
   expect(await resize(states, "1")).toMatchObject({
     changes: ["await 2", "unregister 2"],
     stderr: "sordini: waiting for broker 2 to stop\n",
