@@ -75,8 +75,8 @@ sasl:
     # SCRAM users to create besides the super user `admin`. Each upgrade sets their passwords.
     users: []
   # A Secret with one key for each user, including `admin`. If no listener uses TLS, it also needs
-  # the key `node`, with the password that the nodes use with each other. The password of `admin`
-  # must not contain a comma, and that of `node` no double quote or backslash.
+  # the key `node`, with the password that the nodes use with each other. That password must not
+  # contain a double quote or a backslash.
   existingSecret: ""
   # The same keys as a map, from which the chart creates the Secret. It never generates passwords.
   passwords: {}

@@ -180,7 +180,8 @@ export const nodeSecuritySettings: Settings = {
       "in `kafka-storage.sh --add-scram`. Set it on every controller.",
   ),
   "sordini.initial.users.file": text(
-    "A file with one initial user on each line, such as a Docker or Kubernetes secret.",
+    "A file with one initial user on each line, or a directory such as a Kubernetes Secret, in " +
+      "which each file has the name of a user and contains the password.",
   ),
   "sordini.audit.log": text(
     "Where logins, denials and changes are recorded as JSON lines: the path of a file, `stdout` " +

@@ -53,9 +53,6 @@ readsServices: {{ and $access.enabled (or (eq $access.service.type "NodePort") (
 {{- if and (eq .Values.tls.sslClientAuth "required") (not $cluster.usesCertificates) }}
   {{- fail "tls.sslClientAuth applies only to a listener with the protocol SSL. Clients of SASL_SSL log in instead." }}
 {{- end }}
-{{- if contains "," (get $sasl.passwords "admin") }}
-  {{- fail "The password of admin must not contain a comma. Change sasl.passwords.admin." }}
-{{- end }}
 {{- if and (not $cluster.usesSasl) (or $sasl.client.users $sasl.existingSecret $sasl.passwords) }}
   {{- fail "sasl is set, but no listener uses it. Set listeners.client.protocol to SASL_SSL or SASL_PLAINTEXT." }}
 {{- end }}

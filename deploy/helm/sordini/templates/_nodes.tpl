@@ -44,11 +44,8 @@ CLIENT://$(POD_HOST):9092,INTERNAL://$(POD_HOST):9094
   value: {{ include "sordini.advertisedInside" . }}
 {{- end }}
 {{- if and .cluster.usesSasl .isController }}
-- name: ADMIN_PASSWORD
-  valueFrom:
-    secretKeyRef: { name: {{ quote .cluster.passwordSecret }}, key: admin }
-- name: SORDINI_INITIAL_USERS
-  value: admin:$(ADMIN_PASSWORD)
+- name: SORDINI_INITIAL_USERS_FILE
+  value: /etc/sordini/passwords
 {{- end }}
 {{- if eq .cluster.nodeProtocol "SASL_PLAINTEXT" }}
 - name: NODE_PASSWORD

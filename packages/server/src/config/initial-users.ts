@@ -1,4 +1,5 @@
-import { readFile } from "node:fs/promises";
+import { readdir, readFile, stat } from "node:fs/promises";
+import { join } from "node:path";
 import {
   scramIterationsMax,
   scramIterationsMin,
@@ -20,6 +21,8 @@ const fileKey = "sordini.initial.users.file";
 interface Entry {
   readonly text: string;
   readonly location: string;
+  /** If the user is named by a file, the text is only the password. */
+  readonly user?: string;
 }
 
 /** What is needed to compute one credential. */
@@ -81,23 +84,50 @@ function inlineEntries(setting: string): Entry[] {
 }
 
 async function fileEntries(path: string): Promise<Entry[]> {
-  const contents = await readFile(path, "utf8").catch((error: NodeJS.ErrnoException) => {
-    throw new ConfigError(`Cannot read ${path} (${error.code}): correct or remove ${fileKey}`);
-  });
-  const entries = contents
+  let entries: Entry[];
+  try {
+    entries = await ((await stat(path)).isDirectory() ? directoryEntries(path) : lineEntries(path));
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    throw new ConfigError(`Cannot read ${path} (${code}): correct or remove ${fileKey}`);
+  }
+  if (entries.length > 0) return entries;
+  throw new ConfigError(`${path} lists no user: add one, or remove ${fileKey}`);
+}
+
+async function lineEntries(path: string): Promise<Entry[]> {
+  return (await readFile(path, "utf8"))
     .split("\n")
     .map((line, index) => ({ text: line.trim(), location: `Line ${index + 1} of ${path}` }))
     .filter(({ text }) => text !== "" && !text.startsWith("#"));
-  if (entries.length > 0) return entries;
-  throw new ConfigError(`${path} lists no user: add a line NAME:PASSWORD, or remove ${fileKey}`);
+}
+
+/** Reads a mounted Kubernetes Secret, in which the hidden entries belong to Kubernetes. */
+async function directoryEntries(directory: string): Promise<Entry[]> {
+  const users = (await readdir(directory)).filter((name) => !name.startsWith("."));
+  return Promise.all(
+    users.map(async (user) => {
+      const location = join(directory, user);
+      return { user, location, text: (await readFile(location, "utf8")).replace(/\r?\n$/, "") };
+    }),
+  );
 }
 
 function parseEntry(entry: Entry): Definition[] {
+  if (entry.user !== undefined) {
+    if (entry.text === "") throw invalid(entry, "Write the user's password into the file");
+    return definitionsOf({ user: entry.user, password: entry.text });
+  }
   if (/^SCRAM-[\w-]+=/.test(entry.text)) return [parseAddScram(entry)];
   const [, user, password] = /^([^:]+):(.+)$/s.exec(entry.text) ?? [];
   if (user === undefined || password === undefined) {
     throw invalid(entry, "Write NAME:PASSWORD, or SCRAM-SHA-256=[name=NAME,password=PASSWORD]");
   }
+  return definitionsOf({ user, password });
+}
+
+/** Returns a definition for each mechanism. */
+function definitionsOf({ user, password }: { user: string; password: string }): Definition[] {
   return scramMechanisms.map((mechanism) => ({
     user,
     mechanism,

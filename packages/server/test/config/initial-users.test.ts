@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { hexDecode, hexEncode, type ScramMechanism } from "@sordini/base";
@@ -63,6 +63,24 @@ test("a file has one user on each line, so its passwords may contain commas", as
   expect(await accepts(credentials[0], "a,b:c")).toBe(true);
   writeFileSync(path, "\nhunter2\n");
   await expect(readFile()).rejects.toThrow(`Line 2 of ${path} is not valid`);
+});
+
+test("a mounted Kubernetes Secret has one file for each user, with any password", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "sordini-users-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const readDirectory = () => read(directory, "sordini.initial.users.file");
+  mkdirSync(join(directory, "..2026_01_01"));
+  symlinkSync("..2026_01_01", join(directory, "..data"));
+  await expect(readDirectory()).rejects.toThrow(`${directory} lists no user`);
+
+  writeFileSync(join(directory, "..data/admin"), ' a,b:"c \n');
+  symlinkSync("..data/admin", join(directory, "admin"));
+  const credentials = await readDirectory();
+  expect(credentials.map(({ user }) => user)).toEqual(["admin", "admin"]);
+  expect(await accepts(credentials[0], ' a,b:"c ')).toBe(true);
+
+  writeFileSync(join(directory, "bob"), "\n");
+  await expect(readDirectory()).rejects.toThrow(`${directory}/bob is not valid`);
 });
 
 test.each([

@@ -30,7 +30,7 @@ const validValues: readonly object[] = [
   },
   {
     ...clientsUse("SASL_PLAINTEXT"),
-    sasl: { client: { users: ["shop"] }, passwords: { admin: "a", node: "n", shop: "s" } },
+    sasl: { client: { users: ["shop"] }, passwords: { admin: "a,b:c", node: "n", shop: "s" } },
   },
   {
     listeners: { external: { protocol: "SASL_SSL" } },
@@ -64,10 +64,6 @@ const invalidValues: readonly (readonly [values: object, message: RegExp])[] = [
   [
     { ...clientsUse("SASL_SSL"), tls: { ...tls, sslClientAuth: "required" } },
     /applies only to a listener with the protocol SSL/,
-  ],
-  [
-    { ...clientsUse("SASL_PLAINTEXT"), sasl: { passwords: { admin: "a,b:c", node: "n" } } },
-    /must not contain a comma/,
   ],
   [{ extraConfig: { "controller.quorum.voters": "" } }, /The chart sets/],
 ];
