@@ -1,5 +1,6 @@
 // `npm run compat:testcontainers [-- --image NAME:8.0.0] [MODULE]...` starts the image with
-// Testcontainers' own Kafka modules, and sends a record through each container.
+// Testcontainers' own Kafka modules, and sends a record through each container. It exits with 1 if
+// a module fails or none could run.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
@@ -8,6 +9,8 @@ import { MissingRuntimeError } from "../adapter.ts";
 import { run } from "../clients/install.ts";
 import type { KafkaModule } from "./kafka-module.ts";
 import { kafkaModules } from "./modules.ts";
+
+type Outcome = "passed" | "skipped" | "failed";
 
 const { values, positionals } = parseArgs({
   options: { image: { type: "string" } },
@@ -20,12 +23,15 @@ if (unknown !== undefined) {
   process.exit(2);
 }
 
+const outcomes: Outcome[] = [];
 if (await hasEngine()) {
   const image = values.image ?? (await buildImage());
   for (const [name, start] of Object.entries(kafkaModules)) {
-    if (positionals.length === 0 || positionals.includes(name)) await check(name, start, image);
+    if (positionals.length > 0 && !positionals.includes(name)) continue;
+    outcomes.push(await check(name, start, image));
   }
 }
+process.exitCode = outcomes.includes("passed") && !outcomes.includes("failed") ? 0 : 1;
 
 async function hasEngine(): Promise<boolean> {
   try {
@@ -45,19 +51,20 @@ async function buildImage(): Promise<string> {
   return image;
 }
 
-async function check(name: string, start: KafkaModule, image: string): Promise<void> {
+async function check(name: string, start: KafkaModule, image: string): Promise<Outcome> {
   try {
     await using container = await start(image);
     await roundTrip(container.client);
     await run("docker", ["exec", container.id, "sordini", "health", "--timeout-ms", "60000"]);
     console.log(`passed: ${name}`);
+    return "passed";
   } catch (error) {
     if (error instanceof MissingRuntimeError) {
       console.error(`SKIPPED: ${name}, because ${error.message}`);
-      return;
+      return "skipped";
     }
     console.error(`FAILED: ${name}:`, error);
-    process.exitCode = 1;
+    return "failed";
   }
 }
 
