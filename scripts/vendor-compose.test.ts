@@ -13,6 +13,7 @@ import { readVendorFiles, vendorDirectory, type VendorNode } from "./compose/ven
 // container engine. vendors.docker.test.ts runs the same files.
 
 const imageFile = join(import.meta.dirname, "../deploy/server.properties");
+const configFile = "/mnt/shared/config/server.properties";
 const file = parseProperties(readFileSync(imageFile, "utf8"), "server.properties");
 
 function load({ service, environment, volume, bindMounts }: VendorNode) {
@@ -24,14 +25,12 @@ function load({ service, environment, volume, bindMounts }: VendorNode) {
     // The key stores are generated later, so a file that is mounted on its own counts as present.
     exists: (path: string) =>
       bindMounts.some(({ target }) => target === path) || existsSync(onHost(path)),
+    realPath: (path: string) => path,
     read: (path: string) => readFileSync(onHost(path), "utf8"),
   };
-  const given = applyImageConventions({ file, environment, overrides: [], files });
+  const given = applyImageConventions({ configFile, file, environment, overrides: [], files });
   const mounts = volume === undefined ? [] : [{ path: volume, isPersistent: true }];
-  const properties = [
-    ...given,
-    ...containerDefaults({ mounts, hasDataInImageVolume: false }, given),
-  ];
+  const properties = [...given, ...containerDefaults({ mounts, directoriesWithData: [] }, given)];
   return loadConfig(properties, { hostName: service, isOwnHost: (host) => host === service });
 }
 

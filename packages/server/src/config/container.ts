@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Notice } from "./notices.ts";
 import type { Property } from "./properties.ts";
+import type { ServerConfig } from "./server-config.ts";
 
 // This module holds the defaults of the container image that a properties file cannot express,
 // because they depend on other settings or on the container's volumes (docs/adr/0067).
@@ -12,17 +13,23 @@ export const containerVariable = "SORDINI_CONTAINER";
 /** The properties of a container that affect the configuration. */
 export interface Container {
   readonly mounts: readonly Mount[];
-  /** Whether an earlier start has stored data in the image's own volume. */
-  readonly hasDataInImageVolume: boolean;
+  /** The usual log directories in which an earlier start has stored data. */
+  readonly directoriesWithData: readonly string[];
 }
 
 export interface Mount {
   readonly path: string;
-  /** False for the root file system and anonymous volumes, which a new container does not get. */
+  /** False for the root file system, tmpfs and anonymous volumes, which a new container lacks. */
   readonly isPersistent: boolean;
 }
 
+type NodeStorage = Pick<
+  ServerConfig,
+  "isBroker" | "isController" | "logDirectory" | "metadataDirectory"
+>;
+
 const imageVolume = "/var/lib/kafka/data";
+const metadataLogName = "__cluster_metadata-0";
 
 /** The mount points that users of Kafka's images choose, and the log directory for each. */
 const logDirectoriesByMount: ReadonlyMap<string, string> = new Map([
@@ -48,8 +55,8 @@ export function thisContainer(environment: Environment): Container | null {
   if (!isInContainer(environment)) return null;
   return {
     mounts: parseMounts(readFileSync("/proc/self/mountinfo", "utf8")),
-    hasDataInImageVolume: ["meta.properties", "__cluster_metadata-0"].some((name) =>
-      existsSync(`${imageVolume}/${name}`),
+    directoriesWithData: [...new Set(logDirectoriesByMount.values())].filter((directory) =>
+      ["meta.properties", metadataLogName].some((name) => existsSync(`${directory}/${name}`)),
     ),
   };
 }
@@ -61,8 +68,10 @@ export function parseMounts(mountInfo: string): Mount[] {
     .split("\n")
     .map((line) => {
       const [, , , source = "", path = ""] = line.split(" ");
-      const isAnonymous = /\/[0-9a-f]{64}(\/_data)?$/.test(source);
-      return { path, isPersistent: path !== "/" && !isAnonymous };
+      const isAnonymous = /\/(volumes\/[0-9a-f]{64}|[0-9a-f]{64}\/_data)$/.test(source);
+      // A directory in a tmpfs of the host outlives the container, unlike the container's own.
+      const isInMemory = source === "/" && line.includes(" - tmpfs ");
+      return { path, isPersistent: path !== "/" && !isAnonymous && !isInMemory };
     });
 }
 
@@ -79,27 +88,43 @@ export function containerDefaults(container: Container, given: readonly Property
   return [...defaults].map(([key, value]) => ({ key, value, origin: "file", source }));
 }
 
-/** Reports a log directory whose data a new container would not have. */
-export function noticesOfVolumes(container: Container, logDirectory: string): Notice[] {
-  const directory = resolve(logDirectory);
-  const [mount] = container.mounts
-    .filter(({ path }) => `${directory}/`.startsWith(`${path}/`))
-    .toSorted((a, b) => b.path.length - a.path.length);
-  if (mount?.isPersistent === true) return [];
-  const mounted = mountedLogDirectory(container);
-  if (mounted === undefined) {
-    const message = `Mount a volume at ${directory} to keep the data when the container is removed`;
-    return [{ level: "info", message }];
+/** Reports each directory of a node whose data a new container would not have. */
+export function noticesOfVolumes(container: Container, node: NodeStorage): Notice[] {
+  const { isBroker, isController, logDirectory, metadataDirectory } = node;
+  const kept = isKept(container, logDirectory) ? logDirectory : mountedLogDirectory(container);
+  const notices: Notice[] = [];
+  if ((isBroker || metadataDirectory === null) && !isKept(container, logDirectory)) {
+    notices.push(noticeOfLoss({ path: logDirectory, remedy: kept && `KAFKA_LOG_DIRS=${kept}` }));
   }
-  const advice = `to use the mounted volume, move the data and set KAFKA_LOG_DIRS=${mounted}`;
-  const message = `The data in ${directory} will be lost when this container is removed; ${advice}`;
-  return [{ level: "warn", message }];
+  if (isController && metadataDirectory !== null && !isKept(container, metadataDirectory)) {
+    const remedy = kept && `KAFKA_METADATA_LOG_DIR=${resolve(kept, metadataLogName)}`;
+    notices.push(noticeOfLoss({ path: metadataDirectory, remedy }));
+  }
+  return notices;
 }
 
-/** A node that already has data keeps using it, even if a volume is mounted later. */
+function isKept({ mounts }: Container, directory: string): boolean {
+  const [mount] = mounts
+    .filter(({ path }) => `${resolve(directory)}/`.startsWith(`${path}/`))
+    .toSorted((a, b) => b.path.length - a.path.length);
+  return mount?.isPersistent === true;
+}
+
+/** `remedy` is the variable that would use a mounted volume, or undefined if there is none. */
+function noticeOfLoss({ path, remedy }: { path: string; remedy: string | undefined }): Notice {
+  const directory = resolve(path);
+  if (remedy === undefined) {
+    const message = `Mount a volume at ${directory} to keep the data when the container is removed`;
+    return { level: "info", message };
+  }
+  const advice = `to use the mounted volume, move the data and set ${remedy}`;
+  const message = `The data in ${directory} will be lost when this container is removed; ${advice}`;
+  return { level: "warn", message };
+}
+
+/** A node that already has data keeps using it, even if another volume is mounted later. */
 function defaultLogDirectory(container: Container): string {
-  if (container.hasDataInImageVolume) return imageVolume;
-  return mountedLogDirectory(container) ?? imageVolume;
+  return container.directoriesWithData[0] ?? mountedLogDirectory(container) ?? imageVolume;
 }
 
 function mountedLogDirectory({ mounts }: Container): string | undefined {

@@ -98,12 +98,15 @@ function refuseUnsupported(latest: ReadonlyMap<string, Property>): void {
  * must be an error, because each broker would use the image's defaults and start its own cluster.
  */
 function checkZooKeeper(
-  { key, value, origin }: Property,
+  { key, value, source }: Property,
   latest: ReadonlyMap<string, Property>,
 ): string | null {
   if (key !== "zookeeper.connect" || value.trim() === "") return null;
   const roles = latest.get("process.roles");
-  if (roles !== undefined && (roles.origin !== "file" || origin === "file")) return null;
+  const withoutLine = (location: string): string => location.replace(/:\d+$/, "");
+  // Roles in another file are the image's defaults.
+  const isInSameFile = roles !== undefined && withoutLine(roles.source) === withoutLine(source);
+  if (isInSameFile || (roles !== undefined && roles.origin !== "file")) return null;
   return "ZooKeeper is not supported. Remove the key, and see docs/migrate/zookeeper-tutorials.md.";
 }
 

@@ -1,5 +1,5 @@
 import { isUtf8 } from "node:buffer";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { bootstrapProperties, noticesOfBootstrap, readBootstrap } from "./bootstrap-file.ts";
 import { containerDefaults, noticesOfVolumes, thisContainer } from "./container.ts";
 import { applyImageConventions } from "./images/apply.ts";
@@ -40,11 +40,12 @@ function readConfigOn(machine: Machine, sources: ConfigSources): LoadedConfig {
   if (container === null) return loadWithBootstrap(given, machine);
   const properties = [...given, ...containerDefaults(container, given)];
   const { config, notices } = loadWithBootstrap(properties, machine);
-  return { config, notices: [...notices, ...noticesOfVolumes(container, config.logDirectory)] };
+  return { config, notices: [...notices, ...noticesOfVolumes(container, config)] };
 }
 
 const mountedFiles: MountedFiles = {
   exists: existsSync,
+  realPath: (path) => (existsSync(path) ? realpathSync(path) : path),
   read: (path) => readFileSync(path, "utf8"),
 };
 
@@ -60,6 +61,7 @@ function loadWithBootstrap(properties: readonly Property[], machine: Machine): L
 
 function readProperties({ configFile, overrides, environment }: ConfigSources): Property[] {
   return applyImageConventions({
+    configFile,
     file: parseProperties(readText(configFile), configFile),
     environment,
     overrides: overrides.map(parseOverride),

@@ -18,7 +18,16 @@ function containerWith(...paths: string[]): Container {
     lines.push(mount(anonymousVolume, "/var/lib/kafka/data"));
   }
   lines.push(...paths.map((path) => mount("/var/lib/docker/volumes/data/_data", path)));
-  return { mounts: parseMounts(`${lines.join("\n")}\n`), hasDataInImageVolume: false };
+  return { mounts: parseMounts(`${lines.join("\n")}\n`), directoriesWithData: [] };
+}
+
+function withTmpfs(container: Container, path: string): Container {
+  const tmpfs = parseMounts(`3 1 0:2 / ${path} rw shared:1 - tmpfs tmpfs rw`);
+  return { ...container, mounts: [...container.mounts, ...tmpfs] };
+}
+
+function nodeWith(logDirectory: string, metadataDirectory: string | null = null) {
+  return { isBroker: true, isController: true, logDirectory, metadataDirectory };
 }
 
 function defaultsOf(container: Container, settings = ""): Record<string, string> {
@@ -54,7 +63,7 @@ describe("the defaults of the image", () => {
     const container = containerWith(path);
     const directory = defaultsOf(container)["log.dirs"]!;
     expect(directory.startsWith(path)).toBe(true);
-    expect(noticesOfVolumes(container, directory)).toEqual([]);
+    expect(noticesOfVolumes(container, nodeWith(directory))).toEqual([]);
   });
 
   test("recognize an anonymous volume if the volumes have a disk of their own", () => {
@@ -62,13 +71,31 @@ describe("the defaults of the image", () => {
       `2 1 8:16 /${"a1".repeat(32)}/_data /var/lib/kafka/data rw - ext4 /dev/sdb rw\n` +
         "3 1 8:16 /kafka/_data /bitnami/kafka rw - ext4 /dev/sdb rw\n",
     );
-    const container = { mounts, hasDataInImageVolume: false };
+    const container = { mounts, directoriesWithData: [] };
     expect(defaultsOf(container)["log.dirs"]).toBe("/bitnami/kafka/data");
   });
 
-  test("keep using existing data when a volume is added", () => {
-    const container = { ...containerWith("/bitnami/kafka"), hasDataInImageVolume: true };
-    expect(defaultsOf(container)["log.dirs"]).toBe("/var/lib/kafka/data");
+  test.each([
+    ["is named by a hash", `2 1 8:1 /srv/${"a1".repeat(32)} /bitnami rw - ext4 /dev/sda rw`],
+    ["is in its /tmp", "2 1 0:2 /kafka /bitnami rw - tmpfs tmpfs rw"],
+  ])("use a directory of the host that %s", (_, mountInfo) => {
+    const mounts = parseMounts(mountInfo);
+    const container = { mounts, directoriesWithData: [] };
+    expect(defaultsOf(container)["log.dirs"]).toBe("/bitnami/kafka/data");
+  });
+
+  test("prefer a volume to a file system in memory", () => {
+    const container = withTmpfs(containerWith("/bitnami/kafka"), "/tmp/kafka-logs");
+    expect(defaultsOf(container)["log.dirs"]).toBe("/bitnami/kafka/data");
+  });
+
+  test.each([
+    ["/var/lib/kafka/data", ["/bitnami/kafka"]],
+    ["/bitnami/kafka/data", ["/bitnami/kafka", "/var/lib/kafka/data"]],
+    ["/var/lib/kafka/sordini", ["/var/lib/kafka", "/var/lib/kafka/data"]],
+  ])("keep using the data in %s when a volume is added", (directory, paths) => {
+    const container = { ...containerWith(...paths), directoriesWithData: [directory] };
+    expect(defaultsOf(container)["log.dirs"]).toBe(directory);
   });
 });
 
@@ -78,13 +105,33 @@ describe("a log directory that a new container would not have", () => {
     ["/var/lib/kafka/data", "/var/lib/kafka/data2", "/var/lib/kafka/data"],
     ["/var/lib/kafka", "/var/lib/kafka/data", "/var/lib/kafka/sordini"],
   ])("gets a warning with a volume at %s and log.dirs=%s", (path, directory, advised) => {
-    expect(noticesOfVolumes(containerWith(path), directory)).toEqual([
+    expect(noticesOfVolumes(containerWith(path), nodeWith(directory))).toEqual([
       { level: "warn", message: expect.stringContaining(`KAFKA_LOG_DIRS=${advised}`) },
     ]);
   });
 
+  test("gets a warning if it is in memory", () => {
+    const container = withTmpfs(containerWith("/var/lib/kafka/data"), "/tmp");
+    expect(noticesOfVolumes(container, nodeWith("/tmp/logs"))).toMatchObject([{ level: "warn" }]);
+  });
+
+  test("gets a warning if it is the metadata directory of a controller", () => {
+    const container = containerWith("/data");
+    const node = nodeWith("/data", "/tmp/metadata");
+    const advice = "KAFKA_METADATA_LOG_DIR=/data/__cluster_metadata-0";
+    expect(noticesOfVolumes(container, node)).toEqual([
+      { level: "warn", message: expect.stringContaining(advice) },
+    ]);
+    expect(noticesOfVolumes(container, { ...node, isController: false })).toEqual([]);
+  });
+
+  test("does not matter on a controller that has only a metadata directory", () => {
+    const node = { ...nodeWith("/var/lib/kafka/data", "/data"), isBroker: false };
+    expect(noticesOfVolumes(containerWith("/data"), node)).toEqual([]);
+  });
+
   test("is mentioned if no volume is mounted", () => {
-    expect(noticesOfVolumes(containerWith(), "/var/lib/kafka/data")).toMatchObject([
+    expect(noticesOfVolumes(containerWith(), nodeWith("/var/lib/kafka/data"))).toMatchObject([
       { level: "info" },
     ]);
   });

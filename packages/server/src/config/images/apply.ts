@@ -2,7 +2,7 @@ import { isInContainer } from "../container.ts";
 import { environmentProperties } from "../environment.ts";
 import { parseProperties, type Property } from "../properties.ts";
 import { apacheStores } from "./apache-stores.ts";
-import { mountedConfigDirectory } from "./bitnami-files.ts";
+import { findConfigFile } from "./bitnami-files.ts";
 import { bitnamiSasl } from "./bitnami-sasl.ts";
 import { bitnamiTls } from "./bitnami-tls.ts";
 import { resolveBitnamiVariables } from "./bitnami-variables.ts";
@@ -21,9 +21,14 @@ import { withoutServiceLinks } from "./service-links.ts";
 /** A later convention overrides an earlier one. */
 const conventions: readonly Convention[] = [bitnamiTls, bitnamiSasl, apacheStores];
 
+/** The configuration file with which the image starts a server. */
+export const imageConfigFile = "/mnt/shared/config/server.properties";
+
 /** Everything from which a server takes its settings. */
 export interface ImageInput {
-  /** The properties of the configuration file. */
+  /** The path of the configuration file. */
+  readonly configFile: string;
+  /** The properties of that file. */
   readonly file: readonly Property[];
   readonly environment: Variables;
   readonly overrides: readonly Property[];
@@ -51,11 +56,16 @@ export function applyImageConventions(input: ImageInput): Property[] {
   return [...fromFiles, ...translated, ...direct, ...overrides];
 }
 
-/** Reads a server.properties that is mounted for Bitnami's image. It overrides the defaults. */
-function bitnamiPropertiesOf({ environment, files }: ImageInput): Property[] {
-  if (!isInContainer(environment)) return [];
-  const path = `${mountedConfigDirectory({ variables: environment })}/server.properties`;
-  if (!files.exists(path)) return [];
+/**
+ * Reads a server.properties that is mounted for Bitnami's image. It overrides the image's file, but
+ * not another file that the start command names.
+ */
+function bitnamiPropertiesOf({ configFile, environment, files }: ImageInput): Property[] {
+  const isImageFile = (path: string) => files.realPath(path) === files.realPath(imageConfigFile);
+  if (!isInContainer(environment) || !isImageFile(configFile)) return [];
+  const path = findConfigFile({ variables: environment, files }, "server.properties");
+  // Unless a directory is mounted there, Kafka's own directory has a link to the image's file.
+  if (path === undefined || isImageFile(path)) return [];
   return parseProperties(readMountedFile(files, { path, description: path }), path);
 }
 

@@ -9,7 +9,10 @@ export function mountedConfigDirectory({ variables }: Pick<ConventionInput, "var
  * Returns the path of a file in one of Bitnami's two configuration directories, or undefined. That
  * image copies the first directory over the second, so the first takes precedence.
  */
-export function findConfigFile(input: ConventionInput, name: string): string | undefined {
+export function findConfigFile(
+  input: Pick<ConventionInput, "variables" | "files">,
+  name: string,
+): string | undefined {
   return [mountedConfigDirectory(input), "/opt/bitnami/kafka/config"]
     .map((directory) => `${directory}/${name}`)
     .find((path) => input.files.exists(path));

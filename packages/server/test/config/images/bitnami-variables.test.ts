@@ -32,6 +32,29 @@ test("a mounted server.properties overrides the defaults, and variables override
   expect([config.nodeId, config.number("num.partitions")]).toEqual([7, 3]);
 });
 
+test("server.properties also applies if a directory is mounted over Kafka's own", () => {
+  const text = "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+  const mounted = { "/opt/bitnami/kafka/config/server.properties": text };
+  expect(loadInImage({}, mounted).config.acls).toBeDefined();
+});
+
+test("a mounted server.properties does not override a file that the start command names", () => {
+  const configFile = "/bitnami/kafka/config/two.properties";
+  const mounted = {
+    "/bitnami/kafka/config/server.properties": "node.id=1",
+    [configFile]: "process.roles=broker\nnode.id=2\ncontroller.quorum.voters=1@one:9093",
+  };
+  expect(loadInImage({}, mounted, configFile).config.nodeId).toBe(2);
+});
+
+test("brokers with a mounted file for ZooKeeper do not each start a cluster of their own", () => {
+  const load = (text: string) =>
+    loadInImage({ KAFKA_BROKER_ID: "2" }, { "/bitnami/kafka/config/server.properties": text });
+  const forZooKeeper = "zookeeper.connect=zookeeper:2181";
+  expect(() => load(forZooKeeper)).toThrow("ZooKeeper is not supported");
+  expect(load(`${forZooKeeper}\nprocess.roles=broker,controller`).config.nodeId).toBe(2);
+});
+
 test("the variables for Bitnami's own scripts are ignored", () => {
   const variables = { KAFKA_CLIENT_LISTENER_NAME: "A", KAFKA_CLIENT_SASL_MECHANISM: "PLAIN" };
   expect(loadInImage(variables).notices).toEqual([]);

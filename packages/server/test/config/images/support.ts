@@ -2,19 +2,24 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { containerVariable } from "../../../src/config/container.ts";
 import type { Variables } from "../../../src/config/images/convention.ts";
-import { applyImageConventions } from "../../../src/config/images/apply.ts";
+import { applyImageConventions, imageConfigFile } from "../../../src/config/images/apply.ts";
 import { type LoadedConfig, loadConfig } from "../../../src/config/load.ts";
 import { parseProperties } from "../../../src/config/properties.ts";
 
 const imageFile = join(import.meta.dirname, "../../../../../deploy/server.properties");
 
-/** Loads the settings of a container of our image. `mounted` has the text of each file by path. */
+/**
+ * Loads the settings of a container of our image. `mounted` has the text of each file by path. The
+ * server starts with the image's own file, unless `configFile` names a mounted one.
+ */
 export function loadInImage(
   variables: Variables,
   mounted: Readonly<Record<string, string>> = {},
+  configFile = imageConfigFile,
 ): LoadedConfig {
   const files = {
     exists: (path: string) => path in mounted,
+    realPath: (path: string) => path,
     read(path: string) {
       const text = mounted[path];
       if (text === undefined) throw Object.assign(new Error(path), { code: "ENOENT" });
@@ -22,8 +27,8 @@ export function loadInImage(
     },
   };
   const environment = { ...variables, [containerVariable]: "true" };
-  const file = parseProperties(readFileSync(imageFile, "utf8"), "server.properties");
-  return loadConfig(applyImageConventions({ file, environment, overrides: [], files }));
+  const file = parseProperties(mounted[configFile] ?? readFileSync(imageFile, "utf8"), configFile);
+  return loadConfig(applyImageConventions({ configFile, file, environment, overrides: [], files }));
 }
 
 /** Returns the values that one listener uses for `keys`. */
