@@ -72,10 +72,11 @@ stop_producers() {
 }
 
 # start_consumers ADDRESS: joins the group "billing", and logs each record that it processes.
+# kcat would not do, because it can commit a record without printing it when it is stopped.
 start_consumers() {
   local log=$rehearsal/consumer-$((++consumer_runs))
-  kcat -q -u -m 60 -b "$1" -X auto.offset.reset=earliest -X auto.commit.interval.ms=1000 \
-    -G billing orders >"$log" &
+  kafka-console-consumer.sh --bootstrap-server "$1" --topic orders --group billing --from-beginning \
+    --isolation-level read_committed --command-property auto.commit.interval.ms=1000 >"$log" &
   consumer_pid=$!
   wait_until has_lines 300 "$log"
 }
@@ -92,7 +93,9 @@ check_rehearsal() {
   jq -rR 'fromjson? | select(.name == "producer_send_success").value' "$dir"/producer-* |
     sort - "$dir/history" >"$dir/acknowledged"
   wait_until has_processed_everything || return 1
-  kcat -C -q -e -m 60 -b "$1" -t orders -f '%s %p\n' >"$dir/log" || return 1
+  # kcat finds the end of a partition only when a fetch returns nothing. The producer is still
+  # writing, so a fetch must not wait for its next batch.
+  kcat -C -q -e -m 60 -b "$1" -t orders -X fetch.wait.max.ms=1 -f '%s %p\n' >"$dir/log" || return 1
   cut -d ' ' -f 1 "$dir/log" | sort >"$dir/stored"
 
   lost=$(comm -23 "$dir/acknowledged" "$dir/stored" | wc -l)
