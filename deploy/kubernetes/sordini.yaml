@@ -1,6 +1,6 @@
 # Three nodes in the namespace `sordini`; see docs/operations/kubernetes.md.
 # `npm run gen:kubernetes` renders this file from deploy/helm/sordini, so do not edit it.
-# Digest: 9dc5dc5855ad8021
+# Digest: d5f630c1ffb3ebab
 ---
 # Source: sordini/templates/pdb.yaml
 # One budget covers both StatefulSets, because a partition can have replicas in both.

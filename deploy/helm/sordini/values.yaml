@@ -76,7 +76,7 @@ sasl:
     users: []
   # A Secret with one key for each user, including `admin`. If no listener uses TLS, it also needs
   # the key `node`, with the password that the nodes use with each other. That password must not
-  # contain a double quote or a backslash.
+  # contain a double quote, a backslash or a line break.
   existingSecret: ""
   # The same keys as a map, from which the chart creates the Secret. It never generates passwords.
   passwords: {}

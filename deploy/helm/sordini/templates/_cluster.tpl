@@ -69,6 +69,16 @@ readsServices: {{ and $access.enabled (or (eq $access.service.type "NodePort") (
     {{- end }}
   {{- end }}
 {{- end }}
+{{- if eq $cluster.nodeProtocol "SASL_PLAINTEXT" }}
+  {{- /* Kubernetes puts this password into a JAAS entry without escaping it. */}}
+  {{- $password := get $sasl.passwords "node" }}
+  {{- with $sasl.existingSecret }}
+    {{- $password = lookup "v1" "Secret" $.Release.Namespace . | dig "data" "node" "" | b64dec }}
+  {{- end }}
+  {{- if regexMatch `["\\\n]` $password }}
+    {{- fail "The password of the user node contains a double quote, a backslash or a line break. Choose another." }}
+  {{- end }}
+{{- end }}
 {{- range keys (omit $sasl.passwords "admin" "node") | sortAlpha }}
   {{- if not (has . $sasl.client.users) }}
     {{- fail (printf "The user %s has a password, but would not be created. Add %s to sasl.client.users." . .) }}

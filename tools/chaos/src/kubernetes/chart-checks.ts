@@ -62,6 +62,10 @@ const invalidValues: readonly (readonly [values: object, message: RegExp])[] = [
   [{ sasl: { client: { users: ["shop"] } } }, /no listener uses it/],
   [clientsUse("SASL_PLAINTEXT"), /admin has no password/],
   [
+    { ...clientsUse("SASL_PLAINTEXT"), sasl: { passwords: { admin: "a", node: "a\\b" } } },
+    /The password of the user node contains/,
+  ],
+  [
     { ...clientsUse("SASL_SSL"), tls: { ...tls, sslClientAuth: "required" } },
     /applies only to a listener with the protocol SSL/,
   ],
