@@ -1,5 +1,6 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { resolve } from "node:path";
+import { ConfigError } from "./given-settings.ts";
 import type { Notice } from "./notices.ts";
 import type { Property } from "./properties.ts";
 import type { ServerConfig } from "./server-config.ts";
@@ -41,6 +42,7 @@ const logDirectoriesByMount: ReadonlyMap<string, string> = new Map([
   ["/bitnami/kafka/data", "/bitnami/kafka/data"],
   ["/bitnami/kafka", "/bitnami/kafka/data"],
   ["/bitnami", "/bitnami/kafka/data"],
+  ["/tmp", "/tmp/kraft-combined-logs"],
 ]);
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -53,12 +55,22 @@ export function isInContainer(environment: Environment): boolean {
 /** Describes the container of this process. Returns null outside Sordini's image. */
 export function thisContainer(environment: Environment): Container | null {
   if (!isInContainer(environment)) return null;
+  const directories = [...logDirectoriesByMount.values()].filter((directory) =>
+    ["meta.properties", metadataLogName].some((name) => existsSync(`${directory}/${name}`)),
+  );
   return {
     mounts: parseMounts(readFileSync("/proc/self/mountinfo", "utf8")),
-    directoriesWithData: [...new Set(logDirectoriesByMount.values())].filter((directory) =>
-      ["meta.properties", metadataLogName].some((name) => existsSync(`${directory}/${name}`)),
-    ),
+    directoriesWithData: distinctDirectories(directories),
   };
+}
+
+/** Keeps the first path of each directory, because one volume may be mounted at several paths. */
+function distinctDirectories(paths: readonly string[]): string[] {
+  const ids = paths.map((path) => {
+    const { dev, ino } = statSync(path, { bigint: true });
+    return `${dev}:${ino}`;
+  });
+  return paths.filter((_, index) => !ids.slice(0, index).some((id) => id === ids[index]));
 }
 
 /** Parses /proc/PID/mountinfo. Container engines name an anonymous volume by 64 hex digits. */
@@ -75,7 +87,10 @@ export function parseMounts(mountInfo: string): Mount[] {
     });
 }
 
-/** Returns the image's defaults for the log directory and the listeners, where none are given. */
+/**
+ * Returns the image's defaults for the log directory and the listeners, where none are given.
+ * Throws ConfigError if it would have to choose between two directories with data.
+ */
 export function containerDefaults(container: Container, given: readonly Property[]): Property[] {
   const isGiven = (...keys: string[]): boolean =>
     given.some(({ key, value }) => keys.includes(key) && value.trim() !== "");
@@ -124,7 +139,13 @@ function noticeOfLoss({ path, remedy }: { path: string; remedy: string | undefin
 
 /** A node that already has data keeps using it, even if another volume is mounted later. */
 function defaultLogDirectory(container: Container): string {
-  return container.directoriesWithData[0] ?? mountedLogDirectory(container) ?? imageVolume;
+  const [withData, another] = container.directoriesWithData;
+  if (another !== undefined) {
+    throw new ConfigError(
+      `Both ${withData} and ${another} contain data. Set KAFKA_LOG_DIRS to the one to use.`,
+    );
+  }
+  return withData ?? mountedLogDirectory(container) ?? imageVolume;
 }
 
 function mountedLogDirectory({ mounts }: Container): string | undefined {

@@ -23,6 +23,19 @@ const cliVariables = new Set([
   "SORDINI_TLS_KEY_PASSWORD",
 ]);
 
+/** The variables whose options reach Kafka's JVM. A later one overrides an earlier one. */
+const javaOptionVariables = [
+  "JAVA_TOOL_OPTIONS",
+  "JDK_JAVA_OPTIONS",
+  "KAFKA_HEAP_OPTS",
+  "KAFKA_JVM_PERFORMANCE_OPTS",
+  "KAFKA_JMX_OPTS",
+  "KAFKA_LOG4J_OPTS",
+  "KAFKA_OPTS",
+  "EXTRA_ARGS",
+  "_JAVA_OPTIONS",
+];
+
 /** Bitnami's list of the initial voters, each as `id@host:port:directoryId` (KIP-853). */
 const initialControllers = "KAFKA_INITIAL_CONTROLLERS";
 
@@ -63,15 +76,18 @@ export function environmentProperties(
     if (key === null || text === undefined) continue;
     properties.push({ key, value: valueOf(source, text), origin: "environment", source });
   }
-  return [...jaasFileProperties(environment["KAFKA_OPTS"] ?? ""), ...properties];
+  const jaasFiles = javaOptionVariables.flatMap((source) =>
+    jaasFileProperties(source, environment[source] ?? ""),
+  );
+  return [...jaasFiles, ...properties];
 }
 
 /** Kafka's images name the JAAS file in an option of the JVM. The last such option applies. */
-function jaasFileProperties(javaOptions: string): Property[] {
+function jaasFileProperties(source: string, javaOptions: string): Property[] {
   const options = javaOptions.matchAll(/-Djava\.security\.auth\.login\.config==?["']?([^\s"']+)/g);
   const value = [...options].at(-1)?.[1];
   if (value === undefined) return [];
-  return [{ key: "sordini.sasl.jaas.file", value, origin: "environment", source: "KAFKA_OPTS" }];
+  return [{ key: "sordini.sasl.jaas.file", value, origin: "environment", source }];
 }
 
 function valueOf(variable: string, text: string): string {

@@ -1,7 +1,7 @@
 import { isUtf8 } from "node:buffer";
-import { existsSync, readFileSync, realpathSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { bootstrapProperties, noticesOfBootstrap, readBootstrap } from "./bootstrap-file.ts";
-import { containerDefaults, noticesOfVolumes, thisContainer } from "./container.ts";
+import { containerDefaults, isInContainer, noticesOfVolumes, thisContainer } from "./container.ts";
 import { applyImageConventions } from "./images/apply.ts";
 import type { MountedFiles } from "./images/convention.ts";
 import { ConfigError, type LoadedConfig, loadConfig } from "./load.ts";
@@ -49,6 +49,23 @@ const mountedFiles: MountedFiles = {
   read: (path) => readFileSync(path, "utf8"),
 };
 
+/**
+ * The files of a container. A path that cannot be examined counts as present, so that a mounted
+ * directory that belongs to another user stops the start instead of being ignored.
+ */
+export const containerFiles: MountedFiles = {
+  ...mountedFiles,
+  exists(path) {
+    try {
+      statSync(path);
+      return true;
+    } catch (error) {
+      const { code } = error as NodeJS.ErrnoException;
+      return code !== "ENOENT" && code !== "ENOTDIR";
+    }
+  },
+};
+
 /** Loads the settings twice if the node was formatted, because they locate its bootstrap file. */
 function loadWithBootstrap(properties: readonly Property[], machine: Machine): LoadedConfig {
   const loaded = loadConfig(properties, machine);
@@ -65,7 +82,7 @@ function readProperties({ configFile, overrides, environment }: ConfigSources): 
     file: parseProperties(readText(configFile), configFile),
     environment,
     overrides: overrides.map(parseOverride),
-    files: mountedFiles,
+    files: isInContainer(environment) ? containerFiles : mountedFiles,
   });
 }
 

@@ -59,6 +59,7 @@ describe("the defaults of the image", () => {
     "/tmp/kafka-logs",
     "/bitnami/kafka",
     "/bitnami",
+    "/tmp",
   ])("put the data into a volume at %s", (path) => {
     const container = containerWith(path);
     const directory = defaultsOf(container)["log.dirs"]!;
@@ -96,6 +97,13 @@ describe("the defaults of the image", () => {
   ])("keep using the data in %s when a volume is added", (directory, paths) => {
     const container = { ...containerWith(...paths), directoriesWithData: [directory] };
     expect(defaultsOf(container)["log.dirs"]).toBe(directory);
+  });
+
+  test("do not choose between two directories with data", () => {
+    const directoriesWithData = ["/var/lib/kafka/data", "/bitnami/kafka/data"];
+    const container = { ...containerWith("/bitnami/kafka"), directoriesWithData };
+    expect(() => defaultsOf(container)).toThrow("Set KAFKA_LOG_DIRS");
+    expect(defaultsOf(container, "log.dirs=/bitnami/kafka/data")["log.dirs"]).toBeUndefined();
   });
 });
 

@@ -1,18 +1,12 @@
 import { isInContainer } from "../container.ts";
 import { environmentProperties } from "../environment.ts";
-import { parseProperties, type Property } from "../properties.ts";
+import type { Property } from "../properties.ts";
 import { apacheStores } from "./apache-stores.ts";
-import { findConfigFile } from "./bitnami-files.ts";
 import { bitnamiSasl } from "./bitnami-sasl.ts";
 import { bitnamiTls } from "./bitnami-tls.ts";
 import { resolveBitnamiVariables } from "./bitnami-variables.ts";
-import {
-  type ConventionInput,
-  type Convention,
-  type MountedFiles,
-  readMountedFile,
-  type Variables,
-} from "./convention.ts";
+import { imageConfigFile, otherFileProperties } from "./config-files.ts";
+import type { ConventionInput, Convention, MountedFiles, Variables } from "./convention.ts";
 import { withoutServiceLinks } from "./service-links.ts";
 
 // The start scripts of Apache's, Confluent's and Bitnami's images derive settings from variables
@@ -20,9 +14,6 @@ import { withoutServiceLinks } from "./service-links.ts";
 
 /** A later convention overrides an earlier one. */
 const conventions: readonly Convention[] = [bitnamiTls, bitnamiSasl, apacheStores];
-
-/** The configuration file with which the image starts a server. */
-export const imageConfigFile = "/mnt/shared/config/server.properties";
 
 /** Everything from which a server takes its settings. */
 export interface ImageInput {
@@ -42,7 +33,7 @@ export interface ImageInput {
 export function applyImageConventions(input: ImageInput): Property[] {
   const { overrides, files } = input;
   const environment = resolveBitnamiVariables(withoutServiceLinks(input.environment), files);
-  const fromFiles = [...input.file, ...bitnamiPropertiesOf({ ...input, environment })];
+  const fromFiles = [...input.file, ...mountedPropertiesOf({ ...input, environment })];
   const isTranslated = (name: string) => conventions.some(({ variables }) => variables.test(name));
   const direct = environmentProperties(select(environment, (name) => !isTranslated(name)));
   const given = [...fromFiles, ...direct, ...overrides];
@@ -56,17 +47,11 @@ export function applyImageConventions(input: ImageInput): Property[] {
   return [...fromFiles, ...translated, ...direct, ...overrides];
 }
 
-/**
- * Reads a server.properties that is mounted for Bitnami's image. It overrides the image's file, but
- * not another file that the start command names.
- */
-function bitnamiPropertiesOf({ configFile, environment, files }: ImageInput): Property[] {
-  const isImageFile = (path: string) => files.realPath(path) === files.realPath(imageConfigFile);
-  if (!isInContainer(environment) || !isImageFile(configFile)) return [];
-  const path = findConfigFile({ variables: environment, files }, "server.properties");
-  // Unless a directory is mounted there, Kafka's own directory has a link to the image's file.
-  if (path === undefined || isImageFile(path)) return [];
-  return parseProperties(readMountedFile(files, { path, description: path }), path);
+/** Another mounted file overrides the image's file, but not one that the start command names. */
+function mountedPropertiesOf({ configFile, environment, files }: ImageInput): Property[] {
+  if (!isInContainer(environment)) return [];
+  if (files.realPath(configFile) !== files.realPath(imageConfigFile)) return [];
+  return otherFileProperties({ variables: environment, files });
 }
 
 function select(variables: Variables, isSelected: (name: string) => boolean): Variables {

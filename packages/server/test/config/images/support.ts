@@ -2,7 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { containerVariable } from "../../../src/config/container.ts";
 import type { Variables } from "../../../src/config/images/convention.ts";
-import { applyImageConventions, imageConfigFile } from "../../../src/config/images/apply.ts";
+import { applyImageConventions } from "../../../src/config/images/apply.ts";
+import { defaultConfigFile, imageConfigFile } from "../../../src/config/images/config-files.ts";
 import { type LoadedConfig, loadConfig } from "../../../src/config/load.ts";
 import { parseProperties } from "../../../src/config/properties.ts";
 
@@ -17,17 +18,23 @@ export function loadInImage(
   mounted: Readonly<Record<string, string>> = {},
   configFile = imageConfigFile,
 ): LoadedConfig {
+  const defaults = readFileSync(imageFile, "utf8");
+  const texts: typeof mounted = {
+    [imageConfigFile]: defaults,
+    [defaultConfigFile]: defaults,
+    ...mounted,
+  };
   const files = {
-    exists: (path: string) => path in mounted,
+    exists: (path: string) => path in texts,
     realPath: (path: string) => path,
     read(path: string) {
-      const text = mounted[path];
+      const text = texts[path];
       if (text === undefined) throw Object.assign(new Error(path), { code: "ENOENT" });
       return text;
     },
   };
   const environment = { ...variables, [containerVariable]: "true" };
-  const file = parseProperties(mounted[configFile] ?? readFileSync(imageFile, "utf8"), configFile);
+  const file = parseProperties(files.read(configFile), configFile);
   return loadConfig(applyImageConventions({ configFile, file, environment, overrides: [], files }));
 }
 

@@ -1,0 +1,54 @@
+import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { imageConfigFile } from "../../../src/config/images/config-files.ts";
+import { containerFiles } from "../../../src/config/read.ts";
+import { loadInImage, valuesOn } from "./support.ts";
+
+const withAcls = "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+const bitnamiFile = "/bitnami/kafka/config/server.properties";
+
+test.each([
+  "/etc/kafka/docker/server.properties",
+  "/etc/kafka/kafka.properties",
+  "/etc/kafka/server.properties",
+  "/opt/kafka/config/kraft/server.properties",
+  "/opt/kafka/config/server.properties",
+  bitnamiFile,
+])("the settings in %s apply", (path) => {
+  expect(loadInImage({}, { [path]: withAcls }).config.acls).toBeDefined();
+});
+
+test.each([imageConfigFile, bitnamiFile])("%s conflicts with a different file", (path) => {
+  const other = "/opt/kafka/config/server.properties";
+  const mounted = { [path]: "ssl.client.auth=required", [other]: "ssl.client.auth=none" };
+  expect(() => loadInImage({}, mounted)).toThrow(`${path} and ${other} have different settings`);
+});
+
+test("one file may be mounted in several places", () => {
+  const mounted = { [bitnamiFile]: withAcls, "/etc/kafka/kafka.properties": withAcls };
+  expect(loadInImage({}, mounted).config.acls).toBeDefined();
+});
+
+test("a file in a directory that cannot be entered does not count as missing", () => {
+  const directory = mkdtempSync(join(tmpdir(), "sordini-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  // Unlike a missing permission, a link to itself also stops root.
+  symlinkSync("config", join(directory, "config"));
+  expect(containerFiles.exists(join(directory, "config/server.properties"))).toBe(true);
+  expect(containerFiles.exists(join(directory, "server.properties"))).toBe(false);
+});
+
+test.each(["/docker-entrypoint-initdb.d", "/etc/confluent/docker/kafka.properties.template"])(
+  "%s stops the start, because it would have no effect",
+  (path) => expect(() => loadInImage({}, { [path]: "" })).toThrow(`does not use ${path}`),
+);
+
+test.each(["JAVA_TOOL_OPTIONS", "KAFKA_HEAP_OPTS", "KAFKA_JMX_OPTS", "EXTRA_ARGS"])(
+  "%s can name the JAAS file",
+  (name) => {
+    const loaded = loadInImage({ [name]: "-Xmx1g -Djava.security.auth.login.config=/jaas.conf" });
+    expect(valuesOn(loaded, "PLAINTEXT", ["sordini.sasl.jaas.file"])).toEqual(["/jaas.conf"]);
+  },
+);
