@@ -29,7 +29,7 @@ function load({ service, environment, volume, bindMounts }: VendorNode) {
     read: (path: string) => readFileSync(onHost(path), "utf8"),
   };
   const given = applyImageConventions({ configFile, file, environment, overrides: [], files });
-  const mounts = volume === undefined ? [] : [{ path: volume, isPersistent: true }];
+  const mounts = volume === undefined ? [] : [{ path: volume, source: "/", isPersistent: true }];
   const properties = [...given, ...containerDefaults({ mounts, directoriesWithData: [] }, given)];
   return loadConfig(properties, { hostName: service, isOwnHost: (host) => host === service });
 }

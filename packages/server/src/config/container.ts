@@ -20,6 +20,8 @@ export interface Container {
 
 export interface Mount {
   readonly path: string;
+  /** The path of the mounted file or directory within its own file system. */
+  readonly source: string;
   /** False for the root file system, tmpfs and anonymous volumes, which a new container lacks. */
   readonly isPersistent: boolean;
 }
@@ -65,7 +67,7 @@ export function thisContainer(environment: Environment): Container | null {
 }
 
 /** Keeps the first path of each directory, because one volume may be mounted at several paths. */
-function distinctDirectories(paths: readonly string[]): string[] {
+export function distinctDirectories(paths: readonly string[]): string[] {
   const ids = paths.map((path) => {
     const { dev, ino } = statSync(path, { bigint: true });
     return `${dev}:${ino}`;
@@ -83,8 +85,21 @@ export function parseMounts(mountInfo: string): Mount[] {
       const isAnonymous = /\/(volumes\/[0-9a-f]{64}|[0-9a-f]{64}\/_data)$/.test(source);
       // A directory in a tmpfs of the host outlives the container, unlike the container's own.
       const isInMemory = source === "/" && line.includes(" - tmpfs ");
-      return { path, isPersistent: path !== "/" && !isAnonymous && !isInMemory };
+      return { path, source, isPersistent: path !== "/" && !isAnonymous && !isInMemory };
     });
+}
+
+/**
+ * Throws ConfigError if different files are mounted at `file`, which must be a real path. Container
+ * engines follow the image's links, so mounts at two of those links land on the same target.
+ */
+export function refuseHiddenFile({ mounts }: Container, file: string): void {
+  const sources = mounts.filter(({ path }) => path === file).map(({ source }) => source);
+  const [hidden, later] = new Set(sources);
+  if (later === undefined) return;
+  throw new ConfigError(
+    `${later} hides ${hidden}, because both mounts lead to ${file}. Keep only one.`,
+  );
 }
 
 /**

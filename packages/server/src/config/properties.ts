@@ -16,12 +16,18 @@ export class PropertiesError extends Error {
 /**
  * Parses the format of `java.util.Properties`. A line is `key=value`, `key: value` or `key value`.
  * Comments start with `#` or `!`, a trailing backslash continues a line, and escapes such as
- * `\uXXXX` are decoded. Values are trimmed, as in Kafka. Throws a PropertiesError with the file and
- * line of an invalid escape.
+ * `\uXXXX` are decoded. Values are trimmed, as in Kafka, and a byte order mark is skipped. Throws a
+ * PropertiesError for an invalid escape, or for a NUL character, which indicates UTF-16.
  */
 export function parseProperties(text: string, file: string): Property[] {
+  if (text.includes("\0")) {
+    throw new PropertiesError(`${file} is not a UTF-8 text file. Save it as UTF-8.`);
+  }
   const properties: Property[] = [];
-  const lines = text.split(/\r\n|\n|\r/).map((line) => line.replace(/^[ \t\f]+/, ""));
+  const lines = text
+    .replace(/^\uFEFF/, "")
+    .split(/\r\n|\n|\r/)
+    .map((line) => line.replace(/^[ \t\f]+/, ""));
   for (let index = 0; index < lines.length; index++) {
     const source = `${file}:${index + 1}`;
     let line = lines[index] as string;

@@ -1,7 +1,13 @@
 import { isUtf8 } from "node:buffer";
 import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { bootstrapProperties, noticesOfBootstrap, readBootstrap } from "./bootstrap-file.ts";
-import { containerDefaults, isInContainer, noticesOfVolumes, thisContainer } from "./container.ts";
+import {
+  containerDefaults,
+  isInContainer,
+  noticesOfVolumes,
+  refuseHiddenFile,
+  thisContainer,
+} from "./container.ts";
 import { applyImageConventions } from "./images/apply.ts";
 import type { MountedFiles } from "./images/convention.ts";
 import { ConfigError, type LoadedConfig, loadConfig } from "./load.ts";
@@ -38,6 +44,7 @@ function readConfigOn(machine: Machine, sources: ConfigSources): LoadedConfig {
   const given = readProperties(sources);
   const container = thisContainer(sources.environment);
   if (container === null) return loadWithBootstrap(given, machine);
+  refuseHiddenFile(container, mountedFiles.realPath(sources.configFile));
   const properties = [...given, ...containerDefaults(container, given)];
   const { config, notices } = loadWithBootstrap(properties, machine);
   return { config, notices: [...notices, ...noticesOfVolumes(container, config)] };
@@ -87,7 +94,7 @@ function readProperties({ configFile, overrides, environment }: ConfigSources): 
 }
 
 function readText(file: string): string {
-  let bytes: Uint8Array;
+  let bytes: Buffer;
   try {
     bytes = readFileSync(file);
   } catch (error) {
@@ -95,10 +102,8 @@ function readText(file: string): string {
     const reason = code === "EISDIR" ? "it is a directory" : message;
     throw new ConfigError(`Cannot read the configuration file ${file}: ${reason}`);
   }
-  if (bytes.includes(0))
-    throw new ConfigError(`${file} is not a UTF-8 text file. Save it as UTF-8.`);
-  // Kafka reads ISO 8859-1, so that is the fallback. TextDecoder removes a byte order mark.
-  return isUtf8(bytes) ? new TextDecoder().decode(bytes) : Buffer.from(bytes).toString("latin1");
+  // Kafka reads ISO 8859-1, so that is the fallback.
+  return bytes.toString(isUtf8(bytes) ? "utf8" : "latin1");
 }
 
 function parseOverride(text: string): Property {

@@ -1,9 +1,14 @@
-import { describe, expect, test } from "vitest";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { describe, expect, onTestFinished, test } from "vitest";
 import {
   type Container,
   containerDefaults,
+  distinctDirectories,
   noticesOfVolumes,
   parseMounts,
+  refuseHiddenFile,
   thisContainer,
 } from "../../src/config/container.ts";
 import { parseProperties } from "../../src/config/properties.ts";
@@ -104,6 +109,40 @@ describe("the defaults of the image", () => {
     const container = { ...containerWith("/bitnami/kafka"), directoriesWithData };
     expect(() => defaultsOf(container)).toThrow("Set KAFKA_LOG_DIRS");
     expect(defaultsOf(container, "log.dirs=/bitnami/kafka/data")["log.dirs"]).toBeUndefined();
+  });
+});
+
+test("one volume that is visible at two paths counts as one directory", () => {
+  const root = mkdtempSync(join(tmpdir(), "sordini-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  const [volume, alias, other] = [join(root, "volume"), join(root, "alias"), join(root, "other")];
+  mkdirSync(volume);
+  mkdirSync(other);
+  // Like a second mount, a link leads to the same device and inode, but it needs no privileges.
+  symlinkSync(volume, alias);
+  expect(distinctDirectories([volume, other, alias])).toEqual([volume, other]);
+});
+
+describe("two mounts that land on the configuration file", () => {
+  const file = "/mnt/shared/config/server.properties";
+  function mounting(...sources: string[]): Container {
+    const lines = sources.map((source) => `2 1 8:1 ${source} ${file} rw - ext4 /dev/sda rw`);
+    const mounts = [...containerWith().mounts, ...parseMounts(lines.join("\n"))];
+    return { mounts, directoriesWithData: [] };
+  }
+
+  test("stop the start if one file hides another", () => {
+    expect(() => refuseHiddenFile(mounting("/srv/acls", "/srv/plain"), file)).toThrow(
+      "/srv/plain hides /srv/acls",
+    );
+  });
+
+  test("may be the same file", () => {
+    expect(() => refuseHiddenFile(mounting("/srv/acls", "/srv/acls"), file)).not.toThrow();
+  });
+
+  test("do not matter to a server that reads another file", () => {
+    expect(() => refuseHiddenFile(mounting("/srv/acls", "/srv/plain"), "/own")).not.toThrow();
   });
 });
 

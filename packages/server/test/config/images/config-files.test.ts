@@ -31,6 +31,15 @@ test("one file may be mounted in several places", () => {
   expect(loadInImage({}, mounted).config.acls).toBeDefined();
 });
 
+test("a byte order mark does not hide the first setting", () => {
+  expect(loadInImage({}, { [bitnamiFile]: `\uFEFF${withAcls}` }).config.acls).toBeDefined();
+});
+
+test("a file in UTF-16 stops the start", () => {
+  const mounted = { [bitnamiFile]: Buffer.from(withAcls, "utf16le").toString("utf8") };
+  expect(() => loadInImage({}, mounted)).toThrow(`${bitnamiFile} is not a UTF-8 text file`);
+});
+
 test("a file in a directory that cannot be entered does not count as missing", () => {
   const directory = mkdtempSync(join(tmpdir(), "sordini-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
