@@ -20,8 +20,6 @@ export interface Container {
 
 export interface Mount {
   readonly path: string;
-  /** The path of the mounted file or directory within its own file system. */
-  readonly source: string;
   /** False for the root file system, tmpfs and anonymous volumes, which a new container lacks. */
   readonly isPersistent: boolean;
 }
@@ -85,21 +83,8 @@ export function parseMounts(mountInfo: string): Mount[] {
       const isAnonymous = /\/(volumes\/[0-9a-f]{64}|[0-9a-f]{64}\/_data)$/.test(source);
       // A directory in a tmpfs of the host outlives the container, unlike the container's own.
       const isInMemory = source === "/" && line.includes(" - tmpfs ");
-      return { path, source, isPersistent: path !== "/" && !isAnonymous && !isInMemory };
+      return { path, isPersistent: path !== "/" && !isAnonymous && !isInMemory };
     });
-}
-
-/**
- * Throws ConfigError if different files are mounted at `file`, which must be a real path. Container
- * engines follow the image's links, so mounts at two of those links land on the same target.
- */
-export function refuseHiddenFile({ mounts }: Container, file: string): void {
-  const sources = mounts.filter(({ path }) => path === file).map(({ source }) => source);
-  const [hidden, later] = new Set(sources);
-  if (later === undefined) return;
-  throw new ConfigError(
-    `${later} hides ${hidden}, because both mounts lead to ${file}. Keep only one.`,
-  );
 }
 
 /**

@@ -1,13 +1,7 @@
 import { isUtf8 } from "node:buffer";
-import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { bootstrapProperties, noticesOfBootstrap, readBootstrap } from "./bootstrap-file.ts";
-import {
-  containerDefaults,
-  isInContainer,
-  noticesOfVolumes,
-  refuseHiddenFile,
-  thisContainer,
-} from "./container.ts";
+import { containerDefaults, isInContainer, noticesOfVolumes, thisContainer } from "./container.ts";
 import { applyImageConventions } from "./images/apply.ts";
 import type { MountedFiles } from "./images/convention.ts";
 import { ConfigError, type LoadedConfig, loadConfig } from "./load.ts";
@@ -44,7 +38,6 @@ function readConfigOn(machine: Machine, sources: ConfigSources): LoadedConfig {
   const given = readProperties(sources);
   const container = thisContainer(sources.environment);
   if (container === null) return loadWithBootstrap(given, machine);
-  refuseHiddenFile(container, mountedFiles.realPath(sources.configFile));
   const properties = [...given, ...containerDefaults(container, given)];
   const { config, notices } = loadWithBootstrap(properties, machine);
   return { config, notices: [...notices, ...noticesOfVolumes(container, config)] };
@@ -52,7 +45,6 @@ function readConfigOn(machine: Machine, sources: ConfigSources): LoadedConfig {
 
 const mountedFiles: MountedFiles = {
   exists: existsSync,
-  realPath: (path) => (existsSync(path) ? realpathSync(path) : path),
   read: (path) => readFileSync(path, "utf8"),
 };
 

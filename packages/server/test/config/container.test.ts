@@ -8,7 +8,6 @@ import {
   distinctDirectories,
   noticesOfVolumes,
   parseMounts,
-  refuseHiddenFile,
   thisContainer,
 } from "../../src/config/container.ts";
 import { parseProperties } from "../../src/config/properties.ts";
@@ -121,29 +120,6 @@ test("one volume that is visible at two paths counts as one directory", () => {
   // Like a second mount, a link leads to the same device and inode, but it needs no privileges.
   symlinkSync(volume, alias);
   expect(distinctDirectories([volume, other, alias])).toEqual([volume, other]);
-});
-
-describe("two mounts that land on the configuration file", () => {
-  const file = "/mnt/shared/config/server.properties";
-  function mounting(...sources: string[]): Container {
-    const lines = sources.map((source) => `2 1 8:1 ${source} ${file} rw - ext4 /dev/sda rw`);
-    const mounts = [...containerWith().mounts, ...parseMounts(lines.join("\n"))];
-    return { mounts, directoriesWithData: [] };
-  }
-
-  test("stop the start if one file hides another", () => {
-    expect(() => refuseHiddenFile(mounting("/srv/acls", "/srv/plain"), file)).toThrow(
-      "/srv/plain hides /srv/acls",
-    );
-  });
-
-  test("may be the same file", () => {
-    expect(() => refuseHiddenFile(mounting("/srv/acls", "/srv/acls"), file)).not.toThrow();
-  });
-
-  test("do not matter to a server that reads another file", () => {
-    expect(() => refuseHiddenFile(mounting("/srv/acls", "/srv/plain"), "/own")).not.toThrow();
-  });
 });
 
 describe("a log directory that a new container would not have", () => {

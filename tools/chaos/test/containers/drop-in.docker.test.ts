@@ -1,4 +1,7 @@
 import { randomUUID } from "node:crypto";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { buildImage, docker, hasEngineFor, imageName, inspect } from "./engine.ts";
 
@@ -54,6 +57,19 @@ describe.skipIf(!(await hasEngineFor("the drop-in image")))("in place of Kafka's
       expect(await stop()).toBe(0);
     },
   );
+
+  test("a file at one of Kafka's paths applies, and never hides a mounted directory", async () => {
+    const directory = mkdtempSync(join(tmpdir(), "sordini-"));
+    onTestFinished(() => rmSync(directory, { recursive: true }));
+    writeFileSync(join(directory, "own.properties"), "num.partitions=7");
+    writeFileSync(join(directory, "server.properties"), "num.partitions=5");
+    const file = `--volume=${directory}/own.properties:/etc/kafka/kafka.properties`;
+    const { shell } = await start([file]);
+    expect(await shell("sordini topic create events")).toContain("7 partitions");
+
+    const both = ["--user=0", `--volume=${directory}:/mnt/shared/config`, file];
+    await expect(docker("run", "--rm", ...both, imageName)).rejects.toThrow("different settings");
+  });
 
   test("Kafka's quickstart works, and the health check follows its overrides", async () => {
     const quickstart = `

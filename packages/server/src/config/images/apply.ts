@@ -5,7 +5,7 @@ import { apacheStores } from "./apache-stores.ts";
 import { bitnamiSasl } from "./bitnami-sasl.ts";
 import { bitnamiTls } from "./bitnami-tls.ts";
 import { resolveBitnamiVariables } from "./bitnami-variables.ts";
-import { imageConfigFile, otherFileProperties } from "./config-files.ts";
+import { otherFileProperties } from "./config-files.ts";
 import type { ConventionInput, Convention, MountedFiles, Variables } from "./convention.ts";
 import { withoutServiceLinks } from "./service-links.ts";
 
@@ -47,11 +47,9 @@ export function applyImageConventions(input: ImageInput): Property[] {
   return [...fromFiles, ...translated, ...direct, ...overrides];
 }
 
-/** Another mounted file overrides the image's file, but not one that the start command names. */
 function mountedPropertiesOf({ configFile, environment, files }: ImageInput): Property[] {
   if (!isInContainer(environment)) return [];
-  if (files.realPath(configFile) !== files.realPath(imageConfigFile)) return [];
-  return otherFileProperties({ variables: environment, files });
+  return otherFileProperties(configFile, { variables: environment, files });
 }
 
 function select(variables: Variables, isSelected: (name: string) => boolean): Variables {

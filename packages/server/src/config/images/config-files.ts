@@ -9,10 +9,10 @@ import { type ConventionInput, readMountedFile } from "./convention.ts";
 /** The configuration file with which the image starts a server. */
 export const imageConfigFile = "/mnt/shared/config/server.properties";
 
-/** A copy of what the image has in `imageConfigFile` unless the user replaces it. */
+/** A file with the same text as this one has not been replaced by the user. */
 export const defaultConfigFile = "/opt/sordini/image/default.properties";
 
-/** In the image, each of these paths is missing or is a link to `imageConfigFile`. */
+/** In the image, each of these paths is missing or has a copy of `defaultConfigFile`. */
 const otherConfigFiles = [
   "/opt/kafka/config/server.properties",
   "/opt/kafka/config/kraft/server.properties",
@@ -29,30 +29,32 @@ const refusedPaths = [
 ];
 
 /**
- * Returns the properties of a file that the user has put at another path than `imageConfigFile`.
- * Throws ConfigError if files differ, because each of Kafka's images would choose another one.
+ * Returns the properties of a mounted file that apply in addition to those of `configFile`, which
+ * the start command names. There are none if it names a file of the user's own. Throws ConfigError
+ * if mounted files differ, because each of Kafka's images would choose another one.
  */
 export function otherFileProperties(
+  configFile: string,
   input: Pick<ConventionInput, "variables" | "files">,
 ): Property[] {
   const { files } = input;
+  const textOf = (path: string) => readMountedFile(files, { path, description: path });
+  const isReplaced = (path: string) => textOf(path) !== textOf(defaultConfigFile);
+  if (configFile !== imageConfigFile && isReplaced(configFile)) return [];
+
   const refused = refusedPaths.find((path) => files.exists(path));
   if (refused !== undefined) {
     throw new ConfigError(
       `This image does not use ${refused}. Remove it, and use KAFKA_* variables or a start script.`,
     );
   }
-  const textOf = (path: string) => readMountedFile(files, { path, description: path });
-  const others = [`${mountedConfigDirectory(input)}/server.properties`, ...otherConfigFiles].filter(
-    (path) => files.exists(path) && files.realPath(path) !== files.realPath(imageConfigFile),
-  );
-  const [chosen] = others;
+  const bitnamiFile = `${mountedConfigDirectory(input)}/server.properties`;
+  const paths = [imageConfigFile, bitnamiFile, ...otherConfigFiles];
+  const [chosen, ...rest] = paths.filter((path) => files.exists(path) && isReplaced(path));
   if (chosen === undefined) return [];
-  const isReplaced = textOf(imageConfigFile) !== textOf(defaultConfigFile);
-  const [first = chosen, ...rest] = isReplaced ? [imageConfigFile, ...others] : others;
-  const different = rest.find((path) => textOf(path) !== textOf(first));
+  const different = rest.find((path) => textOf(path) !== textOf(chosen));
   if (different !== undefined) {
-    throw new ConfigError(`${first} and ${different} have different settings. Keep only one.`);
+    throw new ConfigError(`${chosen} and ${different} have different settings. Keep only one.`);
   }
-  return parseProperties(textOf(chosen), chosen);
+  return chosen === configFile ? [] : parseProperties(textOf(chosen), chosen);
 }

@@ -7,8 +7,6 @@ export type Variables = Readonly<Record<string, string | undefined>>;
 /** The file system in which the conventions of the Kafka images look for mounted files. */
 export interface MountedFiles {
   exists(path: string): boolean;
-  /** Resolves symbolic links. Returns `path` itself if it does not exist. */
-  realPath(path: string): string;
   /** Returns the text of a file. Throws an error with a `code`, such as ENOENT. */
   read(path: string): string;
 }

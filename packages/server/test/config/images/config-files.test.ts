@@ -26,6 +26,11 @@ test.each([imageConfigFile, bitnamiFile])("%s conflicts with a different file", 
   expect(() => loadInImage({}, mounted)).toThrow(`${path} and ${other} have different settings`);
 });
 
+test("a mounted file also applies if the start command names a copy of the default file", () => {
+  const copy = "/opt/kafka/config/server.properties";
+  expect(loadInImage({}, { [imageConfigFile]: withAcls }, copy).config.acls).toBeDefined();
+});
+
 test("one file may be mounted in several places", () => {
   const mounted = { [bitnamiFile]: withAcls, "/etc/kafka/kafka.properties": withAcls };
   expect(loadInImage({}, mounted).config.acls).toBeDefined();

@@ -22,11 +22,11 @@ export function loadInImage(
   const texts: typeof mounted = {
     [imageConfigFile]: defaults,
     [defaultConfigFile]: defaults,
+    "/opt/kafka/config/server.properties": defaults,
     ...mounted,
   };
   const files = {
     exists: (path: string) => path in texts,
-    realPath: (path: string) => path,
     read(path: string) {
       const text = texts[path];
       if (text === undefined) throw Object.assign(new Error(path), { code: "ENOENT" });
