@@ -117,6 +117,12 @@ export function rackOf({ racks }: Shape, number: number): string | null {
   return racks === 0 ? null : `rack-${number % racks}`;
 }
 
+/** The settings of a topic that accepts records however wrong the leader's clock is. */
+export const anyTimestampConfigs = {
+  "message.timestamp.before.max.ms": `${Number.MAX_SAFE_INTEGER}`,
+  "message.timestamp.after.max.ms": `${Number.MAX_SAFE_INTEGER}`,
+};
+
 export const keepsAll = { retentionMs: -1, retentionBytes: -1 };
 
 /** Returns true if neither retention nor an administrator deletes records. */

@@ -25,6 +25,7 @@ import {
   type LocalEntries,
   type TimedOffset,
 } from "../../checkers/streams/results.ts";
+import { anyTimestampConfigs } from "../../cluster/shape.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import { ClusterClient } from "../cluster-client.ts";
 import type { PartitionTruth } from "../groups/sdk-group.ts";
@@ -43,8 +44,7 @@ const userTopicConfigs = {
   "retention.ms": "-1",
   "retention.bytes": "-1",
   "max.message.bytes": "100000",
-  "message.timestamp.before.max.ms": `${Number.MAX_SAFE_INTEGER}`,
-  "message.timestamp.after.max.ms": `${Number.MAX_SAFE_INTEGER}`,
+  ...anyTimestampConfigs,
 };
 /** With the app's own settings, a run would end long before the first compaction. */
 const compactionConfigs = { "segment.ms": "50", "min.cleanable.dirty.ratio": "0.01" };

@@ -1,5 +1,5 @@
 import { type PartitionState, topicByName } from "@sordini/metadata";
-import { dropsTombstones, type Shape } from "../../cluster/shape.ts";
+import { anyTimestampConfigs, dropsTombstones, type Shape } from "../../cluster/shape.ts";
 import type { SimCluster } from "../../cluster/sim-cluster.ts";
 import type { ClusterClient, PartitionName } from "../cluster-client.ts";
 
@@ -65,9 +65,12 @@ function topicsFor(shape: Shape) {
     "segment.ms": dropsTombstones(shape) ? "50" : "300",
   });
   const short = topic(shortTopic, 1, { "retention.bytes": "300", "segment.ms": "100" });
+  // The SDK's copier stops if its output is refused, as it would be by a leader whose clock has
+  // jumped (seed 88000097).
+  const outputConfigs = shape.copier === "sdk" ? anyTimestampConfigs : {};
   return [
     topic(inputTopic, inputPartitions.length, {}),
     shape.cleanerBackoffMs > 0 ? compacted : short,
-    ...(shape.copier === "none" ? [] : [topic(outputTopic, inputPartitions.length, {})]),
+    ...(shape.copier === "none" ? [] : [topic(outputTopic, inputPartitions.length, outputConfigs)]),
   ];
 }
