@@ -29,8 +29,10 @@ export interface TransactionMetadata {
   /** The identity that may write. After a decision, it is the identity for the next transaction. */
   readonly producerId: number;
   readonly producerEpoch: number;
-  /** The producer id whose epochs were exhausted last, or -1. */
+  /** The last producer id that exhausted its epochs or expired, or -1. */
   readonly previousProducerId: number;
+  /** The last epoch that the producer had under `previousProducerId`. */
+  readonly previousProducerEpoch: number;
   /**
    * Whether the producer of the previous epoch still owns the id and may not know the current epoch
    * yet, because a response was lost or its transaction timed out. It may then ask for that epoch

@@ -11,6 +11,7 @@ import {
   fenced,
   isOneEpochBehind,
   isOwner,
+  lastUsableEpoch,
   noProducerId,
 } from "./producers.ts";
 import { outOfMemory, producerReply, stillCompleting } from "./replies.ts";
@@ -52,14 +53,19 @@ function checkTimeout({ context }: Draft, { transactionTimeoutMs }: InitProducer
   );
 }
 
-/** Creates the id. A producer whose id has expired also gets here, and starts afresh. */
+/**
+ * Creates the id. A producer whose id has expired also gets here, and starts afresh. Its old
+ * identity is recorded, so that it is not fenced if it loses the response and retries.
+ */
 function createId(draft: Draft, command: InitProducer): ReplyTo<InitProducer> {
   const { context, transactionalId } = draft;
+  const { known } = command;
   const metadata: TransactionMetadata = {
     producerId: -1,
     producerEpoch: 0,
-    previousProducerId: -1,
-    acceptsPreviousEpoch: false,
+    previousProducerId: known?.producerId ?? -1,
+    previousProducerEpoch: known?.producerEpoch ?? lastUsableEpoch,
+    acceptsPreviousEpoch: known !== null,
     transactionTimeoutMs: command.transactionTimeoutMs,
     hasSession: command.hasSession,
     state: "Empty",

@@ -13,7 +13,7 @@ import { isPrepared, type TransactionImage, type TransactionMetadata } from "./i
 // Which producer owns a transactional id, and how its epoch advances (I35).
 
 /** The last epoch that a producer gets. The one above it is reserved for markers that fence it. */
-const lastUsableEpoch = producerEpochMax - 1;
+export const lastUsableEpoch = producerEpochMax - 1;
 
 /** Returns INVALID_REQUEST if the text cannot be a transactional id, or null if it can. */
 export function checkTransactionalId(transactionalId: string): Failure | null {
@@ -56,7 +56,8 @@ export function isOneEpochBehind(
 ): boolean {
   if (!metadata.acceptsPreviousEpoch) return false;
   if (metadata.producerEpoch === 0) {
-    return producerId === metadata.previousProducerId && producerEpoch === lastUsableEpoch;
+    const { previousProducerId, previousProducerEpoch } = metadata;
+    return producerId === previousProducerId && producerEpoch === previousProducerEpoch;
   }
   return producerId === metadata.producerId && producerEpoch === metadata.producerEpoch - 1;
 }
@@ -80,7 +81,13 @@ export function bumpEpoch(
   }
   const producerId = context.takeProducerId();
   if (producerId === null) return noProducerId();
-  return { ...bumped, producerId, producerEpoch: 0, previousProducerId: metadata.producerId };
+  return {
+    ...bumped,
+    producerId,
+    producerEpoch: 0,
+    previousProducerId: metadata.producerId,
+    previousProducerEpoch: lastUsableEpoch,
+  };
 }
 
 /**

@@ -2,7 +2,7 @@ import { MalformedError, type TransactionState } from "@sordini/base";
 import { array, bool, data, int8, int16, int32, int64, string } from "@sordini/wire/data";
 import type { TransactionMetadata } from "./image.ts";
 import { noPartitions } from "./partition-set.ts";
-import { markerIdentityOf } from "./producers.ts";
+import { lastUsableEpoch, markerIdentityOf } from "./producers.ts";
 
 // The records of `__transaction_state`, field by field as in Kafka's public definitions, so that
 // Kafka's tools can read the topic. Each record holds the whole state of one id, so the topic can
@@ -49,6 +49,7 @@ const transactionLogValue = data({
     hasSession: bool({ since: 1, tag: 10_000, default: false }),
     acceptsPreviousEpoch: bool({ since: 1, tag: 10_001, default: false }),
     transactionNumber: int64({ since: 1, tag: 10_002, default: 0 }),
+    previousProducerEpoch: int16({ since: 1, tag: 10_003, default: lastUsableEpoch }),
   },
 });
 
@@ -97,6 +98,7 @@ function encodeValue(metadata: TransactionMetadata): Uint8Array {
     hasSession: metadata.hasSession,
     acceptsPreviousEpoch: metadata.acceptsPreviousEpoch,
     transactionNumber: metadata.transactionNumber,
+    previousProducerEpoch: metadata.previousProducerEpoch,
   };
   return transactionLogValue.encode(value, 1);
 }
@@ -113,6 +115,7 @@ function decodeValue(bytes: Uint8Array): TransactionMetadata {
     producerId: hasNextId ? value.nextProducerId : value.producerId,
     producerEpoch: hasNextId ? 0 : value.producerEpoch,
     previousProducerId: hasNextId ? value.producerId : value.previousProducerId,
+    previousProducerEpoch: value.previousProducerEpoch,
     acceptsPreviousEpoch: value.acceptsPreviousEpoch,
     transactionTimeoutMs: value.transactionTimeoutMs,
     hasSession: value.hasSession,

@@ -16,7 +16,7 @@ describe("regressions.json", () => {
     const tests = globSync("{packages,tools}/*/test/**/*.test.ts", { cwd: root });
     const sources = tests.map((path) => readFileSync(join(root, path), "utf8"));
     const named = parseRegressions(readFileSync(file, "utf8")).map((regression) => regression.test);
-    const scripts = globSync("{packages,tools}/*/testdata/*.txt", { cwd: root });
+    const scripts = globSync("{packages,tools}/*/testdata/**/*.txt", { cwd: root });
     const absent = named.filter(
       (name) =>
         !sources.some((source) => source.includes(`"${name}"`)) &&
