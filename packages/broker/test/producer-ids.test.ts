@@ -1,6 +1,6 @@
 import { failure, isFailure, type ProducerIdentity } from "@sordini/base";
 import { producerIdsPerBlock } from "@sordini/metadata";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
 import { ProducerIds } from "../src/produce/producer-ids.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
@@ -36,6 +36,11 @@ describe("producer ids", () => {
     const ids = await blocks.take(3 * blockSize);
     expect(new Set(ids).size).toBe(3 * blockSize);
     expect(Math.min(...ids)).toBe(0);
+  });
+
+  test("of transactional producers skip 0, which some clients send as a placeholder", async () => {
+    const { ids } = new Blocks();
+    expect(await vi.waitUntil(() => ids.tryTake()?.toString())).toBe("1");
   });
 
   test("are available during a controller outage, because blocks are prefetched", async () => {

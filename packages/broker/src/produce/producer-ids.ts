@@ -50,11 +50,15 @@ export class ProducerIds {
     return { producerId, producerEpoch: 0 };
   }
 
-  /** Returns an unused id without waiting, or null if the next block has not arrived yet. */
+  /**
+   * Returns an unused id for a transactional producer without waiting, or null if the next block
+   * has not arrived yet. It skips id 0, because every new producer of @platformatic/kafka claims
+   * that id, and the coordinator would mistake two of them for the same producer.
+   */
   tryTake(): number | null {
     const producerId = this.#blocks.length === 0 ? null : this.#take();
     this.prepare();
-    return producerId;
+    return producerId === 0 ? this.tryTake() : producerId;
   }
 
   /** Requests another block in the background if few ids are left. */

@@ -1,4 +1,4 @@
-import { type Failure, failure, isFailure } from "@sordini/base";
+import { type Failure, failure, isFailure, type ProducerIdentity } from "@sordini/base";
 import type { InitProducer, ReplyTo } from "./commands.ts";
 import { decideWithNewEpoch } from "./decide.ts";
 import type { Draft } from "./draft.ts";
@@ -59,7 +59,7 @@ function checkTimeout({ context }: Draft, { transactionTimeoutMs }: InitProducer
  */
 function createId(draft: Draft, command: InitProducer): ReplyTo<InitProducer> {
   const { context, transactionalId } = draft;
-  const { known } = command;
+  const known = isPlaceholder(command.known) ? null : command.known;
   const metadata: TransactionMetadata = {
     producerId: -1,
     producerEpoch: 0,
@@ -83,4 +83,12 @@ function createId(draft: Draft, command: InitProducer): ReplyTo<InitProducer> {
   if (producerId === null) return noProducerId();
   draft.write({ ...metadata, producerId });
   return producerReply({ producerId, producerEpoch: 0 });
+}
+
+/**
+ * Every new producer of @platformatic/kafka sends id 0 and epoch 0 instead of -1. If the request of
+ * a second one counted as a retry, both would get the same identity and share their transactions.
+ */
+function isPlaceholder(known: ProducerIdentity | null): boolean {
+  return known?.producerId === 0 && known.producerEpoch === 0;
 }

@@ -56,6 +56,14 @@ test("a value of version 1 is read and written as Kafka does", () => {
   expect([...(encoded.value ?? [])]).toEqual([...preparedValue]);
 });
 
+test("the identity from before an expiry survives encoding", () => {
+  const coordinator = new Coordinator();
+  coordinator.run({ ...init, known: { producerId: 7, producerEpoch: 3 } });
+  const record = coordinator.log.at(-1) as TransactionRecord;
+  expect(record.metadata).toMatchObject({ previousProducerId: 7, previousProducerEpoch: 3 });
+  expect(machine.decodeRecord(machine.encodeRecord(record))).toEqual(record);
+});
+
 test("a value of version 0 is read", () => {
   const value = fromHex(
     "0000 0000000000000007 0004 0000ea60 01",
