@@ -25,11 +25,10 @@ function load({ service, environment, volume, bindMounts }: VendorNode) {
     // The key stores are generated later, so a file that is mounted on its own counts as present.
     exists: (path: string) =>
       bindMounts.some(({ target }) => target === path) || existsSync(onHost(path)),
-    realPath: (path: string) => path,
     read: (path: string) => readFileSync(onHost(path), "utf8"),
   };
   const given = applyImageConventions({ configFile, file, environment, overrides: [], files });
-  const mounts = volume === undefined ? [] : [{ path: volume, source: "/", isPersistent: true }];
+  const mounts = volume === undefined ? [] : [{ path: volume, isPersistent: true }];
   const properties = [...given, ...containerDefaults({ mounts, directoriesWithData: [] }, given)];
   return loadConfig(properties, { hostName: service, isOwnHost: (host) => host === service });
 }

@@ -1,5 +1,5 @@
 import { isUtf8 } from "node:buffer";
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, lstatSync, readFileSync } from "node:fs";
 import { bootstrapProperties, noticesOfBootstrap, readBootstrap } from "./bootstrap-file.ts";
 import { containerDefaults, isInContainer, noticesOfVolumes, thisContainer } from "./container.ts";
 import { applyImageConventions } from "./images/apply.ts";
@@ -45,18 +45,19 @@ function readConfigOn(machine: Machine, sources: ConfigSources): LoadedConfig {
 
 const mountedFiles: MountedFiles = {
   exists: existsSync,
-  read: (path) => readFileSync(path, "utf8"),
+  read: (path) => decodeText(readFileSync(path)),
 };
 
 /**
  * The files of a container. A path that cannot be examined counts as present, so that a mounted
- * directory that belongs to another user stops the start instead of being ignored.
+ * directory that belongs to another user stops the start instead of being ignored. So does a link
+ * whose target exists only on the host.
  */
 export const containerFiles: MountedFiles = {
   ...mountedFiles,
   exists(path) {
     try {
-      statSync(path);
+      lstatSync(path);
       return true;
     } catch (error) {
       const { code } = error as NodeJS.ErrnoException;
@@ -86,15 +87,17 @@ function readProperties({ configFile, overrides, environment }: ConfigSources): 
 }
 
 function readText(file: string): string {
-  let bytes: Buffer;
   try {
-    bytes = readFileSync(file);
+    return mountedFiles.read(file);
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     const reason = code === "EISDIR" ? "it is a directory" : message;
     throw new ConfigError(`Cannot read the configuration file ${file}: ${reason}`);
   }
-  // Kafka reads ISO 8859-1, so that is the fallback.
+}
+
+/** Kafka reads ISO 8859-1, so that is the fallback for a file that is not valid UTF-8. */
+function decodeText(bytes: Buffer): string {
   return bytes.toString(isUtf8(bytes) ? "utf8" : "latin1");
 }
 

@@ -1,7 +1,8 @@
+import { resolve } from "node:path";
 import { ConfigError } from "../given-settings.ts";
 import { parseProperties, type Property } from "../properties.ts";
 import { mountedConfigDirectory } from "./bitnami-files.ts";
-import { type ConventionInput, readMountedFile } from "./convention.ts";
+import { type ConventionInput, type MountedFiles, readMountedFile } from "./convention.ts";
 
 // This module lists the paths at which Kafka's images take server settings. Whatever a user puts at
 // one of them either applies or stops the start, so that no security setting is silently ignored.
@@ -38,9 +39,16 @@ export function otherFileProperties(
   input: Pick<ConventionInput, "variables" | "files">,
 ): Property[] {
   const { files } = input;
-  const textOf = (path: string) => readMountedFile(files, { path, description: path });
-  const isReplaced = (path: string) => textOf(path) !== textOf(defaultConfigFile);
-  if (configFile !== imageConfigFile && isReplaced(configFile)) return [];
+  const texts = new ConfigTexts(files);
+  const named = resolve(configFile);
+  const mountedFiles = [imageConfigFile, `${mountedConfigDirectory(input)}/server.properties`];
+  const paths = [...mountedFiles, ...otherConfigFiles];
+  if (named !== imageConfigFile && texts.isReplaced(named)) {
+    // A script that edits one of the image's copies must not hide a mounted file. The other copies
+    // may differ, because Kafka's own configuration directory has several files to choose from.
+    if (paths.includes(named)) checkSameText(texts, [...mountedFiles, named]);
+    return [];
+  }
 
   const refused = refusedPaths.find((path) => files.exists(path));
   if (refused !== undefined) {
@@ -48,13 +56,38 @@ export function otherFileProperties(
       `This image does not use ${refused}. Remove it, and use KAFKA_* variables or a start script.`,
     );
   }
-  const bitnamiFile = `${mountedConfigDirectory(input)}/server.properties`;
-  const paths = [imageConfigFile, bitnamiFile, ...otherConfigFiles];
-  const [chosen, ...rest] = paths.filter((path) => files.exists(path) && isReplaced(path));
-  if (chosen === undefined) return [];
-  const different = rest.find((path) => textOf(path) !== textOf(chosen));
+  checkSameText(texts, paths);
+  const chosen = paths.find((path) => texts.isReplaced(path));
+  return chosen === undefined || chosen === named ? [] : parseProperties(texts.of(chosen), chosen);
+}
+
+/** Throws ConfigError if the user has replaced two of these files with different texts. */
+function checkSameText(texts: ConfigTexts, paths: readonly string[]): void {
+  const [first, ...rest] = paths.filter((path) => texts.isReplaced(path));
+  if (first === undefined) return;
+  const different = rest.find((path) => texts.of(path) !== texts.of(first));
   if (different !== undefined) {
-    throw new ConfigError(`${chosen} and ${different} have different settings. Keep only one.`);
+    throw new ConfigError(`${first} and ${different} have different settings. Keep only one.`);
   }
-  return chosen === configFile ? [] : parseProperties(textOf(chosen), chosen);
+}
+
+/** Reads each configuration file at most once. Its methods throw ConfigError if that fails. */
+class ConfigTexts {
+  readonly #files: MountedFiles;
+  readonly #texts = new Map<string, string>();
+
+  constructor(files: MountedFiles) {
+    this.#files = files;
+  }
+
+  of(path: string): string {
+    const text = this.#texts.get(path) ?? readMountedFile(this.#files, { path, description: path });
+    this.#texts.set(path, text);
+    return text;
+  }
+
+  /** Returns whether the file exists and differs from the image's defaults. */
+  isReplaced(path: string): boolean {
+    return this.#files.exists(path) && this.of(path) !== this.of(defaultConfigFile);
+  }
 }

@@ -1,12 +1,16 @@
-import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { imageConfigFile } from "../../../src/config/images/config-files.ts";
 import { containerFiles } from "../../../src/config/read.ts";
 import { loadInImage, valuesOn } from "./support.ts";
 
 const withAcls = "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer";
+const standalone = `
+  process.roles=broker,controller
+  node.id=2
+  controller.quorum.bootstrap.servers=localhost:9093`;
 const bitnamiFile = "/bitnami/kafka/config/server.properties";
 
 test.each([
@@ -31,6 +35,32 @@ test("a mounted file also applies if the start command names a copy of the defau
   expect(loadInImage({}, { [imageConfigFile]: withAcls }, copy).config.acls).toBeDefined();
 });
 
+test.each([imageConfigFile, bitnamiFile])(
+  "a start script that edits and names a copy of the default file does not hide %s",
+  (path) => {
+    const copy = "/opt/kafka/config/server.properties";
+    const mounted = { [path]: withAcls, [copy]: standalone };
+    expect(() => loadInImage({}, mounted, copy)).toThrow(`${path} and ${copy} have different`);
+  },
+);
+
+test("a start command may choose one of the files in a mounted directory of Kafka", () => {
+  const named = "/opt/kafka/config/kraft/server.properties";
+  const mounted = { [named]: standalone, "/opt/kafka/config/server.properties": withAcls };
+  expect(loadInImage({}, mounted, named).config.nodeId).toBe(2);
+});
+
+test("a start script may generate its own file from a mounted template", () => {
+  const mounted = { [imageConfigFile]: "node.id=$ID", "/tmp/generated": standalone };
+  expect(loadInImage({}, mounted, "/tmp/generated").config.nodeId).toBe(2);
+});
+
+test("another spelling of the image's path does not hide a mounted file", () => {
+  const named = relative(process.cwd(), imageConfigFile);
+  const mounted = { [imageConfigFile]: standalone, [bitnamiFile]: withAcls };
+  expect(() => loadInImage({}, mounted, named)).toThrow("have different settings");
+});
+
 test("one file may be mounted in several places", () => {
   const mounted = { [bitnamiFile]: withAcls, "/etc/kafka/kafka.properties": withAcls };
   expect(loadInImage({}, mounted).config.acls).toBeDefined();
@@ -46,12 +76,23 @@ test("a file in UTF-16 stops the start", () => {
 });
 
 test("a file in a directory that cannot be entered does not count as missing", () => {
-  const directory = mkdtempSync(join(tmpdir(), "sordini-"));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = temporaryDirectory();
   // Unlike a missing permission, a link to itself also stops root.
   symlinkSync("config", join(directory, "config"));
   expect(containerFiles.exists(join(directory, "config/server.properties"))).toBe(true);
   expect(containerFiles.exists(join(directory, "server.properties"))).toBe(false);
+});
+
+test("a link whose target is not mounted does not count as missing", () => {
+  const link = join(temporaryDirectory(), "server.properties");
+  symlinkSync("only-on-the-host.properties", link);
+  expect(containerFiles.exists(link)).toBe(true);
+});
+
+test("a mounted file in ISO 8859-1 is read as Kafka reads it", () => {
+  const file = join(temporaryDirectory(), "server.properties");
+  writeFileSync(file, "log.dirs=/données", "latin1");
+  expect(containerFiles.read(file)).toBe("log.dirs=/données");
 });
 
 test.each(["/docker-entrypoint-initdb.d", "/etc/confluent/docker/kafka.properties.template"])(
@@ -66,3 +107,9 @@ test.each(["JAVA_TOOL_OPTIONS", "KAFKA_HEAP_OPTS", "KAFKA_JMX_OPTS", "EXTRA_ARGS
     expect(valuesOn(loaded, "PLAINTEXT", ["sordini.sasl.jaas.file"])).toEqual(["/jaas.conf"]);
   },
 );
+
+function temporaryDirectory(): string {
+  const directory = mkdtempSync(join(tmpdir(), "sordini-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  return directory;
+}
