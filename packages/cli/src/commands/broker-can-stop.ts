@@ -1,4 +1,3 @@
-import { setTimeout } from "node:timers/promises";
 import { type Command, Option } from "commander";
 import type { Admin, StopCheck } from "@sordini/client";
 import { duration, parseNodeId } from "../arguments.ts";
@@ -6,6 +5,7 @@ import { clusterCommand, withAdmin } from "../command.ts";
 import type { Context } from "../context.ts";
 import { Exit, exitCodes, oneLine } from "../errors.ts";
 import { type OutputFormat, outputOption, printObject } from "../output/listing.ts";
+import { PollBackoff } from "../poll-backoff.ts";
 
 interface Options {
   readonly wait?: boolean;
@@ -16,9 +16,6 @@ interface Options {
 }
 
 const waitMsDefault = 600_000;
-/** The polling interval starts short, because most waits are short. */
-const pauseMsMin = 100;
-const pauseMsMax = 2_000;
 
 /** `sordini broker can-stop NODE` */
 export function brokerCanStop(context: Context): Command {
@@ -70,7 +67,8 @@ async function checkUntilDecided(
   const deadline = AbortSignal.timeout(waitTimeout);
   let lastReported = "";
   let clearSinceMs: number | null = null;
-  for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
+  const backoff = new PollBackoff();
+  for (;;) {
     const check = await admin.checkStop(nodeId);
     const blocking = check.obstacles.filter((each) => !(acceptUnavoidable && each.unavoidable));
     const [first] = blocking;
@@ -86,7 +84,7 @@ async function checkUntilDecided(
       lastReported = first.message;
       clearSinceMs = null;
     }
-    await setTimeout(pauseMs);
+    await backoff.pause();
   }
 }
 

@@ -1,4 +1,3 @@
-import { setTimeout } from "node:timers/promises";
 import type { Command } from "commander";
 import type { Admin, BrokerDescription } from "@sordini/client";
 import { parseNodeId } from "../arguments.ts";
@@ -8,6 +7,7 @@ import { UserError } from "../errors.ts";
 import { withProgress } from "../moves/command.ts";
 import { counted } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
+import { PollBackoff } from "../poll-backoff.ts";
 
 /** One run of the command. */
 interface Resize {
@@ -16,10 +16,6 @@ interface Resize {
   /** The ids of the brokers that the cluster should have afterwards. */
   readonly wanted: readonly number[];
 }
-
-/** The polling interval starts short, because most waits are short. */
-const pauseMsMin = 50;
-const pauseMsMax = 1_000;
 
 /** `sordini cluster resize BROKERS` */
 export function clusterResize(context: Context): Command {
@@ -132,14 +128,15 @@ async function startDrains(admin: Admin, brokers: readonly BrokerDescription[]):
 }
 
 async function waitForBroker({ context, admin }: Resize, nodeId: number, event: "start" | "stop") {
-  for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
+  const backoff = new PollBackoff();
+  for (;;) {
     const { brokers } = await admin.describeCluster();
     const isUp = brokers.some((broker) => broker.nodeId === nodeId && !broker.fenced);
     if (isUp === (event === "start")) return;
-    if (pauseMs === pauseMsMin) {
+    if (backoff.isFirstPoll) {
       context.stderr.write(`sordini: waiting for broker ${nodeId} to ${event}\n`);
     }
-    await setTimeout(pauseMs);
+    await backoff.pause();
   }
 }
 

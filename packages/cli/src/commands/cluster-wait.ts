@@ -1,4 +1,3 @@
-import { setTimeout } from "node:timers/promises";
 import { type Command, InvalidArgumentError } from "commander";
 import { isDown } from "@sordini/base/health";
 import type { Admin, PartitionDescription, SordiniError, TopicDescription } from "@sordini/client";
@@ -8,6 +7,7 @@ import type { Context } from "../context.ts";
 import { UserError } from "../errors.ts";
 import { counted } from "../output/amounts.ts";
 import { write } from "../output/byte-sink.ts";
+import { PollBackoff } from "../poll-backoff.ts";
 import { missingVoter, replacedVoters } from "../quorum-state.ts";
 
 interface Options {
@@ -17,9 +17,6 @@ interface Options {
 }
 
 const timeoutMsDefault = 30_000;
-/** The polling interval starts short, because most waits are short. */
-const pauseMsMin = 50;
-const pauseMsMax = 1_000;
 
 /** `sordini cluster wait` */
 export function clusterWait(context: Context): Command {
@@ -40,15 +37,16 @@ export function clusterWait(context: Context): Command {
       await withClient(context, { command, timeoutMs: timeout }, async (client, deadline) => {
         const admin = client.admin();
         let lastReported = "";
-        for (let pauseMs = pauseMsMin; ; pauseMs = Math.min(2 * pauseMs, pauseMsMax)) {
+        const backoff = new PollBackoff();
+        for (;;) {
           const { isReady, state } = await checkReadiness(admin, options);
           if (isReady) return write(context.stdout, `${state}\n`);
-          if (pauseMs === pauseMsMax && state !== lastReported) {
+          if (backoff.isLongWait && state !== lastReported) {
             context.stderr.write(`sordini: waiting: ${state}\n`);
             lastReported = state;
           }
           // The pause rejects only when the deadline has passed.
-          await setTimeout(pauseMs, undefined, { signal: deadline }).catch(() => {
+          await backoff.pause(deadline).catch(() => {
             throw new UserError(`timed out: ${state} (raise --timeout to wait longer)`);
           });
         }
