@@ -2,7 +2,7 @@ import type { Command, Option } from "commander";
 import { findCommand, findOption, splitFlag } from "../command-tree.ts";
 import { translateHabits } from "../habits/translate.ts";
 
-/** Where the cursor is in the grammar of a command line. */
+/** A position tells shell completion which command, option or argument the user is typing. */
 export interface Position {
   readonly command: Command;
   /** The option whose value is being typed, if any. */

@@ -123,7 +123,10 @@ function split(bytes: Buffer, separator: string): readonly [Buffer, Buffer] | nu
 
 const carriageReturn = 0x0d;
 
-/** Splits a line further, because Java also ends a line at "\r\n" and at a single "\r". */
+/**
+ * Splits a line at each carriage return. The input is already split at "\n", but Kafka's console
+ * producer also treats "\r\n" and a single "\r" as the end of a line.
+ */
 export function splitAtCarriageReturns(line: Uint8Array): Buffer[] {
   const lines: Buffer[] = [];
   let rest = Buffer.from(line.buffer, line.byteOffset, line.length);
