@@ -51,6 +51,8 @@ export interface SimClusterOptions {
   /** The authorizer, ACL settings and request observer of every broker. Default: none. */
   readonly pipeline?: SimPipeline;
   readonly security?: NodeSecurity | null;
+  /** The interval between a broker's retention checks. Default: one second. */
+  readonly retentionCheckMs?: Millis;
 }
 
 export interface SimPipeline extends PipelineOptions {
@@ -298,6 +300,7 @@ export class SimCluster implements ClusterView, Listeners {
       appended: this.appended,
       pipeline: this.#options.pipeline ?? {},
       security: this.#options.security ?? null,
+      retentionCheckMs: this.#options.retentionCheckMs ?? 1_000,
       log: (node: SimNode) => this.#log(node),
       onRan: (node: SimNode) => void this.#touched.add(node),
       onRaftSend: (node: SimNode, message: Uint8Array) => this.#onRaftSend(node, message),

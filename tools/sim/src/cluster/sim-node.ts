@@ -6,6 +6,7 @@ import {
   type Failure,
   isFailure,
   type LogSink,
+  type Millis,
   type NodeId,
   randomUuid,
   type Uuid,
@@ -60,6 +61,7 @@ export interface NodeHost {
   readonly appended: AppendedBatches;
   readonly pipeline: PipelineOptions;
   readonly security: NodeSecurity | null;
+  readonly retentionCheckMs: Millis;
   readonly log: (node: SimNode) => LogSink;
   /** Called after the node has run, so that it is checked. */
   readonly onRan: (node: SimNode) => void;
@@ -295,7 +297,7 @@ export class SimNode implements NodeView {
         controllers: this.configuredVoters,
         staticConfigs,
         replicaLagMsMax: shape.replicaLagMs,
-        retentionCheckMs: 1_000,
+        retentionCheckMs: this.#host.retentionCheckMs,
         produceInFlightBytesMax: shape.produceInFlightBytes,
       },
       directories: [(events) => this.#openLogs(events, ports)],

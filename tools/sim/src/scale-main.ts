@@ -1,0 +1,53 @@
+// The entry point of `npm run bench:control-plane`. tools/bench/README.md explains the columns.
+
+import { UsageError, wholeNumber } from "./cli/flags.ts";
+import { type ClusterSize, topicPartitions } from "./scale/large-cluster.ts";
+import { measureScenarios } from "./scale/scenarios.ts";
+import { type Row, tableOf } from "./scale/table.ts";
+
+/** A broker has 3,000 replicas at each size, so its failure is always the same change. */
+const defaultSizes = ["10x10000", "30x30000", "100x100000"];
+
+const help = `Usage: npm run bench:control-plane -- [BROKERSxPARTITIONS]...
+
+Simulates a cluster of each size, and prints the work that a metadata change, a broker failure
+and a controller failover cause. The default sizes are ${defaultSizes.join(", ")}.
+The largest takes several minutes and needs 12 GB of memory.
+`;
+
+try {
+  await main(process.argv.slice(2));
+} catch (error) {
+  if (!(error instanceof UsageError)) throw error;
+  process.stderr.write(`bench:control-plane: ${error.message}\n`);
+  process.exitCode = 2;
+}
+
+async function main(args: readonly string[]): Promise<void> {
+  if (args.includes("--help")) {
+    process.stdout.write(help);
+    return;
+  }
+  const rows: Row[] = [];
+  for (const size of (args.length > 0 ? args : defaultSizes).map(parseSize)) {
+    process.stderr.write(`Simulating ${size.brokers} brokers with ${size.partitions} partitions\n`);
+    for (const measurement of await measureScenarios(size)) rows.push({ ...measurement, size });
+  }
+  process.stdout.write(tableOf(rows));
+}
+
+function parseSize(text: string): ClusterSize {
+  const [, brokers, partitions] = /^(\d+)x(\d+)$/.exec(text) ?? [];
+  if (brokers === undefined || partitions === undefined) {
+    throw new UsageError(`${text}: expected brokers and partitions, such as 10x10000`);
+  }
+  if (Number(partitions) % topicPartitions !== 0) {
+    throw new UsageError(`${text}: expected a multiple of ${topicPartitions} partitions`);
+  }
+  const partitionRule = { option: "partitions", min: topicPartitions, max: 1_000_000 };
+  return {
+    // The simulator's controllers have the ids from 101 on.
+    brokers: wholeNumber(brokers, { option: "brokers", min: 3, max: 100 }),
+    partitions: wholeNumber(partitions, partitionRule),
+  };
+}
