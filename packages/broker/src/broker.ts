@@ -183,7 +183,7 @@ export class Broker {
         isNew = false;
         manager.caughtUp();
         producerIds.prepare();
-        this.#diskReporter.reportNow();
+        this.#diskReporter.onSession();
       },
       onFencing: (fenced) => onFencing?.(fenced),
       onReplaced,

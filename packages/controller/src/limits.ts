@@ -26,6 +26,8 @@ export const callerWaitShare = 0.8;
  * typically 256 KiB and 3 ms of work.
  */
 export const snapshotParts = { recordsMax: 1_000, bytesMax: 4 * 1024 * 1024 } as const;
+/** A snapshot above this size lengthens the interval until the next one in proportion. */
+export const smallSnapshotBytesMax = 4 * 1024 * 1024;
 /** The delay between a broken stream or a controller failover and the first probe of a broker. */
 export const absenceProbeDelayMs = 10;
 /** Node ids are int32, as in Kafka. */

@@ -2,7 +2,8 @@ import { decodeRecords, emptyImage, type Image, replay } from "@sordini/metadata
 import { expect, test } from "vitest";
 import { EntryLog } from "../src/raft-node/entry-log.ts";
 import { snapshotParts } from "../src/limits.ts";
-import { SessionFeed, type SnapshotPart } from "../src/sessions/session-feed.ts";
+import { SessionFeed } from "../src/sessions/session-feed.ts";
+import { SharedSnapshot, type SnapshotPart } from "../src/sessions/shared-snapshot.ts";
 
 function imageOf(settings: { readonly count: number; readonly valueLength: number }): Image {
   const value = "x".repeat(settings.valueLength);
@@ -23,6 +24,7 @@ function partsByTick(image: Image): readonly (readonly SnapshotPart[])[] {
     sink: { snapshot: (part) => sent.push(part) > 0, entries: () => true },
     next: 0,
     committed: () => ({ log: new EntryLog(10, []), applied: 10, image }),
+    snapshot: () => new SharedSnapshot(image, 11),
     soon: (callback) => void ticks.push(callback),
   });
   feed.pump();

@@ -1,5 +1,6 @@
 import { partitionOf, type Command, type PartitionState } from "@sordini/metadata";
-import { describe, expect, test } from "vitest";
+import { describe, expect, test, vi } from "vitest";
+import type { SnapshotPart } from "../src/sessions/shared-snapshot.ts";
 import { TestBroker } from "./test-broker.ts";
 import { type Node, resolved, World } from "./world.ts";
 
@@ -144,6 +145,28 @@ describe("registration", () => {
     await world.time.runUntil(() => brokers[0].nextOffset === late.nextOffset);
     expect([...late.image.brokers.keys()].sort((a, b) => a - b)).toEqual([1, 2, 3, 4]);
     expect([...late.image.topicIds.keys()]).toEqual(["t"]);
+  });
+
+  test("brokers share a snapshot until the log no longer continues from it", async () => {
+    const { world } = await clusterOfThree({ config: { snapshotIntervalEntries: 10 } });
+    const { controller } = await world.active();
+    let brokerId = 3;
+    const registerUntilCompacted = async (offset: number): Promise<void> => {
+      while (controller.raft.entries.base < offset) await liveBroker(world, ++brokerId);
+    };
+    const firstPartOfNewBroker = async (): Promise<SnapshotPart | undefined> => {
+      const broker = new TestBroker(++brokerId);
+      const onPart = vi.spyOn(broker, "snapshot");
+      await registerAndUnfence(world, broker);
+      scheduleHeartbeats(world, broker);
+      expect([broker.snapshots, broker.image.brokers.size]).toEqual([1, brokerId]);
+      return onPart.mock.calls[0]?.[0];
+    };
+    await registerUntilCompacted(1);
+    const first = await firstPartOfNewBroker();
+    expect((await firstPartOfNewBroker())?.records).toBe(first?.records);
+    await registerUntilCompacted(first?.nextOffset ?? 0);
+    expect((await firstPartOfNewBroker())?.records).not.toBe(first?.records);
   });
 
   test("a broker that is up to date receives the high watermark immediately", async () => {

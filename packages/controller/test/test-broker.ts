@@ -12,7 +12,7 @@ import {
   type SessionHeartbeat,
 } from "@sordini/metadata";
 import type { SessionHandle, SessionSink } from "../src/sessions/broker-session.ts";
-import type { SnapshotPart } from "../src/sessions/session-feed.ts";
+import type { SnapshotPart } from "../src/sessions/shared-snapshot.ts";
 import { clusterId, type Node } from "./world.ts";
 
 /** A fake broker that acts only when a test calls it. */

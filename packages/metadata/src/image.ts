@@ -23,6 +23,8 @@ export interface Image {
   readonly replicasByBroker: PersistentMap<NodeId, ReplicaIndex>;
   /** An index of the partitions that are moving. */
   readonly reassignments: ReplicaIndex;
+  /** An index of the partitions for which `isImbalanced` holds. */
+  readonly imbalancedPartitions: ReplicaIndex;
   /** The configs by `configResourceKey`. Resources without configs have no entry. */
   readonly configs: PersistentMap<string, ResourceConfigs>;
   /** It stays the same object until an ACL changes. */
@@ -70,6 +72,7 @@ export const emptyImage: Image = {
   collidingNames: PersistentMap.empty(),
   replicasByBroker: PersistentMap.empty(),
   reassignments: PersistentMap.empty(),
+  imbalancedPartitions: PersistentMap.empty(),
   configs: PersistentMap.empty(),
   acls: noAcls,
   quotas: PersistentMap.empty(),
@@ -98,6 +101,11 @@ export function partitionOf(
 /** Returns the partitions of a topic, sorted by partition number. */
 export function partitionsOf(topic: TopicImage): readonly PartitionState[] {
   return topic.partitions.values();
+}
+
+/** Returns true if the preferred replica is not the leader. That includes offline partitions. */
+export function isImbalanced({ leader, replicas }: PartitionState): boolean {
+  return leader !== replicas[0];
 }
 
 /** Returns all topics, sorted by name. */

@@ -1,5 +1,5 @@
 import { assert, type NodeId, type TopicId } from "@sordini/base";
-import type { Image, ReplicaIndex, TopicImage } from "./image.ts";
+import { type Image, isImbalanced, type ReplicaIndex, type TopicImage } from "./image.ts";
 import { PersistentMap } from "./persistent-map.ts";
 import { targetReplicas } from "./reassignments.ts";
 import type { PartitionRecord, PartitionState, PartitionUpdate } from "./records.ts";
@@ -20,6 +20,7 @@ export function replayPartitions(image: Image, records: readonly PartitionRecord
     }
     added.push(state);
     edits.add(state);
+    if (isImbalanced(state)) edits.updateImbalance(state);
   }
   return edits.applyTo(image, { ...topic, partitions: topic.partitions.append(added) });
 }
@@ -39,6 +40,7 @@ export function replayPartitionUpdates(image: Image, records: readonly Partition
   const edits = new IndexEdits(topic.topicId);
   for (const after of changed.values()) {
     const before = topic.partitions.get(after.partition) as PartitionState;
+    if (isImbalanced(before) !== isImbalanced(after)) edits.updateImbalance(after);
     if (before.replicas === after.replicas && before.reassignment === after.reassignment) continue;
     edits.remove(before);
     edits.add(after);
@@ -146,6 +148,7 @@ class IndexEdits {
   readonly #topicId: TopicId;
   readonly #byBroker = new Map<NodeId, Listings>();
   readonly #moving: Listings = new Map();
+  readonly #imbalanced: Listings = new Map();
 
   constructor(topicId: TopicId) {
     this.#topicId = topicId;
@@ -157,6 +160,10 @@ class IndexEdits {
 
   remove(state: PartitionState): void {
     this.#set(state, false);
+  }
+
+  updateImbalance(state: PartitionState): void {
+    this.#imbalanced.set(state.partition, isImbalanced(state));
   }
 
   /** Returns the image with the new state of the topic and with the edited indexes. */
@@ -172,6 +179,7 @@ class IndexEdits {
       topics: image.topics.set(this.#topicId, topic),
       replicasByBroker,
       reassignments: this.#edit(image.reassignments, this.#moving),
+      imbalancedPartitions: this.#edit(image.imbalancedPartitions, this.#imbalanced),
     };
   }
 

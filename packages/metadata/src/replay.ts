@@ -204,6 +204,7 @@ function replayTopicRemoved(image: Image, topicId: TopicId): Image {
     ...image,
     replicasByBroker,
     reassignments: image.reassignments.delete(topicId),
+    imbalancedPartitions: image.imbalancedPartitions.delete(topicId),
     topics: image.topics.delete(topicId),
     topicIds: image.topicIds.delete(topic.name),
     collidingNames: withColliding(image, topic.name, (names) =>

@@ -3,6 +3,7 @@ import {
   brokerModeOf,
   type Image,
   isLive,
+  partitionsIn,
   type PartitionState,
   reassignmentsOf,
 } from "../src/index.ts";
@@ -11,12 +12,17 @@ import {
 export function checkImage(image: Image): void {
   let replicas = 0;
   const moving = new Set(reassignmentsOf(image));
+  const imbalanced = new Set(partitionsIn(image, image.imbalancedPartitions));
   for (const topic of image.topics.values()) {
     assert(image.topicIds.get(topic.name) === topic.topicId, "topic names and ids agree");
     for (const state of topic.partitions.values()) {
       replicas += state.replicas.length;
       checkPartition(image, state);
       assert(moving.delete(state) === "reassignment" in state, "the index holds exactly the moves");
+      assert(
+        imbalanced.delete(state) === (state.leader !== state.replicas[0]),
+        "the index holds exactly the partitions without their preferred leader",
+      );
     }
   }
   assert(image.topicIds.size === image.topics.size, "no name without a topic");

@@ -2,7 +2,6 @@ import {
   type BrokerEpoch,
   entriesPerRequestMax,
   type LogSink,
-  type Millis,
   type NodeId,
   type Timer,
   type Timers,
@@ -14,6 +13,8 @@ import type { ControllerClient } from "../controller/controller-client.ts";
 /** The interval between reports. It grows with their size, which bounds the controller's work. */
 const intervalMsMin = 5_000;
 const intervalMsPerLog = 10;
+/** The logs that all brokers together report to a new active controller at once. */
+const logsAfterFailoverMax = 10_000;
 
 export interface DiskReporterOptions {
   readonly nodeId: NodeId;
@@ -32,19 +33,29 @@ export interface DiskReporterOptions {
 export class DiskReporter {
   readonly #options: DiskReporterOptions;
   #timer: Timer | undefined;
-  #isReporting = false;
-  #isDue = false;
+  #isStarted = false;
   #isStopped = false;
 
   constructor(options: DiskReporterOptions) {
     this.#options = options;
   }
 
-  /** Reports now and then periodically. Call it for each session, as the controller may be new. */
-  reportNow(): void {
-    this.#timer?.cancel();
-    this.#isDue = true;
-    if (!this.#isReporting) void this.#reportWhileDue();
+  /**
+   * Reports now, because the controller of a new session may know nothing. The first session also
+   * starts the periodic reports.
+   *
+   * After a controller failover, all brokers report at the same time. Each then lists only its
+   * largest logs, so that the total does not grow with the cluster. The next periodic report adds
+   * the others.
+   */
+  onSession(): void {
+    if (this.#isStarted) {
+      const brokers = Math.max(1, this.#options.view.image.brokers.size);
+      void this.#report(Math.ceil(logsAfterFailoverMax / brokers));
+      return;
+    }
+    this.#isStarted = true;
+    void this.#reportPeriodically();
   }
 
   stop(): void {
@@ -52,24 +63,18 @@ export class DiskReporter {
     this.#timer?.cancel();
   }
 
-  async #reportWhileDue(): Promise<void> {
-    this.#isReporting = true;
-    let intervalMs: Millis = intervalMsMin;
-    while (this.#isDue && !this.#isStopped) {
-      this.#isDue = false;
-      intervalMs = intervalMsMin + intervalMsPerLog * (await this.#report());
-    }
-    this.#isReporting = false;
+  async #reportPeriodically(): Promise<void> {
+    const intervalMs = intervalMsMin + intervalMsPerLog * (await this.#report(entriesPerRequestMax));
     if (this.#isStopped) return;
-    this.#timer = this.#options.timers.after(intervalMs, () => this.reportNow());
+    this.#timer = this.#options.timers.after(intervalMs, () => void this.#reportPeriodically());
   }
 
   /** Returns the number of logs in the report. The next report replaces one that fails. */
-  async #report(): Promise<number> {
+  async #report(logsMax: number): Promise<number> {
     const { nodeId, brokerEpoch, view, client, log } = this.#options;
     // Until the upgrade has been finalized, the controller may be too old to know this call.
     if (checkReassignmentLevel(view.image) !== null) return 0;
-    const usage = summarize(await this.#options.describeDirectories());
+    const usage = summarize(await this.#options.describeDirectories(), logsMax);
     if (usage === null || this.#isStopped) return 0;
     const refusal = await client.reportDiskUsage({
       brokerId: nodeId,
@@ -86,6 +91,7 @@ export class DiskReporter {
 /** Adds up the directories whose disks respond. Returns null if there are none. */
 function summarize(
   directories: readonly DirectoryDescription[],
+  logsMax: number,
 ): Omit<DiskReport, "brokerId" | "brokerEpoch"> | null {
   let capacityBytes = 0;
   let freeBytes = 0;
@@ -95,6 +101,6 @@ function summarize(
   }
   if (capacityBytes === 0) return null;
   const logs = directories.flatMap((each) => each.logs).filter(({ sizeBytes }) => sizeBytes > 0);
-  if (logs.length > entriesPerRequestMax) logs.sort((a, b) => b.sizeBytes - a.sizeBytes);
-  return { capacityBytes, freeBytes, logs: logs.slice(0, entriesPerRequestMax) };
+  if (logs.length > logsMax) logs.sort((a, b) => b.sizeBytes - a.sizeBytes);
+  return { capacityBytes, freeBytes, logs: logs.slice(0, logsMax) };
 }

@@ -10,6 +10,7 @@ import {
   type Millis,
   type NodeId,
   type Timers,
+  type TopicId,
 } from "@sordini/base";
 import {
   type BrokerDelta,
@@ -210,7 +211,12 @@ export class PartitionManager {
       for (const { ref } of this.#options.partitions.ofTopic(topicId)) this.#schedule("role", ref);
       return;
     }
-    for (const { partition } of partitions) this.#schedule("role", { topicId, partition });
+    const { nodeId } = this.#options;
+    for (const { partition, before, after } of partitions) {
+      // In a large cluster, most changes concern other brokers and would only delay the local ones.
+      const isLocal = before?.replicas.includes(nodeId) || after?.replicas.includes(nodeId);
+      if (isLocal === true) this.#schedule("role", { topicId, partition });
+    }
   }
 
   /** Creates, updates or removes the local replica to match the latest image. */
@@ -239,16 +245,15 @@ export class PartitionManager {
   }
 
   #applyConfigs(deltas: readonly ConfigDelta[]): void {
-    const topics = new Set<string>();
+    const { partitions, view } = this.#options;
+    const topicIds = new Set<TopicId | undefined>();
     let all = false;
     for (const { resource } of deltas) {
-      if (resource.type === "topic") topics.add(resource.name);
+      if (resource.type === "topic") topicIds.add(view.image.topicIds.get(resource.name));
       else if (resource.type !== "group") all = true;
     }
-    if (!all && topics.size === 0) return;
-    for (const partition of this.#options.partitions) {
-      if (all || topics.has(partition.topicName)) this.#schedule("config", partition.ref);
-    }
+    const ofTopics = [...topicIds].flatMap((id) => (id ? [...partitions.ofTopic(id)] : []));
+    for (const { ref } of all ? partitions : ofTopics) this.#schedule("config", ref);
   }
 
   #configure(ref: PartitionRef): void {

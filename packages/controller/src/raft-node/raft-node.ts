@@ -408,7 +408,7 @@ export class RaftNode {
     await this.#store.writeSnapshot(snapshot, payload);
     if (this.#stopped) return;
     // Reporting the previous snapshot instead of this one retains entries for lagging followers.
-    const report = this.#snapshots.written(index);
+    const report = this.#snapshots.written(snapshot, payload.length);
     if (report !== null) this.#handle({ kind: "snapshotWritten", index: report });
   }
 

@@ -1,12 +1,19 @@
 import type { Entry, Index } from "@sordini/raft";
+import { smallSnapshotBytesMax } from "../limits.ts";
 
-/** Decides when to write a snapshot, and which snapshot to report to the core for compaction. */
+/**
+ * Decides when to write a snapshot, and which snapshot to report to the core for compaction. The
+ * interval grows with the size of the snapshot, so that the cost per entry does not grow with the
+ * cluster (Raft dissertation, section 5.1.2).
+ */
 export class SnapshotSchedule {
   readonly #interval: { readonly entries: number; readonly bytes: number };
   #newest: Index;
   #writing = false;
   #entries = 0;
   #bytes = 0;
+  /** The factor by which the last snapshot's size lengthens the interval. */
+  #stretch = 1;
 
   constructor(interval: { readonly entries: number; readonly bytes: number }, newest: Index) {
     this.#interval = interval;
@@ -17,7 +24,8 @@ export class SnapshotSchedule {
   isDue(applied: readonly Entry[]): boolean {
     this.#entries += applied.length;
     for (const { body } of applied) if (body.kind === "records") this.#bytes += body.payload.length;
-    const due = this.#entries >= this.#interval.entries || this.#bytes >= this.#interval.bytes;
+    const { entries, bytes } = this.#interval;
+    const due = this.#entries >= entries * this.#stretch || this.#bytes >= bytes * this.#stretch;
     return due && !this.#writing;
   }
 
@@ -28,8 +36,9 @@ export class SnapshotSchedule {
   }
 
   /** Records a written snapshot. Returns the previous one, up to which to compact, or null. */
-  written(index: Index): Index | null {
+  written({ index }: { readonly index: Index }, sizeBytes: number): Index | null {
     this.#writing = false;
+    this.#stretch = Math.max(1, sizeBytes / smallSnapshotBytesMax);
     const before = this.#newest;
     this.#newest = Math.max(before, index);
     return before === 0 ? null : before;

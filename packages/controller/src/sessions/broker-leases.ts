@@ -51,7 +51,7 @@ export class BrokerLeases {
     const setAt = this.#options.clock.monotonicMs();
     const deadline = setAt + this.#options.sessionTimeoutMs;
     this.#leases.set(brokerId, { brokerEpoch, setAt, deadline, connected: true });
-    this.#schedule();
+    this.#checkBy(deadline);
   }
 
   /** Shortens the lease to the grace period after the broker's stream broke. */
@@ -61,7 +61,7 @@ export class BrokerLeases {
     lease.setAt = this.#options.clock.monotonicMs();
     lease.deadline = Math.min(lease.deadline, lease.setAt + this.#options.disconnectGraceMs);
     lease.connected = false;
-    this.#schedule();
+    this.#checkBy(lease.deadline);
   }
 
   /** Removes the lease without calling `onExpired`. */
@@ -75,11 +75,11 @@ export class BrokerLeases {
     this.#leases.clear();
   }
 
-  #schedule(): void {
-    if (this.#stopped || this.#leases.size === 0) return;
+  /** Makes sure that the leases are checked by this deadline. A heartbeat visits no other lease. */
+  #checkBy(deadline: Millis): void {
+    if (this.#stopped) return;
     const now = this.#options.clock.monotonicMs();
-    const earliest = Math.min(...[...this.#leases.values()].map((lease) => lease.deadline));
-    const at = Math.min(earliest, now + livenessCheckMs);
+    const at = Math.min(deadline, now + livenessCheckMs);
     if (this.#wake !== null && this.#wake.at <= at) return;
     this.#wake?.timer.cancel();
     const timer = this.#options.timers.after(Math.max(0, at - now), () =>
@@ -103,6 +103,7 @@ export class BrokerLeases {
       const reason = connected ? "silent" : "disconnected";
       this.#options.onExpired(brokerId, { brokerEpoch, reason });
     }
-    this.#schedule();
+    if (this.#leases.size === 0) return;
+    this.#checkBy(Math.min(...Array.from(this.#leases.values(), (lease) => lease.deadline)));
   }
 }

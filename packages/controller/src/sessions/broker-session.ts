@@ -19,6 +19,7 @@ import {
   supportedLevelOf,
 } from "@sordini/metadata";
 import { type CommittedLog, type FeedSink, SessionFeed } from "./session-feed.ts";
+import type { SharedSnapshot } from "./shared-snapshot.ts";
 
 /** The transport's stream to one broker. Nothing is sent after `rejected`. */
 export interface SessionSink extends FeedSink {
@@ -43,6 +44,8 @@ export interface SessionHost {
   readonly sessionTimeoutMs: number;
   readonly heartbeatIntervalMs: number;
   committed(): CommittedLog;
+  /** Returns a snapshot from whose end the log continues without a gap. */
+  snapshot(): SharedSnapshot;
   /** The voters whose endpoints are in the Raft log. */
   voters(): readonly ControllerAddress[];
   /** Runs the callback in a later event-loop tick. */
@@ -83,6 +86,7 @@ export class BrokerSession implements SessionHandle {
       sink: options.sink,
       next: options.registration.metadataOffset,
       committed: () => options.host.committed(),
+      snapshot: () => options.host.snapshot(),
       soon: (callback) => {
         options.host.soon(() => {
           if (this.#state === "open") callback();

@@ -31,6 +31,7 @@ import type { ControllerConfig } from "../config.ts";
 import { checkDuplicateRegistration } from "./duplicates.ts";
 import { submitUntilDone } from "../plan/submit-until-done.ts";
 import type { CommittedLog } from "./session-feed.ts";
+import { SharedSnapshot } from "./shared-snapshot.ts";
 
 export interface BrokerSessionsOptions {
   readonly nodeId: NodeId;
@@ -52,6 +53,8 @@ export class BrokerSessions implements SessionHost {
   readonly #sessions = new Map<NodeId, BrokerSession>();
   readonly #leases: BrokerLeases;
   readonly #absent: AbsentBrokers;
+  /** The snapshot for brokers. It is kept until the entry that follows it has been compacted. */
+  #snapshot: SharedSnapshot | null = null;
   #stopped = false;
 
   constructor(options: BrokerSessionsOptions) {
@@ -121,11 +124,19 @@ export class BrokerSessions implements SessionHost {
 
   /** Pushes newly committed entries to every broker. */
   pump(): void {
+    this.#dropOutdatedSnapshot();
     for (const session of this.#inOrder()) session.pump();
   }
 
   committed(): CommittedLog {
     return this.#options.committed();
+  }
+
+  snapshot(): SharedSnapshot {
+    this.#dropOutdatedSnapshot();
+    const { image, applied } = this.committed();
+    this.#snapshot ??= new SharedSnapshot(image, applied + 1);
+    return this.#snapshot;
   }
 
   voters(): readonly ControllerAddress[] {
@@ -163,6 +174,11 @@ export class BrokerSessions implements SessionHost {
     this.#sessions.delete(brokerId);
     this.#leases.disconnected(brokerId);
     this.#absent.watch(brokerId);
+  }
+
+  #dropOutdatedSnapshot(): void {
+    if (this.#snapshot === null) return;
+    if (this.#snapshot.nextOffset <= this.committed().log.base) this.#snapshot = null;
   }
 
   #whileAbsent(brokerId: NodeId): BrokerImage | undefined {

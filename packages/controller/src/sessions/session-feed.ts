@@ -1,16 +1,9 @@
 import type { Offset } from "@sordini/base";
-import { type CommittedEntry, encodeImage, encodeRecords, type Image } from "@sordini/metadata";
+import { type CommittedEntry, encodeRecords, type Image } from "@sordini/metadata";
 import type { Entry } from "@sordini/raft";
 import type { EntryLog } from "../raft-node/entry-log.ts";
-import { appendBytesMax, snapshotParts } from "../limits.ts";
-
-/** One part of a snapshot, for a broker that needs entries that have been compacted. */
-export interface SnapshotPart {
-  /** The offset after the last entry that the snapshot covers. It is the same in all parts. */
-  readonly nextOffset: Offset;
-  readonly records: Uint8Array;
-  readonly more: boolean;
-}
+import { appendBytesMax } from "../limits.ts";
+import type { SharedSnapshot, SnapshotPart } from "./shared-snapshot.ts";
 
 /** The destination of a feed. A method returns false if the feed must wait for `onDrain`. */
 export interface FeedSink {
@@ -31,34 +24,35 @@ export interface SessionFeedOptions {
   /** The first offset that the broker needs. */
   readonly next: Offset;
   readonly committed: () => CommittedLog;
+  /** Returns a snapshot from whose end the log continues without a gap. */
+  readonly snapshot: () => SharedSnapshot;
   /** Runs the callback in a later event-loop tick, unless the session has ended by then. */
   readonly soon: (callback: () => void) => void;
 }
 
 /** A snapshot that is being sent. */
-interface Snapshot {
-  readonly nextOffset: Offset;
-  readonly parts: Iterator<Uint8Array, void>;
-  /** The part to be sent next. */
-  readonly next: Uint8Array;
+interface Transfer {
+  readonly snapshot: SharedSnapshot;
+  /** The index of the part to be sent next. */
+  readonly index: number;
 }
 
 const noRecords = encodeRecords([]);
 
 /**
  * Pushes the committed metadata log to one broker, starting at the offset that it requested. If
- * that offset has been compacted, the feed first sends a snapshot. It encodes one part per
+ * that offset has been compacted, the feed first sends a snapshot. It sends one part per
  * event-loop tick, so that a large image does not delay other requests.
  */
 export class SessionFeed {
   readonly #options: SessionFeedOptions;
   #next: Offset;
   #full = false;
-  /** True if a snapshot part was encoded in this tick. */
+  /** True if a snapshot part was encoded or sent in this tick. */
   #isYielding = false;
   /** True once the broker has been sent the high watermark, which it needs to become unfenced. */
   #announced = false;
-  #snapshot: Snapshot | null = null;
+  #transfer: Transfer | null = null;
 
   constructor(options: SessionFeedOptions) {
     this.#options = options;
@@ -75,25 +69,23 @@ export class SessionFeed {
   pump(): void {
     while (!this.#full && !this.#isYielding) {
       const committed = this.#options.committed();
-      if (this.#snapshot !== null) this.#pushPart(this.#snapshot);
-      else if (this.#next <= committed.log.base) this.#beginSnapshot(committed);
+      if (this.#transfer !== null) this.#pushPart(this.#transfer);
+      else if (this.#next <= committed.log.base) this.#beginSnapshot();
       else if (this.#next <= committed.applied || !this.#announced) this.#pushEntries(committed);
       else return;
     }
   }
 
-  #beginSnapshot({ image, applied }: CommittedLog): void {
-    const parts = encodeImage(image, snapshotParts);
-    this.#snapshot = { nextOffset: applied + 1, parts, next: parts.next().value ?? noRecords };
+  #beginSnapshot(): void {
+    this.#transfer = { snapshot: this.#options.snapshot(), index: 0 };
     this.#yieldToEventLoop();
   }
 
-  #pushPart({ nextOffset, parts, next: records }: Snapshot): void {
-    const next = parts.next().value;
-    const more = next !== undefined;
-    this.#full = !this.#options.sink.snapshot({ nextOffset, records, more });
-    this.#snapshot = more ? { nextOffset, parts, next } : null;
-    if (!more) this.#next = nextOffset;
+  #pushPart({ snapshot, index }: Transfer): void {
+    const part = snapshot.part(index);
+    this.#full = !this.#options.sink.snapshot(part);
+    this.#transfer = part.more ? { snapshot, index: index + 1 } : null;
+    if (!part.more) this.#next = part.nextOffset;
     this.#yieldToEventLoop();
   }
 

@@ -9,7 +9,16 @@ import {
 } from "@sordini/base";
 import { type AuditedChange, auditedCluster } from "../audited-changes.ts";
 import { clusterResource } from "../authorization.ts";
-import { brokerModeOf, type Image, isLive, partitionsOf, topicByName, topicsOf } from "../image.ts";
+import {
+  brokerModeOf,
+  compareText,
+  type Image,
+  isImbalanced,
+  isLive,
+  leadershipsOf,
+  partitionsIn,
+  topicByName,
+} from "../image.ts";
 import { changesPerPlanMax, partitionsPerPlanMax } from "../limits.ts";
 import { Draft, type Plan, type PlanContext } from "../plan/draft.ts";
 import {
@@ -20,6 +29,7 @@ import {
 } from "../plan/elections.ts";
 import { updatePartition } from "../plan/partition-updates.ts";
 import type { BrokerMode, PartitionState } from "../records.ts";
+import { topicWithId } from "../replay-partitions.ts";
 import { int32, list, nullable, oneOf, struct, text } from "../shapes.ts";
 import type { AdminCommandDefinition } from "./definition.ts";
 
@@ -100,10 +110,10 @@ function* electWhereNeeded(
 ): Steps<Plan<ElectLeadersReply>> {
   const draft = new Draft(image);
   const results: ElectedLeader[] = [];
-  let seen = 0;
-  for (const [topic, state] of allPartitions(image)) {
-    seen += 1;
-    if (seen % itemsPerTickMax === 0) yield;
+  const candidates = candidatesOf(image);
+  for (const [index, { topic, state }] of candidates.entries()) {
+    // This also yields at index 0, because listing many candidates takes as long as one step.
+    if (index % itemsPerTickMax === 0 && candidates.length > itemsPerTickMax) yield;
     const elected = elect(image, state, election);
     if ("error" in elected) continue;
     draft.add(updatePartition(image, { state, next: { ...state, ...elected } }, context));
@@ -113,10 +123,23 @@ function* electWhereNeeded(
   return draft.plan({ kind: "electLeaders", results });
 }
 
-function* allPartitions(image: Image): Generator<readonly [string, PartitionState], void> {
-  for (const topic of topicsOf(image)) {
-    for (const state of partitionsOf(topic)) yield [topic.name, state];
-  }
+/**
+ * Returns the partitions that may need an election, sorted by topic name and partition. A preferred
+ * leader needs to be replaced only if it is in maintenance or draining. The controller checks for
+ * elections after every change, so this must not visit the other partitions.
+ */
+function candidatesOf(image: Image): readonly { topic: string; state: PartitionState }[] {
+  const awaitingHandover = image.brokers
+    .keys()
+    .filter((brokerId) => brokerModeOf(image, brokerId) !== "active")
+    .flatMap((brokerId) => leadershipsOf(image, brokerId))
+    .filter((state) => !isImbalanced(state));
+  const candidates = [...partitionsIn(image, image.imbalancedPartitions), ...awaitingHandover];
+  return [...Map.groupBy(candidates, ({ topicId }) => topicWithId(image, topicId).name)]
+    .sort((a, b) => compareText(a[0], b[0]))
+    .flatMap(([topic, states]) =>
+      states.sort((a, b) => a.partition - b.partition).map((state) => ({ topic, state })),
+    );
 }
 
 function elect(image: Image, state: PartitionState, election: Election): Leadership | Failure {

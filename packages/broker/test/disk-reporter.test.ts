@@ -1,0 +1,55 @@
+import { type DiskReport, emptyImage, type Image, newestMetadataVersion } from "@sordini/metadata";
+import { expect, test } from "vitest";
+import { DiskReporter } from "../src/maintenance/disk-reporter.ts";
+import { VirtualTime } from "./virtual-time.ts";
+
+const logCount = 3_000;
+
+/** Starts the reporter of a broker whose log number n has n bytes. */
+async function reporterAmong(brokerCount: number) {
+  const time = new VirtualTime();
+  const reports: DiskReport[] = [];
+  const logs = Array.from({ length: logCount }, (_, partition) => {
+    return { topicId: "topic", partition, sizeBytes: partition + 1 };
+  });
+  const space = { totalBytes: 1e9, usableBytes: 1e8 };
+  const image = {
+    ...emptyImage,
+    features: emptyImage.features.set("metadata.version", newestMetadataVersion),
+    brokers: { size: brokerCount },
+  } as Image;
+  const ignore = () => undefined;
+  const reporter = new DiskReporter({
+    nodeId: 1,
+    brokerEpoch: () => 1,
+    view: { image },
+    describeDirectories: async () => [{ path: "/", isOnline: true, outage: null, space, logs }],
+    client: {
+      reportDiskUsage: async (report) => {
+        reports.push(report);
+        return null;
+      },
+    },
+    timers: time,
+    log: { debug: ignore, info: ignore, warn: ignore, error: ignore },
+  });
+  reporter.onSession();
+  await time.advance(1_000);
+  return { time, reports, reporter };
+}
+
+test("a broker of a small cluster reports all logs to a new controller", async () => {
+  const { time, reports, reporter } = await reporterAmong(3);
+  reporter.onSession();
+  await time.advance(1);
+  expect(reports.map(({ logs }) => logs.length)).toEqual([logCount, logCount]);
+});
+
+test("a broker of a large cluster reports its largest logs first, and the rest later", async () => {
+  const { time, reports, reporter } = await reporterAmong(100);
+  reporter.onSession();
+  await time.advance(35_000);
+  expect(reports.map(({ logs }) => logs.length)).toEqual([logCount, 100, logCount]);
+  expect(reports[1]?.logs.every(({ sizeBytes }) => sizeBytes > logCount - 100)).toBe(true);
+  expect(reports[1]?.freeBytes).toBe(1e8);
+});

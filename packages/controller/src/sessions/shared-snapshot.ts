@@ -1,0 +1,42 @@
+import type { Offset } from "@sordini/base";
+import { encodeImage, type Image } from "@sordini/metadata";
+import { snapshotParts } from "../limits.ts";
+
+/** One part of a snapshot, for a broker that needs entries that have been compacted. */
+export interface SnapshotPart {
+  /** The offset after the last entry that the snapshot covers. It is the same in all parts. */
+  readonly nextOffset: Offset;
+  readonly records: Uint8Array;
+  readonly more: boolean;
+}
+
+/**
+ * A snapshot for brokers, whose parts are encoded on first use and then kept. When many brokers
+ * start together, encoding the image for each of them would stall the controller for longer than
+ * an election timeout.
+ */
+export class SharedSnapshot {
+  /** The offset after the last entry that the snapshot covers. */
+  readonly nextOffset: Offset;
+  readonly #unencoded: Iterator<Uint8Array, void>;
+  readonly #encoded: Uint8Array[] = [];
+
+  /** Encodes the first part. Every image has at least one. */
+  constructor(image: Image, nextOffset: Offset) {
+    this.nextOffset = nextOffset;
+    this.#unencoded = encodeImage(image, snapshotParts);
+    this.#encodeNext();
+  }
+
+  /** Returns a part, and encodes at most one more. A reader must request the parts in order. */
+  part(index: number): SnapshotPart {
+    if (index + 1 === this.#encoded.length) this.#encodeNext();
+    const records = this.#encoded[index] as Uint8Array;
+    return { nextOffset: this.nextOffset, records, more: index + 1 < this.#encoded.length };
+  }
+
+  #encodeNext(): void {
+    const next = this.#unencoded.next();
+    if (next.done !== true) this.#encoded.push(next.value);
+  }
+}
