@@ -64,7 +64,8 @@ export class DiskReporter {
   }
 
   async #reportPeriodically(): Promise<void> {
-    const intervalMs = intervalMsMin + intervalMsPerLog * (await this.#report(entriesPerRequestMax));
+    const intervalMs =
+      intervalMsMin + intervalMsPerLog * (await this.#report(entriesPerRequestMax));
     if (this.#isStopped) return;
     this.#timer = this.#options.timers.after(intervalMs, () => void this.#reportPeriodically());
   }

@@ -69,7 +69,7 @@ export class WorkMeter implements StateChecker {
     return taken;
   }
 
-  /** Ends the count of an event. The work of `runCheckers`, which calls `afterEvent`, is ignored. */
+  /** Ends an event. The work of `runCheckers`, which calls `afterEvent`, is not counted. */
   endEvent(runCheckers: () => void): void {
     this.#ended = this.#running;
     this.#ended.cpuMs = cpuMs() - this.#eventStartMs;

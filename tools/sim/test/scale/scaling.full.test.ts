@@ -1,5 +1,9 @@
 import { beforeAll, expect, test } from "vitest";
-import { type Measurement, measureScenarios, type ScenarioName } from "../../src/scale/scenarios.ts";
+import {
+  type Measurement,
+  measureScenarios,
+  type ScenarioName,
+} from "../../src/scale/scenarios.ts";
 import { tableOf } from "../../src/scale/table.ts";
 
 // A broker has the same number of replicas in both clusters, so each scenario is the same change.
