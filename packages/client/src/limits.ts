@@ -28,6 +28,11 @@ export const sequenceConfirmedMsMax = 1_000;
 export const retriedPartitionsPerMs = 40;
 /** The upper bound of that backoff. */
 export const bulkRetryDelayMsMax = 500;
+/**
+ * How many times a producer reconnects to a leader before its backoff grows. The delay then stays
+ * near 20 ms for as long as a failover takes, and reaches its maximum within a second.
+ */
+export const reconnectsPerBackoffStep = 3;
 /** How long an operation must be blocked before `onWaiting` is called. */
 export const waitingAfterMs = 1_000;
 /** The interval between later `onWaiting` calls. */

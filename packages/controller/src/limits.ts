@@ -28,8 +28,12 @@ export const callerWaitShare = 0.8;
 export const snapshotParts = { recordsMax: 1_000, bytesMax: 4 * 1024 * 1024 } as const;
 /** A snapshot above this size lengthens the interval until the next one in proportion. */
 export const smallSnapshotBytesMax = 4 * 1024 * 1024;
-/** The delay between a broken stream or a controller failover and the first probe of a broker. */
-export const absenceProbeDelayMs = 10;
+/**
+ * The delay between a broken stream or a controller failover and the first probe of a broker. A
+ * dying process may close its listener last, so the delay then grows by `absenceProbeGrowth`.
+ */
+export const absenceProbeDelayMs = 1;
+export const absenceProbeGrowth = 4;
 /** Node ids are int32, as in Kafka. */
 export const nodeIdMax = 2 ** 31 - 1;
 /** The maximum number of endpoints that a broker may register. */

@@ -209,7 +209,19 @@ describe("fencing", () => {
     world.refusing.add(brokers[0].port);
     const before = world.time.monotonicMs();
     await world.time.runUntil(() => !leadersOf(active).includes(1));
-    expect(world.time.monotonicMs() - before).toBeLessThan(15);
+    expect(world.time.monotonicMs() - before).toBeLessThan(6);
+  });
+
+  test("a broker whose port closes after its stream is still fenced early", async () => {
+    const { world, brokers } = await clusterOfThree();
+    const active = await world.active();
+    brokers[0].sendsHeartbeats = false;
+    brokers[0].disconnect();
+    const before = world.time.monotonicMs();
+    await world.time.runFor(15);
+    world.refusing.add(brokers[0].port);
+    await world.time.runUntil(() => !leadersOf(active).includes(1));
+    expect(world.time.monotonicMs() - before).toBeLessThan(30);
   });
 
   test.each([

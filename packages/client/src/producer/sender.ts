@@ -2,7 +2,12 @@ import type { Clock, Millis, Timer } from "@sordini/base";
 import type { Connections } from "../cluster/connections.ts";
 import type { Leader, Metadata, TopicInfo } from "../cluster/metadata.ts";
 import { ConnectionError, errorOf, isUnknownTopic, SordiniError } from "../errors.ts";
-import { senderTickMs, silentBrokerMs, throttleLogIntervalMs } from "../limits.ts";
+import {
+  reconnectsPerBackoffStep,
+  senderTickMs,
+  silentBrokerMs,
+  throttleLogIntervalMs,
+} from "../limits.ts";
 import type { Guard } from "../runtime/guard.ts";
 import type { Runtime } from "../runtime/runtime.ts";
 import { retryDelayMs } from "../waiting.ts";
@@ -299,7 +304,9 @@ export class Sender {
     const { nodeId } = stream.leader;
     if (this.#streams.get(nodeId) === stream) this.#streams.delete(nodeId);
     const failures = (this.#broken.get(nodeId)?.failures ?? 0) + 1;
-    const retryAtMs = this.#clock.monotonicMs() + this.#retryDelayMs(failures);
+    // Each failure also refreshes the metadata, so this delay decides when a new leader is found.
+    const delayMs = this.#retryDelayMs(Math.ceil(failures / reconnectsPerBackoffStep));
+    const retryAtMs = this.#clock.monotonicMs() + delayMs;
     this.#broken.set(nodeId, { failures, retryAtMs });
     for (const { recordSet } of unanswered) this.#retry(recordSet, error);
     for (const queue of this.#listed) {

@@ -1,6 +1,6 @@
 import { type NodeId, retryBackoffMs, type Timers } from "@sordini/base";
 import type { BrokerEndpoint, BrokerImage } from "@sordini/metadata";
-import { absenceProbeDelayMs } from "../limits.ts";
+import { absenceProbeDelayMs, absenceProbeGrowth } from "../limits.ts";
 
 /** Checks whether a process is listening at a broker's address. */
 export interface BrokerProbe {
@@ -48,10 +48,10 @@ export class AbsentBrokers {
   }
 
   #probeAfter(delayMs: number, watched: Watched): void {
-    this.#options.timers.after(delayMs, () => void this.#probe(watched));
+    this.#options.timers.after(delayMs, () => void this.#probe(watched, delayMs));
   }
 
-  async #probe({ brokerId, watch }: Watched): Promise<void> {
+  async #probe({ brokerId, watch }: Watched, delayMs: number): Promise<void> {
     const before = this.#stillAbsent({ brokerId, watch });
     if (before === undefined) return;
     const { probe, onGone } = this.#options;
@@ -60,7 +60,7 @@ export class AbsentBrokers {
     if (broker === undefined) return;
     const isGone = results.length > 0 && results.every((refused) => refused);
     if (!isGone || broker.brokerEpoch !== before.brokerEpoch) {
-      this.#probeAfter(retryBackoffMs, { brokerId, watch });
+      this.#probeAfter(Math.min(delayMs * absenceProbeGrowth, retryBackoffMs), { brokerId, watch });
       return;
     }
     this.#watches.delete(brokerId);

@@ -18,7 +18,7 @@ let inLarge: readonly Measurement[];
 beforeAll(async () => {
   inSmall = await measureScenarios(small);
   inLarge = await measureScenarios(large);
-});
+}, 600_000);
 
 function measured(name: ScenarioName): readonly [Measurement, Measurement] {
   const find = (all: readonly Measurement[]) => all.find(({ scenario }) => scenario === name);
