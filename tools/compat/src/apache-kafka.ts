@@ -1,5 +1,6 @@
-import { execFile, spawn } from "node:child_process";
+import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
+import { once } from "node:events";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -39,8 +40,11 @@ export interface ApacheKafkaOptions {
 }
 
 export interface ApacheKafka extends Disposable {
+  /** The address of the first node. */
   readonly address: Address;
+  /** The process ids with which the nodes first started. */
   readonly pids: readonly number[];
+  readonly nodes: readonly ApacheKafkaNode[];
 }
 
 /**
@@ -50,40 +54,114 @@ export interface ApacheKafka extends Disposable {
  */
 export async function startApacheKafka(options: ApacheKafkaOptions): Promise<ApacheKafka> {
   const { classPath, nodeCount } = options;
-  using cleanup = new DisposableStack();
-  const directory = mkdtempSync(join(tmpdir(), "apache-kafka-"));
-  cleanup.defer(() => rmSync(directory, { recursive: true, force: true, maxRetries: 3 }));
-  const ports = await freePorts(2 * nodeCount);
-  // An id that starts with a dash would be parsed as a flag.
-  const clusterId = randomBytes(16).toString("base64url").replace(/^-/, "_");
-  const java = ["-cp", classPath, "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn"];
-  const pids: number[] = [];
-  const exits: Error[] = [];
-  for (let nodeId = 1; nodeId <= nodeCount; nodeId++) {
-    const config = join(directory, `${nodeId}.properties`);
-    const log = join(directory, `${nodeId}.log`);
-    const settings = { ...options.settings, ...options.nodeSettings?.(nodeId) };
-    writeFileSync(config, propertiesOf({ nodeId, ports, directory }, { ...options, settings }));
-    const format = ["kafka.tools.StorageTool", "format", "-t", clusterId, "-c", config];
-    if (nodeCount === 1) format.push("--standalone");
-    await promisify(execFile)("java", [...java, ...format]);
-    const flags = [...serverFlags, ...java, `-Dorg.slf4j.simpleLogger.logFile=${log}`];
-    const node = spawn("java", [...flags, "kafka.Kafka", config], { stdio: "ignore" });
-    const onExit = () => exits.push(exitError(nodeId, log));
-    node.once("exit", onExit);
-    cleanup.defer(() => void node.off("exit", onExit).kill("SIGKILL"));
-    pids.push(node.pid as number);
+  const cleanup = new DisposableStack();
+  const dispose = (): void => cleanup.dispose();
+  process.once("exit", dispose);
+  cleanup.defer(() => void process.off("exit", dispose));
+  try {
+    const directory = mkdtempSync(join(tmpdir(), "apache-kafka-"));
+    cleanup.defer(() => rmSync(directory, { recursive: true, force: true, maxRetries: 3 }));
+    const ports = await freePorts(2 * nodeCount);
+    // An id that starts with a dash would be parsed as a flag.
+    const clusterId = randomBytes(16).toString("base64url").replace(/^-/, "_");
+    const java = ["-cp", classPath, "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn"];
+    const nodes: ApacheKafkaNode[] = [];
+    for (let nodeId = 1; nodeId <= nodeCount; nodeId++) {
+      const config = join(directory, `${nodeId}.properties`);
+      const settings = { ...options.settings, ...options.nodeSettings?.(nodeId) };
+      writeFileSync(config, propertiesOf({ nodeId, ports, directory }, { ...options, settings }));
+      const format = ["kafka.tools.StorageTool", "format", "-t", clusterId, "-c", config];
+      if (nodeCount === 1) format.push("--standalone");
+      await promisify(execFile)("java", [...java, ...format]);
+      const address = { host, port: ports[nodeId - 1] as number, tls: options.clientTls };
+      const node = cleanup.use(new ApacheKafkaNode({ nodeId, address, directory, config, java }));
+      node.spawn();
+      nodes.push(node);
+    }
+    const { address } = nodes[0] as ApacheKafkaNode;
+    await untilStarted(nodes, async () => (await listBrokers(address)).length === nodeCount);
+    const pids = nodes.map(({ pid }) => pid as number);
+    return { address, pids, nodes, [Symbol.dispose]: dispose };
+  } catch (error) {
+    dispose();
+    throw error;
   }
-  const address = { host, port: ports[0] as number, tls: options.clientTls };
+}
+
+interface NodeOptions {
+  readonly nodeId: number;
+  readonly address: Address;
+  /** The directory of the whole cluster. */
+  readonly directory: string;
+  readonly config: string;
+  /** The arguments of `java` that precede the main class. */
+  readonly java: readonly string[];
+}
+
+/** One Apache Kafka process, which can be killed and restarted with the same data. */
+export class ApacheKafkaNode implements Disposable {
+  readonly nodeId: number;
+  readonly address: Address;
+  readonly dataDirectory: string;
+  readonly #log: string;
+  readonly #arguments: readonly string[];
+  #child: ChildProcess | null = null;
+
+  constructor({ nodeId, address, directory, config, java }: NodeOptions) {
+    this.nodeId = nodeId;
+    this.address = address;
+    this.dataDirectory = dataDirectoryOf(directory, nodeId);
+    this.#log = join(directory, `${nodeId}.log`);
+    const logFile = `-Dorg.slf4j.simpleLogger.logFile=${this.#log}`;
+    this.#arguments = [...serverFlags, ...java, logFile, "kafka.Kafka", config];
+  }
+
+  /** The process id, or undefined if the node is not running. */
+  get pid(): number | undefined {
+    return this.#child?.pid;
+  }
+
+  /** Starts the process without waiting for it. */
+  spawn(): void {
+    this.#child = spawn("java", this.#arguments, { stdio: "ignore" });
+    this.#child.once("exit", () => (this.#child = null));
+  }
+
+  /** Starts the node and resolves once it is serving. Rejects with its log if it exits first. */
+  async start(): Promise<void> {
+    this.spawn();
+    await untilStarted([this], async () => (await listBrokers(this.address)).includes(this.nodeId));
+  }
+
+  /** Sends SIGKILL and resolves once the process has exited. */
+  async kill(): Promise<void> {
+    if (this.#child === null) return;
+    this.#child.kill("SIGKILL");
+    await once(this.#child, "exit");
+  }
+
+  /** Throws an error with the end of the node's log, unless the node is running. */
+  checkRunning(): void {
+    if (this.#child !== null) return;
+    const tail = readFileSync(this.#log, { encoding: "utf8", flag: "a+" }).slice(-2000);
+    throw new Error(`Apache Kafka node ${this.nodeId} exited:\n${tail}`);
+  }
+
+  [Symbol.dispose](): void {
+    this.#child?.kill("SIGKILL");
+  }
+}
+
+async function untilStarted(
+  nodes: readonly ApacheKafkaNode[],
+  isStarted: () => Promise<boolean>,
+): Promise<void> {
   const deadlineMs = performance.now() + startMsMax;
-  while ((await countBrokers(address)) < nodeCount) {
-    if (exits[0] !== undefined) throw exits[0];
+  while (!(await isStarted())) {
+    for (const node of nodes) node.checkRunning();
     if (performance.now() > deadlineMs) throw new Error("Apache Kafka did not start in time");
     await sleep(pollMs);
   }
-  const kept = cleanup.move();
-  process.once("exit", () => kept.dispose());
-  return { address, pids, [Symbol.dispose]: () => kept.dispose() };
 }
 
 /** `ports` lists the brokers' ports, followed by the controllers' ports. */
@@ -108,7 +186,7 @@ function propertiesOf(
       `CONTROLLER://${controllers[nodeId - 1]}`,
       ...(extraListeners?.(nodeId) ?? []),
     ].join(","),
-    "log.dirs": join(directory, `data-${nodeId}`),
+    "log.dirs": dataDirectoryOf(directory, nodeId),
     "group.initial.rebalance.delay.ms": 0,
     ...settings,
   };
@@ -117,16 +195,15 @@ function propertiesOf(
     .join("");
 }
 
-function exitError(nodeId: number, log: string): Error {
-  const tail = readFileSync(log, { encoding: "utf8", flag: "a+" }).slice(-2000);
-  return new Error(`Apache Kafka node ${nodeId} exited:\n${tail}`);
+function dataDirectoryOf(directory: string, nodeId: number): string {
+  return join(directory, `data-${nodeId}`);
 }
 
-/** Returns 0 while the node is starting and refuses connections. */
-async function countBrokers(address: Address): Promise<number> {
+/** Returns the ids of the brokers, or none while the node is starting and refuses connections. */
+async function listBrokers(address: Address): Promise<readonly number[]> {
   using connection = new KafkaConnection(address);
   return await connection.request(apis.metadata, 12, { topics: [] }).then(
-    ({ brokers }) => brokers.length,
-    () => 0,
+    ({ brokers }) => brokers.map(({ nodeId }) => nodeId),
+    () => [],
   );
 }
