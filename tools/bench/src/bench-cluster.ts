@@ -52,7 +52,7 @@ export async function withStoppedCluster<T>(
 }
 
 /** Returns an error with the log of a node that exited by itself, the likely cause of a failure. */
-function nodeExitError({ nodes }: Cluster): Error | undefined {
+export function nodeExitError({ nodes }: Cluster): Error | undefined {
   const exited = nodes.find(({ lastExit }) => lastExit !== null && lastExit.signal === null);
   if (exited === undefined) return undefined;
   const logTail = readFileSync(exited.logFile, "utf8").split("\n").slice(-logTailLines).join("\n");

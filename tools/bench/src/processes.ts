@@ -16,7 +16,7 @@ export function cpuSecondsOf(pid: number): number | null {
 }
 
 /** Returns the CPU seconds used by the exited children of this process. */
-export function exitedChildrenSeconds(): number | null {
+function exitedChildrenSeconds(): number | null {
   return secondsIn(process.pid, [childUserTicksField, childSystemTicksField]);
 }
 

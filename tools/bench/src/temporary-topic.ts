@@ -5,17 +5,19 @@ import { apis } from "@sordini/wire";
 
 export interface TemporaryTopicOptions {
   readonly address: Address;
+  /** Default: 3. */
+  readonly partitions?: number;
   readonly replicationFactor: number;
   readonly topicConfig?: Readonly<Record<string, string>>;
 }
 
-/** Creates a topic with three partitions on Kafka or Sordini. Disposing of it deletes it. */
+/** Creates a topic on Kafka or Sordini. Disposing of it deletes it. */
 export async function createTemporaryTopic(options: TemporaryTopicOptions) {
-  const { address, replicationFactor, topicConfig = {} } = options;
+  const { address, partitions = 3, replicationFactor, topicConfig = {} } = options;
   const name = `perf-${randomUUID()}`;
   const timeoutMs = 60_000;
   const configs = Object.entries(topicConfig).map(([key, value]) => ({ name: key, value }));
-  const topics = [{ name, numPartitions: 3, replicationFactor, assignments: [], configs }];
+  const topics = [{ name, numPartitions: partitions, replicationFactor, assignments: [], configs }];
   using connection = new KafkaConnection(address);
   const created = await connection.request(apis.createTopics, 7, { topics, timeoutMs });
   throwOnError(name, created.topics);

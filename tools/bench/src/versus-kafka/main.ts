@@ -1,139 +1,115 @@
-// `npm run bench:kafka`: runs Kafka's perf tools alternately against Apache Kafka and Sordini.
+// `npm run bench:kafka`: measures Apache Kafka and Sordini in turn, and reports the ratios.
 
-import { kafkaClassPath, kafkaVersion } from "@sordini/compat/java";
-import { type BenchCluster, durabilities, withCluster } from "../bench-cluster.ts";
-import { calibrate, describeCalibration } from "../calibration.ts";
-import type { Address } from "@sordini/compat/kafka-connection";
-import { median } from "../latency.ts";
-import { chooseByName, parseFlags, scaleOf, UsageError } from "../options.ts";
-import { measureRow, type Row } from "../row.ts";
-import { detailsOf, tableOf } from "../table.ts";
-import { startApacheKafka } from "@sordini/compat/apache-kafka";
-import { type Contender, type Load, loads, measure } from "./loads.ts";
-import { kafkaSecuredLike } from "./tls.ts";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { kafkaVersion } from "@sordini/compat/java";
+import { calibrate } from "../calibration.ts";
+import { UsageError } from "../options.ts";
+import { chartOf } from "./chart.ts";
+import { measure } from "./measure.ts";
+import { help, type Options, outputDirectory, parseOptions } from "./options.ts";
+import { describePlan, type Plan, planOf, systemsOf } from "./plan.ts";
+import { checkMachine, findMissingPrograms, prepareBefore, versionOf } from "./prerequisites.ts";
+import {
+  checkMergeable,
+  type Invocation,
+  type Machine,
+  merge,
+  noResults,
+  readResults,
+  type Results,
+  type Run,
+  writeResults,
+} from "./results.ts";
+import { reportOf } from "./tables.ts";
 
-const help = `Runs Kafka's perf tools alternately against three Apache Kafka nodes and three
-Sordini nodes. Needs Java 17 or newer, and Maven to download Kafka ${kafkaVersion} once.
-
-Usage: npm run bench:kafka [-- options]
-
-Options:
-  --only NAME     Run only the loads whose name contains NAME; can be repeated
-  --rounds N      Run each load N times per cluster and report the median (default: 3)
-  --scale FACTOR  Multiply the amount of work by FACTOR, at most 10 (default: 1)
-  --tls           Use mutual TLS for clients, replication and controllers in both clusters
-  -h, --help      Show this text
-
-Loads: ${loads.map(({ name }) => `\n  ${name}`).join("")}
-
-Prints a JSON line per run on stdout, and then a table on stderr.
-`;
-
-interface Options {
-  readonly chosen: readonly Load[];
-  readonly rounds: number;
-  readonly scale: number;
-  readonly usesTls: boolean;
-}
+// The clusters remove their processes and data when this process exits.
+process.once("SIGINT", () => process.exit(130));
+process.once("SIGTERM", () => process.exit(143));
 
 try {
-  const options = parseOptions();
-  if (options === null) process.stdout.write(help);
-  else process.stderr.write(await compare(options));
+  await main(parseOptions(process.argv.slice(2)));
 } catch (error) {
-  process.stderr.write(`bench:kafka: ${(error as Error).message}\n`);
+  log(`bench:kafka: ${(error as Error).message}`);
   process.exit(error instanceof UsageError ? 2 : 1);
 }
 
-/** Returns null if the user requested help. */
-function parseOptions(): Options | null {
-  const values = parseFlags(process.argv.slice(2), {
-    only: { type: "string", multiple: true },
-    rounds: { type: "string", default: "3" },
-    scale: { type: "string" },
-    tls: { type: "boolean", default: false },
-    help: { type: "boolean", short: "h" },
-  });
-  if (values.help === true) return null;
-  if (!/^[1-9]\d?$/.test(values.rounds)) {
-    throw new UsageError(`--rounds ${values.rounds}: expected a number from 1 to 99`);
+async function main(options: Options): Promise<void> {
+  if (options.action === "help") {
+    process.stdout.write(help);
+    return;
   }
-  const chosen = chooseByName(loads, values.only ?? []);
-  const scale = scaleOf(values.scale, false);
-  return { chosen, rounds: Number(values.rounds), scale, usesTls: values.tls };
+  if (options.action === "report") {
+    report(readResults(options.resultsFile as string), options);
+    return;
+  }
+  const plan = planOf(options, findMissingPrograms());
+  plan.skipped.forEach((sentence) => log(sentence));
+  if (plan.steps.length === 0)
+    throw new Error("None of the selected workloads and variants can run");
+  log(describePlan(plan, options));
+  if (options.action === "plan") return;
+  report(await measureAndSave(plan, options), options);
+  // These lines are repeated, because the first ones have long scrolled away.
+  plan.skipped.forEach((sentence) => log(sentence));
 }
 
-/**
- * Runs the loads and returns the report. Both clusters stay up, but only one is loaded at a time.
- */
-async function compare(options: Options): Promise<string> {
-  const classPath = await kafkaClassPath();
-  const calibration = await calibrate();
-  const rows = await withCluster((sordini) => measureBoth(sordini, { ...options, classPath }), {
-    secure: options.usesTls && { authentication: "mtls" },
+/** Saves the results after every run, so that an interrupted command loses only its last run. */
+async function measureAndSave({ steps }: Plan, options: Options): Promise<Results> {
+  const { settings } = options;
+  const startedAt = new Date().toISOString();
+  const defaultFile = join(outputDirectory, `kafka-${startedAt.replace(/\W/g, "")}.json`);
+  const file = options.resultsFile ?? defaultFile;
+  const earlier = existsSync(file) ? readResults(file) : noResults;
+  checkMergeable(earlier, settings);
+  checkMachine(settings);
+  using before = options.before === undefined ? null : await prepareBefore(options.before);
+  const known = {
+    kafka: kafkaVersion,
+    sordini: versionOf(import.meta.dirname),
+    before: before?.version,
+  };
+  const versions = Object.fromEntries(systemsOf(steps).map((system) => [system, known[system]]));
+  const machine = await describeMachine();
+  const runs: Run[] = [];
+  const invocation: Invocation = { startedAt, machine, settings, versions, runs };
+  const total = options.runs * steps.flatMap(({ variants }) => variants).length;
+  log(`Saving the results in ${file}`);
+  await measure(steps, {
+    runs: options.runs,
+    settings,
+    usesTls: settings.usesTls,
+    beforeProgram: before?.program,
+    onProgress: log,
+    onRun(run) {
+      runs.push(run);
+      writeResults(file, merge(earlier, invocation));
+      const seconds = Math.round(performance.now() / 1000);
+      const figures = Object.entries(run.metrics).map((entry) => entry.join("="));
+      const name = `${run.workload}, ${run.variant}`;
+      log(`[${runs.length}/${total}, ${seconds} s] ${name}: ${figures.join(" ")}`);
+    },
   });
-  return `${[tableOf(rows), detailsOf(rows), describeCalibration(calibration)].join("\n")}\n`;
+  return merge(earlier, invocation);
 }
 
-async function measureBoth(
-  { cluster, client, pids }: BenchCluster,
-  { chosen, usesTls, classPath, rounds, scale }: Options & { readonly classPath: string },
-): Promise<readonly Row[]> {
-  using kafka = await startApacheKafka({
-    classPath,
-    nodeCount: 3,
-    settings: { "log.segment.delete.delay.ms": "0" },
-    ...(usesTls ? kafkaSecuredLike(cluster) : {}),
-  });
-  const security = Object.entries(cluster.javaProperties)
-    .filter(([key]) => key !== "bootstrap.servers")
-    .map(([key, value]) => `${key}=${value}`);
-  const broker = (await client.admin().describeCluster()).brokers[0] as Address;
-  const address = { ...broker, tls: cluster.clientOptions.tls };
-  const suffix = usesTls ? " TLS" : "";
-  const theirs = { name: `Apache Kafka${suffix}`, ...kafka, security, topicConfig: {} };
-  const ours = durabilities.map((durability) => {
-    const topicConfig = { "sordini.durability": durability };
-    return { name: `Sordini${suffix} ${durability}`, address, security, pids, topicConfig };
-  });
-  const contenders: readonly Contender[] = [theirs, ...ours];
-  // This run warms up the JIT compilers of both clusters.
-  for (const contender of contenders.slice(0, 2)) {
-    await measure(loads[0] as Load, { classPath, contender, scale });
-  }
-  const measured: Row[] = [];
-  for (const load of chosen) {
-    measured.push(...(await alternate(load, contenders, { classPath, rounds, scale })));
-  }
-  return measured;
+async function describeMachine(): Promise<Machine> {
+  const { cpus, cpuModel, node, loopbackMbPerS, diskSyncP50Ms } = await calibrate();
+  return { cpus, cpuModel, node, loopbackMbPerS, diskSyncP50Ms };
 }
 
-/** Returns the median run of each contender, with its throughput relative to the first one. */
-async function alternate(
-  load: Load,
-  contenders: readonly Contender[],
-  { classPath, rounds, scale }: Pick<Options, "rounds" | "scale"> & { readonly classPath: string },
-): Promise<readonly Row[]> {
-  const runs = new Map(contenders.map((contender) => [contender, [] as Row[]]));
-  const allPids = [...new Set(contenders.flatMap(({ pids }) => pids))];
-  for (let round = 0; round < rounds; round++) {
-    for (const [contender, rows] of runs) {
-      const run = { classPath, contender, scale };
-      const name = `${load.name}, ${contender.name}`;
-      const row = await measureRow(name, () => measure(load, run), allPids);
-      process.stdout.write(`${JSON.stringify(row)}\n`);
-      rows.push(row);
-    }
+function report(results: Results, { chartFile }: Options): void {
+  process.stdout.write(`${reportOf(results)}\n`);
+  const chart = chartOf(results);
+  if (chart === null) {
+    log("No chart was drawn, because no workload has results of both Kafka and Sordini");
+    return;
   }
-  const [first, ...others] = [...runs.values()].map(medianRun) as [Row, ...Row[]];
-  const compared = others.map((row) => {
-    const measured = (row.mbPerS as number) / (first.mbPerS as number);
-    return { ...row, details: [{ what: "relative to Kafka", measured, unit: "times" }] };
-  });
-  return [first, ...compared];
+  mkdirSync(dirname(chartFile), { recursive: true });
+  writeFileSync(chartFile, chart);
+  log(`The chart is in ${chartFile}`);
 }
 
-function medianRun(rows: readonly Row[]): Row {
-  const middle = median(rows.map(({ mbPerS }) => mbPerS as number));
-  return rows.find(({ mbPerS }) => mbPerS === middle) as Row;
+function log(message: string): void {
+  process.stderr.write(`${message}\n`);
 }

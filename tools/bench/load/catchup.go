@@ -1,0 +1,188 @@
+//go:build linux
+
+package main
+
+import (
+	"context"
+	"encoding/binary"
+	"errors"
+	"hash/crc32"
+	"io/fs"
+	"log"
+	"os"
+	"path/filepath"
+	"sync"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kerr"
+	"github.com/twmb/franz-go/pkg/kgo"
+	"github.com/twmb/franz-go/pkg/kmsg"
+	"golang.org/x/sys/unix"
+)
+
+// This is the default max.partition.fetch.bytes of Kafka's consumer.
+const fetchBytes = 1 << 20
+
+// These are positions in the header of a record batch.
+const (
+	lengthPosition      = 8
+	lengthEnd           = 12
+	crcPosition         = 17
+	crcEnd              = 21
+	recordCountPosition = 57
+	headerBytes         = 61
+)
+
+var castagnoli = crc32.MakeTable(crc32.Castagnoli)
+
+// runCatchUp writes a backlog, and then reads it from the disk while a producer writes to the same
+// partitions at a fixed rate. One pass over the backlog is short, so passes are repeated until they
+// add up to the job's time. The first pass is a lead-in. The latency is that of the producer.
+func runCatchUp(job Job, meter *Meter) {
+	ends := writeBacklog(job)
+	started := time.Now()
+	go produceAtRate(job, newProducer(job), started, meter.AddLatency)
+
+	consumer := newClient(job, kgo.WithHooks(meter))
+	topic := describeTopic(consumer, job.Topic)
+	readBacklog := func() {
+		var readers sync.WaitGroup
+		for _, partition := range topic.Partitions {
+			reader := partitionReader{consumer.Broker(int(partition.Leader)), topic, partition.Partition}
+			readers.Go(func() { reader.readUntil(ends[partition.Partition], meter) })
+		}
+		readers.Wait()
+	}
+	producedBytes := func() int64 {
+		return job.BacklogBytes + int64(time.Since(started).Seconds())*int64(job.RecordsPerS*job.RecordBytes)
+	}
+
+	evictSegments(job.DataDirectories)
+	readBacklog()
+	time.Sleep(duration(job.LeadInSeconds) - time.Since(started))
+	for {
+		evictSegments(job.DataDirectories)
+		meter.Measure(readBacklog)
+		if meter.Seconds() >= job.MeasureSeconds || producedBytes() >= job.BytesMax {
+			return
+		}
+	}
+}
+
+// writeBacklog fills the partitions equally, and returns the end offset of each.
+func writeBacklog(job Job) []int64 {
+	partitioner := kgo.RecordPartitioner(kgo.ManualPartitioner())
+	producer := newProducer(job, partitioner, kgo.ProducerLinger(bulkLinger))
+	defer producer.Close()
+	ends := make([]int64, job.Partitions)
+	// The client calls this function for one record at a time.
+	acknowledged := func(record *kgo.Record, err error) {
+		check("write the backlog", err)
+		ends[record.Partition] = record.Offset + 1
+	}
+	value := randomValue(job)
+	for index := range job.BacklogBytes / int64(job.RecordBytes) {
+		record := &kgo.Record{Value: value, Partition: int32(index % int64(job.Partitions))}
+		producer.Produce(context.Background(), record, acknowledged)
+	}
+	check("write the backlog", producer.Flush(context.Background()))
+	return ends
+}
+
+// evictSegments removes the brokers' segment files from the page cache, which needs no privileges.
+// Kafka and Sordini both name these files *.log. The kernel only drops pages that are not dirty, so
+// each file is synced first.
+func evictSegments(directories []string) {
+	evict := func(path string, _ fs.DirEntry, err error) error {
+		if err == nil && filepath.Ext(path) == ".log" {
+			err = evictFile(path)
+		}
+		if errors.Is(err, fs.ErrNotExist) {
+			return nil // The broker has removed the file since it was listed.
+		}
+		return err
+	}
+	for _, directory := range directories {
+		check("evict the segments from the page cache", filepath.WalkDir(directory, evict))
+	}
+}
+
+func evictFile(path string) error {
+	file, err := os.Open(path)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	if err := file.Sync(); err != nil {
+		return err
+	}
+	return unix.Fadvise(int(file.Fd()), 0, 0, unix.FADV_DONTNEED)
+}
+
+func describeTopic(client *kgo.Client, name string) kmsg.MetadataResponseTopic {
+	request := kmsg.NewPtrMetadataRequest()
+	request.Topics = []kmsg.MetadataRequestTopic{{Topic: &name}}
+	response, err := request.RequestWith(context.Background(), client)
+	check("describe the topic", err)
+	check("describe the topic", kerr.ErrorForCode(response.Topics[0].ErrorCode))
+	return response.Topics[0]
+}
+
+// partitionReader sends Fetch requests itself, and verifies batches without decoding their records.
+// A consumer that decodes them would use more CPU time than the brokers.
+type partitionReader struct {
+	leader    *kgo.Broker
+	topic     kmsg.MetadataResponseTopic
+	partition int32
+}
+
+// readUntil reads from the start of the partition to the offset end, with one request in flight.
+func (reader partitionReader) readUntil(end int64, meter *Meter) {
+	for offset := int64(0); offset < end; {
+		next := verifyBatches(reader.fetch(offset), offset)
+		meter.CountRecords(next - offset)
+		offset = next
+	}
+}
+
+func (reader partitionReader) fetch(offset int64) []byte {
+	partition := kmsg.NewFetchRequestTopicPartition()
+	partition.Partition = reader.partition
+	partition.FetchOffset = offset
+	partition.PartitionMaxBytes = fetchBytes
+	request := kmsg.NewPtrFetchRequest()
+	request.MinBytes = 1
+	request.MaxWaitMillis = 500
+	request.Topics = []kmsg.FetchRequestTopic{{
+		Topic:      *reader.topic.Topic,
+		TopicID:    reader.topic.TopicID,
+		Partitions: []kmsg.FetchRequestTopicPartition{partition},
+	}}
+	response, err := request.RequestWith(context.Background(), reader.leader)
+	check("fetch", err)
+	check("fetch", kerr.ErrorForCode(response.ErrorCode))
+	fetched := response.Topics[0].Partitions[0]
+	check("fetch", kerr.ErrorForCode(fetched.ErrorCode))
+	return fetched.RecordBatches
+}
+
+// verifyBatches checks that the batches are intact and continue from offset, and returns the offset
+// after them. It ignores a last batch that is incomplete, which Kafka sends.
+func verifyBatches(batches []byte, offset int64) int64 {
+	for len(batches) >= headerBytes {
+		size := lengthEnd + int(binary.BigEndian.Uint32(batches[lengthPosition:]))
+		if size > len(batches) {
+			break
+		}
+		batch := batches[:size]
+		if base := int64(binary.BigEndian.Uint64(batch)); base != offset {
+			log.Fatalf("Expected a batch at offset %d, but received one at offset %d", offset, base)
+		}
+		if crc32.Checksum(batch[crcEnd:], castagnoli) != binary.BigEndian.Uint32(batch[crcPosition:]) {
+			log.Fatalf("The batch at offset %d has a wrong checksum", offset)
+		}
+		offset += int64(binary.BigEndian.Uint32(batch[recordCountPosition:]))
+		batches = batches[size:]
+	}
+	return offset
+}

@@ -1,0 +1,120 @@
+//go:build linux
+
+// Command load is the client of `npm run bench:kafka`. It puts one load on one topic of any
+// cluster that speaks Kafka's protocol. It uses little CPU time, so that the brokers set the pace
+// even when they share a machine with it.
+//
+// It reads a Job as JSON from stdin, and writes a Report as JSON to stdout. Any error ends it with
+// exit code 1. The workloads are defined in src/versus-kafka/workloads.ts.
+package main
+
+import (
+	"crypto/tls"
+	"crypto/x509"
+	"encoding/json"
+	"log"
+	"os"
+	"runtime/debug"
+	"time"
+
+	"github.com/twmb/franz-go/pkg/kgo"
+)
+
+// Job describes one run. The topic must exist.
+type Job struct {
+	Bootstrap []string
+	TLS       *Credentials
+	Topic     string
+	// Pids and DataDirectories belong to the brokers.
+	Pids            []int
+	DataDirectories []string
+
+	// Mode is "bulk", "waiting", "steady" or "catch-up".
+	Mode        string
+	Partitions  int32
+	RecordBytes int
+	BatchBytes  int
+	// Producers is the number of clients in the mode "waiting".
+	Producers int
+	// RecordsPerS is the producer's rate in the modes "steady" and "catch-up".
+	RecordsPerS int
+	// BacklogBytes is the amount that the consumer reads in the mode "catch-up".
+	BacklogBytes int64
+
+	// The load runs for LeadInSeconds before it is measured for MeasureSeconds.
+	LeadInSeconds  float64
+	MeasureSeconds float64
+	// The run ends early once it has produced BytesMax, which bounds its use of the disk.
+	BytesMax int64
+}
+
+// Credentials holds the PEM texts for mutual TLS.
+type Credentials struct{ CA, Cert, Key string }
+
+const (
+	// A run that takes this much longer than planned is stuck.
+	overrunMax = 5 * time.Minute
+	// The heap is small, so it may grow fivefold between collections to save CPU time.
+	gcPercent = 400
+)
+
+func main() {
+	log.SetFlags(0)
+	debug.SetGCPercent(gcPercent)
+	var job Job
+	decoder := json.NewDecoder(os.Stdin)
+	decoder.DisallowUnknownFields()
+	check("read the job from stdin", decoder.Decode(&job))
+
+	deadline := duration(job.LeadInSeconds+job.MeasureSeconds) + overrunMax
+	time.AfterFunc(deadline, func() { log.Fatalf("The run did not finish within %v", deadline) })
+
+	meter := &Meter{pids: job.Pids}
+	switch job.Mode {
+	case "bulk":
+		runBulk(job, meter)
+	case "waiting":
+		runWaiting(job, meter)
+	case "steady":
+		runSteady(job, meter)
+	case "catch-up":
+		runCatchUp(job, meter)
+	default:
+		log.Fatalf("Unknown mode %q: expected bulk, waiting, steady or catch-up", job.Mode)
+	}
+	// The process exits without stopping the load, because the caller deletes the topic anyway.
+	check("write the report", json.NewEncoder(os.Stdout).Encode(meter.Report()))
+}
+
+// newClient returns a client of the job's cluster.
+func newClient(job Job, options ...kgo.Opt) *kgo.Client {
+	// Only Kafka could ask for the client's metrics (KIP-714), so they are turned off for both.
+	options = append(options, kgo.SeedBrokers(job.Bootstrap...), kgo.DisableClientMetrics())
+	if job.TLS != nil {
+		options = append(options, kgo.DialTLSConfig(tlsConfig(*job.TLS)))
+	}
+	client, err := kgo.NewClient(options...)
+	check("create a client", err)
+	return client
+}
+
+func tlsConfig(credentials Credentials) *tls.Config {
+	certificate, err := tls.X509KeyPair([]byte(credentials.Cert), []byte(credentials.Key))
+	check("read the client's certificate and key", err)
+	authorities := x509.NewCertPool()
+	if !authorities.AppendCertsFromPEM([]byte(credentials.CA)) {
+		log.Fatal("Cannot read the CA: expected a certificate in PEM format")
+	}
+	return &tls.Config{RootCAs: authorities, Certificates: []tls.Certificate{certificate}}
+}
+
+func duration(seconds float64) time.Duration {
+	return time.Duration(seconds * float64(time.Second))
+}
+
+// check ends the process if err is not nil. The action completes the sentence "Cannot ...".
+func check(action string, err error) {
+	if err != nil {
+		log.Fatalf("Cannot %s: %v", action, err)
+	}
+}

@@ -1,0 +1,94 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { KafkaConnection } from "@sordini/compat/kafka-connection";
+import { apis } from "@sordini/wire";
+import { rssMbOf } from "../processes.ts";
+import { createTemporaryTopic } from "../temporary-topic.ts";
+import type { MeasuredCluster, MeasuredNode } from "./clusters.ts";
+import type { Settings } from "./options.ts";
+import { idleSecondsOf } from "./plan.ts";
+import type { Metrics } from "./results.ts";
+import { type Condition, type Topic, untilPartitions, untilWritable } from "./topics.ts";
+
+/** Kafka refuses a request that creates 10,000 partitions, so they belong to several topics. */
+const partitionsPerTopic = 1000;
+
+/**
+ * Measures a new cluster with `settings.partitions` partitions of three replicas, and no load:
+ *
+ * - `creationS` lasts until every partition has acknowledged a record with acks=all.
+ * - `idleMb` is the resident memory of the largest node after an idle time.
+ * - `failoverS` lasts from SIGKILL of a node, which is not the active controller, until the
+ *   metadata of both other nodes has a live leader for every partition.
+ * - `restartS` lasts from starting that node until it serves and is in every ISR again.
+ */
+export async function measureManyPartitions(
+  cluster: MeasuredCluster,
+  settings: Settings,
+): Promise<Metrics> {
+  const { nodes } = cluster;
+  await createTopics(cluster, nodes.length); // This makes both systems load the code they need.
+  const creation = await timed(() => createTopics(cluster, settings.partitions));
+  const topics = creation.result;
+
+  await sleep(idleSecondsOf(settings) * 1000);
+  const idleMb = Math.max(...nodes.map((node) => rssMbOf(node.pid()) as number));
+
+  const controllerId = await activeControllerOf(nodes[0]);
+  const victim = nodes.find(({ nodeId }) => nodeId !== controllerId) as MeasuredNode;
+  const untilOnSurvivors = (description: string, condition: Condition) =>
+    Promise.all(
+      nodes
+        .filter((node) => node !== victim)
+        .map((node) => untilPartitions({ node, topics }, description, condition)),
+    );
+  const isInSync: Condition = ({ isrNodes }) => isrNodes.length === nodes.length;
+  await untilOnSurvivors("all replicas are in sync", isInSync);
+  const failover = await timed(async () => {
+    await victim.kill();
+    const hasLiveLeader: Condition = ({ leaderId }) => leaderId >= 0 && leaderId !== victim.nodeId;
+    await untilOnSurvivors("the leaders have moved", hasLiveLeader);
+  });
+
+  const hasVictim: Condition = ({ isrNodes }) => isrNodes.includes(victim.nodeId);
+  await untilOnSurvivors("the killed node has left every ISR", (each) => !hasVictim(each));
+  const restart = await timed(async () => {
+    await victim.start();
+    await untilOnSurvivors("the restarted node is in every ISR", hasVictim);
+  });
+  return {
+    creationS: creation.seconds,
+    idleMb,
+    failoverS: failover.seconds,
+    restartS: restart.seconds,
+  };
+}
+
+/** The topics are never deleted, because they end with the cluster. */
+async function createTopics(cluster: MeasuredCluster, total: number): Promise<readonly Topic[]> {
+  const [{ address }] = cluster.nodes;
+  const replicationFactor = cluster.nodes.length;
+  const topics: Topic[] = [];
+  for (let created = 0; created < total; created += partitionsPerTopic) {
+    const partitions = Math.min(partitionsPerTopic, total - created);
+    const { name } = await createTemporaryTopic({ address, partitions, replicationFactor });
+    topics.push({ name, partitions });
+  }
+  for (const topic of topics) await untilWritable(cluster, topic);
+  return topics;
+}
+
+/** Kafka's Metadata response names a random broker as the controller, so this asks the quorum. */
+async function activeControllerOf({ address }: MeasuredNode): Promise<number> {
+  using connection = new KafkaConnection(address);
+  const topics = [{ topicName: "__cluster_metadata", partitions: [{ partitionIndex: 0 }] }];
+  const response = await connection.request(apis.describeQuorum, 1, { topics });
+  const leaderId = response.topics[0]?.partitions[0]?.leaderId ?? -1;
+  if (leaderId < 0) throw new Error("The idle cluster has no active controller");
+  return leaderId;
+}
+
+async function timed<T>(action: () => Promise<T>): Promise<{ result: T; seconds: number }> {
+  const startedMs = performance.now();
+  const result = await action();
+  return { result, seconds: (performance.now() - startedMs) / 1000 };
+}

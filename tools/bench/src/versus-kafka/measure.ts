@@ -1,0 +1,80 @@
+// This file runs a plan: it starts and warms up the clusters, and lets the variants take turns.
+
+import { rounded } from "../latency.ts";
+import { type ClusterOptions, type MeasuredCluster, startSystem } from "./clusters.ts";
+import { buildClient, measureLoad } from "./load-client.ts";
+import { measureManyPartitions } from "./many-partitions.ts";
+import type { Settings } from "./options.ts";
+import { isLoad, type Step, systemsOf } from "./plan.ts";
+import type { Metrics, Run } from "./results.ts";
+import { type Load, type System, type Variant, warmUpLoads } from "./workloads.ts";
+
+export interface Measurement extends ClusterOptions {
+  readonly runs: number;
+  readonly settings: Settings;
+  /** Called as soon as a run has finished. */
+  readonly onRun: (run: Run) => void;
+  readonly onProgress: (message: string) => void;
+}
+
+/** Runs the steps. Rejects at the first run that fails, after it has stopped all clusters. */
+export async function measure(steps: readonly Step[], measurement: Measurement): Promise<void> {
+  await measureLoads(steps.filter(isLoad), measurement);
+  // Each of these runs has the machine to itself, and a cluster whose memory no load has grown.
+  for (const step of steps.filter((each) => !isLoad(each))) {
+    await takeTurns(step, measurement, async ({ system }) => {
+      await using cluster = await startSystem(system, measurement);
+      return await measureManyPartitions(cluster, measurement.settings);
+    });
+  }
+}
+
+/** All clusters stay up, so that they stay warm, but only one is loaded at a time. */
+async function measureLoads(steps: readonly Step[], measurement: Measurement): Promise<void> {
+  if (steps.length === 0) return;
+  const { settings, onProgress } = measurement;
+  onProgress("Building the client");
+  const program = await buildClient();
+  await using stack = new AsyncDisposableStack();
+  const clusters = new Map<System, MeasuredCluster>();
+  for (const system of systemsOf(steps)) {
+    onProgress(`Starting and warming up ${system}`);
+    const cluster = stack.use(await startSystem(system, measurement));
+    clusters.set(system, cluster);
+    await warmUp(cluster, program, settings);
+  }
+  for (const step of steps) {
+    await takeTurns(step, measurement, ({ system, topicConfig }) => {
+      const cluster = clusters.get(system) as MeasuredCluster;
+      return measureLoad(step.workload as Load, { program, cluster, topicConfig, settings });
+    });
+  }
+}
+
+async function warmUp(
+  cluster: MeasuredCluster,
+  program: string,
+  settings: Settings,
+): Promise<void> {
+  if (settings.warmUpSeconds === 0) return;
+  const measureSeconds = settings.warmUpSeconds / warmUpLoads.length;
+  const shared = { ...settings, leadInSeconds: 0, measureSeconds };
+  for (const load of warmUpLoads) {
+    await measureLoad(load, { program, cluster, topicConfig: {}, settings: shared });
+  }
+}
+
+/** Runs every variant once in each round, so that a drift of the machine affects all alike. */
+async function takeTurns(
+  { workload, variants }: Step,
+  { runs, onRun }: Measurement,
+  measureOnce: (variant: Variant) => Promise<Metrics>,
+): Promise<void> {
+  for (let round = 0; round < runs; round++) {
+    for (const variant of variants) {
+      const figures = Object.entries(await measureOnce(variant)) as [string, number][];
+      const metrics = Object.fromEntries(figures.map(([name, value]) => [name, rounded(value)]));
+      onRun({ workload: workload.name, variant: variant.name, metrics });
+    }
+  }
+}

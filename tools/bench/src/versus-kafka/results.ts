@@ -1,0 +1,135 @@
+// A results file holds every single run, so that tables and charts can be derived from it later.
+
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
+import { median } from "../latency.ts";
+import { UsageError } from "../options.ts";
+import type { Settings } from "./options.ts";
+import type { System, VariantName } from "./workloads.ts";
+
+/** The figures of one run. MB and GB are 10^6 and 10^9 bytes of record values. */
+export interface Metrics {
+  readonly recordsPerS?: number;
+  readonly mbPerS?: number;
+  readonly p50Ms?: number;
+  readonly p99Ms?: number;
+  /** The CPU time of all three brokers, for each GB and for each request of the client. */
+  readonly cpuSPerGb?: number;
+  readonly cpuUsPerRequest?: number;
+  /** The share of the brokers' CPU time that their main threads used, from 0 to 1. */
+  readonly mainThreadShare?: number;
+  readonly clientCores?: number;
+  /** The cores that neither the measured brokers nor the client used, including idle clusters. */
+  readonly otherCores?: number;
+  /** In `catch-up`, the bytes that the brokers read from the disk for each byte of the values. */
+  readonly diskReadShare?: number;
+  /** The figures of the workload `partitions`, which many-partitions.ts defines. */
+  readonly creationS?: number;
+  readonly idleMb?: number;
+  readonly failoverS?: number;
+  readonly restartS?: number;
+}
+
+/** A workload on one variant. */
+export interface Series {
+  readonly workload: string;
+  readonly variant: VariantName;
+}
+
+export interface Run extends Series {
+  readonly metrics: Metrics;
+}
+
+export interface Machine {
+  readonly cpus: number;
+  readonly cpuModel: string;
+  readonly node: string;
+  readonly loopbackMbPerS: number;
+  readonly diskSyncP50Ms: number;
+}
+
+/** The runs of one call of the command, which took turns on the same machine. */
+export interface Invocation {
+  /** The time in ISO 8601 format. */
+  readonly startedAt: string;
+  readonly machine: Machine;
+  readonly settings: Settings;
+  /** Kafka's release, and the commits of Sordini. */
+  readonly versions: Readonly<Partial<Record<System, string>>>;
+  readonly runs: readonly Run[];
+}
+
+export interface Results {
+  /** The oldest comes first. All runs of a series belong to one invocation. */
+  readonly invocations: readonly Invocation[];
+}
+
+export const noResults: Results = { invocations: [] };
+
+/** Adds an invocation, whose runs replace the earlier runs of the same workload and variant. */
+export function merge(earlier: Results, latest: Invocation): Results {
+  const isKept = (run: Run): boolean => !latest.runs.some((other) => isSameSeries(run, other));
+  const kept = earlier.invocations.map((each) => ({ ...each, runs: each.runs.filter(isKept) }));
+  return { invocations: [...kept, latest].filter(({ runs }) => runs.length > 0) };
+}
+
+/** Throws UsageError if runs with these settings would measure something else than `earlier`. */
+export function checkMergeable(earlier: Results, settings: Settings): void {
+  const flags = { usesTls: "--tls", partitions: "--partitions" } as const;
+  for (const key of ["usesTls", "partitions"] as const) {
+    const other = earlier.invocations.find((each) => each.settings[key] !== settings[key]);
+    if (other === undefined) continue;
+    throw new UsageError(
+      `${flags[key]} is ${settings[key]}, but was ${other.settings[key]} for the saved results. ` +
+        "Use the same value, or another file for --results.",
+    );
+  }
+}
+
+/** The statistics of one metric over the runs of a series. */
+export interface Summary {
+  readonly median: number;
+  readonly min: number;
+  readonly max: number;
+  readonly runs: number;
+  /** The `startedAt` of the invocation that measured the runs. */
+  readonly startedAt: string;
+}
+
+/** Returns the statistics of a metric, or null if it was not measured. */
+export function summarize(results: Results, series: Series, metric: keyof Metrics): Summary | null {
+  for (const { runs, startedAt } of results.invocations) {
+    const values = runs
+      .filter((run) => isSameSeries(run, series))
+      .flatMap(({ metrics }) => metrics[metric] ?? []);
+    if (values.length === 0) continue;
+    const [min, max] = [Math.min(...values), Math.max(...values)];
+    return { median: median(values), min, max, runs: values.length, startedAt };
+  }
+  return null;
+}
+
+function isSameSeries(a: Series, b: Series): boolean {
+  return a.workload === b.workload && a.variant === b.variant;
+}
+
+/** Reads a results file. Throws UsageError if it is missing or is not a results file. */
+export function readResults(file: string): Results {
+  try {
+    const results = JSON.parse(readFileSync(file, "utf8")) as Partial<Results>;
+    if (!Array.isArray(results.invocations)) throw new Error('it has no "invocations"');
+    return results as Results;
+  } catch (error) {
+    const reason = (error as Error).message;
+    throw new UsageError(`${file} is not a results file of bench:kafka: ${reason}`, {
+      cause: error,
+    });
+  }
+}
+
+/** Replaces a results file atomically, so that an interrupted command leaves a valid one. */
+export function writeResults(file: string, results: Results): void {
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(`${file}.tmp`, `${JSON.stringify(results, null, 2)}\n`);
+  renameSync(`${file}.tmp`, file);
+}

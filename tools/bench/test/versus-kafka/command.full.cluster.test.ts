@@ -1,0 +1,43 @@
+import { execFile } from "node:child_process";
+import { mkdtempDisposableSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { promisify } from "node:util";
+import { expect, test } from "vitest";
+import { findMissingPrograms } from "../../src/versus-kafka/prerequisites.ts";
+import { readResults } from "../../src/versus-kafka/results.ts";
+
+const main = fileURLToPath(new URL("../../src/versus-kafka/main.ts", import.meta.url));
+const isLinux = process.platform === "linux";
+const hasGo = findMissingPrograms().forClient.length === 0;
+
+function bench(args: string, env = process.env): Promise<{ stdout: string; stderr: string }> {
+  return promisify(execFile)(process.execPath, [main, ...args.split(" ")], { env });
+}
+
+test.skipIf(!isLinux || !hasGo)("short runs are merged into one file", async () => {
+  using directory = mkdtempDisposableSync(join(tmpdir(), "sordini-bench-test-"));
+  const file = join(directory.path, "results.json");
+  const sizes = "--runs 1 --warm-up 0 --lead-in 0 --seconds 2 --partitions 30 --disk-gb 1";
+  const common = `--variant sordini --results ${file} ${sizes}`;
+  await bench(`--only small-rf3 --only one-by-one --only steady ${common}`);
+  const { stdout } = await bench(`--only partitions ${common}`);
+  const runs = readResults(file).invocations.flatMap((invocation) => invocation.runs);
+  const figure = expect.any(Number);
+  expect(runs).toMatchObject([
+    { workload: "small-rf3", metrics: { mbPerS: figure, cpuSPerGb: figure } },
+    { workload: "one-by-one", metrics: { recordsPerS: figure, cpuUsPerRequest: figure } },
+    { workload: "steady", metrics: { p50Ms: figure, p99Ms: figure } },
+    { workload: "partitions", metrics: { failoverS: figure, restartS: figure } },
+  ]);
+  expect(stdout).toContain("30 partitions: failover");
+  expect((await bench(`--report --results ${file}`)).stdout).toBe(stdout);
+});
+
+test("without Go, Java and Maven, the command says what it skips", async () => {
+  const { stderr } = await bench("--plan", { PATH: "" });
+  expect(stderr).toContain("SKIPPED: every workload except partitions. Install Go");
+  expect(stderr).toContain("SKIPPED: Apache Kafka");
+  await expect(bench("--only steady", { PATH: "" })).rejects.toMatchObject({ code: 1 });
+});
