@@ -18,6 +18,12 @@ export interface StorageLimits {
    */
   readonly groupBytesMax: number;
   /**
+   * A log's appends in one group are always journaled below `directBytesMin`, and always synced in
+   * their segment from `directBytesMax` on. In between, the measured costs decide (write-costs.ts).
+   */
+  readonly directBytesMin: number;
+  readonly directBytesMax: number;
+  /**
    * A checkpoint starts, even if the journal has space, after this many bytes per dirty log or
    * after `checkpointBytes` in total. A checkpoint competes with the journal for the device, so
    * with few logs it is best to sync often and in small amounts. With many logs the number of syncs
@@ -50,6 +56,8 @@ export const defaultLimits: StorageLimits = {
   journalFileCount: 4,
   journalFileBytes: 64 * mebibyte,
   groupBytesMax: 8 * mebibyte,
+  directBytesMin: 128 * 1024,
+  directBytesMax: 4 * mebibyte,
   checkpointBytesPerLog: 2 * mebibyte,
   checkpointBytes: 256 * mebibyte,
   indexedBytesMin: 64 * 1024,

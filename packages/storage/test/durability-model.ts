@@ -63,6 +63,10 @@ const largeJournal = {
   checkpointBytes: 1 << 17,
   checkpointBytesPerLog: 1 << 16,
 };
+
+/** With these limits, about half of the appends bypass the journal. */
+const frequentDirectSyncs = { directBytesMin: 200, directBytesMax: 600 };
+
 export class CrashScenario {
   readonly #rng: Prng;
   /** Generates offset gaps, as in a compacted topic. Null disables them. */
@@ -79,12 +83,13 @@ export class CrashScenario {
   /** The situations that occurred, so that the test can assert its coverage. */
   readonly seen = new Set<string>();
 
-  constructor(seed: number, { hasGaps = false, isCleaned = false } = {}) {
+  constructor(seed: number, { hasGaps = false, isCleaned = false, syncsDirectly = false } = {}) {
     this.#rng = new Prng(seed);
     this.#gaps = hasGaps ? new Prng(seed) : null;
     this.#keys = isCleaned ? new Prng(seed) : null;
     const isLarge = this.#keys !== null && randomBelow(this.#keys, 2) === 0;
-    this.#limits = isLarge ? { ...tinyLimits, ...largeJournal } : tinyLimits;
+    const limits = isLarge ? { ...tinyLimits, ...largeJournal } : tinyLimits;
+    this.#limits = syncsDirectly ? { ...limits, ...frequentDirectSyncs } : limits;
   }
 
   async run(crashCount: number): Promise<void> {

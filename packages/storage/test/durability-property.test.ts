@@ -11,6 +11,7 @@ test("after any crash, each log is a prefix that contains all durable records", 
     const scenario = new CrashScenario(seed, {
       hasGaps: seed % 2 === 1,
       isCleaned: seed % 3 === 2,
+      syncsDirectly: seed % 5 < 2,
     });
     try {
       await scenario.run(3);

@@ -7,48 +7,25 @@ import type { StoragePorts } from "../ports/storage-ports.ts";
 import type { Outage } from "../types.ts";
 import type { Checkpointer } from "./checkpointer.ts";
 import { allEndedOrThrow } from "./concurrency.ts";
+import {
+  type ControlOperation,
+  type Group,
+  type GroupRules,
+  type LogAppends,
+  type Operation,
+  segmentWritesOf,
+  takeGroup,
+} from "./group.ts";
 import type { Journal } from "./journal.ts";
-import type { ControlEntry, JournalEntry } from "./journal-format.ts";
+import { type ControlEntry, type JournalEntry, sectorBytes } from "./journal-format.ts";
 import type { CommittedLog, QueuedAppend } from "./queued-append.ts";
+import { WriteCosts } from "./write-costs.ts";
 
 // All appended bytes are written here. The appends that arrive while one group is being synced form
 // the next group. A worker thread writes and syncs the journal while the event loop writes the same
-// bytes to the segment files. Appends have no promises: `onProgress` reports their completion.
-
-/** A journal entry other than an append. Without an entry, it is a barrier in the queue. */
-interface ControlOperation {
-  readonly kind: "control";
-  readonly entry: ControlEntry | null;
-  /**
-   * Called synchronously when the entry becomes durable, so that the next checkpoint sees its
-   * effect.
-   */
-  readonly onDurable: () => void;
-  readonly onFailed: (error: Error) => void;
-}
-
-/** How an append becomes durable: through the journal, by syncing its segment, or not at all. */
-type WritePath = "journal" | "direct" | "page-cache";
-
-interface Group<Log extends CommittedLog> {
-  readonly appends: QueuedAppend<Log>[];
-  readonly journaled: JournalEntry[];
-  readonly controls: ControlOperation[];
-  readonly byLog: Map<Log, QueuedAppend<Log>[]>;
-  /** Each log's path is chosen once per group, because its configuration may change meanwhile. */
-  readonly paths: Map<Log, WritePath>;
-}
-
-/**
- * Returns true if a group should be synced in its segments instead of being journaled. Writing a
- * second copy to the journal is cheaper than one sync per file, unless each file receives several
- * megabytes. (With warm journal pages, 3 x 1 MiB took 5.7 ms journaled and 7.4 ms directly, and 3 x
- * 4 MiB took 21 ms and 27 ms.) A device that is limited by bandwidth is better off without the
- * copy, so very large groups for few files bypass the journal.
- */
-function shouldSyncDirectly(group: { fileCount: number; sizeBytes: number }): boolean {
-  return group.fileCount <= 4 && group.sizeBytes / group.fileCount >= 2 * 1024 * 1024;
-}
+// bytes to the segment files. A log with large appends bypasses the journal: its segment is synced,
+// and then a journal entry records that. Appends have no promises: `onProgress` reports their
+// completion.
 
 /** A cache that can drop appends once they are written. */
 interface Evictable {
@@ -69,13 +46,13 @@ export interface CommitEvents<Log> {
  * Queues the appends and journal entries of all logs in a directory, and commits them in groups.
  */
 export class GroupCommit<Log extends CommittedLog> {
-  readonly #ports: Pick<StoragePorts, "timers">;
+  readonly #ports: Pick<StoragePorts, "clock" | "timers">;
   readonly #events: CommitEvents<Log>;
   readonly #tail: Evictable;
-  readonly #groupBytesMax: number;
+  readonly #rules: GroupRules;
   readonly #checkpointBytes: number;
   readonly #checkpointBytesPerLog: number;
-  readonly #queue = new Fifo<QueuedAppend<Log> | ControlOperation>();
+  readonly #queue = new Fifo<Operation<Log>>();
   #journal: Journal | undefined;
   #checkpointer: Checkpointer | undefined;
   #queuedBytes = 0;
@@ -89,7 +66,7 @@ export class GroupCommit<Log extends CommittedLog> {
   #refusal: DirectoryOfflineError | undefined;
 
   constructor(options: {
-    readonly ports: Pick<StoragePorts, "timers">;
+    readonly ports: Pick<StoragePorts, "clock" | "timers">;
     readonly events: CommitEvents<Log>;
     readonly tail: Evictable;
     readonly limits: StorageLimits;
@@ -97,9 +74,14 @@ export class GroupCommit<Log extends CommittedLog> {
     this.#ports = options.ports;
     this.#events = options.events;
     this.#tail = options.tail;
-    const { groupBytesMax, journalFileBytes, checkpointBytes } = options.limits;
+    const { groupBytesMax, journalFileBytes, checkpointBytes, directBytesMin } = options.limits;
+    // A journaled group must fit into a journal file.
+    const directBytesMax = Math.min(options.limits.directBytesMax, journalFileBytes / 2);
+    this.#rules = {
+      bytesMax: Math.min(groupBytesMax, Math.floor(journalFileBytes / 4)),
+      costs: new WriteCosts(options.ports.clock, { directBytesMin, directBytesMax }),
+    };
     this.#checkpointBytesPerLog = options.limits.checkpointBytesPerLog;
-    this.#groupBytesMax = Math.min(groupBytesMax, Math.floor(journalFileBytes / 4));
     this.#checkpointBytes = checkpointBytes;
   }
 
@@ -215,7 +197,7 @@ export class GroupCommit<Log extends CommittedLog> {
 
   async #writeGroups(): Promise<void> {
     while (this.#queue.length > 0 && this.online) {
-      const group = this.#take();
+      const group = takeGroup(this.#queue, this.#rules);
       try {
         await this.#commit(group);
         this.#checkpointIfDue();
@@ -231,73 +213,27 @@ export class GroupCommit<Log extends CommittedLog> {
     this.#isRunning = false;
   }
 
-  #take(): Group<Log> {
-    const appends: QueuedAppend<Log>[] = [];
-    const controls: ControlOperation[] = [];
-    const operations: (QueuedAppend | ControlOperation)[] = [];
-    const byLog = new Map<Log, QueuedAppend<Log>[]>();
-    let sizeBytes = 0;
-    for (let next = this.#queue.first; next !== undefined; next = this.#queue.first) {
-      const isFull = next.kind === "append" && sizeBytes + next.bytes.length > this.#groupBytesMax;
-      if (isFull && sizeBytes > 0) break;
-      this.#queue.shift();
-      operations.push(next);
-      if (next.kind === "control") {
-        controls.push(next);
-        continue;
-      }
-      sizeBytes += next.bytes.length;
-      appends.push(next);
-      const sameLog = byLog.get(next.log);
-      if (sameLog === undefined) byLog.set(next.log, [next]);
-      else sameLog.push(next);
-    }
-    const paths = this.#choosePaths(byLog);
-    const journaled = operations.flatMap((operation) => entryOf(operation, paths));
-    return { appends, journaled, controls, byLog, paths };
-  }
-
-  #choosePaths(byLog: ReadonlyMap<Log, readonly QueuedAppend[]>): Map<Log, WritePath> {
-    const journaledAppendBytesMax = this.#journalOrFail.journaledAppendBytesMax;
-    const paths = new Map<Log, WritePath>();
-    let fileCount = 0;
-    let sizeBytes = 0;
-    for (const [log, appends] of byLog) {
-      if (
-        log.config.durability === "page-cache" &&
-        !appends.some((append) => append.requiresSync)
-      ) {
-        paths.set(log, "page-cache");
-        continue;
-      }
-      const logBytes = appends.reduce((sum, append) => sum + append.bytes.length, 0);
-      paths.set(log, !log.isJournaled || logBytes > journaledAppendBytesMax ? "direct" : "journal");
-      fileCount += 1;
-      sizeBytes += logBytes;
-    }
-    if (fileCount === 0 || !shouldSyncDirectly({ fileCount, sizeBytes })) return paths;
-    for (const [log, path] of paths) if (path === "journal") paths.set(log, "direct");
-    return paths;
-  }
-
   async #commit(group: Group<Log>): Promise<void> {
-    const logs = [...group.byLog.keys()];
-    const durable = logs.filter((log) => group.paths.get(log) !== "page-cache");
-    await this.#reserve(group.journaled);
-    await allEndedOrThrow([this.#writeJournal(group.journaled), this.#writeSegments(group)]);
-    // This must precede the direct syncs, whose log states have to reflect the journaled entries.
-    for (const control of group.controls) if (control.entry !== null) control.onDurable();
-    const direct = durable.filter((log) => group.paths.get(log) === "direct");
-    if (direct.length > 0) await this.#syncDirectly(direct);
-    for (const log of durable) log.noteDurable((group.byLog.get(log) as QueuedAppend[]).at(-1));
-    for (const control of group.controls) if (control.entry === null) control.onDurable();
-    if (durable.length > 0) this.#events.onProgress(durable);
+    const { entries, controls, journaled, direct } = group;
+    if (!this.#hasCapacityFor(entries)) await this.#reserve(entries);
+    await allEndedOrThrow([this.#writeJournal(entries), this.#writeLogs(group)]);
+    // This must precede `#journalSyncedStates`, whose states have to reflect these entries.
+    for (const control of controls) if (control.entry !== null) control.onDurable();
+    this.#reportDurable(journaled);
+    if (direct.length > 0) {
+      await this.#journalSyncedStates(direct);
+      this.#reportDurable(direct);
+    }
+    for (const control of controls) if (control.entry === null) control.onDurable();
+  }
+
+  #hasCapacityFor(entries: readonly JournalEntry[]): boolean {
+    return entries.length === 0 || this.#journalOrFail.hasCapacityFor(entries);
   }
 
   /** Waits for journal space. This happens between groups, so that a checkpoint is consistent. */
   async #reserve(entries: readonly JournalEntry[]): Promise<void> {
-    if (entries.length === 0) return;
-    while (!this.#journalOrFail.hasCapacityFor(entries)) {
+    while (!this.#hasCapacityFor(entries)) {
       this.#noteCheckpoint();
       await this.#checkpointerOrFail.run();
       if (this.#refusal !== undefined) throw this.#refusal;
@@ -306,43 +242,68 @@ export class GroupCommit<Log extends CommittedLog> {
 
   async #writeJournal(entries: readonly JournalEntry[]): Promise<void> {
     if (entries.length === 0) return;
+    let payloadBytes = 0;
+    for (const entry of entries) if (entry.kind === "append") payloadBytes += entry.bytes.length;
+    const startMs = this.#ports.clock.monotonicMs();
     if (await this.#journalOrFail.write(entries)) this.#wantsCheckpoint = true;
+    this.#rules.costs.noteJournalWrite({ startMs, payloadBytes });
   }
 
-  async #writeSegments(group: Group<Log>): Promise<void> {
-    if (group.appends.length === 0) return;
+  /** Writes the group's appends to their segments, and syncs the logs that bypass the journal. */
+  async #writeLogs({ byLog, direct }: Group<Log>): Promise<void> {
+    if (byLog.size === 0) return;
     const writes: Promise<void>[] = [];
     let synchronousWrites = 0;
     try {
-      for (const [segment, appends] of Map.groupBy(group.appends, (each) => each.segment)) {
-        const buffers = appends.map((append) => append.bytes);
-        const pending = segment.write(buffers, (appends[0] as QueuedAppend).position);
-        if (pending instanceof Promise) {
-          pending.catch(() => undefined); // The error is thrown below, perhaps some ticks later.
-          writes.push(pending);
-        } else {
-          synchronousWrites += 1;
-          if (synchronousWrites % logsPerTickMax === 0) await yieldToEventLoop(this.#ports.timers);
+      for (const { appends } of byLog.values()) {
+        for (const { segment, buffers, position } of segmentWritesOf(appends)) {
+          const pending = segment.write(buffers, position);
+          if (pending instanceof Promise) {
+            pending.catch(() => undefined); // The error is thrown below, perhaps some ticks later.
+            writes.push(pending);
+          } else if (++synchronousWrites % logsPerTickMax === 0) {
+            await yieldToEventLoop(this.#ports.timers);
+          }
         }
       }
     } finally {
-      await allEndedOrThrow(writes);
+      if (writes.length > 0) await allEndedOrThrow(writes);
     }
-    for (const append of group.appends) {
-      append.log.noteWritten(append, { isCached: group.paths.get(append.log) === "page-cache" });
-      this.#queuedBytes -= append.bytes.length;
-      this.#bytesSinceCheckpoint += append.bytes.length;
-    }
-    this.#tail.evict();
-    this.#events.onProgress(group.byLog.keys());
+    this.#reportWritten(byLog);
+    if (direct.length > 0) await allEndedOrThrow(direct.map(({ log }) => log.sync()));
   }
 
-  async #syncDirectly(logs: readonly CommittedLog[]): Promise<void> {
-    await allEndedOrThrow(logs.map((log) => log.sync()));
-    const entries = logs.map((log) => log.syncedEntry());
+  /**
+   * Records in the journal that the segments of these logs are synced. Their appends count as
+   * durable only afterwards, because recovery needs the entry to tell corruption from a torn write.
+   */
+  async #journalSyncedStates(direct: readonly LogAppends[]): Promise<void> {
+    const entries = direct.map(({ log }) => log.syncedEntry());
     await this.#reserve(entries);
     await this.#writeJournal(entries);
-    for (const log of logs) log.isJournaled = true;
+    for (const { log } of direct) log.isJournaled = true;
+  }
+
+  #reportWritten(byLog: Group<Log>["byLog"]): void {
+    for (const { log, appends, sizeBytes, path } of byLog.values()) {
+      const how = { isCached: path === "page-cache" };
+      for (const append of appends) log.noteWritten(append, how);
+      this.#queuedBytes -= sizeBytes;
+      // A direct sync leaves nothing for a checkpoint to sync, and only its entry for recovery.
+      this.#bytesSinceCheckpoint += path === "direct" ? sectorBytes : sizeBytes;
+    }
+    this.#tail.evict();
+    this.#events.onProgress(byLog.keys());
+  }
+
+  #reportDurable(durable: readonly LogAppends<Log>[]): void {
+    if (durable.length === 0) return;
+    const logs: Log[] = [];
+    for (const { log, appends } of durable) {
+      log.noteDurable(appends.at(-1));
+      logs.push(log);
+    }
+    this.#events.onProgress(logs);
   }
 
   #checkpointIfDue(): void {
@@ -373,12 +334,4 @@ export class GroupCommit<Log extends CommittedLog> {
 
 function outageOf(error: FileError): Outage {
   return isExhaustion(error) ? "exhausted" : "failed";
-}
-
-function entryOf(
-  operation: QueuedAppend | ControlOperation,
-  paths: ReadonlyMap<CommittedLog, WritePath>,
-): JournalEntry[] {
-  if (operation.kind === "control") return operation.entry === null ? [] : [operation.entry];
-  return paths.get(operation.log) === "journal" ? [operation] : [];
 }

@@ -105,11 +105,6 @@ export class Journal {
     return this.#lastNumber;
   }
 
-  /** The largest append that is journaled. A larger one is synced in its segment instead. */
-  get journaledAppendBytesMax(): number {
-    return Math.floor(this.#options.fileBytes / 2);
-  }
-
   /** Returns false if the group would overwrite groups that no checkpoint covers yet. */
   hasCapacityFor(entries: readonly JournalEntry[]): boolean {
     return this.#fits(groupBytesAtMost(entries)) || this.#next.lastGroup === 0;

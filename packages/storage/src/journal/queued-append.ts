@@ -7,6 +7,7 @@ import type { LogState } from "./log-state.ts";
 export interface CommittedLog {
   readonly id: LogId;
   readonly config: Pick<LogConfig, "durability">;
+  readonly segmentCount: number;
   /**
    * True if the journal and the synced segments together hold the whole log. After an unjournaled
    * append it is false, and the segments must be synced before the journal is used again.

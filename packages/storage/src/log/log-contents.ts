@@ -72,6 +72,10 @@ export class LogContents implements TailedLog {
     this.segments = new LogSegments(shared, this, { path, state, synced });
   }
 
+  get segmentCount(): number {
+    return this.segments.all.length;
+  }
+
   /** Makes the batches readable from memory and queues them for the next group commit. */
   append(recordSet: RecordSet): void {
     assert(

@@ -5,6 +5,7 @@ import { defaultRaftOptions, type RaftOptions } from "@sordini/raft";
 import type { Durability, LogConfig, StorageLimits } from "@sordini/storage";
 import type { Chance } from "../chance.ts";
 import type { NetworkConfig } from "../network/network.ts";
+import { drawDirectSyncs, drawIo, drawStorage, drawSync, shortTailBytes } from "./disk-shape.ts";
 import { type InstanceFault, instanceFaults } from "./instance-faults.ts";
 import { drawMoveShape, moveConfigsOf, type MoveShape } from "./move-shape.ts";
 import { instantIo, type IoMs, type SyncMs } from "./sim-disk.ts";
@@ -131,8 +132,6 @@ export function keepsRecords({ retention, deleters }: Shape): boolean {
 }
 
 const dayMs = 24 * 3_600_000;
-const shortTailBytes = 500;
-
 /** Returns true if tombstones can expire within a run. */
 export function dropsTombstones({ tombstoneMs }: Shape): boolean {
   return tombstoneMs < dayMs;
@@ -148,14 +147,15 @@ export type ShapeOverrides = Partial<Omit<Shape, NestedKey>> & {
 /** Draws a shape, applies the overrides, and adjusts the values that depend on each other. */
 export function drawShape(chance: Chance, overrides: ShapeOverrides = {}): Shape {
   const random = drawValues(chance);
-  // This is drawn last, so that the remembered seeds keep their other values.
+  // These are drawn last, so that the remembered seeds keep their other values.
   const autoJoin = chance.isHit(0.125);
+  const directSyncs = drawDirectSyncs(chance);
   const drawn = {
     ...random,
     ...overrides,
     raft: { ...random.raft, ...overrides.raft },
     controller: { ...random.controller, autoJoin, ...overrides.controller },
-    storage: { ...random.storage, ...overrides.storage },
+    storage: { ...random.storage, ...directSyncs, ...overrides.storage },
     network: { ...random.network, ...overrides.network },
   };
   return {
@@ -429,43 +429,6 @@ function drawController(chance: Chance): ControllerConfig {
     rebalanceIntervalMs: chance.pick([60, 300, 1_000, 5_000]),
     snapshotIntervalEntries: chance.pick([2, 5, 20, 10_000]),
     snapshotIntervalBytes: chance.pick([500, 4 * 1024 * 1024]),
-  };
-}
-
-function drawStorage(chance: Chance): Partial<StorageLimits> {
-  return {
-    journalFileCount: chance.pick([2, 3, 4]),
-    journalFileBytes: chance.pick([4, 16, 32, 64]) << 10,
-    groupBytesMax: chance.pick([1 << 10, 4 << 10]),
-    checkpointBytesPerLog: chance.pick([2 << 10, 16 << 10]),
-    checkpointBytes: chance.pick([4 << 10, 64 << 10]),
-    tailBytesMax: chance.pick([shortTailBytes, 8_000, 4 << 20]),
-    openFilesMax: chance.pick([2, 8, 100]),
-    indexedBytesMin: chance.pick([0, 1 << 10]),
-    reserveBytes: 4 << 10,
-    reopenFreeBytesMin: 16 << 10,
-  };
-}
-
-function drawSync(chance: Chance): SyncMs {
-  return {
-    ...chance.pick([
-      { min: 0.1, max: 0.5 },
-      { min: 0.1, max: 0.5 },
-      { min: 0.1, max: 5 },
-      { min: 2, max: 40 },
-    ]),
-    spike: chance.pick([20, 100, 400]),
-    spikeProbability: chance.pick([0, 0.01, 0.1]),
-  };
-}
-
-function drawIo(chance: Chance): IoMs {
-  return {
-    probability: chance.pick([0, 0.1, 0.5, 1]),
-    max: chance.pick([0.1, 0.1, 1, 5]),
-    spike: chance.pick([20, 100, 400]),
-    spikeProbability: chance.pick([0, 0.002, 0.02]),
   };
 }
 

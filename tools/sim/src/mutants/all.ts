@@ -25,6 +25,7 @@ import corruptIsrMemberRestartsEmpty from "./planted/corrupt-isr-member-restarts
 import definiteErrorAfterAppend from "./planted/definite-error-after-append.ts";
 import deletionAboveHighWatermark from "./planted/deletion-above-high-watermark.ts";
 import deletionAcknowledgedTooEarly from "./planted/deletion-acknowledged-too-early.ts";
+import directSyncSkipped from "./planted/direct-sync-skipped.ts";
 import divergenceIgnoresEpoch from "./planted/divergence-ignores-epoch.ts";
 import epochHistoryNotSynced from "./planted/epoch-history-not-synced.ts";
 import fetchAboveHighWatermark from "./planted/fetch-above-high-watermark.ts";
@@ -308,6 +309,7 @@ export const mutants: readonly Mutant[] = [
   heartbeatScansEveryLog,
   rolesChangeInOneTick,
   journalSyncSkipped,
+  directSyncSkipped,
   journalSyncRetried,
   fullDiskIgnored,
   journalIgnoresSalt,

@@ -1,0 +1,115 @@
+import { describe, expect, test } from "vitest";
+import { WriteCosts } from "../src/journal/write-costs.ts";
+import { defaultLimits } from "../src/limits.ts";
+import {
+  appendMany,
+  createLog,
+  logId,
+  memoryFiles,
+  openOn,
+  TestClock,
+  tinyLimits,
+} from "./world.ts";
+
+const kibibyte = 1024;
+const mebibyte = 1024 * kibibyte;
+
+interface Disk {
+  readonly syncMs: number;
+  readonly mbPerS: number;
+}
+
+const localDisk: Disk = { syncMs: 0.1, mbPerS: 1000 };
+const distantDisk: Disk = { syncMs: 5, mbPerS: 1000 };
+const throttledDisk: Disk = { syncMs: 1, mbPerS: 125 };
+
+/** Commits groups with one log's appends on a modelled disk, as the group commit would. */
+class Load {
+  readonly #clock = new TestClock();
+  readonly #costs = new WriteCosts(this.#clock, defaultLimits);
+
+  /** Runs for 20 s and returns the share of the last 5 s's groups that bypassed the journal. */
+  directShare(
+    disk: Disk,
+    { sizeBytes = 512 * kibibyte, segmentCount = 1, stallMs = 0 } = {},
+  ): number {
+    const endMs = this.#clock.nowMs + 20_000;
+    const choices: boolean[] = [];
+    for (let group = 0; this.#clock.nowMs < endMs; group++) {
+      const isDirect = this.#costs.prefersDirect({ sizeBytes, segmentCount });
+      if (this.#clock.nowMs > endMs - 5_000) choices.push(isDirect);
+      if (isDirect) this.#write(disk, sizeBytes);
+      const startMs = this.#clock.nowMs;
+      const payloadBytes = isDirect ? 0 : sizeBytes;
+      this.#write(disk, payloadBytes);
+      if (group % 10 > 0) this.#clock.nowMs += stallMs;
+      this.#costs.noteJournalWrite({ startMs, payloadBytes });
+    }
+    return choices.filter(Boolean).length / choices.length;
+  }
+
+  #write({ syncMs, mbPerS }: Disk, sizeBytes: number): void {
+    this.#clock.nowMs += syncMs + sizeBytes / mbPerS / 1000;
+  }
+}
+
+describe("large appends bypass the journal", () => {
+  test("if a sync is fast, or the disk's bandwidth is low", () => {
+    expect(new Load().directShare(localDisk)).toBeGreaterThan(0.98);
+    expect(new Load().directShare(throttledDisk)).toBeGreaterThan(0.98);
+  });
+
+  test("only to measure again if a sync takes longer than the copy", () => {
+    expect(new Load().directShare(distantDisk)).toBeLessThan(0.02);
+  });
+
+  test("not if the only journaled groups are so small that a slow sync dominates them", () => {
+    const clock = new TestClock();
+    const costs = new WriteCosts(clock, defaultLimits);
+    costs.noteJournalWrite({ startMs: clock.nowMs - 5, payloadBytes: 0 });
+    costs.noteJournalWrite({ startMs: clock.nowMs - 5.25, payloadBytes: 256 * kibibyte });
+    expect(costs.prefersDirect({ sizeBytes: mebibyte, segmentCount: 1 })).toBe(false);
+  });
+
+  test("for as long as the disk is fast", () => {
+    const load = new Load();
+    const shares = [localDisk, distantDisk, localDisk].map((disk) => load.directShare(disk));
+    expect(shares.map(Math.round)).toEqual([1, 0, 1]);
+  });
+
+  test("although the event loop delays most measurements", () => {
+    expect(new Load().directShare(localDisk, { stallMs: 3 })).toBeGreaterThan(0.98);
+  });
+
+  test("never below the lower limit, and always from the upper limit on", () => {
+    expect(new Load().directShare(throttledDisk, { sizeBytes: 100 * kibibyte })).toBe(0);
+    expect(new Load().directShare(distantDisk, { sizeBytes: 4 * mebibyte })).toBe(1);
+  });
+
+  test("unless the entry that lists the log's segments would cost more than the copy", () => {
+    expect(new Load().directShare(localDisk, { segmentCount: 5_000 })).toBe(0);
+  });
+});
+
+test("in one group, a large append is written once and a small one is journaled", async () => {
+  const files = memoryFiles();
+  const opened = await openOn(files, { limits: { ...tinyLimits, directBytesMax: 500 } });
+  const small = await createLog(opened, logId(0));
+  const large = await createLog(opened, logId(1));
+  const steps: string[] = [];
+  files.onOperation = ({ kind, path }) => {
+    if (kind !== "sync") return;
+    const log = path.includes(large.id.topicId) ? "the large log" : "the small log";
+    const file = path.includes("/journal-") ? "the journal" : log;
+    steps.push(`sync ${file} with durable ends ${small.durableEnd} and ${large.durableEnd}`);
+  };
+  appendMany(small, 1, { valueBytes: 50 });
+  appendMany(large, 1, { valueBytes: 700 });
+  await opened.directory.flush();
+  expect(steps).toEqual([
+    "sync the journal with durable ends 0 and 0",
+    "sync the large log with durable ends 0 and 0",
+    "sync the journal with durable ends 1 and 0",
+  ]);
+  expect(large.durableEnd).toBe(1);
+});
