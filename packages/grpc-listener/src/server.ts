@@ -28,7 +28,7 @@ import {
 import { principalOf, type SaslSession } from "@sordini/security";
 import { type Budgets, createBudgets } from "./connections/budgets.ts";
 import { type Accepted, Connection } from "./connections/connection.ts";
-import { installHttp2Hooks } from "./connections/internals.ts";
+import { installHttp2Hooks, sendFramesInParts } from "./connections/internals.ts";
 import { compressionUnsupported, type Rejection, StreamGuard } from "./connections/stream-guard.ts";
 import { checkDelegation, type DelegationDecision, type TokenCheck } from "./delegation-gate.ts";
 import { checkCall } from "./gate.ts";
@@ -302,10 +302,11 @@ export class GrpcServer {
   }
 
   /** grpc-js calls this synchronously when a stream is handed to it. */
-  readonly #interceptor: ServerInterceptor = (_method, call) => {
+  readonly #interceptor: ServerInterceptor = (method, call) => {
     const admitted = this.#currentCall;
     assert(admitted !== null, "grpc-js receives only the calls that have passed the gate");
     admitted.guard.bind(({ code, details }) => call.sendStatus({ code, details }));
+    if (method.responseStream) sendFramesInParts(call, method.responseSerialize);
     // This is the only per-call value that grpc-js passes on to handlers and a client cannot set.
     const context: AuthContext = { transportSecurityType: "sordini", admitted };
     call.getAuthContext = () => context;

@@ -6,10 +6,10 @@
 export class EncodedMessage {
   readonly length: number;
   readonly byteLength: number;
-  readonly #parts: readonly Uint8Array[];
+  readonly parts: readonly Uint8Array[];
 
   constructor(parts: readonly Uint8Array[]) {
-    this.#parts = parts;
+    this.parts = parts;
     this.length = parts.reduce((sum, part) => sum + part.length, 0);
     this.byteLength = this.length;
   }
@@ -17,7 +17,7 @@ export class EncodedMessage {
   /** Writes the whole message into `out` at `position`, and returns its length in bytes. */
   copy(out: Uint8Array, position = 0): number {
     let at = position;
-    for (const part of this.#parts) {
+    for (const part of this.parts) {
       out.set(part, at);
       at += part.length;
     }

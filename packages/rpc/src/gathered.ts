@@ -1,5 +1,5 @@
-// A message that is assembled directly in grpc-js's frame buffer, so that outgoing record batches
-// are copied once instead of twice (docs/non-obvious.md). grpc-js reads only the length of a
+// A message that refers to its record batches, so that a client copies them only into grpc-js's
+// frame and a broker copies only small ones (docs/adr/0071). grpc-js reads only the length of a
 // serialized message and calls its `copy`; test/gathered.test.ts fails if a new version needs more.
 
 import { EncodedMessage, fieldHead } from "./encoded.ts";

@@ -19,6 +19,7 @@ export {
 export { EncodedMessage, encodedField } from "./encoded.ts";
 export { refusalOf } from "./entries.ts";
 export { eventPeerService, eventService } from "./event-service.ts";
+export { FrameInParts, frameOf } from "./framing.ts";
 export type * from "./handlers.ts";
 export { inspectionService } from "./inspection-service.ts";
 export { lagService } from "./lag-service.ts";
@@ -27,6 +28,7 @@ export { metricsPeerService } from "./metrics-peer-service.ts";
 export { moveService } from "./move-service.ts";
 export type { SecurityProblem } from "./security-problem.ts";
 export { quotaService } from "./quota-service.ts";
+export { receiveWholeFrames } from "./receive-internals.ts";
 export { latestSchemaVersion, schemaRegistryService } from "./schema-registry-service.ts";
 export { bytesOf } from "./serialized.ts";
 export * from "./services.ts";

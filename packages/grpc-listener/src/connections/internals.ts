@@ -1,9 +1,10 @@
 // The only module of this package that uses private fields of grpc-js and of Node's sockets
-// (docs/adr/0035). test/connections/internals.test.ts fails when an upgrade changes the fields.
+// (docs/adr/0035). The tests in test/connections/ fail when an upgrade changes the fields.
 
 import type { IncomingHttpHeaders, ServerHttp2Session, ServerHttp2Stream } from "node:http2";
 import type { Duplex } from "node:stream";
 import type { Server } from "@grpc/grpc-js";
+import { frameOf } from "@sordini/rpc";
 
 export interface Http2Hooks {
   /** Options for Node's `http2.createServer`, for which grpc-js has no equivalent. */
@@ -46,6 +47,24 @@ export function installHttp2Hooks(server: Server, hooks: Http2Hooks): boolean {
       hooks.onStream(stream, headers, () => serve(stream, headers));
     http2Server.off("stream", serve).on("stream", onStream);
   };
+  return true;
+}
+
+interface CallInternals {
+  serializeMessage?: (message: unknown) => unknown;
+}
+
+/**
+ * Stops grpc-js from copying the record batches of a call's responses into a new buffer
+ * (docs/adr/0071). grpc-js reads only the length of a frame and passes it to the stream's `write`,
+ * which must therefore accept a FrameInParts, as StreamGuard's does.
+ *
+ * Returns false, and changes nothing, if this version of grpc-js lacks the expected method.
+ */
+export function sendFramesInParts(call: object, serialize: (message: unknown) => Buffer): boolean {
+  const internals = call as CallInternals;
+  if (typeof internals.serializeMessage !== "function") return false;
+  internals.serializeMessage = (message) => frameOf(serialize(message));
   return true;
 }
 

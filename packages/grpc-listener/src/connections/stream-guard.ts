@@ -1,6 +1,7 @@
 import { type Budget, createLease, type Lease } from "@sordini/base";
 import { constants, type ServerHttp2Stream } from "node:http2";
 import { status } from "@grpc/grpc-js";
+import { FrameInParts } from "@sordini/rpc";
 import { statusMsMax } from "../limits.ts";
 import { FrameTracker } from "./frames.ts";
 
@@ -21,7 +22,8 @@ export interface GuardOptions {
 /**
  * Sits between one HTTP/2 stream and grpc-js. It rejects an oversized message by its header, and
  * charges incomplete requests and unsent responses to the budgets. To see the bytes, it wraps two
- * public methods of the stream: `push` for input and `write` for output.
+ * public methods of the stream: `push` for input and `write` for output. Its `write` also accepts
+ * a FrameInParts.
  */
 export class StreamGuard {
   readonly #stream: ServerHttp2Stream;
@@ -122,11 +124,21 @@ export class StreamGuard {
 
   #interceptOutput(): void {
     const stream = this.#stream;
-    const write = stream.write.bind(stream) as (chunk: Buffer, done: WriteDone) => boolean;
-    const countingWrite = (chunk: Buffer, done?: WriteDone): boolean => {
+    const write = stream.write.bind(stream) as (chunk: Uint8Array, done?: WriteDone) => boolean;
+    const writeFrame = (frame: Buffer | FrameInParts, done: WriteDone): boolean => {
+      if (!(frame instanceof FrameInParts)) return write(frame, done);
+      const last = frame.parts.length - 1;
+      stream.cork();
+      for (const [index, part] of frame.parts.entries()) {
+        write(part, index === last ? done : undefined);
+      }
+      stream.uncork();
+      return !stream.writableNeedDrain;
+    };
+    const countingWrite = (chunk: Buffer | FrameInParts, done?: WriteDone): boolean => {
       const bytes = this.#isEnded ? 0 : chunk.length;
       if (bytes > 0) this.#options.unread.resize(this.#outgoing, this.#outgoing.bytes + bytes);
-      return write(chunk, (error) => {
+      return writeFrame(chunk, (error) => {
         this.#options.unread.resize(this.#outgoing, Math.max(0, this.#outgoing.bytes - bytes));
         done?.(error);
       });

@@ -6,7 +6,12 @@ import type {
   ReceiverEvents,
   ReceiverStream,
 } from "@sordini/broker";
-import { type ReplicaPushMessage, type RequestOf, replicationService } from "@sordini/rpc";
+import {
+  type ReplicaPushMessage,
+  type RequestOf,
+  receiveWholeFrames,
+  replicationService,
+} from "@sordini/rpc";
 import { offsetOrNone, quantity } from "../translate/quantities.ts";
 import type { Connections } from "./channels.ts";
 import { watchStream } from "./stream-events.ts";
@@ -21,6 +26,7 @@ export function openReplication(
 ): ReceiverStream {
   const leader = { ...target, nodeId: hello.leaderId };
   const stream = channels.openStream(leader, replicationService.replicate);
+  stream.once("metadata", () => receiveWholeFrames(stream));
   const cancel = watchStream(stream, {
     inputGuard,
     from: { path: replicationService.replicate.path, peer: `leader ${hello.leaderId}` },
