@@ -61,6 +61,7 @@ export const sections: Readonly<Record<string, Readonly<Record<string, string>>>
     "Why a consumer lags": "operations/consumer-lag",
     "Restart and upgrade": "operations/restart",
     "Add a broker": "operations/add-a-broker",
+    "Use every core": "operations/several-brokers",
     "Remove a broker": "operations/remove-a-broker",
     "Replace a machine": "operations/replace-a-machine",
     "Move replicas": "operations/moving-replicas",

@@ -79,6 +79,7 @@ describe("assessHealth", () => {
     ["partitions-offline", withPartitions({ hasLeader: false, isr: [3] })],
     ["partitions-under-min-isr", withPartitions({ isr: [3] })],
     ["partitions-under-replicated", withPartitions({ isr: [1, 3] })],
+    ["replicas-share-hosts", { sharingHosts: { count: 1, examples: ["orders-0"] } }],
     ["replicas-on-unregistered-brokers", { brokers: [broker(1), broker(2)] }],
     [
       "disk-failed",
@@ -129,10 +130,18 @@ describe("assessHealth", () => {
 
 describe("assessStop", () => {
   const obstaclesOf = (changed: Partial<ClusterFacts>, nodeId = 1) =>
-    assessStop({ ...healthy, ...changed }, nodeId).map(
+    assessStop({ ...healthy, ...changed }, [nodeId]).map(
       ({ code, unavoidable }) => `${code}${unavoidable ? " for good" : ""}`,
     );
   const onlyBrokers = withVoters([voter(7), voter(8), voter(9)]);
+
+  test("nodes that can each stop may not be able to stop together", () => {
+    expect([obstaclesOf({}, 1), obstaclesOf({}, 2)]).toEqual([[], []]);
+    expect(assessStop(healthy, [1, 2])).toMatchObject([
+      { code: "quorum", unavoidable: true },
+      { code: "partitions-under-min-isr", unavoidable: true },
+    ]);
+  });
 
   test.each<[string, Partial<ClusterFacts>, string[]]>([
     ["a healthy cluster", {}, []],

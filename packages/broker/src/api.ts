@@ -89,6 +89,8 @@ export interface MetadataView {
 export interface BrokerDescription {
   readonly nodeId: NodeId;
   readonly rack: string | null;
+  /** `sordini.host.id`, or null if the broker has not reported it. */
+  readonly hostId: string | null;
   readonly fenced: boolean;
   readonly mode: BrokerMode;
   readonly endpoints: readonly ({ readonly listener: string } & Endpoint)[];

@@ -27,6 +27,8 @@ export interface BrokerConfig {
   /** A random id that changes with each start of the process. */
   readonly incarnationId: Uuid;
   readonly rack: string | null;
+  /** `sordini.host.id`. Without one, the broker counts as a host of its own. */
+  readonly hostId?: string | undefined;
   /** `replica.selector.class`: consumers are redirected to a follower in their rack, if any. */
   readonly selectsByRack: boolean;
   /** The endpoints that are advertised to clients and to other brokers. */

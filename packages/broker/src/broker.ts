@@ -130,7 +130,7 @@ export class Broker {
     const { onReplaced, onFencing, onSettings } = this.#options;
     const { active, view, sync, groups, exchange, receivers, producerIds } = this.#components;
     let isNew = logs.brokerEpoch === 0 && [...logs.all()].length === 0;
-    const { clusterId, nodeId, incarnationId, endpoints, rack } = config;
+    const { clusterId, nodeId, incarnationId, endpoints, rack, hostId } = config;
     return new ControllerSession({
       identity: {
         clusterId,
@@ -138,6 +138,7 @@ export class Broker {
         incarnationId,
         endpoints,
         rack,
+        hostId,
         directoryIds: logs.directoryIds,
         supportedLevel: newestMetadataVersion,
         wasCleanShutdown: logs.wasCleanShutdown,

@@ -117,9 +117,9 @@ test("maintenance hands leadership to the replicas of a higher replication facto
   await succeeds("topic alter orders --replication-factor 2");
   expect((await replicas()).toSorted()).toEqual(["1,2", "1,2", "2,1", "2,1"]);
   expect(await succeeds("broker maintenance 2")).toContain("the leadership of 2 partitions");
-  expect(await succeeds("cluster info")).toMatch(/maintenance +4 +0\n/);
+  expect(await succeeds("cluster info")).toMatch(/maintenance +4 +0 /);
   await succeeds("broker maintenance 2 --off");
-  await expect.poll(() => succeeds("cluster info")).toMatch(/active +4 +2\n$/);
+  await expect.poll(() => succeeds("cluster info")).toMatch(/active +4 +2 +\S+\n$/);
 });
 
 test("a decommission resumes until the broker is drained, stopped and unregistered", async () => {

@@ -134,6 +134,38 @@ const readOnlySettings: readonly (ServerSetting & { readonly key: string })[] = 
     doc: "The rack of this broker. The replicas of a partition are spread across racks.",
   },
   {
+    key: "sordini.host.id",
+    type: anyText("string"),
+    defaultValue: null,
+    doc:
+      "Names the machine of this broker, and defaults to its host name. The replicas of a " +
+      "partition are spread across hosts. Set the same value in containers that share a machine.",
+  },
+  {
+    key: "sordini.broker.count",
+    type: integer("int", { min: 1, max: 64 }),
+    defaultValue: "1",
+    doc:
+      "How many brokers this server runs, each in a process of its own. The first has the " +
+      "configured id, ports and directory, and those of the others are derived from them.",
+  },
+  {
+    key: "sordini.broker.id.step",
+    type: integer("int", { min: 1, max: 10_000_000 }),
+    defaultValue: "1000",
+    doc:
+      "The difference between the node ids of a server's brokers. It must be the same on all " +
+      "machines, and above the node.id of each. Never change it once those brokers have data.",
+  },
+  {
+    key: "sordini.broker.port.step",
+    type: integer("int", { min: 1, max: 65_535 }),
+    defaultValue: "10",
+    doc:
+      "The difference between the ports of a server's brokers. It applies to listeners, " +
+      "advertised.listeners and sordini.http.listeners.",
+  },
+  {
     key: "replica.selector.class",
     type: oneOf([leaderSelector, rackSelector]),
     defaultValue: leaderSelector,

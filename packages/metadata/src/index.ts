@@ -24,6 +24,7 @@ export {
 export * from "./delta.ts";
 export { type DiskReport, type DiskUsage, type DiskUsages, diskUsageOf } from "./disk-usage.ts";
 export * from "./forwarded-commands.ts";
+export * from "./hosts.ts";
 export * from "./image.ts";
 export { type AddressBits, anyAddress, parseAddress } from "./ip-addresses.ts";
 export * from "./limits.ts";

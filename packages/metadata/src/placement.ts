@@ -1,12 +1,12 @@
 import { assert, type NodeId, type Rng, shuffled } from "@sordini/base";
 import { cheapest, type Costs } from "./cheapest.ts";
+import { type HostedBroker, hostOf } from "./hosts.ts";
 
 // Replica placement. For each replica, the brokers are ranked by a list of criteria in order of
 // priority, and ties are broken at random. Kafka instead assigns racks and brokers round-robin,
 // which is equally balanced if all racks have the same size, and less balanced otherwise.
 
-export interface PlacementBroker {
-  readonly brokerId: NodeId;
+export interface PlacementBroker extends HostedBroker {
   readonly rack: string | null;
   /** True if the broker can lead and join an ISR now. Other brokers are only a last resort. */
   readonly live: boolean;
@@ -21,8 +21,8 @@ export interface PlacementRequest {
 
 /**
  * Returns the replicas of each partition, with the leader first. The replicas of a partition are on
- * different brokers and, as far as possible, in different racks. Leaders and replicas are balanced
- * within this request. The result is deterministic for a given seed.
+ * different brokers and, as far as possible, on different hosts and in different racks. Leaders and
+ * replicas are balanced within this request. The result is deterministic for a given seed.
  */
 export function placeReplicas(
   brokers: readonly PlacementBroker[],
@@ -71,7 +71,8 @@ export class ReplicaResizer {
   /**
    * Returns the new replicas, in which the remaining ones keep their order. To grow, it uses the
    * criteria of `placeReplicas`. To shrink, it keeps the leader, then in-sync replicas, then
-   * different racks, then the brokers with the fewest replicas. Enough brokers must exist.
+   * different hosts and racks, then the brokers with the fewest replicas. Enough brokers must
+   * exist.
    */
   resize(current: ReplicaSet, replicationFactor: number): readonly NodeId[] {
     const { replicas, isr, leader } = current;
@@ -82,7 +83,7 @@ export class ReplicaResizer {
       const chosen = [...held];
       while (chosen.length < replicationFactor) {
         const left = [...this.#brokers.values()].filter((broker) => !chosen.includes(broker));
-        const added = this.#choose(left, chosen, ({ live }) => (live ? 0 : 1));
+        const added = this.#choose(left, (broker) => spreadCosts(broker, chosen));
         this.#addLoad(added, 1);
         chosen.push(added);
       }
@@ -96,20 +97,16 @@ export class ReplicaResizer {
     const kept: PlacementBroker[] = [];
     while (kept.length < replicationFactor) {
       const left = held.filter((broker) => !kept.includes(broker));
-      kept.push(this.#choose(left, kept, rank));
+      kept.push(this.#choose(left, (broker) => [rank(broker), ...spreadCosts(broker, kept)]));
     }
     for (const broker of held) if (!kept.includes(broker)) this.#addLoad(broker, -1);
     return held.filter((broker) => kept.includes(broker)).map(({ brokerId }) => brokerId);
   }
 
-  #choose(
-    candidates: readonly PlacementBroker[],
-    chosen: readonly PlacementBroker[],
-    rank: (broker: PlacementBroker) => number,
-  ): PlacementBroker {
+  /** Breaks ties in favor of the broker with the fewest replicas. */
+  #choose(candidates: readonly PlacementBroker[], costsOf: CostsOf): PlacementBroker {
     return cheapest(candidates, (broker) => [
-      rank(broker),
-      chosen.filter((other) => other.rack === broker.rack).length,
+      ...costsOf(broker),
       this.#replicaCounts.get(broker.brokerId) ?? 0,
     ]) as PlacementBroker;
   }
@@ -148,9 +145,24 @@ function leaderCosts(load: Load): CostsOf {
 }
 
 function followerCosts(load: Load, chosen: readonly PlacementBroker[]): CostsOf {
-  return (broker) => [
-    broker.live ? 0 : 1,
-    chosen.filter((other) => other.rack === broker.rack).length,
-    load.replicasOn(broker),
-  ];
+  return (broker) => {
+    const costs = spreadCosts(broker, chosen);
+    costs.push(load.replicasOn(broker));
+    return costs;
+  };
+}
+
+/**
+ * Ranks a broker as a further replica of a partition. A host without a replica comes first even
+ * while it is down, because otherwise a restart of one machine would leave the topics created
+ * meanwhile with two replicas on another.
+ */
+function spreadCosts(broker: PlacementBroker, chosen: readonly PlacementBroker[]): number[] {
+  let onHost = 0;
+  let inRack = 0;
+  for (const other of chosen) {
+    if (hostOf(other) === hostOf(broker)) onHost += 1;
+    if (other.rack === broker.rack) inRack += 1;
+  }
+  return [onHost, broker.live ? 0 : 1, inRack];
 }

@@ -51,6 +51,8 @@ export interface BrokerRegistered {
   readonly directoryIds: readonly DirectoryId[];
   readonly endpoints: readonly BrokerEndpoint[];
   readonly rack: string | null;
+  /** `sordini.host.id`. It is absent if the broker or the active controller was too old for it. */
+  readonly hostId?: string;
   /** A fenced broker cannot lead partitions or join an ISR. Every broker registers as fenced. */
   readonly fenced: boolean;
   readonly inControlledShutdown: boolean;
@@ -86,6 +88,7 @@ export interface BrokerChanged {
   readonly fenced?: boolean;
   readonly inControlledShutdown?: boolean;
   readonly supportedLevel?: number;
+  readonly hostId?: string;
 }
 
 export interface BrokerUnregistered {

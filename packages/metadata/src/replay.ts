@@ -141,6 +141,7 @@ function replayBrokerChanged(image: Image, record: BrokerChanged): Image {
     fenced: record.fenced ?? before.fenced,
     inControlledShutdown: record.inControlledShutdown ?? before.inControlledShutdown,
     ...(record.supportedLevel === undefined ? {} : { supportedLevel: record.supportedLevel }),
+    ...(record.hostId === undefined ? {} : { hostId: record.hostId }),
   };
   return { ...image, brokers: image.brokers.set(record.brokerId, broker) };
 }

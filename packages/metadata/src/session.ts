@@ -32,6 +32,8 @@ export interface Registration {
     readonly port: number;
   }[];
   readonly rack: string | null;
+  /** `sordini.host.id`. A broker of an older version reports none. */
+  readonly hostId?: string | undefined;
   readonly wasCleanShutdown: boolean;
   readonly metadataOffset: Offset;
   /** The epoch of this incarnation's previous session, or -1 for its first session. */

@@ -1,7 +1,7 @@
 import { Prng } from "@sordini/base";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { type PlacementBroker, placeReplicas } from "../src/index.ts";
+import { type PlacementBroker, placeReplicas, ReplicaResizer } from "../src/index.ts";
 
 interface Shape {
   readonly racks: number;
@@ -102,6 +102,88 @@ describe("placement", () => {
     fc.assert(
       fc.property(shape, (shape) => {
         expect(place(shape)).toEqual(place(shape));
+      }),
+    );
+  });
+});
+
+describe("placement on shared hosts", () => {
+  /** Hosts of different sizes, each in one rack. The first broker is live. */
+  const hostedBrokers = fc
+    .tuple(
+      fc.array(fc.record({ host: fc.nat(4), live: fc.boolean() }), { minLength: 1, maxLength: 12 }),
+      fc.integer({ min: 1, max: 3 }),
+    )
+    .map(([all, racks]): PlacementBroker[] =>
+      all.map(({ host, live }, brokerId) => ({
+        brokerId,
+        hostId: `host-${host}`,
+        rack: `rack-${host % racks}`,
+        live: live || brokerId === 0,
+      })),
+    );
+
+  function expectWidestSpan(
+    replicas: readonly number[],
+    brokers: readonly PlacementBroker[],
+    field: "hostId" | "rack",
+  ): void {
+    const possible = Math.min(replicas.length, new Set(brokers.map((each) => each[field])).size);
+    expect(new Set(replicas.map((id) => brokers[id]?.[field])).size).toBe(possible);
+  }
+
+  test("shares a host only if there are too few, even while some are down", () => {
+    fc.assert(
+      fc.property(shape, hostedBrokers, (shape, brokers) => {
+        for (const replicas of place(shape, brokers)) {
+          expect(brokers[replicas[0] as number]?.live).toBe(true);
+          expectWidestSpan(replicas, brokers, "hostId");
+        }
+      }),
+    );
+  });
+
+  test("also spans as many racks as possible", () => {
+    fc.assert(
+      fc.property(shape, hostedBrokers, (shape, some) => {
+        const brokers = some.map((broker) => ({ ...broker, live: true }));
+        for (const replicas of place(shape, brokers)) expectWidestSpan(replicas, brokers, "rack");
+      }),
+    );
+  });
+
+  test("is as even over hosts of equal size as over racks", () => {
+    fc.assert(
+      fc.property(shape, (shape) => {
+        const brokers = brokersOf(shape).map((each) => ({
+          ...each,
+          hostId: `${each.rack}`,
+          rack: null,
+        }));
+        expect(place(shape, brokers)).toEqual(place(shape));
+      }),
+    );
+  });
+
+  test("is the same on one host as on a host for each broker", () => {
+    fc.assert(
+      fc.property(shape, (shape) => {
+        const brokers = brokersOf(shape).map((broker) => ({ ...broker, hostId: "laptop" }));
+        expect(place(shape, brokers)).toEqual(place(shape));
+      }),
+    );
+  });
+
+  test("a new replication factor spans as many hosts as possible", () => {
+    fc.assert(
+      fc.property(hostedBrokers, fc.nat(), (some, number) => {
+        const brokers = some.map((broker) => ({ ...broker, live: true }));
+        const factor = 1 + (number % brokers.length);
+        const resizer = new ReplicaResizer(brokers, { replicaCountOf: () => 0 });
+        for (const replicas of [[0], brokers.map(({ brokerId }) => brokerId)]) {
+          const resized = resizer.resize({ replicas, isr: replicas, leader: 0 }, factor);
+          expectWidestSpan(resized, brokers, "hostId");
+        }
       }),
     );
   });

@@ -17,11 +17,12 @@ export function renderRecord(record: MetadataRecord, image: Image): string {
   switch (record.kind) {
     case "brokerRegistered": {
       const rack = record.rack === null ? "" : ` rack=${record.rack}`;
-      return `broker ${record.brokerId} registered epoch=${record.brokerEpoch}${rack}`;
+      const host = record.hostId === undefined ? "" : ` host=${record.hostId}`;
+      return `broker ${record.brokerId} registered epoch=${record.brokerEpoch}${rack}${host}`;
     }
     case "brokerChanged": {
-      const { fenced, inControlledShutdown, supportedLevel } = record;
-      const change = { fenced, inControlledShutdown, supportedLevel };
+      const { fenced, inControlledShutdown, supportedLevel, hostId } = record;
+      const change = { fenced, inControlledShutdown, supportedLevel, hostId };
       return `broker ${record.brokerId} ${JSON.stringify(change).replaceAll(/[{}"]/g, "")}`;
     }
     case "brokerModeSet":

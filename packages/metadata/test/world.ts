@@ -262,6 +262,7 @@ function registration(brokerId: NodeId, options: ReadonlyMap<string, string>): C
     directoryIds: [uuidOf(options.get("directory") ?? `disk-of-${brokerId}-`)],
     endpoints: [{ listener: "GRPC", host: `host-${brokerId}`, port: 9094 }],
     rack: options.get("rack") || null,
+    hostId: options.get("host"),
     wasCleanShutdown: options.get("clean") === "yes",
     ...(options.has("level") ? { supportedLevel: Number(options.get("level")) } : {}),
   };

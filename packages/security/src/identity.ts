@@ -35,6 +35,8 @@ export interface ClientCertificate {
 export interface CertifiedNode {
   readonly nodeId: NodeId;
   readonly roles: readonly ("broker" | "controller")[];
+  /** The further brokers of the node's server, each as `urn:sordini:additional-broker:ID`. */
+  readonly additionalBrokerIds?: readonly NodeId[];
 }
 
 /**

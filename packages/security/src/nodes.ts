@@ -73,6 +73,10 @@ export function checkCalledNode(
 /** Returns null if the certificate allows the claim, and otherwise the reason, with the fix. */
 export function checkCertifiedNode(node: CertifiedNode, claim: NodeClaim): string | null {
   const { nodeId, role } = claim;
+  if (nodeId !== null && node.additionalBrokerIds?.includes(nodeId) === true) {
+    if (role !== "controller") return null;
+    return `The certificate names node ${nodeId} only as a broker. Give a controller its own.`;
+  }
   if (nodeId !== null && nodeId !== node.nodeId) {
     return `The certificate names node ${node.nodeId}, not node ${nodeId}. Give each node its own.`;
   }

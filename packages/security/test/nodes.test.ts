@@ -42,6 +42,14 @@ describe("a caller whose certificate names a node", () => {
     expect(check(identity, { role: "controller", nodeId: 1 })).toContain("lacks the controller");
   });
 
+  test("passes as the server's additional brokers, but only in that role", () => {
+    const node = { nodeId: 1, roles: ["controller"], additionalBrokerIds: [1001] } as const;
+    const server = withCertificate("User:CN=node-1", node);
+    expect(check(server, { role: "broker", nodeId: 1001 })).toBeNull();
+    expect(check(server, { role: "controller", nodeId: 1001 })).toContain("only as a broker");
+    expect(check(server, { role: "broker", nodeId: 2001 })).toContain("not node 2001");
+  });
+
   test("gains nothing from the later rules", () => {
     const loggedIn = withLogin({ principal: "User:node", isNode: true }, identity);
     const principals = ["User:CN=node-1", "User:node"];

@@ -291,6 +291,7 @@ function createBroker(
       nodeId: config.nodeId,
       incarnationId,
       rack: config.rack,
+      hostId: config.hostId,
       selectsByRack: config.text("replica.selector.class") === rackSelector,
       endpoints: listeners.flatMap(({ name, advertised }) =>
         advertised === null ? [] : [{ listener: name, ...advertised }],

@@ -2,6 +2,7 @@ import type { Uuid } from "@sordini/base";
 import type { Listener } from "@sordini/configs";
 import { checkHealth, type NodeRole } from "@sordini/grpc-listener/health-check";
 import { FileError } from "@sordini/storage";
+import { processConfigsOf } from "./config/additional-brokers.ts";
 import { ConfigError } from "./config/load.ts";
 import { type ConfigSources, readConfig } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
@@ -13,9 +14,10 @@ import { storedCluster } from "./stored-cluster.ts";
 
 /**
  * Checks the health of the local server that uses these settings, so that a health check need not
- * repeat its ports. The server must have the configured identity. A broker must be unfenced and
- * able to write to its disks, and a controller must be listening. Resolves to null if the server is
- * healthy, and otherwise to a description of the problem, including configuration errors.
+ * repeat its ports. The server must have the configured identity. Each of its brokers must be
+ * unfenced and able to write to its disks, and a controller must be listening. Resolves to null if
+ * the server is healthy, and otherwise to a description of the problem, including configuration
+ * errors.
  */
 export async function checkServerHealth(
   sources: ConfigSources,
@@ -23,14 +25,8 @@ export async function checkServerHealth(
 ): Promise<string | null> {
   try {
     const { config } = readConfig(sources);
-    const clusterId = await clusterIdOf(config);
     const problems = await Promise.all(
-      listenersOfRoles(config).map(async ([role, listener]) => {
-        const address = localAddressOf(listener);
-        const security = await localSecurityOf(config, { listener: listener.name, role });
-        const expected = { nodeId: config.nodeId, clusterId, role };
-        return checkHealth(address, expected, { timeoutMs, security });
-      }),
+      processConfigsOf(config).map((node) => checkNodeHealth(node, timeoutMs)),
     );
     return problems.find((problem) => problem !== null) ?? null;
   } catch (error) {
@@ -52,6 +48,19 @@ export async function checkRunningServerHealth(timeoutMs: number): Promise<strin
     if (!isOperatorError(error)) throw error;
     return error.message;
   }
+}
+
+async function checkNodeHealth(config: ServerConfig, timeoutMs: number): Promise<string | null> {
+  const clusterId = await clusterIdOf(config);
+  const problems = await Promise.all(
+    listenersOfRoles(config).map(async ([role, listener]) => {
+      const address = localAddressOf(listener);
+      const security = await localSecurityOf(config, { listener: listener.name, role });
+      const expected = { nodeId: config.nodeId, clusterId, role };
+      return checkHealth(address, expected, { timeoutMs, security });
+    }),
+  );
+  return problems.find((problem) => problem !== null) ?? null;
 }
 
 /** Returns the configured or stored cluster id, or null if there is none or it is unreadable. */

@@ -11,9 +11,29 @@ const ampleBytes = 1 << 30;
 /** At 500 MB/s, the server allocates 10 MB of Buffers between two checks. */
 const checkMs = 20;
 
-/** Returns the cgroup memory limit, which is Infinity or very large if there is none. */
+/** The memory that is set aside for the supervisor of several brokers. */
+const supervisorBytes = 96 << 20;
+
+/** The number of brokers that share the cgroup of this process. */
+let sharingCount = 1;
+
+/** Makes `memoryLimitBytes` return one broker's share. Call it before any budget is computed. */
+export function shareMemoryLimit(brokerCount: number): void {
+  sharingCount = brokerCount;
+}
+
+/** Returns this process's part of the cgroup memory limit: Infinity or very large without one. */
 export function memoryLimitBytes(): number {
-  return process.constrainedMemory() || Number.POSITIVE_INFINITY;
+  return memoryShareBytes(sharingCount);
+}
+
+/** Returns the memory that each of a server's brokers may use. */
+export function memoryShareBytes(
+  brokerCount: number,
+  limitBytes = process.constrainedMemory() || Number.POSITIVE_INFINITY,
+): number {
+  if (brokerCount === 1) return limitBytes;
+  return Math.floor(Math.max(limitBytes - supervisorBytes, limitBytes / 2) / brokerCount);
 }
 
 /** Returns a budget of `bytes`, reduced in proportion if the memory limit is below 1 GiB. */

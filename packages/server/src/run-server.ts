@@ -1,13 +1,15 @@
 import { setImmediate, setTimeout } from "node:timers/promises";
-import type { LogSink } from "@sordini/base";
+import { assert, type LogSink } from "@sordini/base";
 import { shutdownMsMax } from "@sordini/broker";
+import { refuseAbandonedBrokers } from "./abandoned-brokers.ts";
 import { cacheLoadedCode } from "./compile-cache.ts";
+import { processConfigsOf } from "./config/additional-brokers.ts";
 import { isInContainer } from "./config/container.ts";
 import { type ConfigSources, readConfigResolvingHosts } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import { scheduleCompileCacheFlush } from "./flush-compile-cache.ts";
 import type { HttpListener } from "./http/http-listener.ts";
-import { collectWithinLimit } from "./memory-limit.ts";
+import { collectWithinLimit, shareMemoryLimit } from "./memory-limit.ts";
 import { tuneProcess } from "./node-flags.ts";
 import { isOperatorError } from "./operator-error.ts";
 import { LineOutput } from "./ports/line-output.ts";
@@ -15,6 +17,7 @@ import { createLog, type ServerLog } from "./ports/log.ts";
 import { type RunningServer, startServer } from "./server.ts";
 import { ServerError } from "./server-error.ts";
 import { listenForStop, whenStopped } from "./stop-signals.ts";
+import type { SupervisorOptions } from "./supervisor/supervisor.ts";
 
 /** The delay between two attempts to restart. */
 const restartRetryMs = 5_000;
@@ -22,39 +25,81 @@ const restartRetryMs = 5_000;
 export interface RunOptions {
   /** Whether to print Kafka's startup lines too. The default is true only in the image. */
   readonly printsKafkaLines?: boolean;
+  /** Set if a supervisor has started this process as one of several brokers. */
+  readonly supervised?: Supervised | undefined;
+}
+
+export interface Supervised {
+  /** The position among the server's brokers, starting at 0. */
+  readonly index: number;
+  /** Receives the line that the supervisor prints once all brokers are ready. */
+  readonly onReady: (line: string) => void;
 }
 
 /**
- * Runs a server until SIGTERM, SIGINT or SIGHUP. Prints one line to stdout when the server is
- * ready, and logs to stderr. Resolves to the exit code: 0 after a clean shutdown, 1 after an error.
+ * Runs a server until SIGTERM, SIGINT or SIGHUP. Prints one line for each of its nodes to stdout
+ * when the server is ready, and logs to stderr. Resolves to the exit code: 0 after a clean
+ * shutdown, 1 after an error.
  */
 export async function runServer(
   sources: ConfigSources,
-  { printsKafkaLines = isInContainer(sources.environment) }: RunOptions = {},
+  { printsKafkaLines = isInContainer(sources.environment), supervised }: RunOptions = {},
 ): Promise<number> {
   tuneProcess();
-  collectWithinLimit();
   const stop = listenForStop();
-  const output = openOutput();
-  const { stderr } = output;
+  const { stdout, stderr } = openOutput();
+  let prefix = "sordini";
   try {
-    const { config, notices } = await readConfigResolvingHosts(sources);
+    const { config: first, notices } = await readConfigResolvingHosts(sources);
+    const configs = processConfigsOf(first);
+    const config = configs[supervised?.index ?? 0];
+    assert(config !== undefined, "the supervisor must pass the number of brokers");
+    if (supervised !== undefined) prefix = `sordini: node ${config.nodeId}`;
     const level = config.text("sordini.log.level");
     const log = createLog(stderr, { level, nodeId: config.nodeId });
-    for (const { level, message } of notices) log[level](message);
+    if (supervised === undefined) {
+      for (const { level, message } of notices) log[level](message);
+    }
+    await refuseAbandonedBrokers(first, configs);
     await setImmediate(); // Handles a signal that arrived while the modules were loading.
     if (stop.aborted) return 0;
-    const http = await openHttpListener(config, log);
-    const run = () => runOnce({ config, log, stop, output, http, printsKafkaLines });
-    const reason = await runWithRestarts(run, { log, stop }).finally(() => http?.close());
+    const print = (lines: readonly string[]): void => {
+      const kafka = printsKafkaLines ? kafkaLines(config) : [];
+      for (const line of [...lines, ...kafka]) stdout.write(`${line}\n`);
+    };
+    const onReady = supervised?.onReady ?? ((line: string) => print([line]));
+    const onFatal = (reason: string): void => stderr.write(`${prefix}: ${reason}\n`);
+    const reason =
+      configs.length > 1 && supervised === undefined
+        ? await runSupervisor(configs, { sources, log, stop, onReady: print })
+        : await runNode({ config, log, stop, onReady, onFatal });
     if (reason === null) return 0;
-    stderr.write(`sordini: ${reason}\n`);
+    onFatal(reason);
     return 1;
   } catch (error) {
     if (!isOperatorError(error)) throw error;
-    stderr.write(`sordini: ${error.message}\n`);
+    stderr.write(`${prefix}: ${error.message}\n`);
     return 1;
   }
+}
+
+/** A server with one broker does not load the supervisor's code. Resolves as `runNode` does. */
+async function runSupervisor(
+  configs: readonly ServerConfig[],
+  options: SupervisorOptions & { readonly sources: ConfigSources },
+): Promise<string | null> {
+  const { brokerProcesses, supervise } = await import("./supervisor/index.ts");
+  return supervise(brokerProcesses(configs, options), options);
+}
+
+/** Runs a node in this process. Resolves to null once it is stopped, or to a fatal failure. */
+async function runNode(node: Omit<ServerRun, "http">): Promise<string | null> {
+  const { config, log, stop } = node;
+  shareMemoryLimit(config.number("sordini.broker.count"));
+  collectWithinLimit();
+  const http = await openHttpListener(config, log);
+  const run = () => runOnce({ ...node, http });
+  return runWithRestarts(run, { log, stop }).finally(() => http?.close());
 }
 
 /** A node without an HTTP listener does not load its code. Throws ServerError. */
@@ -116,7 +161,7 @@ export type ServerEnd =
 
 /** Starts a server, waits until it must stop, and shuts it down. Throws ServerError. */
 async function runOnce(run: ServerRun): Promise<ServerEnd> {
-  const { config, log, stop, output, http, printsKafkaLines } = run;
+  const { config, log, stop, http, onReady, onFatal } = run;
   http?.onStarting();
   const server = await startServer(config, { log, stop, httpsTls: http?.tls ?? null });
   if (server === null) return { kind: "stopped" };
@@ -129,15 +174,14 @@ async function runOnce(run: ServerRun): Promise<ServerEnd> {
   const isReady = await Promise.race([server.ready.then(() => true), ended.then(() => false)]);
   if (isReady) {
     cacheLoadedCode(); // This cannot wait, because short tests kill their servers within a second.
-    output.stdout.write(`${servingLine(server, http?.urls ?? [])}\n`);
-    if (printsKafkaLines) for (const line of kafkaLines(config)) output.stdout.write(`${line}\n`);
+    onReady(servingLine(server, http?.urls ?? []));
     scheduleCompileCacheFlush();
   }
   const end = await ended;
   http?.onStopping();
   const startMs = performance.now();
   log.info("Stopping the server", { reason: end.kind === "stopped" ? stop.reason : end.reason });
-  await shutDown(server, output.stderr);
+  await shutDown(server, onFatal);
   // If this line is missing from the log, the process was killed.
   log.info("Stopped the server", { afterMs: Math.round(performance.now() - startMs) });
   return end;
@@ -147,9 +191,10 @@ interface ServerRun {
   readonly config: ServerConfig;
   readonly log: ServerLog;
   readonly stop: AbortSignal;
-  readonly output: Output;
   readonly http: HttpListener | null;
-  readonly printsKafkaLines: boolean;
+  readonly onReady: (line: string) => void;
+  /** Reports why the process is about to exit. */
+  readonly onFatal: (reason: string) => void;
 }
 
 function servingLine({ clusterId, nodeId, endpoints }: RunningServer, urls: string[]): string {
@@ -169,9 +214,9 @@ function kafkaLines({ nodeId, isBroker }: ServerConfig): string[] {
   return isBroker ? [unfenced, started] : [started];
 }
 
-async function shutDown(server: RunningServer, stderr: LineOutput): Promise<void> {
+async function shutDown(server: RunningServer, onFatal: ServerRun["onFatal"]): Promise<void> {
   const timeout = globalThis.setTimeout(() => {
-    stderr.write(`sordini: Shutdown did not complete within ${shutdownMsMax} ms; exiting\n`);
+    onFatal(`Shutdown did not complete within ${shutdownMsMax} ms; exiting`);
     process.exit(1);
   }, shutdownMsMax);
   await server.stop();

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { basename } from "node:path";
 import { parseArgs } from "node:util";
-import type { ConfigSources } from "./config/read.ts";
+import { type ConfigSources, overridesOf } from "./config/read.ts";
 import { ServerError } from "./server-error.ts";
 
 // A start script can give a server variables and arguments that a container's health check does
@@ -36,10 +36,17 @@ export function parseServerCommand(
 ): Omit<ConfigSources, "environment"> | null {
   const { values, positionals } = parseArgs({
     args: commandLine.slice(1),
-    options: { config: { type: "string" }, override: { type: "string", multiple: true } },
+    options: {
+      config: { type: "string" },
+      override: { type: "string", multiple: true },
+      brokers: { type: "string" },
+    },
     strict: false,
   });
-  const overrides = (values.override ?? []).map(String);
+  // The supervisor's command line describes the server, including this broker.
+  if (values["broker-index"] !== undefined) return null;
+  const override = values.override?.map(String);
+  const overrides = overridesOf({ override, brokers: values.brokers?.toString() });
   const [script = "", command, tool, file] = positionals;
   const isCli = basename(script, ".js") === "sordini";
   if (isCli && command === "kafka" && tool === "server-start" && file !== undefined) {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { collectWithinLimit, scaledToLimit } from "../src/memory-limit.ts";
+import { collectWithinLimit, memoryShareBytes, scaledToLimit } from "../src/memory-limit.ts";
 
 // These tests cover only the policy. `npm run chaos:docker` tests it in a real container.
 
@@ -31,4 +31,10 @@ test.each([
 test("a budget shrinks with a memory limit below 1 GiB, and never grows", () => {
   const limits = [256 << 20, 1 << 30, Number.POSITIVE_INFINITY];
   expect(limits.map((limit) => scaledToLimit(64, limit))).toEqual([16, 64, 64]);
+});
+
+test("several brokers share what the supervisor leaves of the limit", () => {
+  const shareMiB = (count: number) => memoryShareBytes(count, 1 << 30) / 2 ** 20;
+  expect([1, 2, 4].map(shareMiB)).toEqual([1024, 464, 232]);
+  expect(memoryShareBytes(4, Number.POSITIVE_INFINITY)).toBe(Number.POSITIVE_INFINITY);
 });

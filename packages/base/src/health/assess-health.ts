@@ -1,7 +1,7 @@
 import type { BrokerFacts, ClusterFacts, MetadataSource } from "./facts.ts";
 import { type Finding, severities } from "./findings.ts";
 import { checkBrokerModes, checkBrokers, checkControllers } from "./node-rules.ts";
-import { checkAssignments, checkPartitions } from "./partition-rules.ts";
+import { checkAssignments, checkHosts, checkPartitions } from "./partition-rules.ts";
 import { checkDisks, checkLogs } from "./storage-rules.ts";
 import { nodes, sentence } from "./wording.ts";
 
@@ -47,6 +47,7 @@ export function assessHealth(
     ...checkPartitions(facts),
     // Public metadata omits the brokers that lack the caller's listener.
     ...(source.kind === "public" ? [] : checkAssignments(facts)),
+    ...checkHosts(facts),
     ...checkDisks(reports, diskUsedPercentMax),
     ...checkLogs(reports),
   ].sort((a, b) => findingOrder.indexOf(a.code) - findingOrder.indexOf(b.code));

@@ -13,14 +13,14 @@ export interface StopObstacle extends Sample {
 }
 
 /**
- * Returns the reasons why stopping a broker or controller now would interrupt service. Only current
- * metadata can show that there are none. A node that is not known to work is counted as down, even
- * if the controller has not noticed yet.
+ * Returns the reasons why stopping these brokers or controllers together now would interrupt
+ * service. Only current metadata can show that there are none. A node that is not known to work is
+ * counted as down, even if the controller has not noticed yet.
  */
-export function assessStop(facts: ClusterFacts, nodeId: NodeId): StopObstacle[] {
+export function assessStop(facts: ClusterFacts, nodeIds: readonly NodeId[]): StopObstacle[] {
   const { source } = facts;
   if (source.kind === "current") {
-    return [...checkQuorum(facts, source.quorum, nodeId), ...checkReplicas(facts, nodeId)];
+    return [...checkQuorum(facts, source.quorum, nodeIds), ...checkReplicas(facts, nodeIds)];
   }
   let cause = "No broker could confirm that its metadata is current";
   if (source.kind !== "stale") cause = source.reason;
@@ -29,8 +29,8 @@ export function assessStop(facts: ClusterFacts, nodeId: NodeId): StopObstacle[] 
   return [{ code: "stale-metadata", unavoidable: false, message, count: 1, examples: [] }];
 }
 
-function checkQuorum({ brokers }: ClusterFacts, quorum: QuorumFacts, stopped: NodeId) {
-  const others = quorum.voters.filter(({ nodeId }) => nodeId !== stopped);
+function checkQuorum({ brokers }: ClusterFacts, quorum: QuorumFacts, stopped: readonly NodeId[]) {
+  const others = quorum.voters.filter(({ nodeId }) => !stopped.includes(nodeId));
   if (others.length === quorum.voters.length) return [];
   const silent = new Set(brokers.filter(suggestsDeadNode).map(({ nodeId }) => nodeId));
   const missing = others
@@ -62,21 +62,28 @@ interface Impact {
   readonly awaited: readonly NodeId[];
 }
 
-function checkReplicas({ brokers, partitions }: ClusterFacts, stopped: NodeId): StopObstacle[] {
-  const broker = brokers.find(({ nodeId }) => nodeId === stopped);
+function checkReplicas(
+  { brokers, partitions }: ClusterFacts,
+  stopped: readonly NodeId[],
+): StopObstacle[] {
+  const isStopped = (nodeId: NodeId): boolean => stopped.includes(nodeId);
   // The controller has already moved everything that it can off a broker that is down.
-  if (broker === undefined || (broker.isFenced && broker.probe.kind === "silent")) return [];
+  const running = brokers
+    .filter(
+      ({ nodeId, isFenced, probe }) => isStopped(nodeId) && !(isFenced && probe.kind === "silent"),
+    )
+    .map(({ nodeId }) => nodeId);
   const working = new Set(
-    brokers.flatMap((each) => (each.nodeId !== stopped && isWorking(each) ? each.nodeId : [])),
+    brokers.flatMap((each) => (!isStopped(each.nodeId) && isWorking(each) ? each.nodeId : [])),
   );
   // A replica that is still catching up counts too: the partition may be waiting for it.
   const impacts = partitions
-    .filter(({ replicas, isr }) => replicas.includes(stopped) || isr.includes(stopped))
+    .filter(({ replicas, isr }) => running.some((id) => replicas.includes(id) || isr.includes(id)))
     .flatMap((group): Impact[] => {
       const remaining = group.isr.filter((nodeId) => working.has(nodeId));
       if (remaining.length >= (group.minIsr ?? 1)) return [];
       const code = remaining.length === 0 ? "partitions-offline" : "partitions-under-min-isr";
-      const awaited = group.replicas.filter((id) => id !== stopped && !remaining.includes(id));
+      const awaited = group.replicas.filter((id) => !isStopped(id) && !remaining.includes(id));
       return [{ group, code, awaited }];
     });
   const alike = Map.groupBy(impacts, ({ code, awaited }) => `${code} ${awaited.length === 0}`);

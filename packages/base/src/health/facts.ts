@@ -7,6 +7,8 @@ export interface ClusterFacts {
   readonly brokers: readonly BrokerFacts[];
   /** Partitions that are fully in sync may be omitted, except on a broker to be stopped. */
   readonly partitions: readonly PartitionGroup[];
+  /** The partitions whose replicas share a host although another host could take one of them. */
+  readonly sharingHosts?: Sample | undefined;
 }
 
 /** Where the metadata in the facts came from, and so how far it can be trusted. */

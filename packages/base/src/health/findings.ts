@@ -22,6 +22,7 @@ export const severities = {
   "voters-missing": "warning",
   "partitions-under-replicated": "warning",
   "replicas-on-unregistered-brokers": "warning",
+  "replicas-share-hosts": "warning",
   "disk-nearly-full": "warning",
   "brokers-in-maintenance": "info",
   "brokers-draining": "info",

@@ -1,6 +1,6 @@
 import { counted } from "../counted.ts";
 import type { NodeId } from "../types.ts";
-import type { ClusterFacts, PartitionGroup } from "./facts.ts";
+import type { ClusterFacts, PartitionGroup, Sample } from "./facts.ts";
 import { type Finding, finding } from "./findings.ts";
 import { listed, merged, nodes, verb } from "./wording.ts";
 
@@ -42,6 +42,15 @@ export function checkAssignments({ brokers, partitions }: ClusterFacts): Finding
   });
 }
 
+/** Finds partitions that would lose more replicas than necessary with one machine. */
+export function checkHosts({ sharingHosts }: ClusterFacts): Finding[] {
+  if (sharingHosts === undefined) return [];
+  return finding("replicas-share-hosts", sharingHosts, {
+    message: describe([sharingHosts], "spread over fewer hosts than possible"),
+    advice: "Move the replicas that share a host with `sordini cluster balance`.",
+  });
+}
+
 function stateOf(group: PartitionGroup) {
   if (!group.hasLeader) return "offline";
   if (group.isr.length < (group.minIsr ?? 0)) return "underMinIsr";
@@ -53,7 +62,7 @@ function outOfSync({ replicas, isr }: PartitionGroup): NodeId[] {
   return replicas.filter((nodeId) => !isr.includes(nodeId));
 }
 
-function describe(groups: readonly PartitionGroup[], state: string): string {
+function describe(groups: readonly Sample[], state: string): string {
   const sample = merged(groups);
   const subject = `${counted(sample.count, "partition")} ${verb(sample.count, ["is", "are"])}`;
   return `${subject} ${state}: ${listed(sample)}`;

@@ -113,9 +113,10 @@ export class ClusterView implements MetadataView {
   }
 
   brokers(): readonly BrokerDescription[] {
-    return brokersOf(this.image).map(({ brokerId, rack, fenced, endpoints }) => ({
+    return brokersOf(this.image).map(({ brokerId, rack, hostId, fenced, endpoints }) => ({
       nodeId: brokerId,
       rack,
+      hostId: hostId ?? null,
       fenced,
       mode: brokerModeOf(this.image, brokerId),
       endpoints,

@@ -6,15 +6,20 @@ import {
   type DirectoryFacts,
   examplesMax,
   type PartitionGroup,
+  type Sample,
 } from "@sordini/base/health";
 import {
   brokerModeOf,
   brokersOf,
   clusterResource,
+  countHosts,
+  hostOf,
+  type Image,
   isLive,
   isUnderReplicated,
   originalReplicas,
   type QuorumDescription,
+  targetReplicas,
   topicResource,
 } from "@sordini/metadata";
 import type { DirectoryDescription } from "../api.ts";
@@ -35,6 +40,8 @@ interface InspectionRequest {
 export interface ClusterInspectionRequest extends InspectionRequest {
   /** Also selects the partitions that have a replica on this broker and are fully in sync. */
   readonly brokerId: NodeId | null;
+  /** Extends that selection to all brokers on the same host. */
+  readonly wholeHost?: boolean;
 }
 
 export interface ClusterInspection {
@@ -46,6 +53,10 @@ export interface ClusterInspection {
   readonly brokers: readonly (Omit<BrokerFacts, "probe"> & { endpoint: Endpoint | undefined })[];
   /** The partitions that are offline, under-replicated or below `min.insync.replicas`. */
   readonly partitions: readonly PartitionGroup[];
+  /** The registered brokers whose partitions the request has selected. */
+  readonly selectedBrokerIds: readonly NodeId[];
+  /** See `ClusterFacts.sharingHosts`. */
+  readonly sharingHosts: Sample;
 }
 
 /** Describes what is wrong in the metadata. Without an active controller it responds after 2 s. */
@@ -66,7 +77,10 @@ export const describeClusterHealth = operation<ClusterInspectionRequest, Cluster
       mode: brokerModeOf(image, broker.brokerId),
       endpoint: core.view.endpointOf(broker.brokerId, context.caller.listener),
     }));
-    return { isCurrent, quorum, brokers, partitions: await groupPartitions(request, scope) };
+    const selectedBrokerIds = selectBrokers(image, request);
+    const partitions = await groupPartitions({ ...request, selectedBrokerIds }, scope);
+    const sharingHosts = await findSharingHosts(request, scope);
+    return { isCurrent, quorum, brokers, partitions, selectedBrokerIds, sharingHosts };
   },
 });
 
@@ -127,9 +141,45 @@ async function describeSettledQuorum(core: BrokerCore): Promise<QuorumDescriptio
   }
 }
 
+function selectBrokers(image: Image, { brokerId, wholeHost }: ClusterInspectionRequest): NodeId[] {
+  const named = brokerId === null ? undefined : image.brokers.get(brokerId);
+  if (named === undefined) return [];
+  if (wholeHost !== true) return [named.brokerId];
+  const onHost = brokersOf(image).filter((broker) => hostOf(broker) === hostOf(named));
+  return onHost.map((broker) => broker.brokerId);
+}
+
+/**
+ * Finds the partitions that span fewer hosts than they could. It checks the target of a move, and
+ * only active brokers count as alternatives, so that a balancing run can always clear the result.
+ */
+async function findSharingHosts(
+  { mayName }: InspectionRequest,
+  { core: { view }, pause }: HandlerScope,
+): Promise<Sample> {
+  const { image } = view;
+  const sample = emptySample();
+  const brokers = brokersOf(image);
+  if (countHosts(brokers) === brokers.length) return sample;
+  const active = brokers.filter(({ brokerId }) => brokerModeOf(image, brokerId) === "active");
+  const availableHosts = [...new Set(active.filter(isLive).map(hostOf))];
+  for (const topic of view.topics()) {
+    const isNamed = () => mayName?.(topic.name) ?? true;
+    await mapInSlices(view.partitionsOf(topic), pause, (state) => {
+      const replicas = targetReplicas(state);
+      const used = new Set(
+        replicas.map((brokerId) => hostOf(image.brokers.get(brokerId) ?? { brokerId })),
+      );
+      if (used.size === replicas.length || availableHosts.every((host) => used.has(host))) return;
+      addTo(sample, `${topic.name}-${state.partition}`, isNamed);
+    });
+  }
+  return sample;
+}
+
 /** Groups the selected partitions by their state, which keeps the response small in an outage. */
 async function groupPartitions(
-  { brokerId, mayName }: ClusterInspectionRequest,
+  { selectedBrokerIds, mayName }: InspectionRequest & Pick<ClusterInspection, "selectedBrokerIds">,
   { core: { view }, pause }: HandlerScope,
 ): Promise<PartitionGroup[]> {
   const groups = new Map<string, PartitionGroup & GrowingSample>();
@@ -141,7 +191,7 @@ async function groupPartitions(
       const hasLeader = state.leader >= 0;
       const minIsr = Math.min(configuredMinIsr, originalReplicas(state).length);
       const isHealthy = hasLeader && !isUnderReplicated(state) && isr.length >= minIsr;
-      if (isHealthy && (brokerId === null || !state.replicas.includes(brokerId))) return;
+      if (isHealthy && !selectedBrokerIds.some((id) => state.replicas.includes(id))) return;
       const replicas = originalReplicas(state).toSorted((a, b) => a - b);
       const key = `${hasLeader} ${replicas.join()} ${isr.join()} ${minIsr}`;
       const group = groups.get(key) ?? { hasLeader, replicas, isr, minIsr, ...emptySample() };

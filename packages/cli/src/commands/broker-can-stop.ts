@@ -8,6 +8,7 @@ import { type OutputFormat, outputOption, printObject } from "../output/listing.
 import { PollBackoff } from "../poll-backoff.ts";
 
 interface Options {
+  readonly wholeHost?: boolean;
   readonly wait?: boolean;
   readonly waitTimeout?: number;
   readonly stableFor?: number;
@@ -27,6 +28,7 @@ export function brokerCanStop(context: Context): Command {
     examples: ["sordini broker can-stop 2", "sordini broker can-stop 2 --wait && kill $PID"],
   })
     .argument("<node>", "The id of a broker or controller", parseNodeId)
+    .option("--whole-host", "Check whether all brokers on this broker's host can stop together")
     .option("--wait", "Wait until the node can stop, unless an obstacle is unavoidable")
     .addOption(
       new Option(
@@ -69,7 +71,7 @@ async function checkUntilDecided(
   let clearSinceMs: number | null = null;
   const backoff = new PollBackoff();
   for (;;) {
-    const check = await admin.checkStop(nodeId);
+    const check = await admin.checkStop(nodeId, { wholeHost: options.wholeHost });
     const blocking = check.obstacles.filter((each) => !(acceptUnavoidable && each.unavoidable));
     const [first] = blocking;
     if (first === undefined) {
@@ -88,10 +90,11 @@ async function checkUntilDecided(
   }
 }
 
-function describe({ nodeId, canStop, obstacles }: StopCheck): string {
+function describe({ nodeIds, canStop, obstacles }: StopCheck): string {
+  const nodes = `${nodeIds.length === 1 ? "node" : "nodes"} ${nodeIds.join(", ")}`;
   const accepted = obstacles.length > 0 ? ", with unavoidable outages" : "";
   const lines = [
-    canStop ? `node ${nodeId} can stop${accepted}` : `node ${nodeId} cannot stop now`,
+    canStop ? `${nodes} can stop${accepted}` : `${nodes} cannot stop now`,
     ...obstacles.map(({ message }) => `- ${oneLine(message)}`),
   ];
   if (!canStop && obstacles.some(({ unavoidable }) => unavoidable)) {

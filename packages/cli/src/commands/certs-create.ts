@@ -35,13 +35,15 @@ export function certsCreate(context: Context): Command {
     examples: [
       "sordini certs create certs --node 1=localhost,127.0.0.1 --client admin",
       "sordini certs create certs --node 1=kafka-1 --node 2=kafka-2 --node 3=kafka-3",
+      "sordini certs create certs --node 1,1001,2001=kafka-1",
       "sordini certs create certs --client alice --days 90",
     ],
   })
     .argument("<directory>", "Holds the CA, and a subdirectory for each node and client")
     .option(
       "--node <id=hosts>",
-      "A node.id, and every host name and IP address by which that node is reached; repeatable",
+      "A node.id, and every host name and IP address by which that node is reached; repeatable. " +
+        "For a server with --brokers, list the ids of all of its brokers",
       collected(nodeArgument(["broker", "controller"])),
     )
     .option(
@@ -67,7 +69,8 @@ export function certsCreate(context: Context): Command {
       if (nodes.length + clients.length === 0) {
         command.error("error: name at least one --node or --client");
       }
-      if (new Set(nodes.map(({ nodeId }) => nodeId)).size < nodes.length) {
+      const ids = nodes.flatMap((each) => [each.nodeId, ...(each.additionalBrokerIds ?? [])]);
+      if (new Set(ids).size < ids.length) {
         command.error("error: a node id is given twice; write ID=HOST,HOST for several hosts");
       }
       const directory = await openDirectory(path);
@@ -125,12 +128,13 @@ async function issueAll(
   return { report: lines.join("\n"), advice };
 }
 
-/** Returns a parser for `ID=HOST[,HOST]...`. */
+/** Returns a parser for `ID[,ID]...=HOST[,HOST]...`. */
 function nodeArgument(roles: NodeCertificateOptions["roles"]) {
   return (text: string): NodeCertificateOptions => {
-    const [, id, list] = /^(\d{1,9})=(.+)$/.exec(text) ?? [];
+    const [, id, others = "", list] = /^(\d{1,9})((?:,\d{1,9})*)=(.+)$/.exec(text) ?? [];
     const hosts = list?.split(",").map((host) => host.trim());
-    if (hosts?.every(isHost)) return { nodeId: Number(id), hosts, roles };
+    const additionalBrokerIds = others.split(",").slice(1).map(Number);
+    if (hosts?.every(isHost)) return { nodeId: Number(id), additionalBrokerIds, hosts, roles };
     throw new InvalidArgumentError(
       "Expected a node id and its hosts without ports, such as 1=kafka-1.example.com,10.0.0.1.",
     );

@@ -14,6 +14,7 @@ const columns: readonly Column<BrokerDescription>[] = [
   { title: "STATE", value: stateOf },
   { title: "REPLICAS", value: ({ partitions }) => partitions, align: "right" },
   { title: "LEADERS", value: ({ leaders }) => leaders, align: "right" },
+  { title: "HOST", value: ({ hostId }) => hostId },
 ];
 
 function offlineNote({ offlinePartitions: count }: ClusterDescription): string {

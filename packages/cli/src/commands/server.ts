@@ -1,11 +1,12 @@
 import type { Command } from "commander";
-import { collected } from "../arguments.ts";
+import { collected, wholeNumber } from "../arguments.ts";
 import { becomeServer } from "../become-server.ts";
 import { describedCommand } from "../command.ts";
 import type { Context } from "../context.ts";
 
 interface Options {
   readonly config: string;
+  readonly brokers?: number;
   readonly override?: readonly string[];
 }
 
@@ -16,16 +17,23 @@ export function server({ environment }: Context): Command {
     examples: [
       "sordini server --config server.properties",
       "sordini server --config server.properties --override log.dirs=/var/lib/sordini",
+      "sordini server --config server.properties --brokers 4",
       "KAFKA_NODE_ID=2 sordini server --config server.properties",
     ],
   })
     .requiredOption("--config <file>", "The server.properties file, which uses Kafka's keys")
     .option(
+      "--brokers <count>",
+      "Run this many brokers, each in a process of its own (default: sordini.broker.count, or 1)",
+      wholeNumber(1),
+    )
+    .option(
       "--override <key=value>",
       "Override a setting from the file or the environment; repeatable",
       collected((text) => text),
     )
-    .action(({ config, override = [] }: Options) =>
-      becomeServer({ configFile: config, overrides: override, environment }),
-    );
+    .action(({ config, brokers, override = [] }: Options) => {
+      const count = brokers === undefined ? [] : [`sordini.broker.count=${brokers}`];
+      return becomeServer({ configFile: config, overrides: [...override, ...count], environment });
+    });
 }

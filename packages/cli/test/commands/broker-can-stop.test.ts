@@ -16,7 +16,7 @@ const lonely: StopObstacle = { ...quorum, unavoidable: true, message: "One repli
 function canStop(answers: StopObstacle[][], ...options: string[]) {
   const checkStop = async (nodeId: number) => {
     const obstacles = (answers.length > 1 ? answers.shift() : answers[0]) ?? [];
-    return { nodeId, canStop: obstacles.length === 0, obstacles };
+    return { nodeId, nodeIds: [nodeId], canStop: obstacles.length === 0, obstacles };
   };
   const client = new FakeClient({ admin: { checkStop } });
   return runIn({ client }, ["broker", "can-stop", "1", ...options]);
@@ -54,7 +54,7 @@ test("--accept-unavoidable accepts no other obstacle", async () => {
   expect((await canStop([[lonely, quorum]], "--accept-unavoidable")).exitCode).toBe(3);
   const { stdout, exitCode } = await canStop([[lonely]], "--accept-unavoidable", "-o", "json");
   expect([JSON.parse(stdout), exitCode]).toEqual([
-    { nodeId: 1, canStop: true, obstacles: [lonely] },
+    { nodeId: 1, nodeIds: [1], canStop: true, obstacles: [lonely] },
     0,
   ]);
 });

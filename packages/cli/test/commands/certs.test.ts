@@ -97,6 +97,7 @@ describe("certs create", () => {
     ["--days 5", "name at least one --node or --client"],
     ["--node kafka-1", "Expected a node id and its hosts"],
     ["--node 1=kafka-1:9092", "without ports"],
+    ["--node 1,1001=a --broker 1001=b", "a node id is given twice"],
     ["--node 1=a --broker 1=b", "a node id is given twice"],
     ["--client ../alice", "Expected a name made of"],
   ])("%s is refused before anything is written", async (options, message) => {

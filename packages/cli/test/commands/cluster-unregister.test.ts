@@ -8,6 +8,7 @@ const broker = (nodeId: number, fenced: boolean) => ({
   host: "localhost",
   port: 9092,
   rack: null,
+  hostId: null,
   fenced,
   mode: "active" as const,
   partitions: 1,

@@ -39,6 +39,7 @@ function wait(states: State[], timeout: string, ...more: string[]) {
         host: "localhost",
         port: 9092,
         rack: null,
+        hostId: null,
         partitions: 1,
         leaders: 0,
         mode: "active" as const,

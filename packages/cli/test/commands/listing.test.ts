@@ -81,6 +81,7 @@ test("sordini cluster info shows the brokers and the active controller", async (
     host: "127.0.0.1",
     port: 9092,
     rack: null,
+    hostId: "kafka-1",
     fenced: false,
     mode: "active",
   } as const;
@@ -98,9 +99,9 @@ test("sordini cluster info shows the brokers and the active controller", async (
   expect(stdout.split("\n")).toEqual([
     "cluster c-1, active controller 2, metadata.version 1",
     "",
-    "BROKER  ADDRESS         RACK  STATE   REPLICAS  LEADERS",
-    "     1  127.0.0.1:9092  -     active         3        1",
-    "     2  127.0.0.1:9093  b     fenced         0        0",
+    "BROKER  ADDRESS         RACK  STATE   REPLICAS  LEADERS  HOST",
+    "     1  127.0.0.1:9092  -     active         3        1  kafka-1",
+    "     2  127.0.0.1:9093  b     fenced         0        0  kafka-1",
     "",
   ]);
 });

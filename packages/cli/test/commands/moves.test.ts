@@ -60,7 +60,14 @@ test("a move that another operator cancels is not reported as a success", async 
 });
 
 test("partition cancel warns that a balancing run or a drain starts its moves again", async () => {
-  const broker = { host: "localhost", port: 9092, rack: null, fenced: false, leaders: 0 };
+  const broker = {
+    host: "localhost",
+    port: 9092,
+    rack: null,
+    hostId: null,
+    fenced: false,
+    leaders: 0,
+  };
   const brokers = [
     { ...broker, nodeId: 1, mode: "draining", partitions: 1 },
     { ...broker, nodeId: 2, mode: "draining", partitions: 0 },

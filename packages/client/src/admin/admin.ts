@@ -49,7 +49,7 @@ import type {
   GroupReset,
   ResetOffset,
 } from "../types/group-admin.ts";
-import type { GroupSummaryFilter, HealthOptions } from "../types/health-admin.ts";
+import type { GroupSummaryFilter, HealthOptions, StopOptions } from "../types/health-admin.ts";
 import type { MoveAdmin } from "../types/move-admin.ts";
 import type { QuotaChange, QuotaDescription, QuotaEntity } from "../types/quota-admin.ts";
 import type { BrokerTraffic, TrafficOptions } from "../types/traffic-admin.ts";
@@ -355,8 +355,8 @@ export class ClusterAdmin implements Omit<Admin, keyof MoveAdmin> {
     return checkHealth(this.#context.leaders, options);
   }
 
-  checkStop(nodeId: number) {
-    return checkStop(this.#context.leaders, nodeId);
+  checkStop(nodeId: number, options: StopOptions = {}) {
+    return checkStop(this.#context.leaders, nodeId, options);
   }
 
   summarizeTopics() {

@@ -2,7 +2,12 @@ import { assessHealth, assessStop, type ClusterFacts } from "@sordini/base/healt
 import type { LeadersContext } from "../cluster/leader-calls.ts";
 import { SordiniError } from "../errors.ts";
 import { checkNodeId, checkOptionNames, checkTypes } from "../options.ts";
-import type { ClusterHealth, HealthOptions, StopCheck } from "../types/health-admin.ts";
+import type {
+  ClusterHealth,
+  HealthOptions,
+  StopCheck,
+  StopOptions,
+} from "../types/health-admin.ts";
 import { Inspector } from "./inspector.ts";
 
 /** See `Admin.checkHealth`. */
@@ -12,19 +17,40 @@ export async function checkHealth(
 ): Promise<ClusterHealth> {
   checkOptionNames(options, { subject: "checkHealth", known: ["diskUsedPercentMax", "voters"] });
   checkTypes(options, { diskUsedPercentMax: "int32", voters: "int32" });
-  return assessHealth(await new Inspector(context).inspect(null), options);
+  return assessHealth(await new Inspector(context).inspect({}), options);
 }
 
 /** See `Admin.checkStop`. */
-export async function checkStop(context: LeadersContext, nodeId: number): Promise<StopCheck> {
+export async function checkStop(
+  context: LeadersContext,
+  nodeId: number,
+  options: StopOptions,
+): Promise<StopCheck> {
   checkNodeId(nodeId);
+  checkOptionNames(options, { subject: "checkStop", known: ["wholeHost"] });
+  checkTypes(options, { wholeHost: "boolean" });
+  const { wholeHost = false } = options;
   const inspector = new Inspector(context);
-  const facts = await inspector.inspect(nodeId);
+  const facts = await inspector.inspect({ brokerId: nodeId, wholeHost });
   // A missing permission or an old cluster is an error, because waiting would not help.
   if (inspector.refusal?.retriable === false) throw inspector.refusal;
   requireKnown(facts, nodeId);
-  const obstacles = assessStop(facts, nodeId);
-  return { nodeId, canStop: obstacles.length === 0, obstacles };
+  const { selectedBrokerIds } = inspector;
+  if (wholeHost && selectedBrokerIds.length === 0) refuseWholeHost(facts, nodeId);
+  const nodeIds = selectedBrokerIds.length > 0 ? selectedBrokerIds : [nodeId];
+  const obstacles = assessStop(facts, nodeIds);
+  return { nodeId, nodeIds, canStop: obstacles.length === 0, obstacles };
+}
+
+/** Checking one node instead of its host could report a stop as safe that is not. */
+function refuseWholeHost({ source, brokers }: ClusterFacts, nodeId: number): void {
+  if (source.kind !== "current") return;
+  if (brokers.some((broker) => broker.nodeId === nodeId)) {
+    const message = "The brokers are too old to check a whole host. Upgrade them first";
+    throw new SordiniError("UNSUPPORTED_VERSION", message);
+  }
+  const message = `Node ${nodeId} is not a broker, so its host is unknown. Name a broker instead`;
+  throw new SordiniError("BROKER_ID_NOT_REGISTERED", message);
 }
 
 /** A mistyped id must not look like a node that is safe to stop. */

@@ -19,6 +19,12 @@ type Inspection = ReceivedResponseOf<typeof inspectionService.inspectCluster>;
 type Report = ReceivedResponseOf<typeof inspectionService.inspectBroker>;
 type Node = Address & { readonly nodeId: number };
 
+/** Selects a broker, or all brokers on its host, whose partitions the facts must include. */
+interface Selection {
+  readonly brokerId?: number;
+  readonly wholeHost?: boolean;
+}
+
 /** How many more brokers are tried if the first cannot confirm that its metadata is current. */
 const fallbackBrokersMax = 2;
 
@@ -31,17 +37,18 @@ export class Inspector {
   readonly #reports = new Map<number, Promise<Outcome<Report>>>();
   /** The error with which the brokers refused an inspection, such as a missing permission. */
   refusal: SordiniError | null = null;
+  /** The brokers that the selection has matched. An older broker reports none. */
+  selectedBrokerIds: readonly number[] = [];
 
   constructor(context: LeadersContext) {
     this.#context = context;
   }
 
-  /** With a `brokerId`, the facts include all partitions of that broker. */
-  async inspect(brokerId: number | null): Promise<ClusterFacts> {
+  async inspect(selection: Selection): Promise<ClusterFacts> {
     const known = await this.#getMetadata({ allTopics: false });
     if (known.error !== null) return withoutMetadata(known.error);
     // The brokers are probed first, so that the metadata is the most recent of the facts.
-    const inspection = await this.#inspectAtAny(await this.#rank(known.value.brokers), brokerId);
+    const inspection = await this.#inspectAtAny(await this.#rank(known.value.brokers), selection);
     if (inspection.error === null) return this.#fromInspection(inspection.value);
     if (!isUnreachable(inspection.error)) this.refusal = inspection.error;
     const visible = await this.#getMetadata({ allTopics: true });
@@ -67,13 +74,12 @@ export class Inspector {
     return [0, 1, 2].flatMap((rank) => nodes.filter((_, index) => ranks[index] === rank));
   }
 
-  async #inspectAtAny(ranked: readonly Node[], brokerId: number | null) {
+  async #inspectAtAny(ranked: readonly Node[], request: Selection) {
     const [first, ...others] = ranked;
     if (first === undefined) {
       const message = "No broker responds at its advertised address (see advertised.listeners)";
       return { name: "cluster", error: new ConnectionError(message) };
     }
-    const request = brokerId === null ? {} : { brokerId };
     const call = { method: inspectionService.inspectCluster, request, ms: inspectionCallMs };
     const inspectAt = (node: Node) => settled("cluster", this.#context.brokers.callAt(node, call));
     const isCurrent = (each: Outcome<Inspection>) => each.error === null && each.value.isCurrent;
@@ -122,6 +128,7 @@ export class Inspector {
 
   async #fromInspection(inspection: Inspection): Promise<ClusterFacts> {
     const { isCurrent, partitions } = inspection;
+    this.selectedBrokerIds = inspection.selectedBrokerIds;
     const quorum = inspection.quorum && toQuorum(inspection.quorum);
     const brokers = inspection.brokers.map(async (broker) => ({
       nodeId: broker.nodeId,
@@ -134,6 +141,7 @@ export class Inspector {
         isCurrent && quorum !== null ? { kind: "current", quorum } : { kind: "stale", quorum },
       brokers: await Promise.all(brokers),
       partitions,
+      sharingHosts: inspection.sharingHosts ?? undefined,
     };
   }
 

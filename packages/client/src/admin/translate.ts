@@ -126,7 +126,8 @@ function toBroker(broker: Cluster["brokers"][number]): BrokerDescription {
   const { nodeId, host, port, rack, fenced, partitions, leaders } = broker;
   // An older broker does not report modes.
   const mode = (broker.mode || "active") as BrokerMode;
-  return { nodeId, host, port, rack: rack || null, fenced, mode, partitions, leaders };
+  const hostId = broker.hostId || null;
+  return { nodeId, host, port, rack: rack || null, hostId, fenced, mode, partitions, leaders };
 }
 
 export function toCluster(cluster: Cluster): ClusterDescription {

@@ -155,6 +155,8 @@ export interface BrokerDescription {
   readonly host: string;
   readonly port: number;
   readonly rack: string | null;
+  /** Names the broker's machine (`sordini.host.id`). Null if the broker is too old to report it. */
+  readonly hostId: string | null;
   /** True while the broker is down, starting or shutting down. */
   readonly fenced: boolean;
   readonly mode: BrokerMode;

@@ -46,9 +46,17 @@ export interface SkippedHealthChecks {
   readonly reason: string;
 }
 
+/** Options for `checkStop`. */
+export interface StopOptions {
+  /** Checks whether all brokers on this broker's host can stop together. Default: false. */
+  readonly wholeHost?: boolean | undefined;
+}
+
 /** The result of `checkStop`. */
 export interface StopCheck {
   readonly nodeId: number;
+  /** The nodes that were checked together. Without `wholeHost`, this is only `nodeId`. */
+  readonly nodeIds: readonly number[];
   /** True if there are no obstacles. */
   readonly canStop: boolean;
   readonly obstacles: readonly StopObstacle[];
@@ -141,7 +149,7 @@ export interface HealthAdmin {
    * at a time. Needs Describe on the cluster. Rejects with `BROKER_ID_NOT_REGISTERED` for an
    * unknown id.
    */
-  checkStop(nodeId: number): Promise<StopCheck>;
+  checkStop(nodeId: number, options?: StopOptions): Promise<StopCheck>;
   /** Lists the topics with their state, size and lag. The size needs Describe on the cluster. */
   summarizeTopics(): Promise<TopicSummaries>;
   /** Lists the groups with their members and their lag in the topics that you may describe. */

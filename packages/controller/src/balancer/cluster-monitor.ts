@@ -106,8 +106,9 @@ export class ClusterMonitor {
 export function assumptionsOf(input: BalanceInput): string {
   const { image, scope, diskPercentMax, lost, unreachable } = input;
   const brokers = brokersOf(image).map((broker) => {
-    const { brokerId: id, rack } = broker;
-    return [id, rack, brokerModeOf(image, id), isLive(broker), lost.has(id), unreachable.has(id)];
+    const { brokerId: id, rack, hostId } = broker;
+    const mode = brokerModeOf(image, id);
+    return [id, rack, hostId, mode, isLive(broker), lost.has(id), unreachable.has(id)];
   });
   return JSON.stringify([scope, diskPercentMax, brokers]);
 }

@@ -233,6 +233,7 @@ function registerCommand(registration: Registration): RegisterBroker {
     directoryIds,
     endpoints,
     rack,
+    hostId: registration.hostId,
     wasCleanShutdown,
     supportedLevel,
   };

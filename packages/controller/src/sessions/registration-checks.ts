@@ -9,7 +9,7 @@ type Endpoint = Registration["endpoints"][number];
  * every node must be able to read them for the lifetime of the cluster.
  */
 export function validateRegistration(registration: Registration): string | null {
-  const { brokerId, incarnationId, directoryIds, endpoints, rack } = registration;
+  const { brokerId, incarnationId, directoryIds, endpoints, rack, hostId } = registration;
   if (!isCount(brokerId) || brokerId > nodeIdMax) {
     return `The broker id must be from 0 to ${nodeIdMax}, found ${brokerId}`;
   }
@@ -32,6 +32,9 @@ export function validateRegistration(registration: Registration): string | null 
   }
   if (rack !== null && rack.length > nameLengthMax) {
     return `A rack can have at most ${nameLengthMax} characters, found ${rack.length}`;
+  }
+  if (hostId !== undefined && hostId.length > nameLengthMax) {
+    return `A host id can have at most ${nameLengthMax} characters, found ${hostId.length}`;
   }
   return validatePosition(registration);
 }

@@ -25,13 +25,14 @@ export function openSessionStream(
     onMessage: (message) => deliver(message, events),
     onClosed: (reason) => events.onClosed(reason),
   });
-  const { directoryIds, endpoints, rack, ...rest } = registration;
+  const { directoryIds, endpoints, rack, hostId, ...rest } = registration;
   stream.write({
     registration: {
       ...rest,
       directoryIds: [...directoryIds],
       endpoints: [...endpoints],
       rack: rack ?? "",
+      hostId: hostId ?? "",
     },
   });
   return {

@@ -116,6 +116,7 @@ function toRegistration(message: NonNullable<SessionRequest["registration"]>): R
     recordedBrokerEpoch,
     supportedLevel,
     rack: rack === "" ? null : rack,
+    hostId: message.hostId === "" ? undefined : message.hostId,
     endpoints: message.endpoints.map(({ listener, host, port }) => ({ listener, host, port })),
   };
 }

@@ -31,9 +31,9 @@ export async function describeCluster(
   const cluster = orThrow(await broker.describeCluster(null, context));
   return {
     ...cluster,
-    brokers: cluster.brokers.map(({ nodeId, rack, fenced, mode, endpoints }) => {
+    brokers: cluster.brokers.map(({ nodeId, rack, hostId, fenced, mode, endpoints }) => {
       const endpoint = shownEndpoint(endpoints, cluster, context.caller);
-      return { nodeId, rack, fenced, mode, ...endpoint, ...counts.get(nodeId) };
+      return { nodeId, rack, hostId, fenced, mode, ...endpoint, ...counts.get(nodeId) };
     }),
     // A partition without a leader is counted under the id -1.
     offlinePartitions: counts.get(-1)?.leaders ?? 0,

@@ -23,9 +23,9 @@ export function inspectionHandlers(
 ): Handlers<typeof inspectionService> {
   const contextOf = contextsOn(listener);
   return {
-    async inspectCluster({ brokerId }, origin) {
+    async inspectCluster({ brokerId, wholeHost }, origin) {
       requireMetadata(broker);
-      const request = { brokerId: brokerId ?? null };
+      const request = { brokerId: brokerId ?? null, wholeHost };
       const parts = await broker.describeClusterHealth(request, contextOf(origin), encodeCluster);
       return new EncodedMessage(orThrow(parts));
     },
@@ -73,6 +73,8 @@ async function encodeCluster(inspection: ClusterInspection, pause: Pause): Promi
     isCurrent,
     quorum: quorum && toQuorumResponse(quorum),
     brokers: brokers.map(({ endpoint, ...broker }) => ({ ...broker, ...endpoint })),
+    selectedBrokerIds: [...inspection.selectedBrokerIds],
+    sharingHosts: toSample(inspection.sharingHosts),
   }).finish();
   const rest = await mapInSlices(chunksOf(partitions, entriesPerStepMax), pause, (chunk) =>
     InspectClusterResponse.encode({ partitions: chunk.map(toGroup) }).finish(),

@@ -1,4 +1,5 @@
 import { reservedBytes } from "../disk-usage.ts";
+import { hostOf } from "../hosts.ts";
 import {
   type Broker,
   type Layout,
@@ -22,13 +23,43 @@ export function otherReplicasInRack(
   return count;
 }
 
-/** Returns true if the replicas are spread over racks at least as well after the move. */
-export function keepsRacks({ partition, source, target }: ReplicaMove): boolean {
-  if (source.rack === target.rack) return true;
+/** Counts the partition's replicas on the host of `target`, as `otherReplicasInRack` does. */
+export function otherReplicasOnHost(
+  { replicas }: Partition,
+  source: Broker,
+  target: Broker,
+): number {
+  const host = hostOf(target);
+  let count = 0;
+  for (const broker of replicas) {
+    if (hostOf(broker) === host && broker !== source && !broker.isLeaving) count += 1;
+  }
+  return count;
+}
+
+/**
+ * Measures how much the replica of `source` would share with the partition's other replicas if it
+ * were on `target`, which may be `source` itself. One replica on the same host outweighs any number
+ * in the same rack. So no broker of a rack costs less than `otherReplicasInRack`.
+ */
+export function sharingCost(partition: Partition, source: Broker, target: Broker): number {
+  const hostWeight = partition.replicas.length;
   return (
-    otherReplicasInRack(partition, source, target.rack) <=
-    otherReplicasInRack(partition, source, source.rack)
+    hostWeight * otherReplicasOnHost(partition, source, target) +
+    otherReplicasInRack(partition, source, target.rack)
   );
+}
+
+/** Returns true if the replicas are spread over hosts and racks at least as well after the move. */
+function keepsSpread({ partition, source, target }: ReplicaMove): boolean {
+  return sharingCost(partition, source, target) <= sharingCost(partition, source, source);
+}
+
+/** Returns true if the move would worsen the spread with any target in the same rack. */
+export function isPreventedByRack({ partition, source, target }: ReplicaMove): boolean {
+  if (source.rack === target.rack) return false;
+  const costMin = otherReplicasInRack(partition, source, target.rack);
+  return costMin > sharingCost(partition, source, source);
 }
 
 /** Returns true if the topic's replicas are spread at least as evenly after the move. */
@@ -80,10 +111,10 @@ export class DiskLimits {
     return hasSpace(broker, bytes) && usedPercent(broker, bytes) <= limitPercent;
   }
 
-  /** Returns true if the move is possible, and worsens neither the racks nor the disks. */
+  /** Returns true if the move is possible, and worsens neither the spread nor the disks. */
   allows(move: ReplicaMove): boolean {
     const { partition, target } = move;
     if (partition.replicas.includes(target)) return false;
-    return keepsRacks(move) && this.accepts(target, partition.bytes);
+    return keepsSpread(move) && this.accepts(target, partition.bytes);
   }
 }

@@ -1,12 +1,12 @@
 import { itemsPerTickMax, type NodeId, type Steps } from "@sordini/base";
 import { type DiskUsage, partitionBytes } from "../disk-usage.ts";
+import { countHosts, type HostedBroker } from "../hosts.ts";
 import { brokerModeOf, brokersOf, isLive, type TopicImage } from "../image.ts";
 import { targetReplicas } from "../reassignments.ts";
 import type { PartitionState } from "../records.ts";
 import type { BalanceInput, BalanceStatus } from "./types.ts";
 
-export interface Broker {
-  readonly brokerId: NodeId;
+export interface Broker extends HostedBroker {
   readonly rack: string | null;
   readonly status: BalanceStatus;
   /** True if the plan must move all of its replicas away. */
@@ -54,6 +54,8 @@ export class Layout {
   readonly available: readonly Broker[];
   /** The available brokers by rack. Brokers without a rack count as one rack. */
   readonly racks: ReadonlyMap<string | null, readonly Broker[]>;
+  /** The number of hosts that have an available broker. */
+  readonly hostCount: number;
   readonly topics: Topic[] = [];
   readonly partitions: Partition[] = [];
   /** The partitions in the order of their first change, which is the order of the goals. */
@@ -67,6 +69,7 @@ export class Layout {
     const registered = brokersOf(input.image).map(({ brokerId }) => this.#brokerOf(brokerId));
     this.available = registered.filter(isAvailable);
     this.racks = Map.groupBy(this.available, ({ rack }) => rack);
+    this.hostCount = countHosts(this.available);
   }
 
   /** Builds the layout from which a plan starts. */
@@ -137,6 +140,7 @@ export class Layout {
     const broker: Broker = {
       brokerId,
       rack: image.brokers.get(brokerId)?.rack ?? null,
+      hostId: image.brokers.get(brokerId)?.hostId,
       status,
       isLeaving: status === "draining" || (status === "lost" && scope !== "drain"),
       disk: disks.get(brokerId),

@@ -1,9 +1,10 @@
 import { counted, type NodeId, type Steps } from "@sordini/base";
+import { countHosts } from "../hosts.ts";
 import { isLive } from "../image.ts";
 import { isMovedByBalancer, targetReplicas } from "../reassignments.ts";
 import { DiskLimits, usedPercent } from "./constraints.ts";
 import type { Broker, Layout, Partition } from "./layout.ts";
-import { brokersInBetterRacks, sharesRack } from "./safety-goals.ts";
+import { brokersWithLessSharing, canSpread, improvedDomain } from "./safety-goals.ts";
 
 /** A longer list would not help an operator. */
 const obstaclesMax = 50;
@@ -19,14 +20,14 @@ export function awaitedBrokers({ brokers, input }: Layout): Broker[] {
 export function* findObstacles(layout: Layout): Steps<string[]> {
   const awaited = awaitedBrokers(layout);
   const isComplete = awaited.length === 0;
-  const spreadsOverRacks = isComplete && layout.input.scope === "balance" && layout.racks.size > 1;
+  const spreads = isComplete && layout.input.scope === "balance" && canSpread(layout);
   const counts = new Map<string, number>();
   for (const partition of layout.partitions) {
     const problem =
       checkEvacuation(layout, partition) ??
       checkMoveInProgress(layout, partition) ??
-      checkLostRack(layout, partition) ??
-      (spreadsOverRacks ? checkSharedRack(layout, partition) : null);
+      checkLostSpread(layout, partition) ??
+      (spreads ? checkSharing(layout, partition) : null);
     if (problem !== null) counts.set(problem, (counts.get(problem) ?? 0) + 1);
     if (layout.shouldYield(partition.replicas.length)) yield;
   }
@@ -80,20 +81,27 @@ function describeOffline(isr: readonly NodeId[]): string {
   return `there is no live in-sync replica to copy from. Start broker ${isr.join(" or ")}.`;
 }
 
-function checkLostRack({ input }: Layout, partition: Partition): string | null {
-  const { state, replicas, reason } = partition;
-  if (reason === null || !sharesRack(partition)) return null;
-  const before = targetReplicas(state).flatMap((id) => input.image.brokers.get(id)?.rack ?? []);
-  if (new Set(replicas.map(({ rack }) => rack)).size >= new Set(before).size) return null;
+function checkLostSpread({ input }: Layout, { state, replicas, reason }: Partition): string | null {
+  if (reason === null) return null;
+  const before = targetReplicas(state).flatMap((id) => input.image.brokers.get(id) ?? []);
+  if (countHosts(replicas) < countHosts(before)) {
+    return "would span fewer hosts than now: too few hosts have an available broker with space.";
+  }
+  const racksBefore = new Set(before.flatMap(({ rack }) => rack ?? []));
+  if (new Set(replicas.map(({ rack }) => rack)).size >= racksBefore.size) return null;
   return "would span fewer racks than now: too few racks have an available broker with space.";
 }
 
-function checkSharedRack(layout: Layout, partition: Partition): string | null {
-  if (!partition.isMovable || !sharesRack(partition)) return null;
-  const couldImprove = (source: Broker) =>
-    brokersInBetterRacks({ partition, source }, layout).length > 0;
-  if (!partition.replicas.some(couldImprove)) return null;
-  return "cannot be spread over more racks: the brokers in the other racks are too full.";
+function checkSharing(layout: Layout, partition: Partition): string | null {
+  if (!partition.isMovable) return null;
+  for (const source of partition.replicas) {
+    const [target] = brokersWithLessSharing({ partition, source }, layout);
+    if (target === undefined) continue;
+    return improvedDomain({ partition, source, target }) === "host"
+      ? "cannot be spread over more hosts: the brokers on the other hosts are too full."
+      : "cannot be spread over more racks: the brokers in the other racks are too full.";
+  }
+  return null;
 }
 
 function describeFullDisks(layout: Layout): string[] {

@@ -4,12 +4,12 @@ import { isAvailable, Layout, type Partition } from "./layout.ts";
 import { exchangeReplicas, reorderReplicas } from "./leader-goals.ts";
 import { awaitedBrokers, findObstacles } from "./obstacles.ts";
 import { evenOutTopics, evenOutTotals } from "./replica-goals.ts";
-import { evacuate, redirectMoves, relieveDisks, spreadOverRacks } from "./safety-goals.ts";
+import { evacuate, redirectMoves, relieveDisks, spreadReplicas } from "./safety-goals.ts";
 import type { BalanceInput, BalancePlan, BalanceScope, BrokerLoad, PlannedMove } from "./types.ts";
 
 /**
  * Plans the moves that balance a cluster (docs/adr/0051). The goals are, in order: lost replicas,
- * draining brokers, racks, disk use, the replicas of each topic, all replicas, and leaders.
+ * draining brokers, hosts, racks, disk use, the replicas of each topic, all replicas, and leaders.
  *
  * Every change improves one goal and worsens no higher one, so repeating the goals until nothing
  * changes must end. It ends in a layout for which a second plan would be empty.
@@ -55,7 +55,7 @@ const goalsOf: Readonly<Record<BalanceScope, readonly Goal[]>> = {
   repair: [...evacuations, relieveDisks],
   balance: [
     ...evacuations,
-    spreadOverRacks,
+    spreadReplicas,
     relieveDisks,
     evenOutTopics,
     evenOutTotals,

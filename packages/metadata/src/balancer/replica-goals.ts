@@ -1,5 +1,5 @@
 import type { Steps } from "@sordini/base";
-import { DiskLimits, keepsRacks, keepsTopicEven } from "./constraints.ts";
+import { DiskLimits, isPreventedByRack, keepsTopicEven } from "./constraints.ts";
 import {
   type Broker,
   type Layout,
@@ -153,7 +153,7 @@ function takeFrom(
     const index = (share.cursor + step) % movable.length;
     const partition = movable[index] as Partition;
     const move = { partition, source, target };
-    if (!keepsRacks(move)) continue;
+    if (isPreventedByRack(move)) continue;
     isRackAllowed = true;
     if (!allows(move)) continue;
     movable[index] = movable.at(-1) as Partition;

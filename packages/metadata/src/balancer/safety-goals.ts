@@ -1,17 +1,25 @@
 import type { Steps } from "@sordini/base";
 import { cheapest } from "../cheapest.ts";
 import { isMovedByBalancer } from "../reassignments.ts";
-import { DiskLimits, hasSpace, otherReplicasInRack, usedPercent } from "./constraints.ts";
+import {
+  DiskLimits,
+  hasSpace,
+  otherReplicasInRack,
+  otherReplicasOnHost,
+  sharingCost,
+  usedPercent,
+} from "./constraints.ts";
 import {
   type Broker,
   isAvailable,
   type Layout,
   minBy,
   type Partition,
+  type ReplicaMove,
   replicasOf,
 } from "./layout.ts";
 
-// The goals that protect data: lost replicas, draining brokers, racks and disk use.
+// The goals that protect data: lost replicas, draining brokers, hosts, racks and disk use.
 
 /** Moves the replicas off the leaving brokers that have this status. */
 export function* evacuate(layout: Layout, status: "lost" | "draining"): Steps<void> {
@@ -64,30 +72,37 @@ function isRedirectable({ state }: Partition): boolean {
   return isMovedByBalancer(state) && state.leader !== -1;
 }
 
-/** Moves replicas that share a rack to racks that have fewer replicas of their partition. */
-export function* spreadOverRacks(layout: Layout): Steps<void> {
-  if (layout.racks.size < 2) return;
+/** Moves replicas that share a host or a rack to one that has fewer replicas of their partition. */
+export function* spreadReplicas(layout: Layout): Steps<void> {
+  if (!canSpread(layout)) return;
   const limits = new DiskLimits(layout);
   for (const partition of layout.partitions) {
     if (layout.shouldYield()) yield;
-    if (!partition.isMovable || !sharesRack(partition)) continue;
+    if (!partition.isMovable) continue;
     // Followers move first, so that the leader can stay.
     for (const source of partition.replicas.toReversed()) {
-      const candidates = brokersInBetterRacks({ partition, source }, layout);
+      const candidates = brokersWithLessSharing({ partition, source }, layout);
       if (candidates.length === 0) continue;
       const target = chooseTarget({ partition, source }, candidates, limits);
-      const reason = `Broker ${source.brokerId} shares its rack with another replica`;
-      if (target !== undefined) layout.move({ partition, source, target }, reason);
+      if (target !== undefined) {
+        const move = { partition, source, target };
+        const shared = improvedDomain(move);
+        layout.move(move, `Broker ${source.brokerId} shares its ${shared} with another replica`);
+      }
       if (layout.shouldYield(candidates.length)) yield;
     }
   }
 }
 
-/** Returns true if two of the partition's replicas are in one rack. */
-export function sharesRack(partition: Partition): boolean {
-  return partition.replicas.some(
-    (broker) => otherReplicasInRack(partition, broker, broker.rack) > 0,
-  );
+/** Returns false if it makes no difference which of the available brokers have the replicas. */
+export function canSpread({ racks, hostCount, available }: Layout): boolean {
+  return racks.size > 1 || (hostCount > 1 && hostCount < available.length);
+}
+
+/** Names what a move that lowers the `sharingCost` improves. */
+export function improvedDomain({ partition, source, target }: ReplicaMove): "host" | "rack" {
+  const before = otherReplicasOnHost(partition, source, source);
+  return otherReplicasOnHost(partition, source, target) < before ? "host" : "rack";
 }
 
 interface Replica {
@@ -95,14 +110,16 @@ interface Replica {
   readonly source: Broker;
 }
 
-/** Returns the brokers on which the replica would share its rack with fewer other replicas. */
-export function brokersInBetterRacks({ partition, source }: Replica, { racks }: Layout): Broker[] {
+/** Returns the brokers on which the replica would have a lower `sharingCost`. */
+export function brokersWithLessSharing({ partition, source }: Replica, layout: Layout): Broker[] {
   const better: Broker[] = [];
-  const sharingCount = otherReplicasInRack(partition, source, source.rack);
-  if (sharingCount === 0 || !isAvailable(source)) return better;
-  for (const [rack, brokers] of racks) {
-    if (otherReplicasInRack(partition, source, rack) >= sharingCount) continue;
-    better.push(...brokers.filter((broker) => !partition.replicas.includes(broker)));
+  const cost = sharingCost(partition, source, source);
+  if (cost === 0 || !isAvailable(source)) return better;
+  const isBetter = (broker: Broker): boolean =>
+    !partition.replicas.includes(broker) && sharingCost(partition, source, broker) < cost;
+  for (const [rack, brokers] of layout.racks) {
+    if (otherReplicasInRack(partition, source, rack) >= cost) continue;
+    better.push(...brokers.filter(isBetter));
   }
   return better;
 }
@@ -145,7 +162,7 @@ function chooseTarget(
   const { topic, state, replicas, bytes } = partition;
   const eligible = candidates.filter((each) => !replicas.includes(each) && hasSpace(each, bytes));
   return cheapest(eligible, (broker) => [
-    otherReplicasInRack(partition, source, broker.rack),
+    sharingCost(partition, source, broker),
     limits.accepts(broker, bytes) ? 0 : 1,
     // A broker that a move in progress would remove still has the data.
     state.replicas.includes(broker.brokerId) ? 0 : 1,

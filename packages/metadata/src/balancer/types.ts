@@ -7,7 +7,7 @@ import type { Image } from "../image.ts";
  *
  * - `drain` empties the draining brokers, and redirects the balancer's moves that cannot end.
  * - `repair` also replaces lost replicas and relieves full disks.
- * - `balance` also spreads replicas over racks, and evens out replicas and leaders.
+ * - `balance` also spreads replicas over hosts and racks, and evens out replicas and leaders.
  */
 export type BalanceScope = "drain" | "repair" | "balance";
 

@@ -42,7 +42,10 @@ export function assignByPlacement(
 export function placementBrokers(image: Image): readonly PlacementBroker[] {
   return brokersOf(image)
     .filter(({ mode }) => mode !== "draining")
-    .map((broker) => ({ brokerId: broker.brokerId, rack: broker.rack, live: isLive(broker) }));
+    .map((broker) => {
+      const { brokerId, rack, hostId } = broker;
+      return { brokerId, rack, hostId, live: isLive(broker) };
+    });
 }
 
 /** Returns INVALID_REPLICATION_FACTOR if too few brokers may receive new replicas. */

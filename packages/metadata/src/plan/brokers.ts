@@ -42,7 +42,7 @@ export function* planRegisterBroker(
   command: RegisterBroker,
   context: PlanContext,
 ): Steps<Plan<RegisterBrokerReply> | Failure> {
-  const { brokerId, incarnationId, directoryIds, endpoints, rack } = command;
+  const { brokerId, incarnationId, directoryIds, endpoints, rack, hostId } = command;
   const unsupported = checkSupportedVersion(image, command);
   if (unsupported !== null) return unsupported;
   const supportedLevel = supportedLevelOf(command);
@@ -50,6 +50,10 @@ export function* planRegisterBroker(
   const draft = new Draft(image);
   if (known !== undefined) {
     if (known.incarnationId === incarnationId) {
+      // During a rolling upgrade, an older controller has registered the broker without its host.
+      if (hostId !== undefined && hostId !== known.hostId) {
+        draft.add(brokerChanged(known, { hostId }));
+      }
       const { brokerEpoch } = known;
       return draft.plan({ kind: "registerBroker", brokerEpoch, remaining: 0 });
     }
@@ -74,6 +78,7 @@ export function* planRegisterBroker(
     directoryIds,
     endpoints,
     rack,
+    ...(hostId === undefined ? {} : { hostId }),
     fenced: true,
     inControlledShutdown: false,
     supportedLevel,
@@ -238,7 +243,7 @@ export function notRegistered(brokerId: NodeId): Failure {
 
 function brokerChanged(
   { brokerId, brokerEpoch }: BrokerImage,
-  change: Pick<BrokerChanged, "fenced" | "inControlledShutdown" | "supportedLevel">,
+  change: Pick<BrokerChanged, "fenced" | "inControlledShutdown" | "supportedLevel" | "hostId">,
 ): BrokerChanged {
   return { kind: "brokerChanged", v: 1, brokerId, brokerEpoch, ...change };
 }

@@ -26,6 +26,7 @@ export interface TestCluster {
 
 export interface TestBroker {
   readonly rack?: string | null;
+  readonly hostId?: string;
   readonly state?: "up" | "down" | "unreachable" | "lost" | "unregistered";
   readonly mode?: BrokerMode;
   /** The size of its disk in GiB. Without one, the broker has not reported. */
@@ -107,6 +108,7 @@ function* brokerRecords(cluster: TestCluster): Generator<MetadataRecord> {
       directoryIds: [],
       endpoints: [],
       rack: broker.rack ?? null,
+      ...(broker.hostId === undefined ? {} : { hostId: broker.hostId }),
       fenced: !isUp(broker),
       inControlledShutdown: false,
     };

@@ -49,12 +49,22 @@ const hardware = {
 const plainClusters = clustersOf(fc.constant({}));
 const healthyClusters = clustersOf(fc.record(hardware));
 const anyClusters = clustersOf(
-  fc.record({
-    ...hardware,
-    state: mostly("up", "down", "lost", "unregistered"),
-    mode: mostly("active", "maintenance", "draining"),
-  }),
+  fc.record(
+    {
+      ...hardware,
+      hostId: fc.constantFrom("h1", "h2", "h3"),
+      state: mostly("up", "down", "lost", "unregistered"),
+      mode: mostly("active", "maintenance", "draining"),
+    },
+    { requiredKeys: ["rack", "capacity", "state", "mode"] },
+  ),
 );
+/** Each host is in one rack. */
+const hostedClusters = fc
+  .integer({ min: 1, max: 3 })
+  .chain((racks) =>
+    clustersOf(fc.nat(4).map((host) => ({ hostId: `h${host}`, rack: `r${host % racks}` }))),
+  );
 const scopes = fc.constantFrom("drain", "repair", "balance");
 
 function spread(counts: readonly number[]): number {
@@ -184,5 +194,56 @@ test("a drain moves only the replicas of draining brokers", () => {
       }
     }),
     runs,
+  );
+});
+
+/** Counts the different hosts or racks of these brokers. */
+function span(cluster: TestCluster, ids: readonly number[], field: "hostId" | "rack"): number {
+  return new Set(ids.map((id) => cluster.brokers[id - 1]?.[field])).size;
+}
+
+test("after a run, every partition spans as many hosts and racks as it can", () => {
+  fc.assert(
+    fc.property(hostedClusters, (cluster) => {
+      const plan = planFor(cluster);
+      const after = applied(cluster, plan);
+      const all = cluster.brokers.map((_, index) => index + 1);
+      for (const { replicas } of after.topics.flat()) {
+        for (const field of ["hostId", "rack"] as const) {
+          const possible = Math.min(replicas.length, span(cluster, all, field));
+          expect(span(cluster, replicas, field)).toBe(possible);
+        }
+      }
+      expect(plan.obstacles).toEqual([]);
+      expect(planFor(after).moves).toEqual([]);
+    }),
+    runs,
+  );
+});
+
+test("a drain shares a host only if the remaining brokers have too few", () => {
+  fc.assert(
+    fc.property(hostedClusters, (hosted) => {
+      const cluster = applied(hosted, planFor(hosted));
+      const remaining = cluster.brokers.map((_, index) => index + 1).slice(1);
+      for (const { to } of planFor(cluster, { scope: "drain", drain: [1] }).moves) {
+        const possible = Math.min(to.length, span(cluster, remaining, "hostId"));
+        expect(span(cluster, to, "hostId")).toBe(possible);
+      }
+    }),
+    runs,
+  );
+});
+
+test("a second broker on every host gets half of the replicas of that host", () => {
+  const hosts = ["a", "b", "c"].map((hostId) => ({ hostId }));
+  fc.assert(
+    fc.property(fc.integer({ min: 1, max: 20 }), (rounds) => {
+      const cluster = { brokers: [...hosts, ...hosts], topics: [roundRobin(6 * rounds)] };
+      const after = applied(cluster, planFor(cluster));
+      expect(spread(replicaCounts(after, after.topics.flat()))).toBe(0);
+      expect(spread(leaderCounts(after))).toBe(0);
+    }),
+    { numRuns: 20 },
   );
 });

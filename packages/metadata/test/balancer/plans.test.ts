@@ -34,6 +34,14 @@ describe("the goals", () => {
     ]);
   });
 
+  test("replicas that share a host are spread, even if that fills a rack", () => {
+    const inRackB = ["b1", "b2", "b3"].map((hostId) => ({ hostId, rack: "b" }));
+    const all = [...brokers(2, { hostId: "a1", rack: "a" }), ...inRackB];
+    expect(planFor({ brokers: all, topics: [[on(1, 2, 3, 4)]] }).moves).toMatchObject([
+      { to: [1, 5, 3, 4], reason: "Broker 2 shares its host with another replica" },
+    ]);
+  });
+
   test("a full disk gives away its largest replica", () => {
     const topics = [[{ ...on(1), size: 20 }], [{ ...on(1), size: 35 }], [{ ...on(1), size: 30 }]];
     const { moves } = planFor(
@@ -137,6 +145,16 @@ describe("obstacles", () => {
       brokers: [{ rack: "a", capacity: 99 }, { rack: "a" }, { rack: "b", capacity: 99, other: 98 }],
       topics: [[on(1, 2)]],
       obstacle: "1 partition cannot be spread over more racks",
+    },
+    {
+      brokers: [draining, ...brokers(2, { hostId: "b" })],
+      topics: [[on(1, 2)]],
+      obstacle: "1 partition would span fewer hosts than now",
+    },
+    {
+      brokers: [...brokers(2, { hostId: "a" }), { hostId: "b", capacity: 99, other: 98 }],
+      topics: [[on(1, 2)]],
+      obstacle: "1 partition cannot be spread over more hosts",
     },
     {
       brokers: brokers(2, { capacity: 100 }),

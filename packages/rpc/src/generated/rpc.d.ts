@@ -7591,6 +7591,9 @@ export namespace sordini {
                 /** ClusterBroker mode. */
                 mode: string;
 
+                /** ClusterBroker hostId. */
+                hostId: string;
+
                 /**
                  * Creates a new ClusterBroker instance using the specified properties.
                  * @param [properties] Properties to set
@@ -7646,6 +7649,9 @@ export namespace sordini {
 
                     /** ClusterBroker mode */
                     mode?: (string|null);
+
+                    /** ClusterBroker hostId */
+                    hostId?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -13793,6 +13799,9 @@ export namespace sordini {
                 /** InspectClusterRequest brokerId. */
                 brokerId?: (number|null);
 
+                /** InspectClusterRequest wholeHost. */
+                wholeHost: boolean;
+
                 /**
                  * Creates a new InspectClusterRequest instance using the specified properties.
                  * @param [properties] Properties to set
@@ -13827,6 +13836,9 @@ export namespace sordini {
 
                     /** InspectClusterRequest brokerId */
                     brokerId?: (number|null);
+
+                    /** InspectClusterRequest wholeHost */
+                    wholeHost?: (boolean|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -13866,6 +13878,12 @@ export namespace sordini {
 
                 /** InspectClusterResponse partitions. */
                 partitions: sordini.operations.v1.PartitionGroup.$Properties[];
+
+                /** InspectClusterResponse selectedBrokerIds. */
+                selectedBrokerIds: number[];
+
+                /** InspectClusterResponse sharingHosts. */
+                sharingHosts?: (sordini.operations.v1.Sample.$Properties|null);
 
                 /**
                  * Creates a new InspectClusterResponse instance using the specified properties.
@@ -13910,6 +13928,12 @@ export namespace sordini {
 
                     /** InspectClusterResponse partitions */
                     partitions?: (sordini.operations.v1.PartitionGroup.$Properties[]|null);
+
+                    /** InspectClusterResponse selectedBrokerIds */
+                    selectedBrokerIds?: (number[]|null);
+
+                    /** InspectClusterResponse sharingHosts */
+                    sharingHosts?: (sordini.operations.v1.Sample.$Properties|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];
@@ -17899,6 +17923,9 @@ export namespace sordini {
                 /** Registration supportedLevel. */
                 supportedLevel: number;
 
+                /** Registration hostId. */
+                hostId: string;
+
                 /**
                  * Creates a new Registration instance using the specified properties.
                  * @param [properties] Properties to set
@@ -17963,6 +17990,9 @@ export namespace sordini {
 
                     /** Registration supportedLevel */
                     supportedLevel?: (number|null);
+
+                    /** Registration hostId */
+                    hostId?: (string|null);
 
                     /** Unknown fields preserved while decoding when enabled */
                     $unknowns?: Uint8Array[];

@@ -10998,6 +10998,7 @@ export const sordini = $root.sordini = (() => {
                 ClusterBroker.prototype.partitions = 0;
                 ClusterBroker.prototype.leaders = 0;
                 ClusterBroker.prototype.mode = "";
+                ClusterBroker.prototype.hostId = "";
 
                 ClusterBroker.create = function(properties) {
                     return new ClusterBroker(properties);
@@ -11026,6 +11027,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(56).uint32(message.leaders);
                     if (message.mode != null && $Object.hasOwnProperty.call(message, "mode") && message.mode !== "")
                         writer.uint32(66).string(message.mode);
+                    if (message.hostId != null && $Object.hasOwnProperty.call(message, "hostId") && message.hostId !== "")
+                        writer.uint32(74).string(message.hostId);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -11129,6 +11132,15 @@ export const sordini = $root.sordini = (() => {
                                     message.mode = value;
                                 else
                                     delete message.mode;
+                                continue;
+                            }
+                        case 9: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.hostId = value;
+                                else
+                                    delete message.hostId;
                                 continue;
                             }
                         }
@@ -19943,6 +19955,7 @@ export const sordini = $root.sordini = (() => {
                 };
 
                 InspectClusterRequest.prototype.brokerId = null;
+                InspectClusterRequest.prototype.wholeHost = false;
 
                 let $oneOfFields;
 
@@ -19965,6 +19978,8 @@ export const sordini = $root.sordini = (() => {
                         throw $Error("max depth exceeded");
                     if (message.brokerId != null && $Object.hasOwnProperty.call(message, "brokerId"))
                         writer.uint32(8).int32(message.brokerId);
+                    if (message.wholeHost != null && $Object.hasOwnProperty.call(message, "wholeHost") && message.wholeHost !== false)
+                        writer.uint32(16).bool(message.wholeHost);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -19978,7 +19993,7 @@ export const sordini = $root.sordini = (() => {
                         _depth = 0;
                     if (_depth > $Reader.recursionLimit)
                         throw $Error("max depth exceeded");
-                    let end, message;
+                    let end, message, value;
                     if (length === $undefined)
                         end = reader.len;
                     else {
@@ -20003,6 +20018,15 @@ export const sordini = $root.sordini = (() => {
                                     break;
                                 message.brokerId = reader.int32();
                                 message._brokerId = "brokerId";
+                                continue;
+                            }
+                        case 2: {
+                                if (wireType !== 0)
+                                    break;
+                                if (value = reader.bool())
+                                    message.wholeHost = value;
+                                else
+                                    delete message.wholeHost;
                                 continue;
                             }
                         }
@@ -20030,6 +20054,7 @@ export const sordini = $root.sordini = (() => {
                 const InspectClusterResponse = function (properties) {
                     this.brokers = [];
                     this.partitions = [];
+                    this.selectedBrokerIds = [];
                     if (properties)
                         for (let keys = $Object.keys(properties), i = 0; i < keys.length; ++i)
                             if (properties[keys[i]] != null && keys[i] !== "__proto__")
@@ -20040,6 +20065,8 @@ export const sordini = $root.sordini = (() => {
                 InspectClusterResponse.prototype.quorum = null;
                 InspectClusterResponse.prototype.brokers = $util.emptyArray;
                 InspectClusterResponse.prototype.partitions = $util.emptyArray;
+                InspectClusterResponse.prototype.selectedBrokerIds = $util.emptyArray;
+                InspectClusterResponse.prototype.sharingHosts = null;
 
                 InspectClusterResponse.create = function(properties) {
                     return new InspectClusterResponse(properties);
@@ -20062,6 +20089,10 @@ export const sordini = $root.sordini = (() => {
                     if (message.partitions != null && message.partitions.length)
                         for (let i = 0; i < message.partitions.length; ++i)
                             $root.sordini.operations.v1.PartitionGroup.encode(message.partitions[i], writer.uint32(34).fork(), _depth + 1).ldelim();
+                    if (message.selectedBrokerIds != null && message.selectedBrokerIds.length)
+                        writer.uint32(42).int32s(message.selectedBrokerIds);
+                    if (message.sharingHosts != null && $Object.hasOwnProperty.call(message, "sharingHosts"))
+                        $root.sordini.operations.v1.Sample.encode(message.sharingHosts, writer.uint32(50).fork(), _depth + 1).ldelim();
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -20124,6 +20155,26 @@ export const sordini = $root.sordini = (() => {
                                 if (!(message.partitions && message.partitions.length))
                                     message.partitions = [];
                                 message.partitions.push($root.sordini.operations.v1.PartitionGroup.decode(reader, reader.size(), $undefined, _depth + 1));
+                                continue;
+                            }
+                        case 5: {
+                                if (wireType === 2) {
+                                    if (!(message.selectedBrokerIds && message.selectedBrokerIds.length))
+                                        message.selectedBrokerIds = [];
+                                    reader.int32s(message.selectedBrokerIds);
+                                    continue;
+                                }
+                                if (wireType !== 0)
+                                    break;
+                                if (!(message.selectedBrokerIds && message.selectedBrokerIds.length))
+                                    message.selectedBrokerIds = [];
+                                message.selectedBrokerIds.push(reader.int32());
+                                continue;
+                            }
+                        case 6: {
+                                if (wireType !== 2)
+                                    break;
+                                message.sharingHosts = $root.sordini.operations.v1.Sample.decode(reader, reader.size(), $undefined, _depth + 1, message.sharingHosts);
                                 continue;
                             }
                         }
@@ -25943,6 +25994,7 @@ export const sordini = $root.sordini = (() => {
                 Registration.prototype.previousBrokerEpoch = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 Registration.prototype.recordedBrokerEpoch = $util.Long ? $util.Long.fromBits(0,0,false) : 0;
                 Registration.prototype.supportedLevel = 0;
+                Registration.prototype.hostId = "";
 
                 Registration.create = function(properties) {
                     return new Registration(properties);
@@ -25979,6 +26031,8 @@ export const sordini = $root.sordini = (() => {
                         writer.uint32(80).int64(message.recordedBrokerEpoch);
                     if (message.supportedLevel != null && $Object.hasOwnProperty.call(message, "supportedLevel") && message.supportedLevel !== 0)
                         writer.uint32(88).uint32(message.supportedLevel);
+                    if (message.hostId != null && $Object.hasOwnProperty.call(message, "hostId") && message.hostId !== "")
+                        writer.uint32(98).string(message.hostId);
                     if (message.$unknowns != null && $Object.hasOwnProperty.call(message, "$unknowns"))
                         for (let i = 0; i < message.$unknowns.length; ++i)
                             writer.raw(message.$unknowns[i]);
@@ -26107,6 +26161,15 @@ export const sordini = $root.sordini = (() => {
                                     message.supportedLevel = value;
                                 else
                                     delete message.supportedLevel;
+                                continue;
+                            }
+                        case 12: {
+                                if (wireType !== 2)
+                                    break;
+                                if ((value = reader.stringVerify()).length)
+                                    message.hostId = value;
+                                else
+                                    delete message.hostId;
                                 continue;
                             }
                         }

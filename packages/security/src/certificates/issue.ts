@@ -27,6 +27,8 @@ export interface NodeCertificateOptions extends CertificateOptions {
   readonly nodeId: number;
   /** Default: both roles. With no roles, the certificate is a server's that names no node. */
   readonly roles?: CertifiedNode["roles"] | undefined;
+  /** The other brokers that the node's server runs, which share its certificate. */
+  readonly additionalBrokerIds?: readonly number[] | undefined;
   /** The DNS names and IP addresses by which clients and other nodes reach the node. */
   readonly hosts: readonly string[];
 }
@@ -71,6 +73,9 @@ export function issueNodeCertificate(
   const names: x509.JsonGeneralName[] = [];
   for (const host of hosts) names.push({ type: isIP(host) === 0 ? "dns" : "ip", value: host });
   for (const role of roles) names.push({ type: "url", value: `urn:sordini:${role}:${nodeId}` });
+  for (const id of options.additionalBrokerIds ?? []) {
+    names.push({ type: "url", value: `urn:sordini:additional-broker:${id}` });
+  }
   const { serverAuth, clientAuth } = x509.ExtendedKeyUsage;
   const extensions: x509.Extension[] = [
     new x509.ExtendedKeyUsageExtension([serverAuth, clientAuth]),

@@ -25,7 +25,7 @@ const subjectBytesMax = 4_096;
 
 /** One entry of Node's `subjectAltName`. A value with special characters is a JSON string. */
 const alternativeName = /(?:[^,"]|"(?:[^"\\]|\\.)*")+/g;
-const nodeUri = /^ ?URI:urn:sordini:(broker|controller):(0|[1-9]\d{0,9})$/;
+const nodeUri = /^ ?URI:urn:sordini:(broker|controller|additional-broker):(0|[1-9]\d{0,9})$/;
 
 /**
  * Returns the subject exactly as Java's `X500Principal.getName` does (RFC 2253), such as
@@ -51,14 +51,18 @@ export function subjectOf(certificate: X509Certificate): string {
 export function certifiedNodeOf(certificate: X509Certificate): CertifiedNode | null {
   const ids = new Set<number>();
   const roles = new Set<CertifiedNode["roles"][number]>();
+  const additionalBrokerIds: number[] = [];
   for (const name of certificate.subjectAltName?.match(alternativeName) ?? []) {
     const [, role, id] = nodeUri.exec(name) ?? [];
+    if (role === "additional-broker") additionalBrokerIds.push(Number(id));
     if (role !== "broker" && role !== "controller") continue;
     ids.add(Number(id));
     roles.add(role);
   }
   const [nodeId] = ids;
-  return nodeId === undefined || ids.size > 1 ? null : { nodeId, roles: [...roles] };
+  if (nodeId === undefined || ids.size > 1) return null;
+  const node = { nodeId, roles: [...roles] };
+  return additionalBrokerIds.length === 0 ? node : { ...node, additionalBrokerIds };
 }
 
 /** Returns whether a client that connects to a host name or IP address accepts the certificate. */

@@ -142,7 +142,8 @@ function checkPorts(endpoints: readonly ListenerEndpoint[]): void {
   }
 }
 
-function collide(one: ListenerEndpoint, other: ListenerEndpoint): boolean {
+/** Returns whether two listeners on one machine would bind the same address. */
+export function collide(one: ListenerEndpoint, other: ListenerEndpoint): boolean {
   if (one.port === 0 || one.port !== other.port) return false;
   return one.host === other.host || isWildcard(one.host) || isWildcard(other.host);
 }

@@ -166,6 +166,7 @@ function toServerConfig(
     logDirectory: given.typed("log.dirs") as string,
     metadataDirectory: given.optional("metadata.log.dir"),
     rack: given.optional("broker.rack"),
+    hostId: given.optional("sordini.host.id") ?? machine.hostName,
     number: (key) => intervals.get(key) ?? (given.typed(key) as number),
     boolean: (key) => given.typed(key) === true,
     text: (key) => given.text(key),

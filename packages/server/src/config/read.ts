@@ -17,6 +17,15 @@ export interface ConfigSources {
   readonly overrides: readonly string[];
 }
 
+/** Returns the overrides for the flags `--override` and `--brokers`. */
+export function overridesOf(flags: {
+  readonly override?: readonly string[] | undefined;
+  readonly brokers?: string | number | undefined;
+}): readonly string[] {
+  const { override = [], brokers } = flags;
+  return brokers === undefined ? override : [...override, `sordini.broker.count=${brokers}`];
+}
+
 /** Reads the settings without a network lookup. Throws ConfigError or PropertiesError. */
 export function readConfig(sources: ConfigSources): LoadedConfig {
   return readConfigOn(thisMachine(), sources);

@@ -21,6 +21,8 @@ export interface ServerConfig extends Listeners, NamedControllers {
   /** The metadata directory. If null, it is inside the log directory. */
   readonly metadataDirectory: string | null;
   readonly rack: string | null;
+  /** `sordini.host.id`, or else the host name. */
+  readonly hostId: string;
   /** Undefined unless `authorizer.class.name` is set. */
   readonly acls: AclSettings | undefined;
   number(key: string): number;

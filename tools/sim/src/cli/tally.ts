@@ -4,7 +4,7 @@ import type { SeedResult } from "../run/run-seed.ts";
 /** A seed that broke an invariant. */
 export interface Violation {
   readonly seed: number;
-  /** I1 to I70, L1 to L15, the name of a checker, "crash", "hang" or "determinism". */
+  /** I1 to I71, L1 to L15, the name of a checker, "crash", "hang" or "determinism". */
   readonly invariant: string;
   readonly text: string;
 }

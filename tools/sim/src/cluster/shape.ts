@@ -76,6 +76,8 @@ export interface Shape extends MoveShape {
   readonly tombstoneMs: Millis;
   /** The number of racks for fetching from followers (KIP-392), or 0 to disable it. */
   readonly racks: number;
+  /** The number of hosts that the brokers share, or 0 if they report none. */
+  readonly hosts: number;
   /** True if clients often send out of order, retry very late and read from any replica. */
   readonly erratic: boolean;
   /** The initial bound of the producer state, which then rises in steps, or 0 for the default. */
@@ -114,8 +116,14 @@ export interface Shape extends MoveShape {
 }
 
 /** Returns the rack of the node or reader with this number, or null if the run has no racks. */
-export function rackOf({ racks }: Shape, number: number): string | null {
-  return racks === 0 ? null : `rack-${number % racks}`;
+export function rackOf({ racks, hosts }: Shape, number: number): string | null {
+  // The brokers of one host are in one rack.
+  return racks === 0 ? null : `rack-${(hosts === 0 ? number : number % hosts) % racks}`;
+}
+
+/** Returns a broker's `sordini.host.id`, or undefined if the run has no hosts. */
+export function hostIdOf({ hosts }: Pick<Shape, "hosts">, nodeId: number): string | undefined {
+  return hosts === 0 ? undefined : `host-${nodeId % hosts}`;
 }
 
 /** The settings of a topic that accepts records however wrong the leader's clock is. */
@@ -150,8 +158,11 @@ export function drawShape(chance: Chance, overrides: ShapeOverrides = {}): Shape
   // These are drawn last, so that the remembered seeds keep their other values.
   const autoJoin = chance.isHit(0.125);
   const directSyncs = drawDirectSyncs(chance);
+  // One seed in six has hosts. These three numbers leave the most remembered seeds without any.
+  const hosts = [0, 6, 7].includes(chance.between(0, 17)) ? chance.pick([2, 2, 3]) : 0;
   const drawn = {
     ...random,
+    hosts,
     ...overrides,
     raft: { ...random.raft, ...overrides.raft },
     controller: { ...random.controller, autoJoin, ...overrides.controller },
@@ -173,7 +184,7 @@ export function withValidReplication(shape: Shape): Shape {
 }
 
 /** Most values are typical, and each is occasionally extreme. */
-function drawValues(chance: Chance): Shape {
+function drawValues(chance: Chance): Omit<Shape, "hosts"> {
   const controllers = chance.pick([1, 3, 3, 3, 3, 5]);
   const brokers = chance.pick([1, 2, 3, 3, 3, 3, 4, 5]);
   const replicationFactor = Math.min(brokers, chance.pick([1, 2, 3, 3, 3]));
@@ -265,7 +276,7 @@ export function hasManyPartitions({ partitions }: Shape): boolean {
  * work that grows with the number of partitions, not for safety violations.
  */
 export function withManyPartitions(shape: Shape): Shape {
-  const size = { controllers: 3, spareControllers: 0, brokers: 3, replicationFactor: 3 };
+  const size = { controllers: 3, spareControllers: 0, brokers: 3, replicationFactor: 3, hosts: 0 };
   const load = {
     producers: 1,
     readers: 1,

@@ -43,7 +43,7 @@ import { SimProcess } from "../world/sim-process.ts";
 import type { World } from "../world/world.ts";
 import type { AppendedBatches } from "../checkers/appended-batches.ts";
 import type { Counts } from "./counts.ts";
-import { hasManyPartitions, rackOf, type Shape, staticConfigsOf } from "./shape.ts";
+import { hasManyPartitions, hostIdOf, rackOf, type Shape, staticConfigsOf } from "./shape.ts";
 import { simSchemaRegistry } from "./sim-schema-registry.ts";
 import { SimInspector } from "./sim-inspector.ts";
 import { openKafkaListener } from "./sim-kafka-listener.ts";
@@ -285,6 +285,7 @@ export class SimNode implements NodeView {
         nodeId: this.nodeId,
         incarnationId: randomUuid(this.#rng("incarnation")),
         rack: rackOf(shape, this.nodeId),
+        hostId: hostIdOf(shape, this.nodeId),
         selectsByRack: shape.racks > 0,
         endpoints: [
           {

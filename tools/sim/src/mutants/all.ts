@@ -224,6 +224,8 @@ import moveMissedRemovalKeepsDisk from "./planted/move-missed-removal-keeps-disk
 import moveThrottleNeverResumes from "./planted/move-throttle-never-resumes.ts";
 import moveDrainNeverStarts from "./planted/move-drain-never-starts.ts";
 import moveRunIgnoresLeaders from "./planted/move-run-ignores-leaders.ts";
+import moveRunIgnoresHosts from "./planted/move-run-ignores-hosts.ts";
+import placementIgnoresHosts from "./planted/placement-ignores-hosts.ts";
 
 /** All planted bugs, grouped by area: Raft, controller, replication, broker, storage and SDK. */
 export const mutants: readonly Mutant[] = [
@@ -445,6 +447,8 @@ export const mutants: readonly Mutant[] = [
   moveThrottleNeverResumes,
   moveDrainNeverStarts,
   moveRunIgnoresLeaders,
+  moveRunIgnoresHosts,
+  placementIgnoresHosts,
   streamsRestoresToLastStable,
   streamsRestoresAbortedChanges,
   streamsAppliesBeforeCommit,

@@ -51,6 +51,7 @@ const defaults: ShapeOverrides = {
   producerEntriesMax: 0,
   expiresProducers: false,
   moveIntervalMs: 0,
+  hosts: 0,
 };
 
 /**

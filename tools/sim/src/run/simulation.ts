@@ -1,5 +1,6 @@
 import type { Millis, NodeId } from "@sordini/base";
 import { InvariantViolation } from "../checkers/cluster-view.ts";
+import { PlacementChecker } from "../checkers/moves/placement-checker.ts";
 import { MoveChecker } from "../checkers/moves/move-checker.ts";
 import { RaftChecker } from "../checkers/raft/raft-checker.ts";
 import { ReplicationChecker } from "../checkers/replication/replication-checker.ts";
@@ -7,7 +8,7 @@ import { SecurityChecker } from "../checkers/security/security-checker.ts";
 import { TickChecker } from "../checkers/tick-checker.ts";
 import { LastStableOffsetChecker } from "../checkers/transactions/last-stable-offsets.ts";
 import { hasMoves } from "../cluster/move-shape.ts";
-import { hasManyPartitions } from "../cluster/shape.ts";
+import { hasManyPartitions, hostIdOf } from "../cluster/shape.ts";
 import { SimCluster } from "../cluster/sim-cluster.ts";
 import { Nemesis } from "../faults/nemesis.ts";
 import { readFromReplacedLeaders } from "../workload/quorum-reads.ts";
@@ -91,6 +92,7 @@ export class Simulation {
         hasManyPartitions(shape) ? this.#newTickChecker() : this.replication,
         ...(shape.transactionalWriters > 0 ? [new LastStableOffsetChecker()] : []),
         ...(hasMoves(shape) ? [new MoveChecker(shape)] : []),
+        ...(shape.hosts > 0 ? [new PlacementChecker((id) => hostIdOf(shape, id))] : []),
         ...(security === null ? [] : [new SecurityChecker(security.history)]),
       ],
       trace: trace !== undefined,

@@ -1,7 +1,7 @@
 import { InvariantViolation } from "../checkers/cluster-view.ts";
 
 export interface FoundViolation {
-  /** I1 to I70, L1 to L15, the name of a checker, or "crash". */
+  /** I1 to I71, L1 to L15, the name of a checker, or "crash". */
   readonly invariant: string;
   readonly text: string;
 }

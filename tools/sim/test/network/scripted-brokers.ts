@@ -253,6 +253,7 @@ export class ScriptedBrokers {
         this.brokerIds.map((nodeId) => ({
           nodeId,
           rack: null,
+          hostId: null,
           fenced: false,
           mode: "active",
           endpoints: [{ listener, host: "broker", port: nodeId }],

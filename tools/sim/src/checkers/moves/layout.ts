@@ -32,17 +32,20 @@ export function findRemovedReplica(
 }
 
 /**
- * Checks the result of a balancing run while all brokers are up (L13). With racks, every partition
- * must span as many as it can, which may rule out even counts. Without racks, the replicas of each
- * topic, all replicas and the preferred leaders must be within one of even.
+ * Checks the result of a balancing run while all brokers are up (L13). Every partition must span as
+ * many hosts and racks as it can, which may rule out even counts. Without either, the replicas of
+ * each topic, all replicas and the preferred leaders must be within one of even.
  */
 export function findImbalance(image: Image): string | null {
   const active = brokersOf(image).filter(
     ({ brokerId }) => brokerModeOf(image, brokerId) === "active",
   );
   const brokerIds = active.map(({ brokerId }) => brokerId);
-  const rackCount = new Set(active.map(({ rack }) => rack)).size;
-  if (rackCount > 1) return findSharedRack(image, rackCount);
+  const domains = (["hostId", "rack"] as const)
+    .map((field) => ({ field, count: new Set(active.map((broker) => broker[field])).size }))
+    .filter(({ count }) => count > 1);
+  if (domains.length > 0)
+    return domains.flatMap((each) => findShared(image, each) ?? [])[0] ?? null;
   const topics = topicsOf(image);
   const partitions = topics.flatMap((topic) => partitionsOf(topic));
   const placements = new Map<string, readonly NodeId[]>([
@@ -60,12 +63,17 @@ export function findImbalance(image: Image): string | null {
   return null;
 }
 
-function findSharedRack(image: Image, rackCount: number): string | null {
+/** Finds a partition whose replicas have fewer different values of `field` than they could. */
+function findShared(
+  image: Image,
+  { field, count }: { readonly field: "hostId" | "rack"; readonly count: number },
+): string | null {
+  const noun = field === "rack" ? "racks" : "hosts";
   for (const topic of topicsOf(image)) {
     for (const { partition, replicas } of partitionsOf(topic)) {
-      const { size } = new Set(replicas.map((id) => image.brokers.get(id)?.rack));
-      if (size >= Math.min(rackCount, replicas.length)) continue;
-      return `the replicas ${replicas.join()} of ${topic.name}-${partition} span ${size} racks`;
+      const { size } = new Set(replicas.map((id) => image.brokers.get(id)?.[field]));
+      if (size >= Math.min(count, replicas.length)) continue;
+      return `the replicas ${replicas.join()} of ${topic.name}-${partition} span ${size} ${noun}`;
     }
   }
   return null;

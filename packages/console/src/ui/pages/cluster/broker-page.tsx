@@ -58,6 +58,7 @@ function Details({ broker, isController }: { broker: BrokerDescription; isContro
   const { nodeId } = broker;
   const properties = {
     Address: <span class="mono">{addressOf(broker)}</span>,
+    Host: broker.hostId ?? unknownValue,
     Rack: broker.rack ?? unknownValue,
     Replicas: formatNumber(broker.partitions),
     Leaders: formatNumber(broker.leaders),

@@ -39,6 +39,7 @@ const fixes: Readonly<Record<FindingCode, LabeledLink>> = {
   "replicas-on-unregistered-brokers": moves,
   "disk-nearly-full": brokers,
   "brokers-in-maintenance": brokers,
+  "replicas-share-hosts": moves,
   "brokers-draining": moves,
 };
 

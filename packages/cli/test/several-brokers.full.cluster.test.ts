@@ -1,0 +1,211 @@
+import { readdirSync, writeFileSync } from "node:fs";
+import { type AddressInfo, createServer, type Server } from "node:net";
+import { join } from "node:path";
+import { Client } from "@sordini/client";
+import { expect, onTestFinished, test } from "vitest";
+import { Sordini, sordini } from "./support/binary.ts";
+import { temporaryDirectory } from "./support/temporary.ts";
+
+// These tests run `sordini server --brokers 2` as real processes.
+
+const patiently = { timeout: 60_000 };
+const timeoutMs = 240_000;
+
+/** The files and ports of one server. */
+interface Machine {
+  readonly config: string;
+  readonly data: string;
+  readonly bootstrap: string;
+  readonly secondPort: number;
+  readonly voters: string;
+}
+
+function listen(port: number): Promise<Server> {
+  const server = createServer();
+  return new Promise((resolve) => server.listen(port, "127.0.0.1", () => resolve(server)));
+}
+
+/** Node 1 is the only controller. The port step leads from one free port to another. */
+async function machine(nodeId: number, settings: readonly string[] = []): Promise<Machine> {
+  const servers = await Promise.all([0, 0, 0].map(listen));
+  const ports = servers.map((server) => (server.address() as AddressInfo).port);
+  await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
+  const [port = 0, secondPort = 0, controllerPort = 0] = ports.toSorted((a, b) => a - b);
+  const directory = temporaryDirectory();
+  const [config, data] = [join(directory, "server.properties"), join(directory, "data")];
+  const voters = `controller.quorum.voters=1@127.0.0.1:${controllerPort}`;
+  const listener = `listeners=CLIENT://127.0.0.1:${port}`;
+  const roles =
+    nodeId === 1
+      ? ["process.roles=broker,controller", `${listener},CONTROLLER://127.0.0.1:${controllerPort}`]
+      : ["process.roles=broker", listener];
+  const lines = [
+    ...roles,
+    voters,
+    `node.id=${nodeId}`,
+    `log.dirs=${data}`,
+    `sordini.host.id=machine-${nodeId}`,
+    `sordini.broker.port.step=${secondPort - port}`,
+    "listener.security.protocol.map=CLIENT:PLAINTEXT,CONTROLLER:PLAINTEXT",
+    "broker.session.timeout.ms=15000",
+    ...settings,
+  ];
+  writeFileSync(config, lines.join("\n"));
+  return { config, data, bootstrap: `127.0.0.1:${port}`, secondPort, voters };
+}
+
+async function serve({ config }: Machine, brokers: number): Promise<Sordini> {
+  const server = new Sordini(["server", "--config", config, "--brokers", `${brokers}`]);
+  onTestFinished(() => server[Symbol.asyncDispose]());
+  const state = () =>
+    server.process.exitCode === null ? server.stdout.match(/ is serving /g)?.length : server.stderr;
+  await expect.poll(state, patiently).toBe(brokers);
+  return server;
+}
+
+async function stop(server: Sordini): Promise<void> {
+  server.process.kill("SIGTERM");
+  expect(await server.finished).toMatchObject({ exitCode: 0 });
+}
+
+function pidOf(server: Sordini, brokerId: number): number {
+  const started = server.stderr.matchAll(new RegExp(`"broker":${brokerId},"pid":(\\d+)`, "g"));
+  return Number([...started].at(-1)?.[1]);
+}
+
+async function run({ bootstrap }: Machine, line: string): Promise<string> {
+  const finished = await sordini(line.split(" "), { bootstrap });
+  expect(finished).toMatchObject({ exitCode: 0 });
+  return finished.stdout;
+}
+
+/** Creates a topic with one record in each of four partitions, and returns their replicas. */
+async function fill({ bootstrap }: Machine, name: string, replicationFactor: number) {
+  await using client = new Client({ bootstrap });
+  await using admin = client.admin();
+  await using producer = client.producer();
+  await admin.createTopics([{ name, partitions: 4, replicationFactor }]);
+  for (const partition of [0, 1, 2, 3]) await producer.send(name, { partition, value: name });
+  const [topic] = await admin.describeTopics([name]);
+  return topic?.partitions.map(({ replicas }) => replicas) ?? [];
+}
+
+async function countRecords({ bootstrap }: Machine, topics: string[]): Promise<number> {
+  await using client = new Client({ bootstrap });
+  await using consumer = client.consumer({ from: "earliest", stopAtEnd: true });
+  let count = 0;
+  for await (const _ of consumer.subscribe(topics)) count += 1;
+  return count;
+}
+
+test(
+  "a node grows to two brokers and shrinks again without losing a record",
+  async () => {
+    const node = await machine(1);
+    const single = await serve(node, 1);
+    await fill(node, "before", 1);
+    await stop(single);
+
+    const grown = await serve(node, 2);
+    expect(grown.stdout).toMatch(new RegExp(`node 1001 .* CLIENT://127.0.0.1:${node.secondPort}`));
+    expect(new Set((await fill(node, "after", 1)).flat())).toEqual(new Set([1, 1001]));
+    for (const [index, brokerId] of [1001, 1].entries()) {
+      process.kill(pidOf(grown, brokerId), "SIGKILL");
+      const restarts = () => grown.stderr.match(/A broker is serving again/g)?.length;
+      await expect.poll(restarts, patiently).toBe(index + 1);
+    }
+    expect(await countRecords(node, ["before", "after"])).toBe(8);
+    const health = ["health", "--config", node.config, "--override", "sordini.broker.count=2"];
+    await expect.poll(() => sordini(health), patiently).toMatchObject({ stdout: "serving\n" });
+    await stop(grown);
+    expect(grown.stderr).toMatch(
+      /"node":1001,[^\n]*Stopped the server.*"node":1,[^\n]*Stopping the/s,
+    );
+
+    const refused = await sordini(["server", "--config", node.config]);
+    expect(refused).toMatchObject({ exitCode: 1, stdout: "" });
+    expect(refused.stderr).toContain("broker-1001 holds 2 replicas of broker 1001");
+
+    const draining = await serve(node, 2);
+    await run(node, "broker drain 1001");
+    const logs = () =>
+      readdirSync(join(node.data, "broker-1001")).filter((name) => /^.{22}-\d+$/.test(name));
+    await expect.poll(logs, patiently).toEqual([]);
+    await stop(draining);
+    await serve(node, 1);
+    expect((await sordini(health)).exitCode).toBe(1);
+    expect(await run(node, "broker decommission 1001")).toContain("decommissioned broker 1001");
+    expect(await countRecords(node, ["before", "after"])).toBe(8);
+  },
+  timeoutMs,
+);
+
+test(
+  "replicas are spread over two machines, and survive the loss of one",
+  async () => {
+    const first = await machine(1);
+    await serve(first, 2);
+    await fill(first, "early", 2);
+    expect(await run(first, "cluster health")).toContain("healthy: all checks passed");
+    const second = await serve(await machine(2, [first.voters]), 2);
+    expect(await run(first, "cluster info")).toMatch(/^ *1002 .* machine-2$/m);
+    for (const replicas of await fill(first, "late", 2)) {
+      expect(new Set(replicas.map((id) => id % 1000))).toEqual(new Set([1, 2]));
+    }
+
+    await using client = new Client({ bootstrap: first.bootstrap });
+    await using admin = client.admin();
+    const { findings } = await admin.checkHealth();
+    expect(findings).toMatchObject([{ code: "replicas-share-hosts", count: 4 }]);
+    expect(await admin.checkStop(1001)).toMatchObject({ nodeIds: [1001], canStop: true });
+    expect(await admin.checkStop(1001, { wholeHost: true })).toMatchObject({
+      nodeIds: [1, 1001],
+      obstacles: [{ code: "quorum" }, { code: "partitions-offline", count: 4 }],
+    });
+    await run(first, "cluster balance");
+    await expect.poll(() => admin.checkHealth(), patiently).toMatchObject({ status: "healthy" });
+    expect(await run(first, "broker can-stop 2 --whole-host")).toBe("nodes 2, 1002 can stop\n");
+
+    // The brokers share the supervisor's output, which therefore closes only when they have exited.
+    second.process.kill("SIGKILL");
+    await second.finished;
+    expect(await countRecords(first, ["early", "late"])).toBe(8);
+  },
+  timeoutMs,
+);
+
+test(
+  "a broker that cannot start stops the server, and is named",
+  async () => {
+    const node = await machine(1);
+    const occupant = await listen(node.secondPort);
+    onTestFinished(() => void occupant.close());
+    const finished = await sordini(["server", "--config", node.config, "--brokers", "2"]);
+    expect(finished).toMatchObject({ exitCode: 1, stdout: "" });
+    expect(finished.stderr).toMatch(new RegExp(`^sordini: node 1001: .*${node.secondPort}`, "m"));
+    expect(finished.stderr).toContain("sordini: Broker 1001 failed to start");
+  },
+  timeoutMs,
+);
+
+test(
+  "the brokers of a server share one certificate that names them all",
+  async () => {
+    const certs = temporaryDirectory();
+    await sordini(["certs", "create", certs, "--node", "1,1001=127.0.0.1,localhost"]);
+    const node = await machine(1, [
+      "listener.security.protocol.map=CLIENT:SSL,CONTROLLER:SSL",
+      "ssl.keystore.type=PEM",
+      `ssl.keystore.location=${certs}/node-1/keystore.pem`,
+      "ssl.truststore.type=PEM",
+      `ssl.truststore.location=${certs}/node-1/ca.crt`,
+    ]);
+    await serve(node, 2);
+    const tls = `--tls-ca ${certs}/ca.crt`;
+    await run(node, `topic create pairs --partitions 2 --replication-factor 2 ${tls}`);
+    const produce = ["produce", "pairs", ...tls.split(" ")];
+    expect(await sordini(produce, { ...node, stdin: "a\n" })).toMatchObject({ exitCode: 0 });
+    expect(await run(node, `cluster wait --brokers 2 ${tls}`)).toContain("all replicas in sync");
+  },
+  timeoutMs,
+);

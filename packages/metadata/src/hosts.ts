@@ -1,0 +1,19 @@
+import type { NodeId } from "@sordini/base";
+
+// Brokers with the same host id run on one machine, and so fail together (docs/adr/0070).
+
+export interface HostedBroker {
+  readonly brokerId: NodeId;
+  /** A broker of an older version reports none, and counts as a host of its own. */
+  readonly hostId?: string | undefined;
+}
+
+/** Returns a value that is equal for two brokers exactly if they are on the same host. */
+export function hostOf({ brokerId, hostId }: HostedBroker): string | NodeId {
+  return hostId ?? brokerId;
+}
+
+/** Returns the number of hosts that these brokers are on. */
+export function countHosts(brokers: readonly HostedBroker[]): number {
+  return new Set(brokers.map(hostOf)).size;
+}

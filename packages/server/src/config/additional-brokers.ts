@@ -1,0 +1,132 @@
+import { join, parse } from "node:path";
+import { type Endpoint, formatEndpoint, type NodeId } from "@sordini/base";
+import type { Listener, ListenerEndpoint } from "@sordini/configs";
+import { ConfigError } from "./given-settings.ts";
+import { httpListenerName, urlOf } from "./http.ts";
+import { collide } from "./listeners.ts";
+import type { ServerConfig } from "./server-config.ts";
+
+// A server can run several brokers. The first is the configured node, and this module derives the
+// settings of the additional ones. They depend on a broker's index and never on the number of
+// brokers, so that they stay the same when that number changes (docs/adr/0070).
+
+const portMax = 65_535;
+
+/**
+ * Returns the settings of each of the server's processes, starting with `config` itself. Throws
+ * ConfigError if their ids or ports could collide.
+ */
+export function processConfigsOf(config: ServerConfig): readonly ServerConfig[] {
+  const count = config.number("sordini.broker.count");
+  if (count === 1) return [config];
+  if (!config.isBroker) {
+    throw new ConfigError(`Cannot run ${count} brokers, because process.roles lacks "broker"`);
+  }
+  const idStep = config.number("sordini.broker.id.step");
+  if (config.nodeId >= idStep) {
+    throw new ConfigError(
+      `Cannot run ${count} brokers with node.id ${config.nodeId}, because their ids could ` +
+        `collide with those on another machine. Use a node.id below ${idStep}, or raise ` +
+        "sordini.broker.id.step on all machines.",
+    );
+  }
+  const configs = [config];
+  for (let index = 1; index < count; index++) configs.push(additionalBroker(config, index));
+  validatePorts(configs);
+  return configs;
+}
+
+/** Returns the id of the additional broker that uses this subdirectory of `log.dirs`, if any. */
+export function brokerOfDirectory(name: string): NodeId | null {
+  const id = /^broker-(\d+)$/.exec(name)?.[1];
+  return id === undefined ? null : Number(id);
+}
+
+function additionalBroker(first: ServerConfig, index: number): ServerConfig {
+  const nodeId = first.nodeId + index * first.number("sordini.broker.id.step");
+  const portOffset = index * first.number("sordini.broker.port.step");
+  const shifted = <T extends Endpoint>(endpoint: T): T =>
+    endpoint.port === 0 ? endpoint : { ...endpoint, port: endpoint.port + portOffset };
+  const derived: ServerConfig = {
+    ...first,
+    nodeId,
+    isController: false,
+    ownController: null,
+    controllerListeners: [],
+    metadataDirectory: null,
+    brokerListeners: first.brokerListeners.map((listener) => ({
+      ...shifted(listener),
+      advertised: listener.advertised && shifted(listener.advertised),
+    })),
+    http: first.http && { ...first.http, endpoints: first.http.endpoints.map(shifted) },
+    logDirectory: join(first.logDirectory, `broker-${nodeId}`),
+  };
+  const changed = changedSettings(derived);
+  return {
+    ...derived,
+    settings: new Map([...first.settings, ...changed]),
+    text: (key) => changed.get(key) ?? first.text(key),
+    number: (key) => (key === "node.id" ? nodeId : first.number(key)),
+  };
+}
+
+/** Returns the derived values as text, which is how the broker describes them to clients. */
+function changedSettings(config: ServerConfig): ReadonlyMap<string, string> {
+  const { nodeId, brokerListeners, logDirectory, http, settings } = config;
+  const advertised = brokerListeners.flatMap(advertisedEndpointOf);
+  const changed = new Map([
+    ["process.roles", "broker"],
+    ["node.id", `${nodeId}`],
+    ["broker.id", `${nodeId}`],
+    ["log.dirs", logDirectory],
+    ["listeners", brokerListeners.map(formatListener).join()],
+    ["advertised.listeners", advertised.map(formatListener).join()],
+  ]);
+  if (settings.has("log.dir")) changed.set("log.dir", logDirectory);
+  if (http !== null) changed.set("sordini.http.listeners", http.endpoints.map(urlOf).join());
+  const auditLog = settings.get("sordini.audit.log");
+  if (auditLog !== undefined && auditLog !== "stdout" && auditLog !== "off") {
+    // Two processes cannot rotate one file.
+    const { dir, name, ext } = parse(auditLog);
+    changed.set("sordini.audit.log", join(dir, `${name}-${nodeId}${ext}`));
+  }
+  return changed;
+}
+
+function validatePorts(configs: readonly ServerConfig[]): void {
+  const advice = "Change sordini.broker.port.step, or the ports of the listeners.";
+  const bound: ListenerEndpoint[] = [];
+  for (const { nodeId, brokerListeners, controllerListeners, http } of configs) {
+    const ofNode = <T extends Endpoint>(endpoint: T, name: string): ListenerEndpoint => ({
+      ...endpoint,
+      name: `${name} of node ${nodeId}`,
+    });
+    const own = [
+      ...[...brokerListeners, ...controllerListeners].map((each) => ofNode(each, each.name)),
+      ...(http?.endpoints ?? []).map((each) => ofNode(each, httpListenerName)),
+    ];
+    const advertised = brokerListeners.flatMap(advertisedEndpointOf);
+    for (const { name, port } of [...own, ...advertised.map((each) => ofNode(each, each.name))]) {
+      if (port <= portMax) continue;
+      throw new ConfigError(
+        `Listener ${name} would have port ${port}, above ${portMax}. ${advice}`,
+      );
+    }
+    for (const listener of own) {
+      const other = bound.find((each) => collide(each, listener));
+      if (other === undefined) continue;
+      throw new ConfigError(
+        `Listeners ${other.name} and ${listener.name} would both use port ${other.port}. ${advice}`,
+      );
+    }
+    bound.push(...own);
+  }
+}
+
+function advertisedEndpointOf({ name, advertised }: Listener): ListenerEndpoint[] {
+  return advertised === null ? [] : [{ name, ...advertised }];
+}
+
+function formatListener(listener: ListenerEndpoint): string {
+  return `${listener.name}://${formatEndpoint(listener)}`;
+}

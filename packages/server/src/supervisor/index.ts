@@ -1,0 +1,2 @@
+export { brokerProcesses } from "./broker-processes.ts";
+export { supervise } from "./supervisor.ts";
