@@ -5,14 +5,14 @@ import { type ClusterSize, topicPartitions } from "./scale/large-cluster.ts";
 import { measureScenarios } from "./scale/scenarios.ts";
 import { type Row, tableOf } from "./scale/table.ts";
 
-/** A broker has 3,000 replicas at each size, so its failure is always the same change. */
-const defaultSizes = ["10x10000", "30x30000", "100x100000"];
+/** A broker has 3,000 replicas at the first two sizes, so its failure is the same change. */
+const defaultSizes = ["10x10000", "30x30000", "100x10000"];
 
 const help = `Usage: npm run bench:control-plane -- [BROKERSxPARTITIONS]...
 
 Simulates a cluster of each size, and prints the work that a metadata change, a broker failure
 and a controller failover cause. The default sizes are ${defaultSizes.join(", ")}.
-The largest takes several minutes and needs 12 GB of memory.
+They take two minutes of CPU. 100x100000 needs more than 13 minutes and 12 GB of memory.
 `;
 
 try {
