@@ -1,5 +1,6 @@
 import { setImmediate as nextTick } from "node:timers/promises";
 import { expect, test } from "vitest";
+import { FileError, type PartitionLog } from "../src/index.ts";
 import { lastCheckpointSyncsMax } from "../src/limits.ts";
 import { appendMany, createLog, logId, memoryFiles, openOn, tinyLimits } from "./world.ts";
 
@@ -43,3 +44,36 @@ test("a clean shutdown syncs small logs concurrently and writes no index for the
   expect(again.directory.get(logId(0))?.logEnd).toBe(1);
   expect(again.directory.get(logId(small))?.logEnd).toBe(20);
 });
+
+// Seed 263825224: the final checkpoint marked the outdated states of the failed one as clean. A log
+// whose recorded segment had grown was then corrupt, and any other lost its new records silently.
+test.each([0, 1])(
+  "a shutdown is not clean if the running checkpoint fails (%i earlier records)",
+  async (earlier) => {
+    const files = memoryFiles();
+    const first = await openOn(files);
+    appendMany(await createLog(first, logId(0)), earlier);
+    await first.directory.close();
+
+    const opened = await openOn(files, { limits: { ...tinyLimits, checkpointBytes: 1 } });
+    const syncStarted = Promise.withResolvers<void>();
+    const sync = Promise.withResolvers<void>();
+    files.onOperation = ({ kind, path }) => {
+      if (kind !== "sync" || !path.endsWith(".log")) return undefined;
+      syncStarted.resolve();
+      return sync.promise;
+    };
+    appendMany(opened.directory.get(logId(0)) as PartitionLog, 3);
+    await opened.directory.flush();
+    await syncStarted.promise;
+    const closing = opened.directory.close();
+    await nextTick(); // The shutdown now waits for the running checkpoint.
+    sync.reject(new FileError("EIO", "input/output error"));
+    await closing;
+
+    const again = await openOn(files.kill());
+    expect(again.directory.corruptLogs()).toEqual([]);
+    expect(again.directory.get(logId(0))?.logEnd).toBe(earlier + 3);
+    expect(again.directory.wasCleanShutdown).toBe(false);
+  },
+);

@@ -35,6 +35,11 @@ export class Checkpointer {
   /** The renames of removed logs' directories that are still in progress. */
   readonly #renames = new JobSet();
   #running: Promise<void> | undefined;
+  /**
+   * True once a checkpoint has failed. Its logs are no longer marked dirty, so a later checkpoint
+   * would record their outdated states and make recovery skip their journal entries (I13, I26).
+   */
+  #hasFailed = false;
 
   constructor(options: {
     readonly ports: StoragePorts;
@@ -106,13 +111,17 @@ export class Checkpointer {
     await this.#running;
   }
 
-  /** Takes the final checkpoint, with the clean-shutdown marker. Appends must have stopped. */
+  /**
+   * Takes the final checkpoint, with the clean-shutdown marker, unless an earlier one has failed.
+   * Appends must have stopped.
+   */
   async runLast(): Promise<void> {
     await this.#running;
     await this.#take(true);
   }
 
   async #take(isClean: boolean): Promise<void> {
+    if (this.#hasFailed) return;
     const firstGroup = this.#journal.lastNumber + 1;
     const logs = [...this.#dirty];
     const captured = new Map(logs.map((log) => [log, log.writtenState()]));
@@ -136,6 +145,7 @@ export class Checkpointer {
       this.#journal.release(firstGroup);
     } catch (error) {
       if (!(error instanceof FileError)) throw error;
+      this.#hasFailed = true;
       this.#onFailed(error);
     }
   }
