@@ -1,7 +1,9 @@
 import type { PartitionRef } from "@sordini/metadata";
-import { describe, expect, test } from "vitest";
+import { FileError } from "@sordini/storage";
+import { describe, expect, test, vi } from "vitest";
 import type { FetchedPartition } from "../src/api.ts";
-import { offsetsDelayForReadersMsMax } from "../src/limits.ts";
+import { offsetsDelayForReadersMsMax, slowRetryMs } from "../src/limits.ts";
+import type { Partition } from "../src/replicas/partition.ts";
 import { callFrom, valuesOf } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
@@ -169,5 +171,39 @@ describe("a follower (KIP-392)", () => {
     await cluster.at(cluster.state(flights).leader).produce(flights, ["b"]);
     await cluster.time.advance(50);
     for (const { response } of polls) expect(response).toMatchObject([{ nextOffset: 2 }]);
+  });
+});
+
+describe("a follower of an idle partition", () => {
+  /** Broker 2 has one committed record, and has yet to load its producer state. */
+  async function startUnloaded() {
+    const { cluster, flights } = await start();
+    await produce(cluster, flights, ["a"]);
+    await cluster.time.advance(5000);
+    const partition = [...cluster.broker(2).replicas][0] as Partition;
+    partition.producers?.unload();
+    return { cluster, flights, partition };
+  }
+
+  test("retries a failed load of its producer state after a delay", async () => {
+    const { cluster, flights, partition } = await startUnloaded();
+    const loadSnapshot = vi.spyOn(partition.log!, "loadSnapshot");
+    loadSnapshot.mockRejectedValueOnce(new FileError("EIO", "The read failed"));
+    partition.loadProducersAsFollower();
+    await cluster.time.advance(slowRetryMs / 2);
+    partition.onProgress();
+    await cluster.time.advance(10);
+    expect(loadSnapshot).toHaveBeenCalledTimes(1);
+    await cluster.time.advance(slowRetryMs);
+    expect(await cluster.at(2).fetch(flights, here)).toMatchObject({ nextOffset: 1 });
+  });
+
+  test("repeats a load of its producer state that was cancelled", async () => {
+    const { cluster, flights, partition } = await startUnloaded();
+    partition.loadProducersAsFollower();
+    partition.producers?.unload();
+    partition.loadProducersAsFollower();
+    await cluster.time.advance(10);
+    expect(await cluster.at(2).fetch(flights, here)).toMatchObject({ nextOffset: 1 });
   });
 });

@@ -75,8 +75,8 @@ export class Partition implements ReplicaView {
   leaveProposedEpoch = -1;
   /** The latest leader epoch in which this broker has seen that it is one of the replicas. */
   assignedEpoch = -1;
-  /** The monotonic time at which a follower may retry a failed load of the producer state. */
-  #nextLoadMs = 0;
+  /** True while a follower loads its producer state, or waits to retry a failed load. */
+  #isFollowerLoadPending = false;
   #workCount = 0;
   #work: Promise<void> = Promise.resolve();
 
@@ -219,15 +219,22 @@ export class Partition implements ReplicaView {
     });
   }
 
-  /** A follower loads its producer state while it replicates, so that commits do not wait. */
+  /**
+   * A follower loads its producer state while it replicates, so that commits do not wait. A load
+   * that fails or is cancelled is repeated, because an idle partition may never call this again.
+   */
   loadProducersAsFollower(): void {
     const { producers, log } = this;
     if (producers?.needsLoad !== true || log?.online !== true) return;
-    const { clock } = this.#host.producerState;
-    if (this.replica.role !== "follower" || clock.monotonicMs() < this.#nextLoadMs) return;
-    producers.load({ asLeader: false }).catch((error: unknown) => {
-      this.#nextLoadMs = clock.monotonicMs() + slowRetryMs;
+    if (this.replica.role !== "follower" || this.#isFollowerLoadPending) return;
+    this.#isFollowerLoadPending = true;
+    const loadAgainIfNeeded = (): void => {
+      this.#isFollowerLoadPending = false;
+      this.loadProducersAsFollower();
+    };
+    producers.load({ asLeader: false }).then(loadAgainIfNeeded, (error: unknown) => {
       this.failed(error);
+      this.#host.producerState.timers.after(slowRetryMs, loadAgainIfNeeded);
     });
   }
 }

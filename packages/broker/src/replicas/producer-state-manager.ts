@@ -133,8 +133,7 @@ export class ProducerStateManager {
 
   /** True if the state is not loaded and a follower could load it now. */
   get needsLoad(): boolean {
-    const isIdle = this.#table === null && this.#loading === null && !this.#isSuspended;
-    return isIdle && this.#log.logEnd >= this.#loadableEnd;
+    return this.#table === null && !this.#isSuspended && this.#log.logEnd >= this.#loadableEnd;
   }
 
   /**
