@@ -1,5 +1,6 @@
 import type { MemoryFiles } from "@sordini/storage-testing";
 import { describe, expect, test } from "vitest";
+import { offsetsDelayMsMax } from "../src/limits.ts";
 import type { Partition } from "../src/replicas/partition.ts";
 import { TestCluster } from "./cluster.ts";
 
@@ -303,5 +304,17 @@ describe("streams", () => {
     await cluster.time.until(() => sent.every(({ responses }) => responses.length === 1));
     expect(sent.every(({ responses: [response] }) => "baseOffset" in response!)).toBe(true);
     expect(cluster.network.pushMessages - before).toBeLessThan(30);
+  });
+
+  test("a record costs one push for each follower, and its high watermark none", async () => {
+    const cluster = await TestCluster.start([1, 2, 3]);
+    const flights = await cluster.topic("flights", rf3);
+    await cluster.at(1).produce(flights, ["first"]);
+    await cluster.time.advance(2 * offsetsDelayMsMax);
+    const [pushesBefore, startMs] = [cluster.network.pushes, cluster.time.monotonicMs()];
+    const records = 100;
+    for (let i = 0; i < records; i++) await cluster.at(1).produce(flights, [`v${i}`]);
+    const delays = Math.ceil((cluster.time.monotonicMs() - startMs) / offsetsDelayMsMax);
+    expect(cluster.network.pushes - pushesBefore).toBeLessThanOrEqual(2 * (records + delays));
   });
 });

@@ -94,7 +94,8 @@ export class ReplicationSender implements SenderEvents, PushSender {
   #isBlocked = false;
   #isFlushing = false;
   #isClosed = false;
-  /** The timer for pushes that carry only offsets. */
+  /** The partitions whose push would carry only offsets. They wait for `#offsetsTimer`. */
+  readonly #withNewOffsets = new Set<AttachedPartition>();
   #offsetsTimer: Timer | undefined;
 
   constructor(options: ReplicationSenderOptions) {
@@ -159,18 +160,19 @@ export class ReplicationSender implements SenderEvents, PushSender {
   }
 
   /**
-   * Delays the push, so that it can share a message with the next records of any partition. A
-   * message without records costs about as much as one with them. The delay is short, because
-   * consumers that fetch from the follower are waiting for this high watermark.
+   * Delays the push, because the partition's next records usually make it unnecessary. A push
+   * without records costs about as much as one with them. The delay is short, because consumers
+   * that fetch from the follower are waiting for this high watermark.
    */
   onNewOffsets(followers: Followers): void {
     const attached = this.#attached.get(followers);
-    if (attached === undefined || attached.isReading) return;
-    this.#addToQueue(attached);
+    if (attached === undefined) return;
+    this.#withNewOffsets.add(attached);
     const { timers, offsetsDelayMs } = this.#options;
     this.#offsetsTimer ??= timers.after(offsetsDelayMs, () => {
       this.#offsetsTimer = undefined;
-      this.#flushSoon();
+      for (const each of this.#withNewOffsets) this.#enqueue(each);
+      this.#withNewOffsets.clear();
     });
   }
 
@@ -265,14 +267,9 @@ export class ReplicationSender implements SenderEvents, PushSender {
 
   #enqueue(attached: AttachedPartition): void {
     if (attached.isReading) return;
-    this.#addToQueue(attached);
-    this.#flushSoon();
-  }
-
-  #addToQueue(attached: AttachedPartition): void {
-    if (attached.isQueued) return;
+    if (!attached.isQueued) this.#queue.push(attached);
     attached.isQueued = true;
-    this.#queue.push(attached);
+    this.#flushSoon();
   }
 
   #flushSoon(): void {
