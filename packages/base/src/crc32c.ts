@@ -3,7 +3,7 @@ import type { Crc32c } from "./ports.ts";
 // CRC-32C uses the reflected polynomial 0x1EDC6F41. This implementation is "slicing-by-8": each
 // step processes eight bytes with eight independent table lookups. Servers use a native CRC for
 // batches (docs/adr/0004), but below about 200 bytes this one is faster than the native call.
-const polynomial = 0x82f63b78;
+const polynomial = 0x82f63b78 | 0;
 const tables = buildTables();
 /** Entry i is the factor by which appending 2^i zero bytes multiplies a CRC. */
 const zeroBytes = buildZeroBytes();
@@ -49,12 +49,15 @@ export function crc32cOfSuffix(
   return (whole ^ shifted) >>> 0;
 }
 
-/** Multiplies two polynomials modulo the CRC polynomial. The highest bit represents x^0. */
+/**
+ * Multiplies two polynomials modulo the CRC polynomial. The highest bit represents x^0. The loop
+ * uses masks instead of conditions, because a processor cannot predict random bits.
+ */
 function product(a: number, b: number): number {
   let sum = 0;
   for (let bits = a | 0, shifted = b; bits !== 0; bits <<= 1) {
-    if (bits < 0) sum ^= shifted;
-    shifted = shifted & 1 ? (shifted >>> 1) ^ polynomial : shifted >>> 1;
+    sum ^= shifted & (bits >> 31);
+    shifted = (shifted >>> 1) ^ (polynomial & ((shifted << 31) >> 31));
   }
   return sum;
 }

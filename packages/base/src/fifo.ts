@@ -36,7 +36,7 @@ export class Fifo<T> {
     this.#items[this.#head] = undefined;
     this.#head += 1;
     if (this.length === 0) {
-      this.#items.length = 0;
+      this.#items = []; // This is faster than setting the length, which calls into V8's runtime.
       this.#head = 0;
     } else if (this.#head >= unusedSlotsMin && this.#head * 2 >= this.#items.length) {
       this.#items = this.#items.slice(this.#head);

@@ -23,6 +23,7 @@ export const channelOptions: ChannelOptions = {
   "grpc.dns_min_time_between_resolutions_ms": lookupMsMin,
   // Otherwise grpc-js would query a TXT record with each lookup.
   "grpc.service_config_disable_resolution": 1,
+  "grpc.enable_channelz": 0, // Channelz would create a Date for every message.
   "grpc.keepalive_time_ms": keepaliveTimeMs,
   "grpc.keepalive_timeout_ms": keepaliveTimeoutMs,
   // Without it, grpc-js would share one connection among all users of the process, and small

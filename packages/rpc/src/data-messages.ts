@@ -149,9 +149,10 @@ export function encodeReplicateResponse(message: ReplicateResponseMessage): Gath
     prefix: nothing,
     fieldNumber: 1,
     bytesFieldNumber: 15,
-    fields: message.pushes.map(({ recordSets, ...rest }) => ({
-      head: peer.ReplicaPush.encode(rest).finish(),
-      recordSets,
+    // The encoder ignores `recordSets`, which is not a field of the protobuf message.
+    fields: message.pushes.map((push) => ({
+      head: peer.ReplicaPush.encode(push).finish(),
+      recordSets: push.recordSets,
     })),
   });
 }

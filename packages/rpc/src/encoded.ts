@@ -41,7 +41,7 @@ export function fieldHead(fieldNumber: number, bytes: number): Uint8Array {
   const head: number[] = [];
   pushVarint(head, fieldNumber * 8 + lengthDelimited);
   pushVarint(head, bytes);
-  return Uint8Array.from(head);
+  return new Uint8Array(head);
 }
 
 function pushVarint(into: number[], value: number): void {

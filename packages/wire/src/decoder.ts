@@ -12,16 +12,16 @@ export type Decode = (reader: MessageReader) => unknown;
  * defaults for those that the version lacks, so that handlers need not check the version.
  */
 export function structDecoder(fields: Fields, format: Format): Decode {
-  const defaults = defaultsOf(fields);
   const { plain, tagged } = layoutOf(fields, format);
-  const names = plain.map(({ name }) => name);
-  const decoders = plain.map((field) => fieldDecoder(field, format));
+  // Setting the fields one by one is several times faster than copying an object of defaults.
+  const decoders = Object.entries(defaultsOf(fields)).map(([name, defaultValue]) => {
+    const field = plain.find((each) => each.name === name);
+    return { name, decode: field === undefined ? () => defaultValue : fieldDecoder(field, format) };
+  });
   const decodeTagged = format.isFlexible ? taggedDecoder(tagged, format) : () => {};
   return (reader) => {
-    const value: Record<string, unknown> = { ...defaults };
-    for (let i = 0; i < names.length; i++) {
-      value[names[i] as string] = (decoders[i] as Decode)(reader);
-    }
+    const value: Record<string, unknown> = {};
+    for (const { name, decode } of decoders) value[name] = decode(reader);
     decodeTagged(reader, value);
     return value;
   };

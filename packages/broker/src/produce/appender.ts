@@ -202,9 +202,10 @@ function respondAfterAcks(
   leader: LeaderReplica,
 ): void {
   const { caller, acks, index, done } = entry;
-  const { baseOffset, appendTimeMs } = location;
+  const { baseOffset, end, sizeBytes, appendTimeMs } = location;
   if (acks === 0) done(index, { baseOffset, logStart: leader.logStart, appendTimeMs });
-  leader.waitFor({ caller, acks, index, done, ...location }, entry.timeoutMs);
+  const pending = { caller, acks, index, done, baseOffset, end, sizeBytes, appendTimeMs };
+  leader.waitFor(pending, entry.timeoutMs);
 }
 
 function isIdempotent(batches: readonly LocatedBatch[]): boolean {

@@ -202,10 +202,20 @@ export class FollowerReplica implements Role, ReadableReplica {
     const { topicId, partition } = this.ref;
     const { leaderEpoch, logEnd, durableEnd, lastEpoch } = position;
     const { logStart } = this.#log;
-    const ends = { logStart, logEnd, durableEnd, lastEpoch };
     const cleaning = this.#partition.cleaningProgress;
     this.#cleaningReported = cleaning;
-    return { topicId, partition, leaderEpoch, attachId, ...ends, cleaning, probeId: this.#probeId };
+    return {
+      topicId,
+      partition,
+      leaderEpoch,
+      attachId,
+      logStart,
+      logEnd,
+      durableEnd,
+      lastEpoch,
+      cleaning,
+      probeId: this.#probeId,
+    };
   }
 
   // Pushes from the leader.
@@ -307,7 +317,7 @@ export class FollowerReplica implements Role, ReadableReplica {
     const { recordSets, highWatermark } = push;
     const isCold = (ends.at(-1) ?? baseOffset) <= highWatermark;
     for (const [i, bytes] of recordSets.entries()) {
-      const base = ends[i - 1] ?? baseOffset;
+      const base = i === 0 ? baseOffset : (ends[i - 1] as Offset);
       this.#log.append({ bytes, baseOffset: base, nextOffset: ends[i] as Offset, isCold });
       for (const batch of iterateBatches(bytes)) {
         this.#producers.appended(bytes, batch, batch.header.baseOffset);

@@ -1,6 +1,7 @@
 import { errorName } from "@sordini/base";
 import type {
   Endpoint,
+  ReplicaPosition,
   ReplicaPush,
   ReplicationHello,
   ReceiverEvents,
@@ -37,15 +38,7 @@ export function openReplication(
   return {
     send: ({ positions, detach, creditBytes, outage }) => {
       const request: ReplicateRequest = {
-        positions: positions.map(({ logStart, logEnd, durableEnd, cleaning, ...rest }) => ({
-          ...rest,
-          logStartOffset: logStart,
-          logEndOffset: logEnd,
-          durableEndOffset: durableEnd,
-          probeId: rest.probeId ?? 0,
-          cleanedEndOffset: cleaning.cleanedEnd,
-          heldTombstoneEndOffset: cleaning.heldTombstoneEnd,
-        })),
+        positions: positions.map(toMessage),
         detach: [...detach],
         creditBytes,
         hasFailedDirectory: outage === "failed",
@@ -54,6 +47,23 @@ export function openReplication(
       stream.write(request);
     },
     close: cancel,
+  };
+}
+
+function toMessage(position: ReplicaPosition) {
+  const { topicId, partition, leaderEpoch, attachId, lastEpoch, cleaning } = position;
+  return {
+    topicId,
+    partition,
+    leaderEpoch,
+    attachId,
+    logStartOffset: position.logStart,
+    logEndOffset: position.logEnd,
+    durableEndOffset: position.durableEnd,
+    lastEpoch,
+    probeId: position.probeId ?? 0,
+    cleanedEndOffset: cleaning.cleanedEnd,
+    heldTombstoneEndOffset: cleaning.heldTombstoneEnd,
   };
 }
 

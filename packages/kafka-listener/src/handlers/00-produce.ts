@@ -52,7 +52,10 @@ export const produce = handler({
  * function checks the transactional id for them, whose denial takes precedence as in Kafka.
  */
 function toEntries(request: ProduceRequest, context: Context): (ProducePartition | Failure)[] {
-  const entries = request.topicData.flatMap((topic) => toPartitions(topic, context));
+  const entries: (ProducePartition | Failure)[] = [];
+  for (const topic of request.topicData) {
+    for (const entry of toPartitions(topic, context)) entries.push(entry);
+  }
   if (!entries.some((each) => isFailure<ProducePartition>(each))) return entries;
   const id = transactionOf(request, context.version)?.transactionalId;
   const denial = id === undefined ? null : denialOf(context, "write", transactionalIdResource(id));

@@ -1,4 +1,4 @@
-import { type Failure, failure, viewOf } from "@sordini/base";
+import { type Failure, failure, int32At, viewOf } from "@sordini/base";
 import {
   attributesAtByte,
   baseOffsetAtByte,
@@ -19,10 +19,9 @@ const zstdSince = 7;
  */
 export function checkProducedRecords(records: Uint8Array, version: number): Failure | null {
   if (records.length < batchOverheadBytes) return notOneBatch(records);
-  const view = viewOf(records);
-  const batchBytes = batchLengthEndsAtByte + view.getInt32(batchLengthAtByte);
+  const batchBytes = batchLengthEndsAtByte + int32At(records, batchLengthAtByte);
   if (batchBytes !== records.length) return notOneBatch(records);
-  if (view.getInt32(baseOffsetAtByte) !== 0 || view.getInt32(baseOffsetAtByte + 4) !== 0) {
+  if (int32At(records, baseOffsetAtByte) !== 0 || int32At(records, baseOffsetAtByte + 4) !== 0) {
     return failure("INVALID_RECORD", "The base offset of a produced batch must be 0");
   }
   if (version < zstdSince && codecFromNumber(codecNumberAt(records, 0)) === "zstd") {
