@@ -8,9 +8,11 @@ export class AssertionError extends Error {
  * correct program can encounter (bad input, a lost race, a full disk) are values or typed errors
  * instead. Only quorum recovery catches this error, so that it can use the entries of a log up to
  * the one that fails.
+ *
+ * On the data path, pass a function for a message with values, so that it is built only on failure.
  */
-export function assert(condition: boolean, message: string): asserts condition {
-  if (!condition) throw new AssertionError(message);
+export function assert(condition: boolean, message: string | (() => string)): asserts condition {
+  if (!condition) throw new AssertionError(typeof message === "string" ? message : message());
 }
 
 /** Marks the end of an exhaustive switch, so that a forgotten case fails to compile. */

@@ -359,7 +359,7 @@ export class ByteWriter {
 
   /** Discards all bytes, and keeps the buffer. */
   reset(): void {
-    this.truncate(0);
+    this.length = 0;
   }
 
   #byte(value: number): this {

@@ -184,7 +184,7 @@ export class ProducerTable {
   replay(batch: LoggedBatch, nowMs: Millis): void {
     const end = batch.baseOffset + batch.lastOffsetDelta + 1;
     // The batch may begin below the end of the table, because a log can start inside a batch.
-    assert(end > this.#end, `I28: batch ${batch.baseOffset} is below ${this.#end}`);
+    assert(end > this.#end, () => `I28: batch ${batch.baseOffset} is below ${this.#end}`);
     this.#end = end;
     const { producerId, producerEpoch: epoch, baseOffset, transaction } = batch;
     if (producerId === -1) return;

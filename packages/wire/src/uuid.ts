@@ -19,7 +19,7 @@ export function uuidOfBytes(bytes: Uint8Array): Uuid {
 
 /** Writes the 16 bytes of `uuid`. */
 export function writeUuid(uuid: Uuid, into: Uint8Array): void {
-  assert(isUuid(uuid), `not a uuid: ${uuid}`);
+  assert(isUuid(uuid), () => `not a uuid: ${uuid}`);
   for (let i = 0, from = 0; i < 16; i += 3, from += 4) {
     const word =
       (digit(uuid, from) << 18) |

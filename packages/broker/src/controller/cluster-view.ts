@@ -74,6 +74,7 @@ export class ClusterView implements MetadataView {
    */
   isCaughtUp = false;
   #sorted: SortedTopics | null = null;
+  #settings: { readonly image: Image; readonly values: Map<DynamicKey, unknown> } | null = null;
   readonly #aclListeners = new Set<() => void>();
 
   constructor(clusterId: Uuid, active: ActiveController, configs: ConfigDefaults) {
@@ -189,8 +190,14 @@ export class ClusterView implements MetadataView {
     return own ?? this.setting("group.consumer.session.timeout.ms");
   }
 
+  /** The parsed values are cached for each image, because every fetch reads a setting. */
   setting<K extends DynamicKey>(key: K): DynamicValue<K> {
-    return serverConfigValue(this.image, key, this.#configs);
+    if (this.#settings?.image !== this.image) {
+      this.#settings = { image: this.image, values: new Map() };
+    }
+    const { values } = this.#settings;
+    if (!values.has(key)) values.set(key, serverConfigValue(this.image, key, this.#configs));
+    return values.get(key) as DynamicValue<K>;
   }
 
   topicSetting<K extends TopicConfigKey>(topic: string, key: K): TopicValue<K> {

@@ -12,7 +12,10 @@ export function epochsAfter(epochs: EpochHistory, recordSet: RecordSet): EpochHi
   let offset = recordSet.baseOffset;
   for (let at = 0; at < recordSet.bytes.length; at += batchSizeAt(recordSet.bytes, at)) {
     const baseOffset = baseOffsetAt(recordSet.bytes, at);
-    assert(baseOffset >= offset, `batch at offset ${baseOffset} after one that ends at ${offset}`);
+    assert(
+      baseOffset >= offset,
+      () => `batch at offset ${baseOffset} after one that ends at ${offset}`,
+    );
     history = history.assign({ epoch: leaderEpochAt(recordSet.bytes, at), start: offset });
     offset = nextOffsetAt(recordSet.bytes, at);
   }

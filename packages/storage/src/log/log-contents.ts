@@ -80,7 +80,7 @@ export class LogContents implements TailedLog {
   append(recordSet: RecordSet): void {
     assert(
       recordSet.baseOffset === this.logEnd,
-      `append at ${recordSet.baseOffset}, log end ${this.logEnd}`,
+      () => `append at ${recordSet.baseOffset}, log end ${this.logEnd}`,
     );
     const requiresSync = !continuesLog(this.epochs, recordSet);
     this.epochs = epochsAfter(this.epochs, recordSet);

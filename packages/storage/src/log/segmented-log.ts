@@ -148,8 +148,8 @@ export class SegmentedLog implements PartitionLog {
   read(request: ReadRequest): ReadResult | Promise<ReadResult> {
     const { offset } = request;
     const { logStart, logEnd } = this.contents;
-    assert(offset >= logStart, `read at ${offset}, log start ${logStart}`);
-    assert(offset <= logEnd, `read at ${offset}, log end ${logEnd}`);
+    assert(offset >= logStart, () => `read at ${offset}, log start ${logStart}`);
+    assert(offset <= logEnd, () => `read at ${offset}, log end ${logEnd}`);
     const fromMemory = readTail(this.contents, request);
     return fromMemory ?? this.#runReader((view) => this.#reader.read(view, request));
   }
