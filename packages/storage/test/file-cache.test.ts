@@ -52,3 +52,20 @@ test("forgetting a file waits for a close that another call has begun", async ()
   await Promise.all([first, second]);
   expect(events).toEqual(["closed", "forgotten"]);
 });
+
+test("forgetting a file waits for its close from before it was opened again", async () => {
+  const cache = await openCache(2);
+  const events: string[] = [];
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
+  await cache.use("/a", (file) => {
+    const close = file.close.bind(file);
+    file.close = () => released.then(close).then(() => void events.push("closed"));
+  });
+  const first = cache.forget("/a");
+  await contentOf(cache, "/a");
+  const second = cache.forget("/a").then(() => events.push("forgotten"));
+  await contentOf(cache, "/b");
+  release();
+  await Promise.all([first, second]);
+  expect(events).toEqual(["closed", "forgotten"]);
+});

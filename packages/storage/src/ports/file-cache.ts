@@ -1,6 +1,7 @@
 import { type File, FileError, type Files, type OpenMode } from "./files.ts";
 
 interface CachedFile {
+  readonly path: string;
   readonly file: File;
   /** The number of calls that use the file or are about to. It stays open while there are any. */
   users: number;
@@ -21,8 +22,11 @@ export class FileCache {
   /** The files in LRU order. A Map keeps insertion order, and each use reinserts the file. */
   readonly #open = new Map<string, CachedFile>();
   readonly #opening = new Map<string, OpeningFile>();
-  /** The files that are being closed. An eviction by one log can close the file of another. */
-  readonly #closing = new Map<string, Promise<void>>();
+  /**
+   * The running closes. An eviction by one log can close the file of another, and a path can be
+   * opened and closed again before its first close has ended.
+   */
+  readonly #closing = new Map<CachedFile, Promise<void>>();
 
   constructor(files: Files, openFilesMax: number) {
     this.#files = files;
@@ -32,10 +36,10 @@ export class FileCache {
   /** Runs `action` on the file at `path`, synchronously if the file is already open. */
   use<T>(path: string, action: (file: File) => T | Promise<T>): T | Promise<T> {
     const cached = this.#open.get(path);
-    if (cached !== undefined) return this.#run({ path, cached }, action);
+    if (cached !== undefined) return this.#run(cached, action);
     return this.#opened(path).then((opened) => {
       opened.users -= 1; // This call was counted while it waited, and #run counts it again.
-      return this.#run({ path, cached: opened }, action);
+      return this.#run(opened, action);
     });
   }
 
@@ -43,28 +47,26 @@ export class FileCache {
   async create(path: string): Promise<void> {
     const file = await this.#openFile(path, "create");
     await this.forget(path); // A concurrent call may have opened an older file at this path.
-    this.#open.set(path, newlyCached(file));
+    this.#open.set(path, newlyCached(path, file));
     await this.#closeExcess();
   }
 
   /**
    * Closes the file, even if it is still being opened, because the path may be about to be reused.
+   * Also waits for the closes of that path that other calls have begun.
    */
   async forget(path: string): Promise<void> {
     const opening = this.#opening.get(path);
     await opening?.opened.catch(() => undefined); // The call that opens it receives the error.
     const cached = this.#open.get(path);
-    // The call that began to close the file receives the error.
-    if (cached === undefined) return this.#closing.get(path)?.catch(() => undefined);
-    this.#open.delete(path);
-    cached.isForgotten = true;
-    if (cached.users > 0) return;
-    const closing = cached.file.close();
-    this.#closing.set(path, closing);
-    try {
-      await closing;
-    } finally {
-      if (this.#closing.get(path) === closing) this.#closing.delete(path);
+    if (cached !== undefined) {
+      this.#open.delete(path);
+      cached.isForgotten = true;
+      if (cached.users === 0) await this.#close(cached);
+    }
+    for (const [other, closing] of this.#closing) {
+      // The call that began this close receives its error.
+      if (other.path === path) await closing.catch(() => undefined);
     }
   }
 
@@ -72,17 +74,25 @@ export class FileCache {
     for (const path of [...this.#open.keys()]) await this.forget(path);
   }
 
-  #run<T>(
-    { path, cached }: { path: string; cached: CachedFile },
-    action: (file: File) => T | Promise<T>,
-  ): T | Promise<T> {
+  /** Every close goes through this method, so that `forget` cannot miss one. */
+  async #close(cached: CachedFile): Promise<void> {
+    const closing = cached.file.close();
+    this.#closing.set(cached, closing);
+    try {
+      await closing;
+    } finally {
+      this.#closing.delete(cached);
+    }
+  }
+
+  #run<T>(cached: CachedFile, action: (file: File) => T | Promise<T>): T | Promise<T> {
     cached.users += 1;
     if (cached.isForgotten) {
       // The file was evicted while this call waited. Its last user closes it, asynchronously.
       return this.#releaseAfter(Promise.resolve(cached.file).then(action), cached);
     }
-    this.#open.delete(path);
-    this.#open.set(path, cached);
+    this.#open.delete(cached.path);
+    this.#open.set(cached.path, cached);
     let result: T | Promise<T>;
     try {
       result = action(cached.file);
@@ -100,7 +110,7 @@ export class FileCache {
       return await result;
     } finally {
       cached.users -= 1;
-      if (cached.isForgotten && cached.users === 0) await cached.file.close();
+      if (cached.isForgotten && cached.users === 0) await this.#close(cached);
     }
   }
 
@@ -117,7 +127,7 @@ export class FileCache {
   }
 
   async #openAndCache(path: string): Promise<CachedFile> {
-    const cached = newlyCached(await this.#openFile(path, "write"));
+    const cached = newlyCached(path, await this.#openFile(path, "write"));
     cached.users = this.#opening.get(path)?.waiting ?? 0;
     this.#open.set(path, cached); // Later calls find the file here and do not wait.
     await this.#closeExcess();
@@ -153,6 +163,6 @@ export class FileCache {
   }
 }
 
-function newlyCached(file: File): CachedFile {
-  return { file, users: 0, isForgotten: false };
+function newlyCached(path: string, file: File): CachedFile {
+  return { path, file, users: 0, isForgotten: false };
 }
