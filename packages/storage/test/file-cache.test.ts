@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import { expect, test } from "vitest";
 import { FileCache } from "../src/ports/file-cache.ts";
 import { memoryFiles } from "./world.ts";
@@ -59,13 +60,18 @@ test("forgetting a file waits for its close from before it was opened again", as
   const { promise: released, resolve: release } = Promise.withResolvers<void>();
   await cache.use("/a", (file) => {
     const close = file.close.bind(file);
-    file.close = () => released.then(close).then(() => void events.push("closed"));
+    file.close = async () => {
+      events.push("closing");
+      await released.then(close);
+      events.push("closed");
+    };
   });
   const first = cache.forget("/a");
+  await expect.poll(() => events).toEqual(["closing"]);
   await contentOf(cache, "/a");
   const second = cache.forget("/a").then(() => events.push("forgotten"));
-  await contentOf(cache, "/b");
+  await setImmediate(); // The in-memory files need only microtasks, so the second close has ended.
   release();
   await Promise.all([first, second]);
-  expect(events).toEqual(["closed", "forgotten"]);
+  expect(events).toEqual(["closing", "closed", "forgotten"]);
 });
