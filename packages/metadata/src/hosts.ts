@@ -8,7 +8,7 @@ export interface HostedBroker {
   readonly hostId?: string | undefined;
 }
 
-/** Returns a value that is equal for two brokers exactly if they are on the same host. */
+/** Returns a value that is equal for two brokers if and only if they are on the same host. */
 export function hostOf({ brokerId, hostId }: HostedBroker): string | NodeId {
   return hostId ?? brokerId;
 }

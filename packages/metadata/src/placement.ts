@@ -153,7 +153,7 @@ function followerCosts(load: Load, chosen: readonly PlacementBroker[]): CostsOf 
 }
 
 /**
- * Ranks a broker as a further replica of a partition. A host without a replica comes first even
+ * Ranks a broker as an additional replica of a partition. A host without a replica comes first even
  * while it is down, because otherwise a restart of one machine would leave the topics created
  * meanwhile with two replicas on another.
  */

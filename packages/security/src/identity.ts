@@ -35,7 +35,7 @@ export interface ClientCertificate {
 export interface CertifiedNode {
   readonly nodeId: NodeId;
   readonly roles: readonly ("broker" | "controller")[];
-  /** The further brokers of the node's server, each as `urn:sordini:additional-broker:ID`. */
+  /** The other brokers of the node's server, each named as `urn:sordini:additional-broker:ID`. */
   readonly additionalBrokerIds?: readonly NodeId[];
 }
 

@@ -22,7 +22,10 @@ export function shareMemoryLimit(brokerCount: number): void {
   sharingCount = brokerCount;
 }
 
-/** Returns this process's part of the cgroup memory limit: Infinity or very large without one. */
+/**
+ * Returns this process's share of the cgroup memory limit. Without a limit, the result is Infinity
+ * or very large.
+ */
 export function memoryLimitBytes(): number {
   return memoryShareBytes(sharingCount);
 }

@@ -83,7 +83,10 @@ export async function runServer(
   }
 }
 
-/** A server with one broker does not load the supervisor's code. Resolves as `runNode` does. */
+/**
+ * Runs a process for each broker, and resolves as `runNode` does. The import is dynamic, so that a
+ * server with one broker does not load the supervisor's code.
+ */
 async function runSupervisor(
   configs: readonly ServerConfig[],
   options: SupervisorOptions & { readonly sources: ConfigSources },

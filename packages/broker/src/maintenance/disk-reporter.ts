@@ -13,7 +13,7 @@ import type { ControllerClient } from "../controller/controller-client.ts";
 /** The interval between reports. It grows with their size, which bounds the controller's work. */
 const intervalMsMin = 5_000;
 const intervalMsPerLog = 10;
-/** The logs that all brokers together report to a new active controller at once. */
+/** The most log sizes that all brokers together send in their first reports after a failover. */
 const logsAfterFailoverMax = 10_000;
 
 export interface DiskReporterOptions {
@@ -41,7 +41,7 @@ export class DiskReporter {
   }
 
   /**
-   * Reports now, because the controller of a new session may know nothing. The first session also
+   * Reports now, because a newly elected controller has no earlier report. The first session also
    * starts the periodic reports.
    *
    * After a controller failover, all brokers report at the same time. Each then lists only its

@@ -150,8 +150,9 @@ function selectBrokers(image: Image, { brokerId, wholeHost }: ClusterInspectionR
 }
 
 /**
- * Finds the partitions that span fewer hosts than they could. It checks the target of a move, and
- * only active brokers count as alternatives, so that a balancing run can always clear the result.
+ * Finds the partitions that span fewer hosts than they could. A moving partition is judged by its
+ * target replicas. Only active, live brokers count as alternatives, because a balancing run can use
+ * no others.
  */
 async function findSharingHosts(
   { mayName }: InspectionRequest,

@@ -42,7 +42,10 @@ export async function checkStop(
   return { nodeId, nodeIds, canStop: obstacles.length === 0, obstacles };
 }
 
-/** Checking one node instead of its host could report a stop as safe that is not. */
+/**
+ * Throws if current metadata did not identify the node's host. Checking only that node instead
+ * could report an unsafe stop as safe.
+ */
 function refuseWholeHost({ source, brokers }: ClusterFacts, nodeId: number): void {
   if (source.kind !== "current") return;
   if (brokers.some((broker) => broker.nodeId === nodeId)) {

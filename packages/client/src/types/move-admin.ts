@@ -181,8 +181,9 @@ export interface MoveAdmin {
   ): Promise<ReplicaChange[]>;
   /**
    * Starts the moves that give each partition of a topic this many replicas. The controller chooses
-   * the brokers, and spreads them over hosts and racks. Rejects with `INVALID_REPLICATION_FACTOR`
-   * if there are too few brokers, or if the number is below `min.insync.replicas`.
+   * the brokers, and spreads the replicas over hosts and racks. Rejects with
+   * `INVALID_REPLICATION_FACTOR` if there are too few brokers, or if the number is below
+   * `min.insync.replicas`.
    */
   alterReplicationFactor(
     topic: string,

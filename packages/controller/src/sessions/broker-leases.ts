@@ -75,7 +75,7 @@ export class BrokerLeases {
     this.#leases.clear();
   }
 
-  /** Makes sure that the leases are checked by this deadline. A heartbeat visits no other lease. */
+  /** Schedules a check by this deadline. It scans no leases, because every heartbeat calls it. */
   #checkBy(deadline: Millis): void {
     if (this.#stopped) return;
     const now = this.#options.clock.monotonicMs();

@@ -44,7 +44,7 @@ export interface SessionHost {
   readonly sessionTimeoutMs: number;
   readonly heartbeatIntervalMs: number;
   committed(): CommittedLog;
-  /** Returns a snapshot from whose end the log continues without a gap. */
+  /** Returns a snapshot such that the log still holds every entry after it. */
   snapshot(): SharedSnapshot;
   /** The voters whose endpoints are in the Raft log. */
   voters(): readonly ControllerAddress[];

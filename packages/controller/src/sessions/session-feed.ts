@@ -24,7 +24,7 @@ export interface SessionFeedOptions {
   /** The first offset that the broker needs. */
   readonly next: Offset;
   readonly committed: () => CommittedLog;
-  /** Returns a snapshot from whose end the log continues without a gap. */
+  /** Returns a snapshot such that the log still holds every entry after it. */
   readonly snapshot: () => SharedSnapshot;
   /** Runs the callback in a later event-loop tick, unless the session has ended by then. */
   readonly soon: (callback: () => void) => void;

@@ -38,9 +38,9 @@ export function otherReplicasOnHost(
 }
 
 /**
- * Measures how much the replica of `source` would share with the partition's other replicas if it
- * were on `target`, which may be `source` itself. One replica on the same host outweighs any number
- * in the same rack. So no broker of a rack costs less than `otherReplicasInRack`.
+ * Returns the cost of placing the replica of `source` on `target`, which may be `source` itself. It
+ * counts the partition's other replicas on that host and in that rack, and one on the same host
+ * outweighs any number in the same rack. `otherReplicasInRack` is a lower bound for a whole rack.
  */
 export function sharingCost(partition: Partition, source: Broker, target: Broker): number {
   const hostWeight = partition.replicas.length;
@@ -55,7 +55,7 @@ function keepsSpread({ partition, source, target }: ReplicaMove): boolean {
   return sharingCost(partition, source, target) <= sharingCost(partition, source, source);
 }
 
-/** Returns true if the move would worsen the spread with any target in the same rack. */
+/** Returns true if moving the replica to any broker in the target's rack worsens the spread. */
 export function isPreventedByRack({ partition, source, target }: ReplicaMove): boolean {
   if (source.rack === target.rack) return false;
   const costMin = otherReplicasInRack(partition, source, target.rack);

@@ -99,7 +99,7 @@ export function canSpread({ racks, hostCount, available }: Layout): boolean {
   return racks.size > 1 || (hostCount > 1 && hostCount < available.length);
 }
 
-/** Names what a move that lowers the `sharingCost` improves. */
+/** For a move that lowers `sharingCost`, returns whether the host or the rack spread improves. */
 export function improvedDomain({ partition, source, target }: ReplicaMove): "host" | "rack" {
   const before = otherReplicasOnHost(partition, source, source);
   return otherReplicasOnHost(partition, source, target) < before ? "host" : "rack";

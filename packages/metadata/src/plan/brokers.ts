@@ -50,7 +50,7 @@ export function* planRegisterBroker(
   const draft = new Draft(image);
   if (known !== undefined) {
     if (known.incarnationId === incarnationId) {
-      // During a rolling upgrade, an older controller has registered the broker without its host.
+      // During a rolling upgrade, an older controller may have dropped the broker's host id.
       if (hostId !== undefined && hostId !== known.hostId) {
         draft.add(brokerChanged(known, { hostId }));
       }

@@ -31,7 +31,7 @@ export function brokerProcesses(
     serverMain,
     `--config=${configFile}`,
     ...overrides.map((override) => `--override=${override}`),
-    // A broker that restarts must not be affected by a new number in the file.
+    // A broker that restarts must ignore a changed sordini.broker.count in the file.
     `--brokers=${configs.length}`,
   ];
   return configs.map(({ nodeId, isController }, index) => ({
@@ -76,7 +76,7 @@ async function waitForExit(child: ChildProcess, stop: AbortSignal): Promise<Proc
   stop.addEventListener("abort", onStop, { once: true });
   try {
     const [code, signal] = (await once(child, "exit")) as [number | null, NodeJS.Signals | null];
-    // SIGTERM ends a process only before it has installed its handler, and so before it has data.
+    // SIGTERM kills a broker only before it has installed its handler, when no log is open yet.
     if (code === 0 || signal === "SIGTERM") return { kind: "clean" };
     if (signal !== null) return { kind: "killed", reason: `its process was killed by ${signal}` };
     return { kind: "failed", reason: `its process exited with code ${code}` };

@@ -1,7 +1,7 @@
 import type { Clock, Millis } from "@sordini/base";
 import type { StorageLimits } from "../limits.ts";
 
-/** Bypassing the journal costs two syncs: that of the segment, and that of the entry about it. */
+/** Bypassing the journal costs two syncs: one for the segment and one for a journal entry. */
 const syncsPerDirectWrite = 2;
 /** That entry lists all segments of the log. Beyond this many, only larger appends justify it. */
 const cheapSegmentsMax = 128;

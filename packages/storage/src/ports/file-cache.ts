@@ -23,8 +23,8 @@ export class FileCache {
   readonly #open = new Map<string, CachedFile>();
   readonly #opening = new Map<string, OpeningFile>();
   /**
-   * The running closes. An eviction by one log can close the file of another, and a path can be
-   * opened and closed again before its first close has ended.
+   * The closes in progress. An eviction by one log can close another log's file, and a path can be
+   * opened and closed again before its first close has finished.
    */
   readonly #closing = new Map<CachedFile, Promise<void>>();
 

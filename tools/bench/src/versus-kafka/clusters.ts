@@ -47,7 +47,7 @@ export async function startSystem(
   { usesTls, beforeProgram }: ClusterOptions,
 ): Promise<MeasuredCluster> {
   await using stack = new AsyncDisposableStack();
-  // Kafka uses only the certificates of this cluster, whose nodes then never start.
+  // For Kafka, this Sordini cluster only supplies certificates, and its nodes are never started.
   const secure = usesTls && ({ authentication: "mtls" } as const);
   const cluster = stack.use(await createCluster({ brokers: nodeCount, secure }));
   const nodes =

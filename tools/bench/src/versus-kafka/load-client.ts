@@ -51,7 +51,7 @@ export async function measureLoad(load: Load, options: LoadRun): Promise<Metrics
   const { partitions, replicationFactor } = load;
   const earlier = new Set(logDirectoriesOf(cluster));
   const [{ address }] = cluster.nodes;
-  // After a failure the topic is left to end with the cluster, which may be unable to delete it.
+  // After a failure the cluster may be unable to delete the topic, so it is left for the teardown.
   const topic = await createTemporaryTopic({ address, partitions, replicationFactor, topicConfig });
   await untilWritable(cluster, { name: topic.name, partitions });
   const report = await runClient(load, topic.name, options);

@@ -63,7 +63,7 @@ export async function measureManyPartitions(
   };
 }
 
-/** The topics are never deleted, because they end with the cluster. */
+/** The topics are never deleted, because the cluster's data is removed afterwards. */
 async function createTopics(cluster: MeasuredCluster, total: number): Promise<readonly Topic[]> {
   const [{ address }] = cluster.nodes;
   const replicationFactor = cluster.nodes.length;

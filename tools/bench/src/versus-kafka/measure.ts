@@ -20,7 +20,7 @@ export interface Measurement extends ClusterOptions {
 /** Runs the steps. Rejects at the first run that fails, after it has stopped all clusters. */
 export async function measure(steps: readonly Step[], measurement: Measurement): Promise<void> {
   await measureLoads(steps.filter(isLoad), measurement);
-  // Each of these runs has the machine to itself, and a cluster whose memory no load has grown.
+  // Each of these runs has the machine to itself, and a new cluster, since load grows the heap.
   for (const step of steps.filter((each) => !isLoad(each))) {
     await takeTurns(step, measurement, async ({ system }) => {
       await using cluster = await startSystem(system, measurement);

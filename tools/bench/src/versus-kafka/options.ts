@@ -65,7 +65,7 @@ Options:
   --lead-in N        Seconds of load before each measurement (default: ${flags["lead-in"].default})
   --warm-up N        Seconds of load on each new cluster (default: ${flags["warm-up"].default})
   --backlog-mb N     The backlog of catch-up (default: ${flags["backlog-mb"].default})
-  --partitions N     The size of the workload partitions (default: ${flags.partitions.default})
+  --partitions N     Partitions in the "partitions" workload (default: ${flags.partitions.default})
   --disk-gb N        End a run early when it has written N GB (default: ${flags["disk-gb"].default})
   --tls              Use mutual TLS for clients, replication and controllers in all clusters
   --results FILE     Save every run in FILE. Its earlier results are kept, except for the workloads

@@ -7,7 +7,7 @@ export interface Step {
   readonly variants: readonly Variant[];
 }
 
-/** The programs that are not installed, such as "Go", by what needs them. */
+/** The programs that are not installed, such as "Go", grouped by what needs them. */
 export interface Missing {
   readonly forClient: readonly string[];
   readonly forKafka: readonly string[];

@@ -73,7 +73,7 @@ export function merge(earlier: Results, latest: Invocation): Results {
   return { invocations: [...kept, latest].filter(({ runs }) => runs.length > 0) };
 }
 
-/** Throws UsageError if runs with these settings would measure something else than `earlier`. */
+/** Throws UsageError if runs with these settings would not be comparable to `earlier`. */
 export function checkMergeable(earlier: Results, settings: Settings): void {
   const flags = { usesTls: "--tls", partitions: "--partitions" } as const;
   for (const key of ["usesTls", "partitions"] as const) {

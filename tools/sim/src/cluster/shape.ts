@@ -158,7 +158,7 @@ export function drawShape(chance: Chance, overrides: ShapeOverrides = {}): Shape
   // These are drawn last, so that the remembered seeds keep their other values.
   const autoJoin = chance.isHit(0.125);
   const directSyncs = drawDirectSyncs(chance);
-  // One seed in six has hosts. These three numbers leave the most remembered seeds without any.
+  // One seed in six has hosts. These three values affect the fewest remembered seeds.
   const hosts = [0, 6, 7].includes(chance.between(0, 17)) ? chance.pick([2, 2, 3]) : 0;
   const drawn = {
     ...random,

@@ -9,7 +9,7 @@ type HostOf = (brokerId: NodeId) => string | undefined;
 
 /**
  * Checks that each new partition spans as many hosts as it can (I71). It takes the hosts from the
- * shape, so it also notices a host that a registration has lost.
+ * shape, so it also notices a host id that was dropped from a registration.
  */
 export class PlacementChecker implements StateChecker {
   readonly name = "Placement";
