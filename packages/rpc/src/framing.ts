@@ -38,7 +38,7 @@ export function frameOf(message: Buffer | EncodedMessage): Buffer | FrameInParts
   const parts: Uint8Array[] = [];
   let small: Uint8Array[] = [start];
   for (const part of message.parts) {
-    if (part.length < separatePartBytesMin) {
+    if (shouldCopy(part)) {
       small.push(part);
       continue;
     }
@@ -48,6 +48,14 @@ export function frameOf(message: Buffer | EncodedMessage): Buffer | FrameInParts
   }
   if (small.length > 0) parts.push(joined(small));
   return new FrameInParts(parts, prefixBytes + message.length);
+}
+
+/**
+ * A small view of a large buffer is copied too. A client that does not read is charged only for the
+ * view, which would keep the whole buffer in memory. The tail cache uses the same ratio.
+ */
+function shouldCopy(part: Uint8Array): boolean {
+  return part.length < separatePartBytesMin || part.length * 4 < part.buffer.byteLength;
 }
 
 /** `Buffer.concat` is slower, because it moves each tiny array out of V8's heap to read it. */

@@ -40,6 +40,14 @@ test("large parts are not copied, and the small ones between them are joined", (
   expect(parts[1]).toBe(large);
 });
 
+test("a frame does not keep a buffer in memory of which it sends only a small share", () => {
+  const read = new Uint8Array(1 << 20).fill(7);
+  const batch = read.subarray(0, 70_000);
+  const { parts } = frameOf(new EncodedMessage([batch])) as FrameInParts;
+  expect(parts.some(({ buffer }) => buffer === read.buffer)).toBe(false);
+  expect(Buffer.concat(parts).equals(plainFrame(batch))).toBe(true);
+});
+
 test("a plain Buffer is framed like any other message", () => {
   const message = Buffer.of(1, 2, 3);
   expect(frameOf(message)).toEqual(plainFrame(message));
