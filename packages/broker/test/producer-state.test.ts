@@ -4,7 +4,7 @@ import { BatchBuilder, stampBatch } from "@sordini/records";
 import type { PartitionLog } from "@sordini/storage";
 import type { MemoryFiles } from "@sordini/storage-testing";
 import { describe, expect, test, vi } from "vitest";
-import { pushedSnapshotBytesMax } from "../src/limits.ts";
+import { offsetsDelayMsMax, pushedSnapshotBytesMax } from "../src/limits.ts";
 import { type Replay, replayProducers } from "../src/replicas/producer-replay.ts";
 import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
@@ -48,6 +48,7 @@ function producersOn(cluster: TestCluster, nodeId: number): number[] {
 
 /** Skips to the end of the next retention check without running every heartbeat before it. */
 async function nextCheck(cluster: TestCluster): Promise<void> {
+  await cluster.time.advance(2 * offsetsDelayMsMax); // The followers learn the high watermark.
   await cluster.time.stall(checkMs);
   await cluster.time.advance(1_000);
 }

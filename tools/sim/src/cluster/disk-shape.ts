@@ -1,6 +1,6 @@
 // The parts of a shape that describe the disks and the limits of the log directories.
 
-import type { StorageLimits } from "@sordini/storage";
+import { defaultLimits, type StorageLimits } from "@sordini/storage";
 import type { Chance } from "../chance.ts";
 import type { IoMs, SyncMs } from "./sim-disk.ts";
 
@@ -23,7 +23,8 @@ export function drawStorage(chance: Chance): Partial<StorageLimits> {
 
 /** In one seed of four, batches are large enough to bypass the journal (docs/adr/0069). */
 export function drawDirectSyncs(chance: Chance): Partial<StorageLimits> {
-  if (!chance.isHit(0.25)) return {};
+  const { directBytesMin, directBytesMax } = defaultLimits;
+  if (!chance.isHit(0.25)) return { directBytesMin, directBytesMax };
   return { directBytesMin: chance.pick([1, 120]), directBytesMax: chance.pick([1, 150, 400]) };
 }
 

@@ -12,6 +12,7 @@ const defaults: Partial<Shape> = {
   controllers: 3,
   spareControllers: 0,
   brokers: 3,
+  hosts: 0,
   combined: false,
   replicationFactor: 3,
   minInsync: 1,
