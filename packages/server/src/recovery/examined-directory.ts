@@ -15,6 +15,7 @@ import {
   KeyValueStoreError,
   readMetaProperties,
 } from "@sordini/storage";
+import { brokerOfDirectory } from "../config/additional-brokers.ts";
 import { NodeFiles, withFileErrors } from "../files-node.ts";
 import { LevelStoreLocation } from "../level-store.ts";
 import { systemCrc32c } from "../ports/crc.ts";
@@ -30,8 +31,10 @@ export interface ExaminedDirectory {
   readonly metadata: string;
   /** The node id from the log directory. Null if only a metadata directory was given. */
   readonly nodeId: number | null;
+  /** The highest epoch of the node's brokers. */
   readonly brokerEpoch: number;
   readonly salvaged: SalvagedState;
+  /** The logs of the node's brokers, including the additional ones (docs/adr/0070). */
   readonly logs: readonly FoundLog[];
 }
 
@@ -52,12 +55,14 @@ export async function examineDirectories(paths: readonly string[]): Promise<Lock
   };
   try {
     const directories: ExaminedDirectory[] = [];
-    for (const path of new Set(paths.map((each) => resolve(each)))) {
+    const listed = new Set(paths.map((each) => resolve(each)));
+    for (const path of listed) {
       const metadata = await metadataIn(path);
-      for (const directory of new Set([path, metadata]))
+      const additional = (await brokerDirectoriesIn(path)).filter((each) => !listed.has(each));
+      for (const directory of new Set([path, metadata, ...additional]))
         locks.push(await lockOrThrowInUse(directory));
       checkNoUnfinishedRecovery(metadata); // The previous lock holder may have crashed.
-      directories.push(await examine(path, metadata));
+      directories.push(await withAdditionalBrokers(await examine(path, metadata), additional));
     }
     return { directories, release };
   } catch (error) {
@@ -103,6 +108,34 @@ async function examine(path: string, metadata: string): Promise<ExaminedDirector
     salvaged: { ...salvaged, clusterId: salvaged.clusterId ?? properties?.clusterId ?? null },
     logs: properties === null ? [] : await findLogs(path, properties.nodeId),
   };
+}
+
+async function brokerDirectoriesIn(path: string): Promise<string[]> {
+  return (await files.list(path))
+    .filter(({ name, isDirectory }) => isDirectory && brokerOfDirectory(name) !== null)
+    .map(({ name }) => join(path, name));
+}
+
+/** A topic that is rebuilt without the logs of these brokers would lack their records. */
+async function withAdditionalBrokers(
+  node: ExaminedDirectory,
+  directories: readonly string[],
+): Promise<ExaminedDirectory> {
+  const { clusterId } = node.salvaged;
+  let { brokerEpoch, logs } = node;
+  for (const directory of directories) {
+    const properties = await readMetaProperties(files, directory);
+    if (properties === null) continue;
+    if (isFailure(properties)) throw new ServerError(properties.message);
+    if (clusterId !== null && properties.clusterId !== clusterId) {
+      throw new ServerError(
+        `${directory} belongs to cluster ${properties.clusterId}, not ${clusterId}. Move it away.`,
+      );
+    }
+    brokerEpoch = Math.max(brokerEpoch, properties.brokerEpoch);
+    logs = logs.concat(await findLogs(directory, properties.nodeId));
+  }
+  return { ...node, brokerEpoch, logs };
 }
 
 /**

@@ -12,6 +12,7 @@ import { systemRng } from "../../src/ports/random.ts";
 import {
   type ExaminedDirectory,
   examineDirectories,
+  lockOrThrowInUse,
 } from "../../src/recovery/examined-directory.ts";
 import { executeRecovery, planRecovery } from "../../src/recovery/recover-quorum.ts";
 import { ServerError } from "../../src/server-error.ts";
@@ -132,4 +133,37 @@ test("takes the cluster id from the log directory if the metadata is lost", asyn
   expect(() => planRecovery(locked.directories, choices)).toThrow(
     "different clusters: ours, cluster",
   );
+});
+
+const topicId = "sx7HWxFfzvn2oU3f_DRzvA";
+
+/** Creates a log directory with one empty partition. Node 1 uses `root` itself. */
+function logDirectory(nodeId: number, partition: number, clusterId = "ours"): string {
+  const directory = nodeId === 1 ? root : join(root, `broker-${nodeId}`);
+  fs.mkdirSync(join(directory, `${topicId}-${partition}`), { recursive: true });
+  fs.mkdirSync(join(root, "__cluster_metadata-0"), { recursive: true });
+  fs.writeFileSync(
+    join(directory, "meta.properties"),
+    `version=1\ncluster.id=${clusterId}\nnode.id=${nodeId}\ndirectory.id=4zCVxssY5hoELdZ4h0ZW3g\n`,
+  );
+  return directory;
+}
+
+test("finds the logs of additional brokers once, whether or not they are listed", async () => {
+  logDirectory(1, 0);
+  logDirectory(1001, 1);
+  const listed = logDirectory(2001, 2);
+  fs.mkdirSync(join(listed, "__cluster_metadata-0"));
+  const locked = await examineDirectories([listed, root]);
+  await locked.release();
+  const [topic] = planRecovery(locked.directories, choices).lostTopics;
+  expect(topic?.partitions.map(({ replicas }) => replicas)).toEqual([[1], [1001], [2001]]);
+});
+
+test("refuses an additional broker that is running or belongs to another cluster", async () => {
+  logDirectory(1, 0);
+  const lock = await lockOrThrowInUse(logDirectory(1001, 1, "theirs"));
+  expect(await refusalOf([root])).toMatch(/broker-1001 is in use/);
+  await lock.release();
+  expect(await refusalOf([root])).toMatch(/broker-1001 belongs to cluster theirs, not ours/);
 });
