@@ -11,6 +11,7 @@ import type { ServerConfig } from "./server-config.ts";
 // brokers, so that they stay the same when that number changes (docs/adr/0070).
 
 const portMax = 65_535;
+const portAdvice = "Change sordini.broker.port.step, or the ports of the listeners.";
 
 /**
  * Returns the settings of each of the server's processes, starting with `config` itself. Throws
@@ -33,6 +34,7 @@ export function processConfigsOf(config: ServerConfig): readonly ServerConfig[] 
   const configs = [config];
   for (let index = 1; index < count; index++) configs.push(additionalBroker(config, index));
   validatePorts(configs);
+  validateAdvertised(configs);
   return configs;
 }
 
@@ -94,7 +96,6 @@ function changedSettings(config: ServerConfig): ReadonlyMap<string, string> {
 }
 
 function validatePorts(configs: readonly ServerConfig[]): void {
-  const advice = "Change sordini.broker.port.step, or the ports of the listeners.";
   const bound: ListenerEndpoint[] = [];
   for (const { nodeId, brokerListeners, controllerListeners, http } of configs) {
     const ofNode = <T extends Endpoint>(endpoint: T, name: string): ListenerEndpoint => ({
@@ -109,17 +110,37 @@ function validatePorts(configs: readonly ServerConfig[]): void {
     for (const { name, port } of [...own, ...advertised.map((each) => ofNode(each, each.name))]) {
       if (port <= portMax) continue;
       throw new ConfigError(
-        `Listener ${name} would have port ${port}, above ${portMax}. ${advice}`,
+        `Listener ${name} would have port ${port}, above ${portMax}. ${portAdvice}`,
       );
     }
     for (const listener of own) {
       const other = bound.find((each) => collide(each, listener));
       if (other === undefined) continue;
       throw new ConfigError(
-        `Listeners ${other.name} and ${listener.name} would both use port ${other.port}. ${advice}`,
+        `Listeners ${other.name} and ${listener.name} would both use port ${other.port}. ` +
+          portAdvice,
       );
     }
     bound.push(...own);
+  }
+}
+
+/** Behind a port mapping, advertised addresses can collide although the bound ones do not. */
+function validateAdvertised(configs: readonly ServerConfig[]): void {
+  const owners = new Map<string, { readonly nodeId: NodeId; readonly name: string }>();
+  for (const { nodeId, brokerListeners } of configs) {
+    for (const endpoint of brokerListeners.flatMap(advertisedEndpointOf)) {
+      if (endpoint.port === 0) continue;
+      const address = formatEndpoint(endpoint);
+      const other = owners.get(address);
+      if (other !== undefined && other.nodeId !== nodeId) {
+        throw new ConfigError(
+          `Listeners ${other.name} of node ${other.nodeId} and ${endpoint.name} of node ` +
+            `${nodeId} would both advertise ${address}. ${portAdvice}`,
+        );
+      }
+      owners.set(address, { nodeId, name: endpoint.name });
+    }
   }
 }
 

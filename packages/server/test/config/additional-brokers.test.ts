@@ -76,6 +76,10 @@ test.each([
   ],
   [["sordini.broker.port.step=506"], "Listeners PLAINTEXT of node 2 and HTTP of node 2002"],
   [["sordini.broker.port.step=25000"], "PLAINTEXT of node 2002 would have port 69092"],
+  [
+    ["advertised.listeners=PLAINTEXT://kafka-2:19092,LOCAL://kafka-2:19102"],
+    "Listeners LOCAL of node 2 and PLAINTEXT of node 1002 would both advertise kafka-2:19102",
+  ],
   [["process.roles=controller", "listeners=CONTROLLER://:9093"], 'process.roles lacks "broker"'],
 ])("refuses %s", (lines, message) => {
   expect(() => configsOf(...lines)).toThrow(message);
