@@ -1,9 +1,12 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
+import { statSync } from "node:fs";
 import { createRequire } from "node:module";
+import { resolve } from "node:path";
 import { getHeapStatistics } from "node:v8";
 import type { LogSink } from "@sordini/base";
 import { shutdownMsMax } from "@sordini/broker";
+import { ConfigError } from "../config/given-settings.ts";
 import type { ConfigSources } from "../config/read.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import { memoryShareBytes } from "../memory-limit.ts";
@@ -17,13 +20,14 @@ const killAfterMs = shutdownMsMax + 2_000;
 
 /**
  * Returns a process for each of `configs`. Each reads the same sources as this process, and derives
- * its own settings from them.
+ * its own settings from them. Throws ConfigError if the file cannot be read again.
  */
 export function brokerProcesses(
   configs: readonly ServerConfig[],
   { sources, log }: { readonly sources: ConfigSources; readonly log: LogSink },
 ): SupervisedBroker[] {
   const { configFile, overrides, environment } = sources;
+  refuseStream(configFile);
   // A later flag takes precedence, so the operator's own flags come last.
   const flags = new Set([...serverNodeFlags, ...heapFlags(configs.length), ...process.execArgv]);
   const command = [
@@ -56,6 +60,19 @@ export function brokerProcesses(
       }
     },
   }));
+}
+
+/**
+ * A pipe can be read only once, and the brokers do not inherit this process's input. They would
+ * read an empty file, and could start from the variables alone, without the security settings.
+ */
+function refuseStream(configFile: string): void {
+  const isDescriptor = /^\/(dev\/stdin|(dev|proc\/self)\/fd\/\d+)$/.test(resolve(configFile));
+  if (!isDescriptor && statSync(configFile, { throwIfNoEntry: false })?.isFIFO() !== true) return;
+  throw new ConfigError(
+    `Cannot run several brokers with --config ${configFile}, because each broker reads the file ` +
+      "again when it starts. Use a regular file.",
+  );
 }
 
 /** V8 sizes each heap as if its process had the container's memory to itself. */
