@@ -28,24 +28,29 @@ export function overridesOf(flags: {
 
 /** Reads the settings without a network lookup. Throws ConfigError or PropertiesError. */
 export function readConfig(sources: ConfigSources): LoadedConfig {
-  return readConfigOn(thisMachine(), sources);
+  return loadOn(thisMachine(), readProperties(sources), sources);
 }
 
 /**
  * Like `readConfig`, but also resolves a controller's bootstrap servers in DNS. The controller may
- * start a cluster alone only if they all refer to this machine.
+ * start a cluster alone only if they all refer to this machine. The file is read only once, because
+ * a pipe would be empty the second time.
  */
 export async function readConfigResolvingHosts(sources: ConfigSources): Promise<LoadedConfig> {
-  const loaded = readConfig(sources);
+  const given = readProperties(sources);
+  const loaded = loadOn(thisMachine(), given, sources);
   const { isController, bootstrapServers } = loaded.config;
   if (!isController || bootstrapServers.length === 0) return loaded;
   const names = await namesOfThisMachine(bootstrapServers.map(({ host }) => host));
-  return readConfigOn(thisMachine(names), sources);
+  return loadOn(thisMachine(names), given, sources);
 }
 
-function readConfigOn(machine: Machine, sources: ConfigSources): LoadedConfig {
-  const given = readProperties(sources);
-  const container = thisContainer(sources.environment);
+function loadOn(
+  machine: Machine,
+  given: readonly Property[],
+  { environment }: ConfigSources,
+): LoadedConfig {
+  const container = thisContainer(environment);
   if (container === null) return loadWithBootstrap(given, machine);
   const properties = [...given, ...containerDefaults(container, given)];
   const { config, notices } = loadWithBootstrap(properties, machine);

@@ -1,0 +1,25 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { readConfigResolvingHosts } from "../../src/config/read.ts";
+
+test("a controller reads its file once, because a pipe is empty the second time", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "sordini-read-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const configFile = join(directory, "server.properties");
+  const settings = [
+    "process.roles=controller",
+    "node.id=7",
+    "listeners=CONTROLLER://127.0.0.1:9093",
+    "controller.listener.names=CONTROLLER",
+    "controller.quorum.bootstrap.servers=127.0.0.1:9093",
+    `log.dirs=${join(directory, "data")}`,
+  ];
+  writeFileSync(configFile, settings.join("\n"));
+
+  const reading = readConfigResolvingHosts({ configFile, environment: {}, overrides: [] });
+  writeFileSync(configFile, "");
+
+  expect((await reading).config.nodeId).toBe(7);
+});
