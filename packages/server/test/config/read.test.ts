@@ -13,7 +13,7 @@ test("a controller reads its file once, because a pipe is empty the second time"
     "node.id=7",
     "listeners=CONTROLLER://127.0.0.1:9093",
     "controller.listener.names=CONTROLLER",
-    "controller.quorum.bootstrap.servers=127.0.0.1:9093",
+    "controller.quorum.bootstrap.servers=127.0.0.1:9093,127.0.0.1:9193",
     `log.dirs=${join(directory, "data")}`,
   ];
   writeFileSync(configFile, settings.join("\n"));
