@@ -97,7 +97,8 @@ export async function lockOrThrowInUse(directory: string): Promise<FileLock> {
 }
 
 async function examine(path: string, metadata: string): Promise<ExaminedDirectory> {
-  const found = path === metadata ? null : await readMetaProperties(files, path);
+  // A metadata directory is also the log directory if metadata.log.dir is the same as log.dirs.
+  const found = await readMetaProperties(files, path);
   const properties = found === null || isFailure(found) ? null : found;
   const salvaged = await readBest(metadata);
   return {

@@ -167,3 +167,15 @@ test("refuses an additional broker that is running or belongs to another cluster
   await lock.release();
   expect(await refusalOf([root])).toMatch(/broker-1001 belongs to cluster theirs, not ours/);
 });
+
+test("finds the first broker's logs if metadata.log.dir is the same as log.dirs", async () => {
+  logDirectory(1, 0, "cluster");
+  logDirectory(1001, 1, "cluster");
+  fs.rmdirSync(join(root, "__cluster_metadata-0"));
+  fs.cpSync(await metadataDirectory("source", 7), root, { recursive: true });
+  const locked = await examineDirectories([root]);
+  await locked.release();
+  const plan = planRecovery(locked.directories, choices);
+  expect(plan.chosen.metadata).toBe(root);
+  expect(plan.lostTopics[0]?.partitions.map(({ replicas }) => replicas)).toEqual([[1], [1001]]);
+});
