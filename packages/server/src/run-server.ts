@@ -92,7 +92,7 @@ async function runSupervisor(
   options: SupervisorOptions & { readonly sources: ConfigSources },
 ): Promise<string | null> {
   const { brokerProcesses, supervise } = await import("./supervisor/index.ts");
-  return supervise(brokerProcesses(configs, options), options);
+  return supervise(await brokerProcesses(configs, options), options);
 }
 
 /** Runs a node in this process. Resolves to null once it is stopped, or to a fatal failure. */

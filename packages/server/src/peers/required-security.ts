@@ -15,7 +15,7 @@ export type Requirement = "TLS" | "authentication";
 
 export interface RequiredSecurityOptions {
   readonly files: Files;
-  /** A directory that this node has locked. */
+  /** The node's directory. It must be locked before the current state is stored. */
   readonly directory: string;
   /** What the current settings require on each listener. */
   readonly listeners: ReadonlyMap<string, readonly Requirement[]>;

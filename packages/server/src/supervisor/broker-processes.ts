@@ -6,11 +6,14 @@ import { resolve } from "node:path";
 import { getHeapStatistics } from "node:v8";
 import type { LogSink } from "@sordini/base";
 import { shutdownMsMax } from "@sordini/broker";
+import { adviceFor, FileError } from "@sordini/storage";
 import { ConfigError } from "../config/given-settings.ts";
 import type { ConfigSources } from "../config/read.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import { memoryShareBytes } from "../memory-limit.ts";
 import { serverNodeFlags } from "../node-flags.ts";
+import { checkRequiredSecurity, requiredSecurityOf } from "../peers/required-security.ts";
+import { ServerError } from "../server-error.ts";
 import type { ProcessExit, SupervisedBroker } from "./supervisor.ts";
 
 const serverMain = createRequire(import.meta.url).resolve("@sordini/server/main");
@@ -20,14 +23,16 @@ const killAfterMs = shutdownMsMax + 2_000;
 
 /**
  * Returns a process for each of `configs`. Each reads the same sources as this process, and derives
- * its own settings from them. Throws ConfigError if the file cannot be read again.
+ * its own settings from them. Throws ConfigError if the file cannot be read again, and ServerError
+ * if the settings require less security than the first broker has required before.
  */
-export function brokerProcesses(
+export async function brokerProcesses(
   configs: readonly ServerConfig[],
   { sources, log }: { readonly sources: ConfigSources; readonly log: LogSink },
-): SupervisedBroker[] {
+): Promise<SupervisedBroker[]> {
   const { configFile, overrides, environment } = sources;
   refuseStream(configFile);
+  await refuseDowngrade(configs[0] as ServerConfig);
   // A later flag takes precedence, so the operator's own flags come last.
   const flags = new Set([...serverNodeFlags, ...heapFlags(configs.length), ...process.execArgv]);
   const command = [
@@ -73,6 +78,19 @@ function refuseStream(configFile: string): void {
     `Cannot run several brokers with --config ${configFile}, because each broker reads the file ` +
       "again when it starts. Use a regular file.",
   );
+}
+
+/**
+ * Each broker checks its own directory, but a new broker's is empty. It would open its listeners
+ * with the weaker settings until the first broker's refusal stops the server.
+ */
+async function refuseDowngrade(first: ServerConfig): Promise<void> {
+  try {
+    await checkRequiredSecurity(requiredSecurityOf(first, resolve(first.logDirectory)));
+  } catch (error) {
+    if (!(error instanceof FileError)) throw error;
+    throw new ServerError(`${error.message}${adviceFor(error)}`);
+  }
 }
 
 /** V8 sizes each heap as if its process had the container's memory to itself. */
