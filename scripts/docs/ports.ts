@@ -6,12 +6,13 @@ import { type Cluster, startCluster } from "@sordini/testing";
 
 /**
  * The client ports come first, starting with those of `sordini dev`. The controller, replication
- * and Compose ports follow, then those of HTTP, Prometheus and Grafana, and last those of the
- * systems in the integration pages.
+ * and Compose ports follow, then those of HTTP, Prometheus and Grafana, those of the systems in
+ * the integration pages, and last the HTTP ports of Compose.
  */
 const documented = [
   9092, 9093, 9094, 9095, 9096, 9097, 9192, 9193, 9194, 9195, 9196, 9292, 9293, 9294, 9295, 9296,
-  9297, 29092, 39092, 49092, 8080, 8081, 8082, 9090, 3000, 19092, 19093, 8083, 5432, 8000,
+  9297, 29092, 39092, 49092, 8080, 8081, 8082, 9090, 3000, 19092, 19093, 8083, 5432, 8000, 28080,
+  38080, 48080,
 ];
 
 /** This is below the ephemeral range, so the kernel cannot reuse a port while its node restarts. */
