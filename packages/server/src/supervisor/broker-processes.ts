@@ -34,7 +34,7 @@ export async function brokerProcesses(
   refuseStream(configFile);
   await refuseDowngrade(configs[0] as ServerConfig);
   // A later flag takes precedence, so the operator's own flags come last.
-  const flags = new Set([...serverNodeFlags, ...heapFlags(configs.length), ...process.execArgv]);
+  const flags = [...serverNodeFlags, ...heapFlags(configs.length), ...process.execArgv];
   const command = [
     ...flags,
     serverMain,
