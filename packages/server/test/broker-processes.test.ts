@@ -26,7 +26,7 @@ async function processesFor(configFile: string, ...settings: string[]) {
   ];
   const sources = { configFile, overrides, environment: {} };
   const { config } = readConfig({ ...sources, configFile: "/dev/null" });
-  return await brokerProcesses(processConfigsOf(config), { sources, log: {} as LogSink });
+  return brokerProcesses(processConfigsOf(config), { sources, log: {} as LogSink });
 }
 
 // The brokers would read an empty file, and start without settings such as the authorizer.
