@@ -2,7 +2,7 @@ export { dirtyRatioOf } from "./cleaning/dirty-part.ts";
 export { diskSpaceOf } from "./directory/disk-space.ts";
 export { findKafkaLogs, kafkaLogsMessage } from "./directory/kafka-logs.ts";
 export { LogOperations } from "./directory/log-operations.ts";
-export { readMetaProperties } from "./directory/meta-properties.ts";
+export { type MetaProperties, readMetaProperties } from "./directory/meta-properties.ts";
 export * from "./directory/open-log-directory.ts";
 export {
   DirectoryOfflineError,

@@ -68,7 +68,12 @@ export function recoveredRecords(
   found: { readonly brokerEpoch: number; readonly topics: readonly FoundTopic[] },
 ): readonly MetadataRecord[] {
   const lastBrokerEpoch = Math.max(image.lastBrokerEpoch, found.brokerEpoch) + recoveryEpochGap;
-  const nextProducerId = image.nextProducerId + recoveryProducerIdGap;
+  // The metadata may predate an earlier recovery, but the brokers' epochs include its jump.
+  const recoveriesMax = Math.floor(lastBrokerEpoch / recoveryEpochGap);
+  const nextProducerId = Math.max(
+    image.nextProducerId + recoveryProducerIdGap,
+    recoveriesMax * recoveryProducerIdGap,
+  );
   return [
     ...imageToRecords(image).map(withEpochGap),
     ...found.topics.flatMap((topic) => topicRecords(topic, lastBrokerEpoch)),

@@ -162,3 +162,11 @@ test("a second rebuild of a topic exceeds the epochs of the first, even without 
   const second = recovered(first.lastBrokerEpoch + 1);
   expect(epochIn(second)).toBeGreaterThanOrEqual(epochIn(first) + 10_000);
 });
+
+test("a second recovery from the same metadata does not reuse producer ids", () => {
+  const recovered = (brokerEpoch: number) =>
+    applyBatch(emptyImage, recoveredRecords(emptyImage, { brokerEpoch, topics: [] })).image;
+  const first = recovered(3);
+  const second = recovered(first.lastBrokerEpoch + 1);
+  expect(second.nextProducerId).toBeGreaterThanOrEqual(first.nextProducerId + 100_000_000);
+});

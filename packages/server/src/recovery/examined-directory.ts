@@ -13,6 +13,8 @@ import {
   FileError,
   type FileLock,
   KeyValueStoreError,
+  type MetaProperties,
+  parseLogDirectoryName,
   readMetaProperties,
 } from "@sordini/storage";
 import { brokerOfDirectory } from "../config/additional-brokers.ts";
@@ -98,8 +100,7 @@ export async function lockOrThrowInUse(directory: string): Promise<FileLock> {
 
 async function examine(path: string, metadata: string): Promise<ExaminedDirectory> {
   // A metadata directory is also the log directory if metadata.log.dir is the same as log.dirs.
-  const found = await readMetaProperties(files, path);
-  const properties = found === null || isFailure(found) ? null : found;
+  const properties = await readOwner(path);
   const salvaged = await readBest(metadata);
   return {
     path,
@@ -109,6 +110,23 @@ async function examine(path: string, metadata: string): Promise<ExaminedDirector
     salvaged: { ...salvaged, clusterId: salvaged.clusterId ?? properties?.clusterId ?? null },
     logs: properties === null ? [] : await findLogs(path, properties.nodeId),
   };
+}
+
+/**
+ * Reads the meta.properties of a directory, or returns null if no broker has logs there. Throws
+ * ServerError if the logs have no known owner, because a rebuilt topic would lack their records.
+ */
+async function readOwner(directory: string): Promise<MetaProperties | null> {
+  const found = await readMetaProperties(files, directory);
+  if (found !== null && !isFailure(found)) return found;
+  const hasLogs = (await files.list(directory)).some(
+    ({ name, isDirectory }) => isDirectory && parseLogDirectoryName(name) !== undefined,
+  );
+  if (!hasLogs) return null;
+  throw new ServerError(
+    `${directory} contains partition logs, but no valid meta.properties that names their broker. ` +
+      "Restore that file. It must contain version=1, cluster.id, node.id and directory.id.",
+  );
 }
 
 async function brokerDirectoriesIn(path: string): Promise<string[]> {
@@ -125,9 +143,8 @@ async function withAdditionalBrokers(
   const { clusterId } = node.salvaged;
   let { brokerEpoch, logs } = node;
   for (const directory of directories) {
-    const properties = await readMetaProperties(files, directory);
+    const properties = await readOwner(directory);
     if (properties === null) continue;
-    if (isFailure(properties)) throw new ServerError(properties.message);
     if (clusterId !== null && properties.clusterId !== clusterId) {
       throw new ServerError(
         `${directory} belongs to cluster ${properties.clusterId}, not ${clusterId}. Move it away.`,

@@ -1,29 +1,35 @@
-import { MalformedError, type NodeId, type TopicId } from "@sordini/base";
+import { MalformedError, type NodeId, partitionKey, type TopicId } from "@sordini/base";
 import type { FoundPartition, FoundTopic, ReadMetadata } from "@sordini/controller";
 import { parseLogDirectoryName, parseSegmentName } from "@sordini/storage";
+import { type DurableEnd, readDurableEnds } from "@sordini/storage/journal-readers";
 import { dumpLogFile } from "@sordini/storage/log-dump";
 import { NodeFiles } from "../files-node.ts";
 import { systemCrc32c } from "../ports/crc.ts";
 
 /** A partition log in a broker's log directory, described by its last batch. */
-export interface FoundLog {
+export interface FoundLog extends DurableEnd {
   readonly nodeId: NodeId;
-  readonly topicId: TopicId;
-  readonly partition: number;
-  readonly leaderEpoch: number;
-  /** The offset after the last complete batch. */
-  readonly endOffset: number;
 }
 
-/** Returns the partition logs in a broker's log directory. */
+/**
+ * Returns the partition logs in a broker's log directory. The journal may be ahead of the segments
+ * after a power loss. The segments may be ahead after a crash, or if the journal is corrupt.
+ */
 export async function findLogs(directory: string, nodeId: NodeId): Promise<FoundLog[]> {
-  const logs: FoundLog[] = [];
-  for (const { name, isDirectory } of await new NodeFiles().list(directory)) {
+  const files = new NodeFiles();
+  const ends = await readDurableEnds({ files, crc32c: systemCrc32c, directory });
+  for (const { name, isDirectory } of await files.list(directory)) {
     const id = parseLogDirectoryName(name);
     if (!isDirectory || id === undefined) continue;
-    logs.push({ nodeId, ...id, ...(await endOf(`${directory}/${name}`)) });
+    ends.push({ ...id, ...(await endOf(`${directory}/${name}`)) });
   }
-  return logs;
+  const latestEnds = new Map(ends.toSorted(compareEnds).map((end) => [partitionKey(end), end]));
+  return [...latestEnds.values()].map((end) => ({ ...end, nodeId }));
+}
+
+/** Orders logs from the least to the most advanced, as a Raft election would. */
+function compareEnds(a: DurableEnd, b: DurableEnd): number {
+  return a.leaderEpoch - b.leaderEpoch || a.endOffset - b.endOffset;
 }
 
 /** Reads the end of a log from the newest segment that contains a complete batch. */
@@ -79,9 +85,7 @@ function partitionOf(
   logs: readonly FoundLog[],
   other: FoundLog,
 ): FoundPartition {
-  const longest = logs.toSorted(
-    (a, b) => b.leaderEpoch - a.leaderEpoch || b.endOffset - a.endOffset || a.nodeId - b.nodeId,
-  );
+  const longest = logs.toSorted((a, b) => compareEnds(b, a) || a.nodeId - b.nodeId);
   const best = (longest[0] ?? other).nodeId;
   const replicas = longest.length === 0 ? [best] : longest.map(({ nodeId }) => nodeId);
   return { partition, replicas, best, leaderEpoch: Math.max(longest[0]?.leaderEpoch ?? 0, 0) };

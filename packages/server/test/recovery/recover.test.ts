@@ -2,11 +2,15 @@ import fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { utf8Encode } from "@sordini/base";
+import { logConfigOf } from "@sordini/broker";
 import { DirectoryRaftFiles, recoveredRecords, writeRecovered } from "@sordini/controller";
-import { emptyImage } from "@sordini/metadata";
+import { emptyImage, topicConfig } from "@sordini/metadata";
+import { BatchBuilder, stampBatch } from "@sordini/records";
+import type { LogDirectory, PartitionLog } from "@sordini/storage";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { NodeFiles } from "../../src/files-node.ts";
 import { LevelStoreLocation } from "../../src/level-store.ts";
+import { openLogsOffline } from "../../src/offline-logs.ts";
 import { systemCrc32c } from "../../src/ports/crc.ts";
 import { systemRng } from "../../src/ports/random.ts";
 import {
@@ -166,6 +170,48 @@ test("refuses an additional broker that is running or belongs to another cluster
   expect(await refusalOf([root])).toMatch(/broker-1001 is in use/);
   await lock.release();
   expect(await refusalOf([root])).toMatch(/broker-1001 belongs to cluster theirs, not ours/);
+});
+
+test("chooses the replica whose acknowledged records are only in its journal", async () => {
+  for (const [nodeId, recordCount] of [[1, 2] as const, [1001, 3] as const]) {
+    const path = logDirectory(nodeId, 0);
+    fs.rmdirSync(join(path, `${topicId}-0`));
+    await appendAndCrash(path, recordCount);
+  }
+  // A power loss discards the writes to a segment that has not been synced.
+  fs.truncateSync(join(root, "broker-1001", `${topicId}-0`, `${"0".repeat(20)}.log`));
+  const locked = await examineDirectories([root]);
+  await locked.release();
+  const [topic] = planRecovery(locked.directories, choices).lostTopics;
+  expect(topic?.partitions).toMatchObject([{ best: 1001, replicas: [1001, 1] }]);
+});
+
+/** Leaves the files of a broker that was killed after it had acknowledged these records. */
+async function appendAndCrash(path: string, recordCount: number): Promise<void> {
+  const running = fs.mkdtempSync(join(root, "running-"));
+  fs.copyFileSync(join(path, "meta.properties"), join(running, "meta.properties"));
+  const ignore = (): void => undefined;
+  const sink = { debug: ignore, info: ignore, warn: ignore, error: ignore };
+  const opened = (await openLogsOffline(running, sink)) as LogDirectory;
+  const config = logConfigOf(topicConfig(emptyImage, "orders", { staticConfigs: new Map() }));
+  const log = (await opened.create({ topicId, partition: 0 }, config)) as PartitionLog;
+  const builder = new BatchBuilder({ bytesMax: 1_000 });
+  for (let index = 0; index < recordCount; index++) builder.append({ key: null, value: null }, 1);
+  const bytes = builder.build({ crc32c: systemCrc32c });
+  stampBatch(bytes, 0, { baseOffset: 0, leaderEpoch: 0 });
+  log.append({ bytes, baseOffset: 0, nextOffset: recordCount });
+  await opened.flush();
+  fs.cpSync(running, path, { recursive: true });
+  await opened.close();
+}
+
+// A rebuilt topic would otherwise lack the records in these logs.
+test.each([1, 1001])("refuses the logs of broker %i if no file names their owner", async (id) => {
+  const file = join(logDirectory(id, 0), "meta.properties");
+  fs.writeFileSync(file, "version=1\n");
+  expect(await refusalOf([root])).toMatch(/contains partition logs, but no valid meta.properties/);
+  fs.rmSync(file);
+  expect(await refusalOf([root])).toMatch(/contains partition logs, but no valid meta.properties/);
 });
 
 test("finds the first broker's logs if metadata.log.dir is the same as log.dirs", async () => {
