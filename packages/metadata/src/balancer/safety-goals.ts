@@ -94,7 +94,10 @@ export function* spreadReplicas(layout: Layout): Steps<void> {
   }
 }
 
-/** Returns false if it makes no difference which of the available brokers have the replicas. */
+/**
+ * Returns true if a move can improve the spread of a partition. That requires several racks, or
+ * several hosts of which at least one runs more than one available broker.
+ */
 export function canSpread({ racks, hostCount, available }: Layout): boolean {
   return racks.size > 1 || (hostCount > 1 && hostCount < available.length);
 }

@@ -14,7 +14,7 @@ export const containerVariable = "SORDINI_CONTAINER";
 /** The properties of a container that affect the configuration. */
 export interface Container {
   readonly mounts: readonly Mount[];
-  /** The usual log directories in which an earlier start has stored data. */
+  /** The default log directories of Kafka's images that already contain a node's files. */
   readonly directoriesWithData: readonly string[];
 }
 

@@ -52,7 +52,7 @@ function variantsOf(workload: Workload, options: Options): readonly Variant[] {
   return chosen;
 }
 
-/** Returns whether a step runs the client on the shared, warm clusters. */
+/** Returns true if the step sends traffic. Such steps share one cluster of each system. */
 export function isLoad({ workload }: Step): boolean {
   return workload.mode !== "partitions";
 }
