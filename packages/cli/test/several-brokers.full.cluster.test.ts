@@ -1,4 +1,4 @@
-import { readdirSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { join } from "node:path";
 import { Client } from "@sordini/client";
@@ -109,11 +109,15 @@ test(
     const grown = await serve(node, 2);
     expect(grown.stdout).toMatch(new RegExp(`node 1001 .* CLIENT://127.0.0.1:${node.secondPort}`));
     expect(new Set((await fill(node, "after", 1)).flat())).toEqual(new Set([1, 1001]));
+    // A broker that restarts alone must not use settings that the supervisor has not checked.
+    const settings = readFileSync(node.config);
+    writeFileSync(node.config, "process.roles=none");
     for (const [index, brokerId] of [1001, 1].entries()) {
       process.kill(pidOf(grown, brokerId), "SIGKILL");
       const restarts = () => grown.stderr.match(/A broker is serving again/g)?.length;
       await expect.poll(restarts, patiently).toBe(index + 1);
     }
+    writeFileSync(node.config, settings);
     expect(await countRecords(node, ["before", "after"])).toBe(8);
     const health = ["health", "--config", node.config, "--override", "sordini.broker.count=2"];
     await expect.poll(() => sordini(health), patiently).toMatchObject({ stdout: "serving\n" });

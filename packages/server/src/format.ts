@@ -9,7 +9,7 @@ import {
 } from "./config/bootstrap-file.ts";
 import { withoutDirectoryIds } from "./config/environment.ts";
 import { credentialsOfAddScram } from "./config/initial-users.ts";
-import { type ConfigSources, readConfig, readConfigResolvingHosts } from "./config/read.ts";
+import { type ConfigSources, loadResolvingHosts, readConfig, readSettings } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import { NodeFiles } from "./files-node.ts";
 import { lockNodeDirectories } from "./node-directories.ts";
@@ -72,7 +72,7 @@ export async function describeStorage(sources: ConfigSources): Promise<StorageIn
  * the server could not start with the result.
  */
 export async function formatStorage(sources: ConfigSources, options: FormatOptions): Promise<void> {
-  const { config } = await readConfigResolvingHosts(sources);
+  const { config } = await loadResolvingHosts(readSettings(sources));
   const voters = initialVoters(config, options.quorum);
   // Loading the settings validates the cluster id and the voters as the server will.
   const overrides = [`sordini.cluster.id=${options.clusterId}`];

@@ -1,9 +1,11 @@
 // The entry point that bin/server.js loads. It behaves like `sordini server` but does not load the
 // other commands, which saves memory when `sordini dev` or a test starts many processes.
+import { once } from "node:events";
 import type { Socket } from "node:net";
 import { parseArgs } from "node:util";
-import { overridesOf } from "./config/read.ts";
-import { runServer, type Supervised } from "./run-server.ts";
+import { overridesOf } from "./config/overrides.ts";
+import type { Property } from "./config/properties.ts";
+import { runServer, runSupervised } from "./run-server.ts";
 
 const { values } = parseArgs({
   options: {
@@ -14,12 +16,6 @@ const { values } = parseArgs({
     "end-with-stdin": { type: "boolean" },
   },
 });
-if (values.config === undefined) {
-  process.stderr.write(
-    "usage: server.js --config FILE [--brokers N] [--override key=value]... [--end-with-stdin]\n",
-  );
-  process.exit(2);
-}
 // Stdin closes when the parent process dies. A server started by a test must not outlive it.
 if (values["end-with-stdin"] === true) {
   const stdin = process.stdin as Socket;
@@ -28,19 +24,30 @@ if (values["end-with-stdin"] === true) {
   stdin.once("close", () => process.exit(1));
 }
 process.exitCode = 1; // This applies if the event loop empties before the server has stopped.
-const index = values["broker-index"];
-void runServer(
-  { configFile: values.config, overrides: overridesOf(values), environment: process.env },
-  { supervised: index === undefined ? undefined : joinSupervisor(Number(index)) },
-  // After a failed start, open handles would keep the process alive.
-).then((code) => process.exit(code));
+// After a failed start, open handles would keep the process alive.
+void run().then((code) => process.exit(code));
+
+async function run(): Promise<number> {
+  const { config: configFile, "broker-index": index } = values;
+  if (index !== undefined) return joinSupervisor(Number(index));
+  if (configFile !== undefined) {
+    return runServer({ configFile, overrides: overridesOf(values), environment: process.env });
+  }
+  process.stderr.write(
+    "usage: server.js --config FILE [--brokers N] [--override key=value]... [--end-with-stdin]\n",
+  );
+  return 2;
+}
 
 /**
- * The IPC channel closes when the supervisor dies. The broker then exits at once, as if it had been
- * killed too, so that the next supervisor finds its ports and its directory free.
+ * Runs a broker with the settings that arrive on the IPC channel. That channel closes when the
+ * supervisor dies. The broker then exits at once, as if it had been killed too, so that the next
+ * supervisor finds its ports and its directory free.
  */
-function joinSupervisor(index: number): Supervised {
+async function joinSupervisor(index: number): Promise<number> {
   process.once("disconnect", () => process.exit(1));
-  if (!process.connected) process.exit(1);
-  return { index, onReady: (line) => process.send?.(line) };
+  if (!process.connected) return 1;
+  const [properties] = (await once(process, "message")) as [readonly Property[]];
+  const onReady = (line: string): void => void process.send?.(line);
+  return runSupervised({ properties, environment: process.env }, { index, onReady });
 }

@@ -5,7 +5,12 @@ import { refuseAbandonedBrokers } from "./abandoned-brokers.ts";
 import { cacheLoadedCode } from "./compile-cache.ts";
 import { processConfigsOf } from "./config/additional-brokers.ts";
 import { isInContainer } from "./config/container.ts";
-import { type ConfigSources, readConfigResolvingHosts } from "./config/read.ts";
+import {
+  type ConfigSources,
+  loadResolvingHosts,
+  type ReadSettings,
+  readSettings,
+} from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
 import { scheduleCompileCacheFlush } from "./flush-compile-cache.ts";
 import type { HttpListener } from "./http/http-listener.ts";
@@ -25,10 +30,9 @@ const restartRetryMs = 5_000;
 export interface RunOptions {
   /** Whether to print Kafka's startup lines too. The default is true only in the image. */
   readonly printsKafkaLines?: boolean;
-  /** Set if a supervisor has started this process as one of several brokers. */
-  readonly supervised?: Supervised | undefined;
 }
 
+/** Connects one of several brokers to the supervisor that has started its process. */
 export interface Supervised {
   /** The position among the server's brokers, starting at 0. */
   readonly index: number;
@@ -41,19 +45,32 @@ export interface Supervised {
  * when the server is ready, and logs to stderr. Resolves to the exit code: 0 after a clean
  * shutdown, 1 after an error.
  */
-export async function runServer(
+export function runServer(
   sources: ConfigSources,
-  { printsKafkaLines = isInContainer(sources.environment), supervised }: RunOptions = {},
+  { printsKafkaLines = isInContainer(sources.environment) }: RunOptions = {},
+): Promise<number> {
+  return runProcess(() => readSettings(sources), { printsKafkaLines });
+}
+
+/** Runs one of several brokers with the supervisor's settings. Resolves as `runServer` does. */
+export function runSupervised(settings: ReadSettings, supervised: Supervised): Promise<number> {
+  return runProcess(() => settings, { supervised });
+}
+
+async function runProcess(
+  getSettings: () => ReadSettings,
+  { printsKafkaLines = false, supervised }: RunOptions & { readonly supervised?: Supervised },
 ): Promise<number> {
   tuneProcess();
   const stop = listenForStop();
   const { stdout, stderr } = openOutput();
   let prefix = "sordini";
   try {
-    const { config: first, notices } = await readConfigResolvingHosts(sources);
+    const settings = getSettings();
+    const { config: first, notices } = await loadResolvingHosts(settings);
     const configs = processConfigsOf(first);
     const config = configs[supervised?.index ?? 0];
-    assert(config !== undefined, "the supervisor must pass the number of brokers");
+    assert(config !== undefined, "the settings must include this broker");
     if (supervised !== undefined) prefix = `sordini: node ${config.nodeId}`;
     const level = config.text("sordini.log.level");
     const log = createLog(stderr, { level, nodeId: config.nodeId });
@@ -71,7 +88,7 @@ export async function runServer(
     const onFatal = (reason: string): void => stderr.write(`${prefix}: ${reason}\n`);
     const reason =
       configs.length > 1 && supervised === undefined
-        ? await runSupervisor(configs, { sources, log, stop, onReady: print })
+        ? await runSupervisor(configs, { settings, log, stop, onReady: print })
         : await runNode({ config, log, stop, onReady, onFatal });
     if (reason === null) return 0;
     onFatal(reason);
@@ -89,7 +106,7 @@ export async function runServer(
  */
 async function runSupervisor(
   configs: readonly ServerConfig[],
-  options: SupervisorOptions & { readonly sources: ConfigSources },
+  options: SupervisorOptions & { readonly settings: ReadSettings },
 ): Promise<string | null> {
   const { brokerProcesses, supervise } = await import("./supervisor/index.ts");
   return supervise(await brokerProcesses(configs, options), options);

@@ -1,7 +1,8 @@
 import { readdirSync, readFileSync, readlinkSync } from "node:fs";
 import { basename } from "node:path";
 import { parseArgs } from "node:util";
-import { type ConfigSources, overridesOf } from "./config/read.ts";
+import { overridesOf } from "./config/overrides.ts";
+import type { ConfigSources } from "./config/read.ts";
 import { ServerError } from "./server-error.ts";
 
 // A start script can give a server variables and arguments that a container's health check does
@@ -43,8 +44,6 @@ export function parseServerCommand(
     },
     strict: false,
   });
-  // The supervisor's command line describes the server, including this broker.
-  if (values["broker-index"] !== undefined) return null;
   const override = values.override?.map(String);
   const overrides = overridesOf({ override, brokers: values.brokers?.toString() });
   const [script = "", command, tool, file] = positionals;

@@ -14,7 +14,7 @@ test.each([
   "node /usr/local/bin/sordini health --config a",
   "node /usr/local/bin/sordini kafka storage format --config a",
   "node server.js",
-  "node server.js --config=a --brokers=2 --broker-index=1",
+  "node server.js --broker-index=1",
   "node",
 ])("`%s` is not a server", (line) => {
   expect(parseServerCommand(line.split(" "))).toBeNull();

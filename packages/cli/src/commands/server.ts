@@ -1,3 +1,4 @@
+import { overridesOf } from "@sordini/server/overrides";
 import type { Command } from "commander";
 import { collected, wholeNumber } from "../arguments.ts";
 import { becomeServer } from "../become-server.ts";
@@ -32,8 +33,7 @@ export function server({ environment }: Context): Command {
       "Override a setting from the file or the environment; repeatable",
       collected((text) => text),
     )
-    .action(({ config, brokers, override = [] }: Options) => {
-      const count = brokers === undefined ? [] : [`sordini.broker.count=${brokers}`];
-      return becomeServer({ configFile: config, overrides: [...override, ...count], environment });
-    });
+    .action((options: Options) =>
+      becomeServer({ configFile: options.config, overrides: overridesOf(options), environment }),
+    );
 }

@@ -17,39 +17,45 @@ export interface ConfigSources {
   readonly overrides: readonly string[];
 }
 
-/** Returns the overrides for the flags `--override` and `--brokers`. */
-export function overridesOf(flags: {
-  readonly override?: readonly string[] | undefined;
-  readonly brokers?: string | number | undefined;
-}): readonly string[] {
-  const { override = [], brokers } = flags;
-  return brokers === undefined ? override : [...override, `sordini.broker.count=${brokers}`];
+/** The settings that were read from a server's sources, before they are validated. */
+export interface ReadSettings {
+  readonly properties: readonly Property[];
+  readonly environment: ConfigSources["environment"];
 }
 
 /** Reads the settings without a network lookup. Throws ConfigError or PropertiesError. */
 export function readConfig(sources: ConfigSources): LoadedConfig {
-  return loadOn(thisMachine(), readProperties(sources), sources);
+  return loadOn(thisMachine(), readSettings(sources));
 }
 
 /**
- * Like `readConfig`, but also resolves a controller's bootstrap servers in DNS. The controller may
- * start a cluster alone only if they all refer to this machine. The file is read only once, because
- * a pipe would be empty the second time.
+ * Reads the sources. A server does this only once, because a pipe would be empty the second time.
+ * Throws ConfigError or PropertiesError.
  */
-export async function readConfigResolvingHosts(sources: ConfigSources): Promise<LoadedConfig> {
-  const given = readProperties(sources);
-  const loaded = loadOn(thisMachine(), given, sources);
+export function readSettings({ configFile, overrides, environment }: ConfigSources): ReadSettings {
+  const properties = applyImageConventions({
+    configFile,
+    file: parseProperties(readText(configFile), configFile),
+    environment,
+    overrides: overrides.map(parseOverride),
+    files: isInContainer(environment) ? containerFiles : mountedFiles,
+  });
+  return { properties, environment };
+}
+
+/**
+ * Validates the settings, and resolves a controller's bootstrap servers in DNS. The controller may
+ * start a cluster alone only if they all refer to this machine. Throws ConfigError.
+ */
+export async function loadResolvingHosts(settings: ReadSettings): Promise<LoadedConfig> {
+  const loaded = loadOn(thisMachine(), settings);
   const { isController, bootstrapServers } = loaded.config;
   if (!isController || bootstrapServers.length === 0) return loaded;
   const names = await namesOfThisMachine(bootstrapServers.map(({ host }) => host));
-  return loadOn(thisMachine(names), given, sources);
+  return loadOn(thisMachine(names), settings);
 }
 
-function loadOn(
-  machine: Machine,
-  given: readonly Property[],
-  { environment }: ConfigSources,
-): LoadedConfig {
+function loadOn(machine: Machine, { properties: given, environment }: ReadSettings): LoadedConfig {
   const container = thisContainer(environment);
   if (container === null) return loadWithBootstrap(given, machine);
   const properties = [...given, ...containerDefaults(container, given)];
@@ -88,16 +94,6 @@ function loadWithBootstrap(properties: readonly Property[], machine: Machine): L
   const formatted = [...bootstrapProperties(bootstrap), ...properties];
   const { config, notices } = loadConfig(formatted, machine);
   return { config, notices: [...notices, ...noticesOfBootstrap(bootstrap, config)] };
-}
-
-function readProperties({ configFile, overrides, environment }: ConfigSources): Property[] {
-  return applyImageConventions({
-    configFile,
-    file: parseProperties(readText(configFile), configFile),
-    environment,
-    overrides: overrides.map(parseOverride),
-    files: isInContainer(environment) ? containerFiles : mountedFiles,
-  });
 }
 
 function readText(file: string): string {

@@ -1,14 +1,12 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
 import { getHeapStatistics } from "node:v8";
 import type { LogSink } from "@sordini/base";
 import { shutdownMsMax } from "@sordini/broker";
 import { adviceFor, FileError } from "@sordini/storage";
-import { ConfigError } from "../config/given-settings.ts";
-import type { ConfigSources } from "../config/read.ts";
+import type { ReadSettings } from "../config/read.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import { memoryShareBytes } from "../memory-limit.ts";
 import { serverNodeFlags } from "../node-flags.ts";
@@ -22,38 +20,30 @@ const serverMain = createRequire(import.meta.url).resolve("@sordini/server/main"
 const killAfterMs = shutdownMsMax + 2_000;
 
 /**
- * Returns a process for each of `configs`. Each reads the same sources as this process, and derives
- * its own settings from them. Throws ConfigError if the file cannot be read again, and ServerError
- * if the settings require less security than the first broker has required before.
+ * Returns a process for each of `configs`. Each receives the settings that this process has read,
+ * so a broker that restarts never uses an edited file that the supervisor has not checked. Throws
+ * ServerError if the settings require less security than any of the brokers has required before.
  */
 export async function brokerProcesses(
   configs: readonly ServerConfig[],
-  { sources, log }: { readonly sources: ConfigSources; readonly log: LogSink },
+  { settings, log }: { readonly settings: ReadSettings; readonly log: LogSink },
 ): Promise<SupervisedBroker[]> {
-  const { configFile, overrides, environment } = sources;
-  refuseStream(configFile);
-  await refuseDowngrade(configs[0] as ServerConfig);
+  for (const config of configs) await refuseDowngrade(config);
   // A later flag takes precedence, so the operator's own flags come last.
   const flags = [...serverNodeFlags, ...heapFlags(configs.length), ...process.execArgv];
-  const command = [
-    ...flags,
-    serverMain,
-    `--config=${configFile}`,
-    ...overrides.map((override) => `--override=${override}`),
-    // A broker that restarts must ignore a changed sordini.broker.count in the file.
-    `--brokers=${configs.length}`,
-  ];
   return configs.map(({ nodeId, isController }, index) => ({
     nodeId,
     isController,
     async run(stop, onReady) {
       try {
-        const child = spawn(process.execPath, [...command, `--broker-index=${index}`], {
-          env: environment,
+        const child = spawn(process.execPath, [...flags, serverMain, `--broker-index=${index}`], {
+          env: settings.environment,
           stdio: ["ignore", "inherit", "inherit", "ipc"],
           // Ctrl-C would otherwise reach all brokers at once, and stop the controller too early.
           detached: true,
         });
+        // Sending fails only if the process is gone, which `waitForExit` reports.
+        if (child.connected) child.send(settings.properties, () => undefined);
         child.on("message", (line: string) => onReady(line));
         log.info("Started the process of a broker", { broker: nodeId, pid: child.pid });
         return await waitForExit(child, stop);
@@ -68,25 +58,12 @@ export async function brokerProcesses(
 }
 
 /**
- * A pipe can be read only once, and the brokers do not inherit this process's input. They would
- * read an empty file, and could start from the variables alone, without the security settings.
- */
-function refuseStream(configFile: string): void {
-  const isDescriptor = /^\/(dev\/stdin|(dev|proc\/self)\/fd\/\d+)$/.test(resolve(configFile));
-  if (!isDescriptor && statSync(configFile, { throwIfNoEntry: false })?.isFIFO() !== true) return;
-  throw new ConfigError(
-    `Cannot run several brokers with --config ${configFile}, because each broker reads the file ` +
-      "again when it starts. Use a regular file.",
-  );
-}
-
-/**
  * Each broker checks its own directory, but a new broker's is empty. It would open its listeners
- * with the weaker settings until the first broker's refusal stops the server.
+ * with the weaker settings until another broker's refusal stops the server.
  */
-async function refuseDowngrade(first: ServerConfig): Promise<void> {
+async function refuseDowngrade(config: ServerConfig): Promise<void> {
   try {
-    await checkRequiredSecurity(requiredSecurityOf(first, resolve(first.logDirectory)));
+    await checkRequiredSecurity(requiredSecurityOf(config, resolve(config.logDirectory)));
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
     throw new ServerError(`${error.message}${adviceFor(error)}`);

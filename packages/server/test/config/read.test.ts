@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { readConfigResolvingHosts } from "../../src/config/read.ts";
+import { loadResolvingHosts, readSettings } from "../../src/config/read.ts";
 
 test("a controller reads its file once, because a pipe is empty the second time", async () => {
   const directory = mkdtempSync(join(tmpdir(), "sordini-read-"));
@@ -18,7 +18,7 @@ test("a controller reads its file once, because a pipe is empty the second time"
   ];
   writeFileSync(configFile, settings.join("\n"));
 
-  const reading = readConfigResolvingHosts({ configFile, environment: {}, overrides: [] });
+  const reading = loadResolvingHosts(readSettings({ configFile, environment: {}, overrides: [] }));
   writeFileSync(configFile, "");
 
   expect((await reading).config.nodeId).toBe(7);
