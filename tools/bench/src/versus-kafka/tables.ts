@@ -1,5 +1,6 @@
 // This file formats results as Markdown whose columns are aligned, so it also reads well as text.
 
+import { markdownTable } from "@sordini/sim/markdown-table";
 import { advantageOf, type Comparison, compare, type Figure, formatNumber } from "./comparisons.ts";
 import { type Invocation, type Metrics, type Results, summarize } from "./results.ts";
 import { loads, variants } from "./workloads.ts";
@@ -95,25 +96,4 @@ function describeInvocation({ startedAt, machine, settings, versions, runs }: In
     `Its loopback carried ${formatNumber(machine.loopbackMbPerS)} MB/s,`,
     `and a sync took ${formatNumber(machine.diskSyncP50Ms)} ms.`,
   ].join(" ");
-}
-
-/**
- * Formats a table whose first row holds the titles. The first column is aligned left and the others
- * right. A column without any value is left out.
- */
-export function markdownTable(rows: readonly (readonly string[])[]): string {
-  const [titles = [], ...body] = rows;
-  const columns = titles
-    .map((title, index) => ({ title, cells: body.map((row) => row[index] ?? "") }))
-    .filter(({ cells }) => cells.some((cell) => cell !== ""))
-    .map(({ title, cells }, index) => {
-      const width = Math.max(3, title.length, ...cells.map((cell) => cell.length));
-      const align = (cell: string) => (index === 0 ? cell.padEnd(width) : cell.padStart(width));
-      const rule = index === 0 ? "-".repeat(width) : ":".padStart(width, "-");
-      return [align(title), rule, ...cells.map(align)];
-    });
-  const lines = Array.from({ length: rows.length + 1 }, (_, line) =>
-    columns.map((column) => column[line]),
-  );
-  return lines.map((cells) => `| ${cells.join(" | ")} |`).join("\n");
 }

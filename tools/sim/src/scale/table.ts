@@ -1,3 +1,4 @@
+import { markdownTable } from "../cli/markdown-table.ts";
 import type { ClusterSize } from "./large-cluster.ts";
 import type { Measurement } from "./scenarios.ts";
 
@@ -29,14 +30,7 @@ export function tableOf(rows: readonly Row[]): string {
     row.scenario,
     ...Object.values(columns).map((valueOf) => formatNumber(valueOf(row))),
   ]);
-  const widths = titles.map((title, index) =>
-    Math.max(title.length, ...lines.map((cells) => cells[index]?.length ?? 0)),
-  );
-  const format = (cells: readonly string[]): string => {
-    const padded = widths.map((width, index) => (cells[index] ?? "").padEnd(width));
-    return `| ${padded.join(" | ")} |\n`;
-  };
-  return [titles, widths.map((width) => "-".repeat(width)), ...lines].map(format).join("");
+  return `${markdownTable([titles, ...lines])}\n`;
 }
 
 function formatNumber(value: number): string {
