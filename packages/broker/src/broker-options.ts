@@ -10,7 +10,7 @@ import type {
   Timers,
   Uuid,
 } from "@sordini/base";
-import type { BrokerEndpoint } from "@sordini/metadata";
+import type { applyEntries, BrokerEndpoint } from "@sordini/metadata";
 import type { RecordInspector } from "@sordini/storage";
 import type { MatchTopics } from "./groups/resolved-patterns.ts";
 import type { MetadataView } from "./api.ts";
@@ -62,6 +62,8 @@ export interface BrokerOptions extends PipelineOptions {
   readonly matchTopics: MatchTopics;
   /** Called on the first request to the schema registry. Without it, such requests fail. */
   readonly openSchemaRegistry?: OpenSchemaRegistry | undefined;
+  /** Lets many brokers in one process share a metadata image. Only the simulator sets it. */
+  readonly applyEntries?: typeof applyEntries | undefined;
   readonly log: LogSink;
   /** The event log of this node, which a controller in the same process shares. */
   readonly events: EventLog;

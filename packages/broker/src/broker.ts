@@ -161,7 +161,10 @@ export class Broker {
           this.#cleaner.onSettings();
           onSettings?.(view);
         },
-        (nextOffset) => sync.onReplayed(nextOffset),
+        {
+          onReplayed: (offset) => sync.onReplayed(offset),
+          applyEntries: this.#options.applyEntries,
+        },
       ),
       clock,
       timers,

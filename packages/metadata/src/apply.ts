@@ -1,8 +1,10 @@
 import type { NodeId, TopicId } from "@sordini/base";
+import { decodeRecords } from "./codec.ts";
 import type { ConfigDelta, MetadataDelta, PartitionDelta, TopicDelta } from "./delta.ts";
 import { compareText, configResourceKey, configsOf, type Image, type TopicImage } from "./image.ts";
 import type { ConfigResource, MetadataRecord } from "./records.ts";
 import { replayGroup, groupRecords } from "./replay.ts";
+import type { CommittedEntry } from "./session.ts";
 
 /**
  * Replays one batch and returns the new image with its delta. Only the entities that the records
@@ -19,6 +21,18 @@ export function applyBatch(
     after = replayGroup(after, group);
   }
   return { image: after, delta: compare({ before: image, after }, touched) };
+}
+
+/**
+ * Decodes committed entries and replays them as one batch. Returns null if they contain no record.
+ * Throws MalformedError if an entry is invalid.
+ */
+export function applyEntries(
+  image: Image,
+  entries: readonly CommittedEntry[],
+): ReturnType<typeof applyBatch> | null {
+  const records = entries.flatMap((entry) => decodeRecords(entry.records));
+  return records.length === 0 ? null : applyBatch(image, records);
 }
 
 /** Returns the delta of a batch that has been replayed, and has led from `before` to `after`. */

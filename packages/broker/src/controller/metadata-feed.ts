@@ -1,13 +1,12 @@
 import { MalformedError, type Offset, snapshotBytesMax } from "@sordini/base";
 import {
-  applyBatch,
+  applyEntries,
   type CommittedEntry,
   decodeRecords,
   deltaBetween,
   emptyImage,
   type Image,
   type MetadataDelta,
-  type MetadataRecord,
   replayAll,
 } from "@sordini/metadata";
 
@@ -18,6 +17,13 @@ export interface MetadataChange {
   readonly nextOffset: Offset;
 }
 
+export interface MetadataFeedOptions {
+  /** Called after each replayed batch or snapshot, even if the image is unchanged. */
+  readonly onReplayed?: (nextOffset: Offset) => void;
+  /** See `BrokerOptions.applyEntries`. */
+  readonly applyEntries?: typeof applyEntries | undefined;
+}
+
 /**
  * Builds the metadata image from the snapshots and entries that controller sessions deliver, and
  * publishes each change. Entries that were already applied are skipped, so `nextOffset` never
@@ -26,17 +32,15 @@ export interface MetadataChange {
 export class MetadataFeed {
   readonly #onChange: (change: MetadataChange) => void;
   readonly #onReplayed: (nextOffset: Offset) => void;
+  readonly #applyEntries: typeof applyEntries;
   #image: Image = emptyImage;
   #nextOffset: Offset = 0;
   #snapshot: PartialSnapshot | undefined;
 
-  constructor(
-    onChange: (change: MetadataChange) => void,
-    /** Called after each replayed batch or snapshot, even if the image is unchanged. */
-    onReplayed: (nextOffset: Offset) => void = () => undefined,
-  ) {
-    this.#onReplayed = onReplayed;
+  constructor(onChange: (change: MetadataChange) => void, options: MetadataFeedOptions = {}) {
     this.#onChange = onChange;
+    this.#onReplayed = options.onReplayed ?? (() => undefined);
+    this.#applyEntries = options.applyEntries ?? applyEntries;
   }
 
   /** The offset of the first entry that has not been applied. */
@@ -76,7 +80,7 @@ export class MetadataFeed {
 
   /** Applies the entries as one change. Throws MalformedError for an invalid entry or a gap. */
   onEntries(entries: readonly CommittedEntry[]): void {
-    const records: MetadataRecord[] = [];
+    const newEntries: CommittedEntry[] = [];
     let nextOffset = this.#nextOffset;
     for (const entry of entries) {
       if (entry.offset < nextOffset) continue;
@@ -84,14 +88,14 @@ export class MetadataFeed {
       if (entry.offset !== nextOffset && nextOffset + entry.offset !== 1) {
         throw new MalformedError(`Expected metadata entry ${nextOffset}, but got ${entry.offset}`);
       }
-      for (const record of decodeRecords(entry.records)) records.push(record);
+      newEntries.push(entry);
       nextOffset = entry.offset + 1;
     }
+    const applied = this.#applyEntries(this.#image, newEntries);
     this.#nextOffset = nextOffset;
-    if (records.length > 0) {
-      const { image, delta } = applyBatch(this.#image, records);
-      this.#image = image;
-      this.#publish(delta);
+    if (applied !== null) {
+      this.#image = applied.image;
+      this.#publish(applied.delta);
     }
     this.#onReplayed(nextOffset);
   }

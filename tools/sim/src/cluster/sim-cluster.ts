@@ -11,7 +11,7 @@ import { schemasTopic } from "@sordini/base/schemas";
 import { decodeMessage } from "@sordini/controller";
 import type { Controller } from "@sordini/controller";
 import { type AclSettings, type Broker, offsetsTopic, type PipelineOptions } from "@sordini/broker";
-import { type CommittedEntry, emptyImage, type Image } from "@sordini/metadata";
+import { type applyEntries, type CommittedEntry, emptyImage, type Image } from "@sordini/metadata";
 import {
   type Index,
   isMember,
@@ -53,6 +53,8 @@ export interface SimClusterOptions {
   readonly security?: NodeSecurity | null;
   /** The interval between a broker's retention checks. Default: one second. */
   readonly retentionCheckMs?: Millis;
+  /** Replaces the replay of metadata in every broker. */
+  readonly applyEntries?: typeof applyEntries;
 }
 
 export interface SimPipeline extends PipelineOptions {
@@ -301,6 +303,7 @@ export class SimCluster implements ClusterView, Listeners {
       pipeline: this.#options.pipeline ?? {},
       security: this.#options.security ?? null,
       retentionCheckMs: this.#options.retentionCheckMs ?? 1_000,
+      applyEntries: this.#options.applyEntries,
       log: (node: SimNode) => this.#log(node),
       onRan: (node: SimNode) => void this.#touched.add(node),
       onRaftSend: (node: SimNode, message: Uint8Array) => this.#onRaftSend(node, message),

@@ -62,6 +62,7 @@ export interface NodeHost {
   readonly pipeline: PipelineOptions;
   readonly security: NodeSecurity | null;
   readonly retentionCheckMs: Millis;
+  readonly applyEntries: BrokerOptions["applyEntries"];
   readonly log: (node: SimNode) => LogSink;
   /** Called after the node has run, so that it is checked. */
   readonly onRan: (node: SimNode) => void;
@@ -318,6 +319,7 @@ export class SimNode implements NodeView {
       events: eventLog,
       ...this.#host.pipeline,
       matchTopics,
+      applyEntries: this.#host.applyEntries,
       openSchemaRegistry: simSchemaRegistry(process, new Chance(this.#rng("schema checker"))),
       onSpaceFreed: (reason) => this.#died(process, new DiskSpaceFreedError(reason)),
       onReplaced: (reason) => this.#died(process, new ReplacedError(reason)),

@@ -7,6 +7,7 @@ import { SimCluster } from "../cluster/sim-cluster.ts";
 import { ClusterClient, callerNamed } from "../workload/cluster-client.ts";
 import { batchOf } from "../workload/load-batches.ts";
 import { World } from "../world/world.ts";
+import { SharedReplay } from "./shared-replay.ts";
 import type { WorkMeter } from "./work-meter.ts";
 
 export interface ClusterSize {
@@ -29,6 +30,7 @@ const waitMsMax = 60_000;
 export class LargeCluster {
   readonly cluster: SimCluster;
   readonly #client: ClusterClient;
+  readonly #replay = new SharedReplay();
 
   private constructor({ brokers }: ClusterSize, meter: WorkMeter) {
     const runCheckers = () => this.cluster.afterEvent();
@@ -39,6 +41,7 @@ export class LargeCluster {
       checkers: () => [meter],
       trace: false,
       retentionCheckMs,
+      applyEntries: (image, entries) => this.#replay.apply(image, entries),
     });
     this.#client = new ClusterClient(this.cluster);
   }
@@ -56,6 +59,7 @@ export class LargeCluster {
     let acknowledged = 0;
     for (const brokerId of cluster.brokerIds) large.#fill(brokerId, () => (acknowledged += 1));
     await large.#until(() => acknowledged === size.partitions);
+    large.#replay.end();
     return large;
   }
 
