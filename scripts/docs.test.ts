@@ -5,6 +5,7 @@ import { existsSync, globSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, posix } from "node:path";
 import { eventTypes } from "@sordini/base";
+import { benchmarkDocuments } from "@sordini/bench/documents";
 import { compatibilityPage } from "@sordini/compat/compatibility-page";
 import { readResults } from "@sordini/compat/results";
 import { describe, expect, test, vi } from "vitest";
@@ -58,6 +59,10 @@ test("the references are what `npm run gen` writes", () => {
   expect(read("docs/reference/testing.md")).toBe(testingPage());
   expect(read("docs/migrate/protocol-differences.md")).toBe(protocolDifferencesPage());
   expect(read("docs/compatibility.md")).toBe(compatibilityPage(readResults()));
+});
+
+test("the benchmark's figures and chart are what `npm run gen` derives from its results", () => {
+  for (const [path, text] of benchmarkDocuments(root)) expect(read(path)).toBe(text);
 });
 
 test("commands, options, scripts and paths that are mentioned in the text exist", () => {

@@ -2,6 +2,7 @@
 
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { benchmarkDocuments } from "@sordini/bench/documents";
 import { compatibilityPage } from "@sordini/compat/compatibility-page";
 import { readResults } from "@sordini/compat/results";
 import { cliPage } from "./cli-reference.ts";
@@ -19,3 +20,4 @@ writeFileSync(join(root, "docs/reference/streams.md"), streamsPage());
 writeFileSync(join(root, "docs/reference/testing.md"), testingPage());
 writeFileSync(join(root, "docs/migrate/protocol-differences.md"), protocolDifferencesPage());
 writeFileSync(join(root, "docs/compatibility.md"), compatibilityPage(readResults()));
+for (const [path, text] of benchmarkDocuments(root)) writeFileSync(join(root, path), text);

@@ -1,0 +1,161 @@
+// This file holds the capacity model of docs/operations/sizing.md. The model assumes that CPU time
+// grows in proportion to the load, and that the load is spread evenly over the brokers.
+
+import { markdownTable } from "@sordini/sim/markdown-table";
+import { type Metrics, type Results, summarize } from "./results.ts";
+
+/** The share of its cores that a machine should use at most, which leaves time for bursts. */
+const utilization = 0.7;
+const replicationFactor = 3;
+
+/** The measured cost of one kind of work. */
+export interface Cost {
+  readonly label: string;
+  /** The CPU time of all brokers together, with its unit. */
+  readonly measured: string;
+  /** The rate that one fully busy core carries, in `unit`. */
+  readonly perCore: number;
+  readonly unit: "MB/s" | "requests/s";
+  readonly mainThreadShare: number;
+}
+
+/** Returns the costs of Sordini's default mode. Throws if one of them was not measured. */
+export function costsOf(results: Results) {
+  const medianOf = (workload: string, metric: keyof Metrics): number => {
+    const summary = summarize(results, { workload, variant: "sordini" }, metric);
+    if (summary !== null) return summary.median;
+    throw new Error(`The capacity model needs results of ${workload} for the variant sordini`);
+  };
+  const perGb = (workload: string, label: string): Cost => {
+    const seconds = medianOf(workload, "cpuSPerGb");
+    const mainThreadShare = medianOf(workload, "mainThreadShare");
+    const measured = `${rough(seconds)} s per GB`;
+    return { label, measured, perCore: 1000 / seconds, unit: "MB/s", mainThreadShare };
+  };
+  const perRequest = (workload: string, label: string): Cost => {
+    const microseconds = medianOf(workload, "cpuUsPerRequest");
+    const mainThreadShare = medianOf(workload, "mainThreadShare");
+    const measured = `${rough(microseconds)} µs per request`;
+    return { label, measured, perCore: 1e6 / microseconds, unit: "requests/s", mainThreadShare };
+  };
+  return {
+    unreplicated: perGb("bulk-rf1", "Writing 256 KiB batches, with one replica"),
+    large: perGb("bulk-rf3", "Writing 256 KiB batches"),
+    wide: perGb("wide-rf3", "Writing 16 KiB batches to 1,000 partitions"),
+    small: perGb("small-rf3", "Writing 16 KiB batches of 100-byte records"),
+    steady: perGb("steady", "Writing and reading a 10 KiB batch every millisecond"),
+    shared: perRequest("many-waiting", "Writing single records from 64 producers"),
+    alone: perRequest("one-by-one", "Writing single records from one producer"),
+    read: perGb("catch-up", "Reading from disk, including a 10 MB/s producer"),
+  };
+}
+
+export type Costs = ReturnType<typeof costsOf>;
+
+export interface Machines {
+  readonly count: number;
+  readonly cores: number;
+}
+
+/** Returns the cores that a cluster may count on while one of its machines is down. */
+export function usableCores({ count, cores }: Machines): number {
+  return (count - 1) * cores * utilization;
+}
+
+/** Returns how many machines of a size supply `neededCores`. Each replica needs a machine. */
+export function machinesFor(neededCores: number, { cores }: Pick<Machines, "cores">): number {
+  return Math.max(replicationFactor, Math.ceil(neededCores / (cores * utilization)) + 1);
+}
+
+/** Returns how many brokers can keep a machine's cores busy, given that each has one event loop. */
+export function brokersFor({ cores }: Pick<Machines, "cores">, costs: Costs): number {
+  const share = Math.max(costs.large.mainThreadShare, costs.shared.mainThreadShare);
+  return Math.ceil(cores * share);
+}
+
+/** Returns a table of the measured costs. */
+export function describeCosts(costs: Costs): string {
+  return markdownTable([
+    ["Work", "CPU time of all brokers", "One busy core carries"],
+    ...Object.values(costs).map(({ label, measured, perCore, unit }) => {
+      return [label, measured, `${rough(perCore)} ${unit}`];
+    }),
+  ]);
+}
+
+const clusterSizes: readonly Machines[] = [
+  { count: 3, cores: 2 },
+  { count: 3, cores: 8 },
+  { count: 6, cores: 8 },
+  { count: 12, cores: 16 },
+];
+
+/** Returns a table of what clusters of several sizes carry, if they do one kind of work. */
+export function describeClusters(costs: Costs): string {
+  const rows = clusterSizes.map((machines) => {
+    const rateOf = ({ perCore }: Cost): number => usableCores(machines) * perCore;
+    const diskMbPerS = (rateOf(costs.large) * replicationFactor) / machines.count;
+    return [
+      `${machines.count} with ${machines.cores} cores`,
+      String(brokersFor(machines, costs)),
+      `${rough(rateOf(costs.large))} MB/s`,
+      `${rough(rateOf(costs.wide))} MB/s`,
+      `${rough(rateOf(costs.shared))} per second`,
+      `${rough(diskMbPerS)} MB/s`,
+    ];
+  });
+  const rates = ["256 KiB batches", "or 16 KiB batches", "or single records"];
+  return markdownTable([["Machines", "Brokers on each", ...rates, "Each disk stores"], ...rows]);
+}
+
+const example = { writeMbPerS: 100, requestsPerS: 10_000, groups: 3, cores: 8 };
+
+/** Returns a worked example as a table and a paragraph. */
+export function describeExample(costs: Costs): string {
+  const { writeMbPerS, requestsPerS, groups, cores } = example;
+  const readMbPerS = groups * writeMbPerS;
+  const parts = [
+    ["Pipelines write 16 KiB batches to 1,000 partitions", writeMbPerS, costs.wide],
+    ["Services write single small records", requestsPerS, costs.shared],
+    [`${groups} consumer groups read everything`, readMbPerS, costs.read],
+  ] as const;
+  const needed = parts.reduce((sum, [, rate, { perCore }]) => sum + rate / perCore, 0);
+  const count = machinesFor(needed, example);
+  const storedMbPerS = (writeMbPerS * replicationFactor) / count;
+  const sentMbPerS = (writeMbPerS * (replicationFactor - 1) + readMbPerS) / count;
+  const table = markdownTable([
+    ["Load", "Rate", "One core carries", "Cores"],
+    ...parts.map(([label, rate, { perCore, unit }]) => {
+      return [label, `${rough(rate)} ${unit}`, rough(perCore), (rate / perCore).toFixed(1)];
+    }),
+    ["Total", "", "", needed.toFixed(1)],
+  ]);
+  const brokers = brokersFor(example, costs);
+  const storedTbPerDay = (storedMbPerS * 86_400) / 1e6;
+  return `${table}
+
+A machine with ${cores} cores supplies ${rough(cores * utilization)} of those. With the spare
+machine, the cluster needs **${count} machines**, each with \`--brokers ${brokers}\`. Each one
+receives and stores ${rough(storedMbPerS)} MB/s, or ${rough(storedTbPerDay)} TB a day.
+It sends ${rough(sentMbPerS)} MB/s, or ${rough((sentMbPerS * 8) / 1000)} Gbit/s.`;
+}
+
+/**
+ * Describes the limit of one partition, whose leader is one event loop. The leader does at least a
+ * third of the work of the three replicas, and at most all of it.
+ */
+export function describePartitionLimit({ large, shared }: Costs): string {
+  const rangeOf = ({ perCore, mainThreadShare, unit }: Cost): string => {
+    const low = perCore / mainThreadShare;
+    return `${rough(low)} to ${rough(low * replicationFactor)} ${unit}`;
+  };
+  return (
+    `By extrapolation, one partition ends at ${rangeOf(large)} in large batches,\n` +
+    `or at ${rangeOf(shared)} with single records from many producers.`
+  );
+}
+
+/** Formats a number with two significant digits, because the model is no more precise. */
+function rough(value: number): string {
+  return value.toLocaleString("en-US", { maximumSignificantDigits: 2 });
+}

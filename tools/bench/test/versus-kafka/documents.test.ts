@@ -1,0 +1,65 @@
+import { describe, expect, test } from "vitest";
+import {
+  brokersFor,
+  costsOf,
+  describeClusters,
+  describeExample,
+  describePartitionLimit,
+  machinesFor,
+} from "../../src/versus-kafka/capacity.ts";
+import { replaceSections } from "../../src/versus-kafka/documents.ts";
+import { summaryTable } from "../../src/versus-kafka/tables.ts";
+import { loads } from "../../src/versus-kafka/workloads.ts";
+import { resultsOf, runsOf } from "./fixtures.ts";
+
+describe("the capacity model", () => {
+  const metrics = { cpuSPerGb: 10, cpuUsPerRequest: 200, mainThreadShare: 0.5 };
+  const costs = costsOf(resultsOf(...loads.map(({ name }) => runsOf(name, "sordini", metrics))));
+
+  test("a core carries the inverse of a cost", () => {
+    expect(costs.large).toMatchObject({ perCore: 100, unit: "MB/s" });
+    expect(costs.shared).toMatchObject({ perCore: 5000, unit: "requests/s" });
+  });
+
+  test("a cluster has headroom, a spare machine, and a machine for each replica", () => {
+    expect([0.1, 14, 14.1].map((needed) => machinesFor(needed, { cores: 10 }))).toEqual([3, 3, 4]);
+    expect(describeClusters(costs)).toMatch(
+      /6 with 8 cores +\| +4 \| +2,800 MB\/s \|.+\| +140,000 per second \| +1,400 MB\/s/,
+    );
+  });
+
+  test("only the main thread's share of the work needs more brokers", () => {
+    expect(brokersFor({ cores: 8 }, costs)).toBe(4);
+    expect(describePartitionLimit(costs)).toContain("200 to 600 MB/s");
+  });
+
+  test("the example adds up its loads", () => {
+    const example = describeExample(costs);
+    expect(example).toMatch(/Total[ |]+6\.0 \|/);
+    expect(example).toContain("**3 machines**");
+    expect(example).toContain("stores 100 MB/s, or 8.6 TB");
+  });
+
+  test("a missing workload is named", () => {
+    expect(() => costsOf(resultsOf())).toThrow("needs results of bulk-rf1");
+  });
+});
+
+test("the summary shows a loss in bold", () => {
+  const table = summaryTable(
+    resultsOf(
+      runsOf("steady", "kafka", { p50Ms: 2, p99Ms: 40 }),
+      runsOf("steady", "sordini", { p50Ms: 4, p99Ms: 20 }),
+    ),
+  );
+  expect(table).toContain("4 (**2.0× worse**)");
+  expect(table).toContain("20 (2.0× better)");
+});
+
+test("only the text between a section's markers is replaced", () => {
+  const pageWith = (content: string): string =>
+    `Before\n<!-- npm run gen: a -->\n\n${content}\n\n<!-- end of a -->\nAfter`;
+  const page = { path: "page.md", text: pageWith("old") };
+  expect(replaceSections(page, { a: "new" })).toBe(pageWith("new"));
+  expect(() => replaceSections(page, { b: "" })).toThrow("page.md needs the lines");
+});
