@@ -27,11 +27,13 @@ const config: LogConfig = {
 
 /**
  * Locks and opens the logs of a stopped node for offline tools, running the same recovery as a
- * start. Returns a failure, and creates nothing, if `directory` is not a log directory.
+ * start. Returns a failure, and creates nothing, if `directory` is not a log directory. Pass
+ * `isLocked` if the caller holds the directory's lock and will release it.
  */
 export async function openLogsOffline(
   directory: string,
   log: LogSink,
+  { isLocked = false } = {},
 ): Promise<LogDirectory | Failure> {
   const files = new NodeFiles();
   const kafkaLogs = await findKafkaLogs(files, directory);
@@ -58,6 +60,8 @@ export async function openLogsOffline(
     nodeId: meta.nodeId,
     events: { onProgress: () => undefined, onOffline: () => undefined },
     config,
+    keepsShutdownState: true,
+    ...(isLocked ? { lock: { release: async () => undefined } } : {}),
     limits: { openFilesMax: descriptorShares().openFilesMax },
   });
 }

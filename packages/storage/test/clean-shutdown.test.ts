@@ -77,3 +77,17 @@ test.each([0, 1])(
     expect(again.directory.wasCleanShutdown).toBe(false);
   },
 );
+
+test.each([true, false])("an offline tool keeps wasCleanShutdown = %s", async (wasClean) => {
+  const running = memoryFiles();
+  const opened = await openOn(running);
+  appendMany(await createLog(opened, logId(0)), 3);
+  await (wasClean ? opened.directory.close() : opened.directory.flush());
+  const files = running.kill();
+
+  await (await openOn(files, { keepsShutdownState: true })).directory.close();
+
+  const { directory } = await openOn(files);
+  expect(directory.wasCleanShutdown).toBe(wasClean);
+  expect(directory.get(logId(0))?.logEnd).toBe(3);
+});

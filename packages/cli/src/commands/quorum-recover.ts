@@ -141,8 +141,8 @@ function describeLosses(plan: RecoveryPlan): string[] {
     "any change to ACLs, users or quotas in the lost metadata: a revoked permission, an old " +
       "password or a deleted user may be valid again, so check them before clients connect",
     ...metadata.dropped.map((what) => `an unreadable metadata record, ${what}`),
-    ...lostTopics.map(({ topicId, name, partitions }) => {
-      const what = `topic ${topicId} (${counted(partitions.length, "partition")} on disk)`;
+    ...lostTopics.map(({ topicId, name, partitionCount }) => {
+      const what = `topic ${topicId} (${counted(partitionCount, "partition")} on disk)`;
       if (rebuildsTopics) return `the name and settings of ${what}, which becomes ${name}`;
       return `${what}, which is missing from the metadata; --rebuild-topics keeps it as ${name}`;
     }),

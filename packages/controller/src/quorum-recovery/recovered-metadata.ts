@@ -68,7 +68,8 @@ export function recoveredRecords(
   found: { readonly brokerEpoch: number; readonly topics: readonly FoundTopic[] },
 ): readonly MetadataRecord[] {
   const lastBrokerEpoch = Math.max(image.lastBrokerEpoch, found.brokerEpoch) + recoveryEpochGap;
-  // The metadata may predate an earlier recovery, but the brokers' epochs include its jump.
+  // The salvaged metadata may predate earlier recoveries. Each one added `recoveryEpochGap` to the
+  // broker epochs, so those epochs bound the number of recoveries.
   const recoveriesMax = Math.floor(lastBrokerEpoch / recoveryEpochGap);
   const nextProducerId = Math.max(
     image.nextProducerId + recoveryProducerIdGap,

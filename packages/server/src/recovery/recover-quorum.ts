@@ -3,7 +3,6 @@ import { MalformedError, type NodeId, type TopicId } from "@sordini/base";
 import {
   compareLast,
   DirectoryRaftFiles,
-  type FoundTopic,
   readMetadata,
   type ReadMetadata,
   recoveredRecords,
@@ -17,7 +16,7 @@ import { systemCrc32c } from "../ports/crc.ts";
 import { systemRng } from "../ports/random.ts";
 import { ServerError } from "../server-error.ts";
 import type { ExaminedDirectory } from "./examined-directory.ts";
-import { topicsOf } from "./found-logs.ts";
+import { type LostTopic, lostTopicsOf, rebuildTopics } from "./found-logs.ts";
 import { beginMoves } from "./moves.ts";
 
 export interface RecoveryChoices {
@@ -38,7 +37,7 @@ export interface RecoveryPlan {
   readonly clusterId: string;
   readonly metadata: ReadMetadata;
   /** The topics that have logs on disk but are not in the metadata. */
-  readonly lostTopics: readonly FoundTopic[];
+  readonly lostTopics: readonly LostTopic[];
   readonly rebuildsTopics: boolean;
   /** The number of entries that are known to have existed but cannot be read from any directory. */
   readonly entriesLost: number;
@@ -75,7 +74,7 @@ export function planRecovery(
     nodeId: recoveredNodeId,
     clusterId,
     metadata,
-    lostTopics: topicsOf(
+    lostTopics: lostTopicsOf(
       directories.flatMap(({ logs }) => logs),
       metadata,
       names,
@@ -145,7 +144,7 @@ async function writeAndMove(plan: RecoveryPlan): Promise<string[]> {
   const terms = directories.map(({ salvaged }) => salvaged.term);
   const indexes = directories.map(({ salvaged }) => salvaged.heldUpTo);
   const brokerEpoch = Math.max(...directories.map((directory) => directory.brokerEpoch));
-  const topics = plan.rebuildsTopics ? plan.lostTopics : [];
+  const topics = plan.rebuildsTopics ? await rebuildTopics(plan.lostTopics) : [];
   for (const directory of directories) await removeUncommitted(directory.metadata);
   const location = new LevelStoreLocation(join(staging, "log"));
   const raftFiles = new DirectoryRaftFiles(files, staging);

@@ -18,6 +18,7 @@ import {
   examineDirectories,
   lockOrThrowInUse,
 } from "../../src/recovery/examined-directory.ts";
+import { rebuildTopics } from "../../src/recovery/found-logs.ts";
 import { executeRecovery, planRecovery } from "../../src/recovery/recover-quorum.ts";
 import { ServerError } from "../../src/server-error.ts";
 
@@ -161,7 +162,7 @@ test("finds the logs of additional brokers once, whether or not they are listed"
   const locked = await examineDirectories([listed, root]);
   await locked.release();
   const [topic] = planRecovery(locked.directories, choices).lostTopics;
-  expect(topic?.partitions.map(({ replicas }) => replicas)).toEqual([[1], [1001], [2001]]);
+  expect(topic?.logs.map(({ nodeId }) => nodeId)).toEqual([2001, 1, 1001]);
 });
 
 test("refuses an additional broker that is running or belongs to another cluster", async () => {
@@ -172,22 +173,37 @@ test("refuses an additional broker that is running or belongs to another cluster
   expect(await refusalOf([root])).toMatch(/broker-1001 belongs to cluster theirs, not ours/);
 });
 
-test("chooses the replica whose acknowledged records are only in its journal", async () => {
-  for (const [nodeId, recordCount] of [[1, 2] as const, [1001, 3] as const]) {
-    const path = logDirectory(nodeId, 0);
-    fs.rmdirSync(join(path, `${topicId}-0`));
-    await appendAndCrash(path, recordCount);
-  }
-  // A power loss discards the writes to a segment that has not been synced.
-  fs.truncateSync(join(root, "broker-1001", `${topicId}-0`, `${"0".repeat(20)}.log`));
+/** Rebuilds the only partition of the only topic, with the directories locked. */
+async function rebuiltPartition() {
   const locked = await examineDirectories([root]);
-  await locked.release();
-  const [topic] = planRecovery(locked.directories, choices).lostTopics;
-  expect(topic?.partitions).toMatchObject([{ best: 1001, replicas: [1001, 1] }]);
+  try {
+    const [topic] = await rebuildTopics(planRecovery(locked.directories, choices).lostTopics);
+    return topic?.partitions[0];
+  } finally {
+    await locked.release();
+  }
+}
+
+const firstSegment = `${topicId}-0/${"0".repeat(20)}.log`;
+
+test("chooses the replica whose acknowledged records are only in its journal", async () => {
+  await appendAndCrash(1, 2);
+  const path = await appendAndCrash(1001, 3);
+  // A power loss discards the writes to a segment that has not been synced.
+  fs.truncateSync(join(path, firstSegment));
+  expect(await rebuiltPartition()).toMatchObject({ best: 1001, replicas: [1001, 1] });
+});
+
+test("refuses to rebuild a topic until its corrupt replica has been repaired", async () => {
+  await appendAndCrash(1, 2);
+  const path = await appendAndCrash(1001, 3);
+  fs.rmSync(join(path, "checkpoint"));
+  await expect(rebuiltPartition()).rejects.toThrow(/broker-1001.* is corrupt: .*log repair/);
 });
 
 /** Leaves the files of a broker that was killed after it had acknowledged these records. */
-async function appendAndCrash(path: string, recordCount: number): Promise<void> {
+async function appendAndCrash(nodeId: number, recordCount: number): Promise<string> {
+  const path = logDirectory(nodeId, 0);
   const running = fs.mkdtempSync(join(root, "running-"));
   fs.copyFileSync(join(path, "meta.properties"), join(running, "meta.properties"));
   const ignore = (): void => undefined;
@@ -203,6 +219,7 @@ async function appendAndCrash(path: string, recordCount: number): Promise<void> 
   await opened.flush();
   fs.cpSync(running, path, { recursive: true });
   await opened.close();
+  return path;
 }
 
 // A rebuilt topic would otherwise lack the records in these logs.
@@ -223,5 +240,5 @@ test("finds the first broker's logs if metadata.log.dir is the same as log.dirs"
   await locked.release();
   const plan = planRecovery(locked.directories, choices);
   expect(plan.chosen.metadata).toBe(root);
-  expect(plan.lostTopics[0]?.partitions.map(({ replicas }) => replicas)).toEqual([[1], [1001]]);
+  expect(plan.lostTopics[0]?.logs.map(({ nodeId }) => nodeId)).toEqual([1, 1001]);
 });

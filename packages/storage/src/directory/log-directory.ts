@@ -61,6 +61,7 @@ export class DiskLogDirectory implements LogDirectory {
   readonly path: string;
   readonly directoryId: DirectoryId;
   readonly wasCleanShutdown: boolean;
+  readonly #marksCleanShutdown: boolean;
   readonly #shared: SharedByLogs;
   readonly #journal: Journal;
   readonly #checkpointer: Checkpointer;
@@ -91,6 +92,7 @@ export class DiskLogDirectory implements LogDirectory {
     this.path = directory;
     this.directoryId = options.meta.directoryId;
     this.wasCleanShutdown = options.wasClean;
+    this.#marksCleanShutdown = options.marksCleanShutdown;
     this.#lock = options.lock;
     this.#reserve = options.reserve;
     this.#diskFullLogger = new PersistentProblemLogger({
@@ -421,7 +423,7 @@ export class DiskLogDirectory implements LogDirectory {
       .map((log) => log.contents.segments.active)
       .filter((segment) => segment.writtenBytes >= indexedBytesMin);
     await inParallel(indexed.values(), lastCheckpointSyncsMax, (segment) => segment.storeIndex());
-    await this.#checkpointer.runLast();
+    await this.#checkpointer.runLast({ isClean: this.#marksCleanShutdown });
   }
 
   async #create(id: LogId, config: LogConfig): Promise<PartitionLog> {

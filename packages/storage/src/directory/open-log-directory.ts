@@ -60,6 +60,11 @@ export interface LogDirectoryOptions {
    * directory takes the lock itself, and releases it on close.
    */
   readonly lock?: FileLock;
+  /**
+   * True for an offline tool. If the broker had crashed, `close` then writes no clean-shutdown
+   * marker, because the broker must still report that crash when it registers (I25).
+   */
+  readonly keepsShutdownState?: boolean;
 }
 
 /**
@@ -178,6 +183,7 @@ async function openLocked(
     bounds,
     lock,
     wasClean,
+    marksCleanShutdown: wasClean || options.keepsShutdownState !== true,
     // Omitting `unsyncedTail` lets its bytes be garbage-collected.
     logs: logs.map(({ state, synced }) => ({ state, synced })),
     config: options.config,

@@ -112,12 +112,12 @@ export class Checkpointer {
   }
 
   /**
-   * Takes the final checkpoint, with the clean-shutdown marker, unless an earlier one has failed.
-   * Appends must have stopped.
+   * Takes the final checkpoint, unless an earlier one has failed. `isClean` sets the clean-shutdown
+   * marker. Appends must have stopped.
    */
-  async runLast(): Promise<void> {
+  async runLast({ isClean }: { readonly isClean: boolean }): Promise<void> {
     await this.#running;
-    await this.#take(true);
+    await this.#take(isClean);
   }
 
   async #take(isClean: boolean): Promise<void> {

@@ -478,7 +478,7 @@ function extendEpochs(
 }
 
 /** Returns the epochs of a record set that follows the offset `start`. */
-export function epochsIn(recordSet: Uint8Array, start: Offset): EpochStart[] {
+function epochsIn(recordSet: Uint8Array, start: Offset): EpochStart[] {
   const found: EpochStart[] = [];
   let offset = start;
   for (let at = 0; at < recordSet.length; at += batchSizeAt(recordSet, at)) {
