@@ -8,7 +8,7 @@ import { isInContainer } from "./config/container.ts";
 import {
   type ConfigSources,
   loadResolvingHosts,
-  type ReadSettings,
+  type RawSettings,
   readSettings,
 } from "./config/read.ts";
 import type { ServerConfig } from "./config/server-config.ts";
@@ -53,12 +53,12 @@ export function runServer(
 }
 
 /** Runs one of several brokers with the supervisor's settings. Resolves as `runServer` does. */
-export function runSupervised(settings: ReadSettings, supervised: Supervised): Promise<number> {
+export function runSupervised(settings: RawSettings, supervised: Supervised): Promise<number> {
   return runProcess(() => settings, { supervised });
 }
 
 async function runProcess(
-  getSettings: () => ReadSettings,
+  getSettings: () => RawSettings,
   { printsKafkaLines = false, supervised }: RunOptions & { readonly supervised?: Supervised },
 ): Promise<number> {
   tuneProcess();
@@ -106,7 +106,7 @@ async function runProcess(
  */
 async function runSupervisor(
   configs: readonly ServerConfig[],
-  options: SupervisorOptions & { readonly settings: ReadSettings },
+  options: SupervisorOptions & { readonly settings: RawSettings },
 ): Promise<string | null> {
   const { brokerProcesses, supervise } = await import("./supervisor/index.ts");
   return supervise(await brokerProcesses(configs, options), options);

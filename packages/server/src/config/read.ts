@@ -18,7 +18,7 @@ export interface ConfigSources {
 }
 
 /** The settings that were read from a server's sources, before they are validated. */
-export interface ReadSettings {
+export interface RawSettings {
   readonly properties: readonly Property[];
   readonly environment: ConfigSources["environment"];
 }
@@ -32,7 +32,7 @@ export function readConfig(sources: ConfigSources): LoadedConfig {
  * Reads the sources. A server does this only once, because a pipe would be empty the second time.
  * Throws ConfigError or PropertiesError.
  */
-export function readSettings({ configFile, overrides, environment }: ConfigSources): ReadSettings {
+export function readSettings({ configFile, overrides, environment }: ConfigSources): RawSettings {
   const properties = applyImageConventions({
     configFile,
     file: parseProperties(readText(configFile), configFile),
@@ -47,7 +47,7 @@ export function readSettings({ configFile, overrides, environment }: ConfigSourc
  * Validates the settings, and resolves a controller's bootstrap servers in DNS. The controller may
  * start a cluster alone only if they all refer to this machine. Throws ConfigError.
  */
-export async function loadResolvingHosts(settings: ReadSettings): Promise<LoadedConfig> {
+export async function loadResolvingHosts(settings: RawSettings): Promise<LoadedConfig> {
   const loaded = loadOn(thisMachine(), settings);
   const { isController, bootstrapServers } = loaded.config;
   if (!isController || bootstrapServers.length === 0) return loaded;
@@ -55,7 +55,7 @@ export async function loadResolvingHosts(settings: ReadSettings): Promise<Loaded
   return loadOn(thisMachine(names), settings);
 }
 
-function loadOn(machine: Machine, { properties: given, environment }: ReadSettings): LoadedConfig {
+function loadOn(machine: Machine, { properties: given, environment }: RawSettings): LoadedConfig {
   const container = thisContainer(environment);
   if (container === null) return loadWithBootstrap(given, machine);
   const properties = [...given, ...containerDefaults(container, given)];

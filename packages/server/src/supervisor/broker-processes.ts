@@ -6,7 +6,7 @@ import { getHeapStatistics } from "node:v8";
 import type { LogSink } from "@sordini/base";
 import { shutdownMsMax } from "@sordini/broker";
 import { adviceFor, FileError } from "@sordini/storage";
-import type { ReadSettings } from "../config/read.ts";
+import type { RawSettings } from "../config/read.ts";
 import type { ServerConfig } from "../config/server-config.ts";
 import { memoryShareBytes } from "../memory-limit.ts";
 import { serverNodeFlags } from "../node-flags.ts";
@@ -26,7 +26,7 @@ const killAfterMs = shutdownMsMax + 2_000;
  */
 export async function brokerProcesses(
   configs: readonly ServerConfig[],
-  { settings, log }: { readonly settings: ReadSettings; readonly log: LogSink },
+  { settings, log }: { readonly settings: RawSettings; readonly log: LogSink },
 ): Promise<SupervisedBroker[]> {
   for (const config of configs) await refuseDowngrade(config);
   // A later flag takes precedence, so the operator's own flags come last.

@@ -13,7 +13,7 @@ export interface Cost {
   readonly label: string;
   /** The CPU time of all brokers together, with its unit. */
   readonly measured: string;
-  /** The rate that one fully busy core carries, in `unit`. */
+  /** The rate that one fully busy core handles, in `unit`. */
   readonly perCore: number;
   readonly unit: "MB/s" | "requests/s";
   readonly mainThreadShare: number;
@@ -76,7 +76,7 @@ export function brokersFor({ cores }: Pick<Machines, "cores">, costs: Costs): nu
 /** Returns a table of the measured costs. */
 export function describeCosts(costs: Costs): string {
   return markdownTable([
-    ["Work", "CPU time of all brokers", "One busy core carries"],
+    ["Work", "CPU time of all brokers", "Throughput per busy core"],
     ...Object.values(costs).map(({ label, measured, perCore, unit }) => {
       return [label, measured, `${rough(perCore)} ${unit}`];
     }),
@@ -90,7 +90,7 @@ const clusterSizes: readonly Machines[] = [
   { count: 12, cores: 16 },
 ];
 
-/** Returns a table of what clusters of several sizes carry, if they do one kind of work. */
+/** Returns a table of the throughput of clusters of several sizes that do one kind of work. */
 export function describeClusters(costs: Costs): string {
   const rows = clusterSizes.map((machines) => {
     const rateOf = ({ perCore }: Cost): number => usableCores(machines) * perCore;
@@ -124,7 +124,7 @@ export function describeExample(costs: Costs): string {
   const storedMbPerS = (writeMbPerS * replicationFactor) / count;
   const sentMbPerS = (writeMbPerS * (replicationFactor - 1) + readMbPerS) / count;
   const table = markdownTable([
-    ["Load", "Rate", "One core carries", "Cores"],
+    ["Load", "Rate", "Throughput per core", "Cores"],
     ...parts.map(([label, rate, { perCore, unit }]) => {
       return [label, `${rough(rate)} ${unit}`, rough(perCore), (rate / perCore).toFixed(1)];
     }),
@@ -134,7 +134,7 @@ export function describeExample(costs: Costs): string {
   const storedTbPerDay = (storedMbPerS * 86_400) / 1e6;
   return `${table}
 
-A machine with ${cores} cores supplies ${rough(cores * utilization)} of those. With the spare
+A machine with ${cores} cores has ${rough(cores * utilization)} usable cores. With the spare
 machine, the cluster needs **${count} machines**, each with \`--brokers ${brokers}\`. Each one
 receives and stores ${rough(storedMbPerS)} MB/s, or ${rough(storedTbPerDay)} TB a day.
 It sends ${rough(sentMbPerS)} MB/s, or ${rough((sentMbPerS * 8) / 1000)} Gbit/s.`;
@@ -150,8 +150,8 @@ export function describePartitionLimit({ large, shared }: Costs): string {
     return `${rough(low)} to ${rough(low * replicationFactor)} ${unit}`;
   };
   return (
-    `By extrapolation, one partition ends at ${rangeOf(large)} in large batches,\n` +
-    `or at ${rangeOf(shared)} with single records from many producers.`
+    `By extrapolation, one partition is limited to ${rangeOf(large)} in large batches,\n` +
+    `or to ${rangeOf(shared)} with single records from many producers.`
   );
 }
 

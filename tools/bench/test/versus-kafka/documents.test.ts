@@ -16,7 +16,7 @@ describe("the capacity model", () => {
   const metrics = { cpuSPerGb: 10, cpuUsPerRequest: 200, mainThreadShare: 0.5 };
   const costs = costsOf(resultsOf(...loads.map(({ name }) => runsOf(name, "sordini", metrics))));
 
-  test("a core carries the inverse of a cost", () => {
+  test("the throughput of a core is the inverse of a cost", () => {
     expect(costs.large).toMatchObject({ perCore: 100, unit: "MB/s" });
     expect(costs.shared).toMatchObject({ perCore: 5000, unit: "requests/s" });
   });

@@ -19,7 +19,7 @@ export class SharedReplay {
     return applied;
   }
 
-  /** From now on each broker replays for itself, so that its work can be measured. */
+  /** Stops sharing, so that each broker's replay can be measured. */
   end(): void {
     this.#results = null;
   }
