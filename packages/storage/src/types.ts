@@ -290,6 +290,8 @@ export interface CorruptLog {
   readonly id: LogId;
   /** A description of the corruption, including the affected file. */
   readonly reason: string;
+  /** How far the log reached, if it was corrupt on opening and the checkpoint or journal says so. */
+  readonly recorded?: Pick<PartitionLog, "logStart" | "logEnd" | "epochs">;
 }
 
 /** The offsets from `from` up to, but excluding, `to`. */

@@ -1,4 +1,5 @@
 import { type Command, Option } from "commander";
+import type { LogSink } from "@sordini/base";
 import type { ExaminedDirectory, RecoveryMoves, RecoveryPlan } from "@sordini/server";
 import { collected, parseNodeId } from "../arguments.ts";
 import { describedCommand } from "../command.ts";
@@ -72,7 +73,8 @@ export function quorumRecover(context: Context): Command {
             );
             return;
           }
-          await write(context.stdout, describeDone(plan, await executeRecovery(plan)));
+          const kept = await executeRecovery(plan, warningsTo(context));
+          await write(context.stdout, describeDone(plan, kept));
         } finally {
           await locked.release();
         }
@@ -81,6 +83,14 @@ export function quorumRecover(context: Context): Command {
         throw error;
       }
     });
+}
+
+/** Returns a log that prints warnings and errors to stderr. */
+function warningsTo({ stderr }: Context): LogSink {
+  const ignore = (): void => undefined;
+  const print: LogSink["warn"] = (message, fields = {}) =>
+    void stderr.write(`warning: ${message} ${JSON.stringify(fields)}\n`);
+  return { debug: ignore, info: ignore, warn: print, error: print };
 }
 
 /** Completes an earlier recovery that was interrupted while it was moving directories. */

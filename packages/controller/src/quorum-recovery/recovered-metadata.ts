@@ -71,12 +71,14 @@ export function recoveredRecords(
   // The salvaged metadata may predate earlier recoveries. Each one added `recoveryEpochGap` to the
   // broker epochs, so those epochs bound the number of recoveries.
   const recoveriesMax = Math.floor(lastBrokerEpoch / recoveryEpochGap);
+  const recoveriesSalvaged = Math.floor(image.lastBrokerEpoch / recoveryEpochGap);
+  const epochGap = (recoveriesMax - recoveriesSalvaged) * recoveryEpochGap;
   const nextProducerId = Math.max(
     image.nextProducerId + recoveryProducerIdGap,
     recoveriesMax * recoveryProducerIdGap,
   );
   return [
-    ...imageToRecords(image).map(withEpochGap),
+    ...imageToRecords(image).map((record) => withEpochGap(record, epochGap)),
     ...found.topics.flatMap((topic) => topicRecords(topic, lastBrokerEpoch)),
     { kind: "brokerEpochGiven", v: 1, lastBrokerEpoch },
     { kind: "producerIdsGiven", v: 1, nextProducerId },
@@ -84,13 +86,13 @@ export function recoveredRecords(
 }
 
 /** The epochs in `removals` stay as they are, which shows that they predate the recovery. */
-function withEpochGap(record: MetadataRecord): MetadataRecord {
+function withEpochGap(record: MetadataRecord, gap: number): MetadataRecord {
   if (record.kind !== "partition") return record;
   const { leaderEpoch, partitionEpoch } = record;
   return {
     ...record,
-    leaderEpoch: leaderEpoch + recoveryEpochGap,
-    partitionEpoch: partitionEpoch + recoveryEpochGap,
+    leaderEpoch: leaderEpoch + gap,
+    partitionEpoch: partitionEpoch + gap,
   };
 }
 

@@ -170,3 +170,12 @@ test("a second recovery from the same metadata does not reuse producer ids", () 
   const second = recovered(first.lastBrokerEpoch + 1);
   expect(second.nextProducerId).toBeGreaterThanOrEqual(first.nextProducerId + 100_000_000);
 });
+
+test("a second recovery from the same metadata does not reuse leader epochs", () => {
+  const { image } = applyBatch(emptyImage, [...decodeRecords(topic), ...decodeRecords(partition)]);
+  const epochAfter = (brokerEpoch: number) => {
+    const after = applyBatch(emptyImage, recoveredRecords(image, { brokerEpoch, topics: [] }));
+    return partitionOf(after.image, { topicId, partition: 0 })?.leaderEpoch;
+  };
+  expect([epochAfter(3), epochAfter(10_004)]).toEqual([10_003, 20_003]);
+});

@@ -125,8 +125,8 @@ async function readOwner(directory: string): Promise<MetaProperties | null> {
   if (!hasLogs) return null;
   throw new ServerError(
     `${directory} contains partition logs, but no valid meta.properties that names their broker. ` +
-      "Restore that file. It must contain version=1, cluster.id, node.id, directory.id and the " +
-      "highest broker.epoch of any broker.",
+      "Restore that file. It must contain version=1, cluster.id, node.id, directory.id and " +
+      "broker.epoch, set to the highest value on any broker.",
   );
 }
 

@@ -1,5 +1,5 @@
 import { basename, join } from "node:path";
-import { MalformedError, type NodeId, type TopicId } from "@sordini/base";
+import { type LogSink, MalformedError, type NodeId, type TopicId } from "@sordini/base";
 import {
   compareLast,
   DirectoryRaftFiles,
@@ -16,8 +16,9 @@ import { systemCrc32c } from "../ports/crc.ts";
 import { systemRng } from "../ports/random.ts";
 import { ServerError } from "../server-error.ts";
 import type { ExaminedDirectory } from "./examined-directory.ts";
-import { type LostTopic, lostTopicsOf, rebuildTopics } from "./found-logs.ts";
+import { type LostTopic, lostTopicsOf } from "./found-logs.ts";
 import { beginMoves } from "./moves.ts";
+import { rebuildTopics } from "./rebuild-topics.ts";
 
 export interface RecoveryChoices {
   /** The node id to use if the chosen directory does not record one. */
@@ -125,18 +126,19 @@ function checkNames(names: ReadonlyMap<TopicId, string>, { image }: ReadMetadata
  * Executes the plan. The chosen directory's controller becomes the only voter. The other
  * directories are emptied, so that their controllers can be added to the quorum again. The old
  * files are moved to backup subdirectories, whose paths are returned. The new log is complete
- * before any file is moved, and an interrupted recovery can be finished (moves.ts).
+ * before any file is moved, and an interrupted recovery can be finished (moves.ts). `log` receives
+ * the warnings of the log recovery that precedes a rebuild of topics.
  */
-export async function executeRecovery(plan: RecoveryPlan): Promise<string[]> {
+export async function executeRecovery(plan: RecoveryPlan, log: LogSink): Promise<string[]> {
   try {
-    return await writeAndMove(plan);
+    return await writeAndMove(plan, log);
   } catch (error) {
     if (!(error instanceof FileError) && !(error instanceof KeyValueStoreError)) throw error;
     throw new ServerError(`${error.message}. Fix the problem and run the same command again.`);
   }
 }
 
-async function writeAndMove(plan: RecoveryPlan): Promise<string[]> {
+async function writeAndMove(plan: RecoveryPlan, log: LogSink): Promise<string[]> {
   const { chosen, directories, clusterId, nodeId, metadata } = plan;
   const files = new NodeFiles();
   const time = new Date().toISOString().replaceAll(/[-:]|\.\d+/g, "");
@@ -144,7 +146,7 @@ async function writeAndMove(plan: RecoveryPlan): Promise<string[]> {
   const terms = directories.map(({ salvaged }) => salvaged.term);
   const indexes = directories.map(({ salvaged }) => salvaged.heldUpTo);
   const brokerEpoch = Math.max(...directories.map((directory) => directory.brokerEpoch));
-  const topics = plan.rebuildsTopics ? await rebuildTopics(plan.lostTopics) : [];
+  const topics = plan.rebuildsTopics ? await rebuildTopics(plan.lostTopics, log) : [];
   for (const directory of directories) await removeUncommitted(directory.metadata);
   const location = new LevelStoreLocation(join(staging, "log"));
   const raftFiles = new DirectoryRaftFiles(files, staging);

@@ -18,11 +18,14 @@ import {
   examineDirectories,
   lockOrThrowInUse,
 } from "../../src/recovery/examined-directory.ts";
-import { rebuildTopics } from "../../src/recovery/found-logs.ts";
+import { rebuildTopics } from "../../src/recovery/rebuild-topics.ts";
 import { executeRecovery, planRecovery } from "../../src/recovery/recover-quorum.ts";
 import { ServerError } from "../../src/server-error.ts";
 
 // These tests cover the validation of a recovery's input and the cleanup of abandoned recoveries.
+
+const ignore = (): void => undefined;
+const silent = { debug: ignore, info: ignore, warn: ignore, error: ignore };
 
 let root = "";
 beforeEach(() => {
@@ -87,7 +90,7 @@ test("a recovery removes the output of an earlier, uncommitted one", async () =>
   const leftovers = [directory, other].map((each) => join(each, "recovered-20260101T000000Z"));
   for (const leftover of leftovers) fs.mkdirSync(leftover);
   const locked = await examineDirectories([directory, other]);
-  await executeRecovery(planRecovery(locked.directories, choices));
+  await executeRecovery(planRecovery(locked.directories, choices), silent);
   await locked.release();
   expect(leftovers.filter((each) => fs.existsSync(each))).toEqual([]);
 });
@@ -177,7 +180,10 @@ test("refuses an additional broker that is running or belongs to another cluster
 async function rebuiltPartition() {
   const locked = await examineDirectories([root]);
   try {
-    const [topic] = await rebuildTopics(planRecovery(locked.directories, choices).lostTopics);
+    const [topic] = await rebuildTopics(
+      planRecovery(locked.directories, choices).lostTopics,
+      silent,
+    );
     return topic?.partitions[0];
   } finally {
     await locked.release();
@@ -194,11 +200,36 @@ test("chooses the replica whose acknowledged records are only in its journal", a
   expect(await rebuiltPartition()).toMatchObject({ best: 1001, replicas: [1001, 1] });
 });
 
-test("refuses to rebuild a topic until its corrupt replica has been repaired", async () => {
+/** Opens a stopped broker's directory, as an offline tool does. */
+async function withLogs(path: string, action: (opened: LogDirectory) => Promise<unknown>) {
+  const opened = (await openLogsOffline(path, silent)) as LogDirectory;
+  await action(opened);
+  await opened.close();
+}
+
+test("a corrupt replica follows an intact one that has all of its records", async () => {
+  const path = await appendAndCrash(1, 3);
+  await appendAndCrash(1001, 3);
+  await withLogs(path, (opened) => opened.flush());
+  fs.truncateSync(join(path, firstSegment));
+  expect(await rebuiltPartition()).toMatchObject({ best: 1001, replicas: [1001, 1] });
+});
+
+test("a corrupt replica that may be ahead must be repaired first", async () => {
   await appendAndCrash(1, 2);
   const path = await appendAndCrash(1001, 3);
   fs.rmSync(join(path, "checkpoint"));
-  await expect(rebuiltPartition()).rejects.toThrow(/broker-1001.* is corrupt: .*log repair/);
+  await expect(rebuiltPartition()).rejects.toThrow(/broker-1001.* is corrupt.*log repair/);
+  await withLogs(path, (opened) => opened.repair({ topicId, partition: 0 }));
+  expect(await rebuiltPartition()).toMatchObject({ best: 1001 });
+});
+
+test("a replica whose records have all been deleted is ahead of an outdated one", async () => {
+  await appendAndCrash(1, 2);
+  await withLogs(await appendAndCrash(1001, 3), async (opened) => {
+    await opened.get({ topicId, partition: 0 })?.raiseLogStart(3);
+  });
+  expect(await rebuiltPartition()).toMatchObject({ best: 1001 });
 });
 
 /** Leaves the files of a broker that was killed after it had acknowledged these records. */
@@ -206,9 +237,7 @@ async function appendAndCrash(nodeId: number, recordCount: number): Promise<stri
   const path = logDirectory(nodeId, 0);
   const running = fs.mkdtempSync(join(root, "running-"));
   fs.copyFileSync(join(path, "meta.properties"), join(running, "meta.properties"));
-  const ignore = (): void => undefined;
-  const sink = { debug: ignore, info: ignore, warn: ignore, error: ignore };
-  const opened = (await openLogsOffline(running, sink)) as LogDirectory;
+  const opened = (await openLogsOffline(running, silent)) as LogDirectory;
   const config = logConfigOf(topicConfig(emptyImage, "orders", { staticConfigs: new Map() }));
   const log = (await opened.create({ topicId, partition: 0 }, config)) as PartitionLog;
   const builder = new BatchBuilder({ bytesMax: 1_000 });

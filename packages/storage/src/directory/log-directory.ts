@@ -444,7 +444,9 @@ export class DiskLogDirectory implements LogDirectory {
   #adopt({ state, synced }: Omit<RecoveredLog, "unsyncedTail">, config: LogConfig): void {
     const key = partitionKey(state.id);
     if (state.corruption !== null) {
-      this.#corrupt.set(key, { id: state.id, reason: state.corruption });
+      const { id, corruption: reason, logStart, endOffset: logEnd, epochs } = state;
+      const known = logEnd === 0 ? {} : { recorded: { logStart, logEnd, epochs } };
+      this.#corrupt.set(key, { id, reason, ...known });
       return;
     }
     const log = this.#newLog(state, config, synced);
