@@ -290,7 +290,7 @@ export interface CorruptLog {
   readonly id: LogId;
   /** A description of the corruption, including the affected file. */
   readonly reason: string;
-  /** How far the log reached, if it was corrupt on opening and the checkpoint or journal says so. */
+  /** The extent of a log that was corrupt at startup, if the checkpoint or journal records it. */
   readonly recorded?: Pick<PartitionLog, "logStart" | "logEnd" | "epochs">;
 }
 

@@ -199,7 +199,9 @@ describe("corruption that is found after a clean shutdown", () => {
     const path = files.paths().findLast((each) => each.endsWith(".log")) as string;
     files.plant(path, change(files.bytesOf(path)));
     const { directory: opened } = await openOn(files);
-    expect(opened.corruptLogs()).toEqual([{ id: logId(0), reason: expect.stringContaining(path) }]);
+    expect(opened.corruptLogs()).toMatchObject([
+      { id: logId(0), reason: expect.stringContaining(path), recorded: { logEnd: 60 } },
+    ]);
     expect(opened.get(logId(0))).toBeUndefined();
   });
 
