@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer, type Server } from "node:net";
 import { join } from "node:path";
 import { Client } from "@sordini/client";
@@ -174,6 +174,27 @@ test(
     second.process.kill("SIGKILL");
     await second.finished;
     expect(await countRecords(first, ["early", "late"])).toBe(8);
+  },
+  timeoutMs,
+);
+
+test(
+  "a topic is rebuilt from the logs of both brokers after a crash has lost the metadata",
+  async () => {
+    const node = await machine(1);
+    const crashed = await serve(node, 2);
+    await fill(node, "orders", 1);
+    crashed.process.kill("SIGKILL");
+    await crashed.finished;
+    const metadata = join(node.data, "__cluster_metadata-0");
+    rmSync(metadata, { recursive: true });
+    mkdirSync(metadata);
+
+    const output = await run(node, `quorum recover ${node.data} --rebuild-topics --yes`);
+
+    const [, topic = ""] = /\(4 partitions on disk\), which becomes (\S+)/.exec(output) ?? [];
+    await serve(node, 2);
+    expect(await countRecords(node, [topic])).toBe(4);
   },
   timeoutMs,
 );
