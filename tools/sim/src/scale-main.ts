@@ -12,7 +12,7 @@ const help = `Usage: npm run bench:control-plane -- [BROKERSxPARTITIONS]...
 
 Simulates a cluster of each size, and prints the work that a metadata change, a broker failure
 and a controller failover cause. The default sizes are ${defaultSizes.join(", ")}.
-They take two minutes of CPU. 100x100000 needs more than 13 minutes and 12 GB of memory.
+They take two minutes of CPU. 100x100000 needs ten minutes and 5 GB of memory.
 `;
 
 try {
