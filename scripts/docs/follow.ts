@@ -51,11 +51,27 @@ export async function follow(steps: readonly Step[], options: FollowOptions): Pr
   const terminal = cleanup.use(
     new Terminal({ directory, environment, timeoutMs: options.timeoutMs }),
   );
-  for (const step of steps) {
-    const text = withPorts(step.text, port);
-    if (step.kind === "file") await terminal.run({ ...step, text });
-    else await terminal.run({ ...step, text, output: step.output.map((l) => withPorts(l, port)) });
+  try {
+    for (const step of steps) await terminal.run(stepWithPorts(step, port));
+  } catch (error) {
+    // The directory is about to be deleted, and a server's log often explains the failure.
+    throw new Error(`${(error as Error).message}${serverLogsIn(directory)}`, { cause: error });
   }
+}
+
+function stepWithPorts(step: Step, port: number): Step {
+  const text = withPorts(step.text, port);
+  if (step.kind === "file") return { ...step, text };
+  return { ...step, text, output: step.output.map((line) => withPorts(line, port)) };
+}
+
+/** Returns the last lines of each server log that a page has written. */
+function serverLogsIn(directory: string): string {
+  const tails = fs.globSync("{,*/}server*.log", { cwd: directory }).map((path) => {
+    const lines = fs.readFileSync(join(directory, path), "utf8").split("\n");
+    return `\nThe end of ${path}:\n${lines.slice(-40).join("\n")}`;
+  });
+  return tails.join("");
 }
 
 function environmentOf(home: string, port: number): NodeJS.ProcessEnv {

@@ -1,6 +1,7 @@
 import { failure } from "@sordini/base";
 import { encodeRecords, type MetadataRecord } from "@sordini/metadata";
 import { describe, expect, test } from "vitest";
+import { callFrom } from "./client.ts";
 import { TestCluster } from "./cluster.ts";
 
 const duplicate = failure("DUPLICATE_BROKER_REGISTRATION", "another process is broker 1");
@@ -19,6 +20,22 @@ describe("the session", () => {
     cluster.network.moveController(102);
     await cluster.time.until(() => cluster.broker(1).metadata.controllerId === 102, 50);
     expect(cluster.broker(1).brokerEpoch).toBe(brokerEpoch);
+  });
+
+  test("still names its controller after a request to it has timed out", async () => {
+    const cluster = await TestCluster.start([1]);
+    const broker = cluster.broker(1);
+    cluster.network.latencyMs = 100;
+    const response = broker.api.describeQuorum(null, callFrom("operator", 50));
+    await cluster.time.advance(1_000);
+    expect(await response).toMatchObject({ error: "REQUEST_TIMED_OUT" });
+    expect(broker.metadata.controllerId).toBe(101);
+  });
+
+  test("names no controller once it has ended", async () => {
+    const cluster = await TestCluster.start([1]);
+    cluster.network.moveController(-1);
+    await cluster.time.until(() => cluster.broker(1).metadata.controllerId === -1, 500);
   });
 
   test("waits indefinitely for a controller and then registers", async () => {

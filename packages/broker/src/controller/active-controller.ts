@@ -20,6 +20,7 @@ export class ActiveController {
   #voters: readonly ControllerAddress[] = [];
   #candidates: readonly ControllerAddress[];
   #known: ControllerAddress | undefined;
+  #inSession: ControllerAddress | undefined;
   #rotation = 0;
 
   /** `configured` is `controller.quorum.voters`. */
@@ -29,11 +30,15 @@ export class ActiveController {
     this.#candidates = configured;
   }
 
-  /** The id of the active controller, or -1 while it is unknown. */
+  /**
+   * The id of the active controller, or -1 while it is unknown. A failed request does not make it
+   * unknown while the session lasts, because an idle broker may never send another request.
+   */
   get known(): NodeId {
+    const address = this.#known ?? this.#inSession;
     // The configuration may still list this address under the id of a node that was replaced.
-    const listed = this.#candidates.find((each) => isSameEndpoint(each, this.#known));
-    return (listed ?? this.#known)?.nodeId ?? -1;
+    const listed = this.#candidates.find((each) => isSameEndpoint(each, address));
+    return (listed ?? address)?.nodeId ?? -1;
   }
 
   /** The voters from the Raft log, or the configured ones until those are known. */
@@ -59,6 +64,11 @@ export class ActiveController {
   /** Records that the node at this address responded as the active controller. */
   confirm(address: ControllerAddress): void {
     this.#known = address;
+  }
+
+  /** Records the controller with which the broker has a session, or that the session has ended. */
+  setSession(address: ControllerAddress | undefined): void {
+    this.#inSession = address;
   }
 
   /**

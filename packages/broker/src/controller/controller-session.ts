@@ -211,6 +211,7 @@ export class ControllerSession {
 
   #accepted(node: ControllerAddress, { brokerEpoch }: SessionAccepted): void {
     this.#options.active.confirm(node);
+    this.#options.active.setSession(node);
     this.#refusals.clear();
     this.#noControllerTimer?.cancel();
     this.#noControllerTimer = undefined;
@@ -286,6 +287,7 @@ export class ControllerSession {
   #reconnect(attempt: Attempt, delayMs: Millis): void {
     if (this.#stopped || this.#current !== attempt) return;
     this.#current = undefined;
+    this.#options.active.setSession(undefined);
     if (this.#shuttingDown !== undefined) this.#startNoControllerTimer();
     this.#retry = this.#options.timers.after(delayMs, () => this.#connect());
   }
