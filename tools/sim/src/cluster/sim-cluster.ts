@@ -105,6 +105,8 @@ export class SimCluster implements ClusterView, Listeners {
   readonly #imageListeners: (() => void)[] = [];
   /** Called when a node's process exits by itself, so that the nemesis can restart it. */
   onNodeDied: (node: SimNode) => void = () => undefined;
+  /** Called while a node logs that its log directory has gone offline. */
+  onDirectoryOffline: (node: SimNode) => void = () => undefined;
 
   constructor(options: SimClusterOptions) {
     const { world, shape } = options;
@@ -389,7 +391,10 @@ export class SimCluster implements ClusterView, Listeners {
     const log = (fact: string, fields?: Readonly<Record<string, unknown>>): void => {
       // The sentence of a cluster event varies, so it is counted by its type.
       this.counts.add(typeof fields?.event === "string" ? fields.event : fact);
-      if (fact === "A log directory is offline") node.isOffline = true;
+      if (fact === "A log directory is offline") {
+        node.isOffline = true;
+        this.onDirectoryOffline(node);
+      }
       const detail = this.#options.trace ? JSON.stringify(fields ?? {}) : "";
       this.world.note(`n${node.nodeId}   ${fact}`, detail);
     };

@@ -122,5 +122,19 @@ export class Nemesis {
       if (node.isOffline) this.cluster.kill(node);
     }
     for (const node of this.cluster.machines.values()) node.start();
+    this.cluster.onDirectoryOffline = (node) => this.#restartAfterLateError(node);
+  }
+
+  /**
+   * A broker may handle an injected error only after the faults have ended (seed 90001032). A
+   * directory that goes offline without such an error is a bug, so that broker is not restarted.
+   */
+  #restartAfterLateError(node: SimNode): void {
+    if (node.disk.injectedErrors === 0) return;
+    this.cluster.world.after(0, `n${node.nodeId} is restarted`, () => {
+      if (!node.isRunning || !node.isOffline) return;
+      this.cluster.kill(node);
+      node.start();
+    });
   }
 }

@@ -28,6 +28,23 @@ test("a broker with a failed directory is restarted, even if it has no logs", as
   expect(node.isOffline).toBe(false);
 });
 
+test("a broker is restarted if it handles an injected error after the faults", async () => {
+  const small = await SmallCluster.started();
+  const { cluster } = small;
+  const node = cluster.node(1);
+  cluster.kill(node);
+  node.start();
+  await small.until(() => node.broker !== null);
+  const { incarnation } = node;
+  new Nemesis(cluster, new Topics(cluster)).end();
+
+  // This stands for an error that was injected just before the end, and has not surfaced yet.
+  node.disk.failNext({ code: "EIO", operation: "rename" });
+
+  await small.until(() => node.incarnation > incarnation && node.broker?.isFenced === false);
+  expect(node.isOffline).toBe(false);
+});
+
 test("no controller is retired while a voter change is pending", async () => {
   // With min.insync.replicas=3, no broker can be retired.
   const small = await SmallCluster.started({ minInsync: 3 });
