@@ -43,7 +43,10 @@ export function quorumRecover(context: Context): Command {
     .argument("<directory...>", "The log.dirs or metadata.log.dir of every surviving controller")
     .option("--yes", "Apply the recovery")
     .option("--node <id>", "The node id, if the directory does not record it", parseNodeId)
-    .option("--rebuild-topics", "Recreate topics that are on disk but missing from the metadata")
+    .option(
+      "--rebuild-topics",
+      "Recreate topics and partitions that are on disk but not in the metadata",
+    )
     .addOption(
       new Option("--name <topicid=name>", "Name a recreated topic; repeatable").argParser(
         collected(topicName),
@@ -137,7 +140,7 @@ function describePlan(plan: RecoveryPlan, { stdout }: Context): string {
 }
 
 function describeLosses(plan: RecoveryPlan): string[] {
-  const { chosen, entriesLost, metadata, lostTopics, rebuildsTopics, directories } = plan;
+  const { chosen, entriesLost, metadata, lostTopics, directories } = plan;
   const lost =
     entriesLost > 0
       ? `${counted(entriesLost, "entry", "entries")} of the metadata log after entry ` +
@@ -151,12 +154,22 @@ function describeLosses(plan: RecoveryPlan): string[] {
     "any change to ACLs, users or quotas in the lost metadata: a revoked permission, an old " +
       "password or a deleted user may be valid again, so check them before clients connect",
     ...metadata.dropped.map((what) => `an unreadable metadata record, ${what}`),
-    ...lostTopics.map(({ topicId, name, partitionCount }) => {
-      const what = `topic ${topicId} (${counted(partitionCount, "partition")} on disk)`;
-      if (rebuildsTopics) return `the name and settings of ${what}, which becomes ${name}`;
-      return `${what}, which is missing from the metadata; --rebuild-topics keeps it as ${name}`;
-    }),
+    ...lostTopics.map((topic) => describeLostTopic(topic, plan)),
   ];
+}
+
+function describeLostTopic(
+  { topicId, name, firstPartition, partitionCount }: RecoveryPlan["lostTopics"][number],
+  { rebuildsTopics }: RecoveryPlan,
+): string {
+  if (firstPartition > 0) {
+    const what = `the last ${counted(partitionCount - firstPartition, "partition")} of ${name}`;
+    if (rebuildsTopics) return `the assignment of ${what}, which is rebuilt from the logs on disk`;
+    return `${what}, which the metadata lacks; use --rebuild-topics to keep the records`;
+  }
+  const what = `topic ${topicId} (${counted(partitionCount, "partition")} on disk)`;
+  if (rebuildsTopics) return `the name and settings of ${what}, which becomes ${name}`;
+  return `${what}, which is missing from the metadata; --rebuild-topics keeps it as ${name}`;
 }
 
 function describeDone({ nodeId }: RecoveryMoves | RecoveryPlan, kept: readonly string[]): string {

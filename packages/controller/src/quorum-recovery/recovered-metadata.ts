@@ -41,10 +41,11 @@ export function readMetadata({ snapshotPayload, entries }: SalvagedState): ReadM
   return { image, dropped };
 }
 
-/** A topic that exists in the brokers' log directories but not in the metadata. */
+/** The partitions of a topic that exist in the brokers' log directories but not in the metadata. */
 export interface FoundTopic {
   readonly topicId: TopicId;
   readonly name: string;
+  /** In order. They follow the partitions that the metadata has, if any. */
   readonly partitions: readonly FoundPartition[];
 }
 
@@ -52,9 +53,9 @@ export interface FoundPartition {
   readonly partition: number;
   /** The brokers that have a log for this partition. */
   readonly replicas: readonly NodeId[];
-  /** The replica with the longest log, which becomes the leader. */
+  /** The most advanced replica, which becomes the leader. */
   readonly best: NodeId;
-  /** The leader epoch of the last batch in that log. */
+  /** The latest leader epoch that any replica has recorded. */
   readonly leaderEpoch: number;
 }
 
@@ -79,7 +80,10 @@ export function recoveredRecords(
   );
   return [
     ...imageToRecords(image).map((record) => withEpochGap(record, epochGap)),
-    ...found.topics.flatMap((topic) => topicRecords(topic, lastBrokerEpoch)),
+    ...found.topics
+      .filter(({ topicId }) => image.topics.get(topicId) === undefined)
+      .map(topicRecord),
+    ...found.topics.flatMap((topic) => partitionRecords(topic, lastBrokerEpoch)),
     { kind: "brokerEpochGiven", v: 1, lastBrokerEpoch },
     { kind: "producerIdsGiven", v: 1, nextProducerId },
   ];
@@ -96,27 +100,26 @@ function withEpochGap(record: MetadataRecord, gap: number): MetadataRecord {
   };
 }
 
+function topicRecord({ topicId, name }: FoundTopic): MetadataRecord {
+  return { kind: "topic", v: 1, topicId, name, internal: isInternalTopic(name) };
+}
+
 /**
- * Returns the records for a rebuilt topic. Its partitions have no leader until the broker with the
- * longest log returns. A log's epoch history may be ahead of its last batch, by `recoveryEpochGap`
- * for each earlier recovery, and the broker would reject a lower epoch as stale. The last broker
- * epoch includes all those jumps, so the caller passes it as `gap`.
+ * Returns the records for rebuilt partitions, which have no leader until the broker with the most
+ * advanced log returns. The lost metadata may have had later leader epochs than the logs, by
+ * `recoveryEpochGap` for each earlier recovery. The last broker epoch includes all those jumps, so
+ * the caller passes it as `gap`.
  */
-function topicRecords({ topicId, name, partitions }: FoundTopic, gap: number): MetadataRecord[] {
-  return [
-    { kind: "topic", v: 1, topicId, name, internal: isInternalTopic(name) },
-    ...partitions.map(
-      ({ partition, replicas, best, leaderEpoch }): MetadataRecord => ({
-        kind: "partition",
-        v: 1,
-        topicId,
-        partition,
-        replicas,
-        isr: [best],
-        leader: -1,
-        leaderEpoch: leaderEpoch + gap,
-        partitionEpoch: gap,
-      }),
-    ),
-  ];
+function partitionRecords({ topicId, partitions }: FoundTopic, gap: number): MetadataRecord[] {
+  return partitions.map(({ partition, replicas, best, leaderEpoch }) => ({
+    kind: "partition",
+    v: 1,
+    topicId,
+    partition,
+    replicas,
+    isr: [best],
+    leader: -1,
+    leaderEpoch: leaderEpoch + gap,
+    partitionEpoch: gap,
+  }));
 }

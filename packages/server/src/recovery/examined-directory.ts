@@ -22,7 +22,7 @@ import { NodeFiles, withFileErrors } from "../files-node.ts";
 import { LevelStoreLocation } from "../level-store.ts";
 import { systemCrc32c } from "../ports/crc.ts";
 import { ServerError } from "../server-error.ts";
-import { type FoundLog, findLogs } from "./found-logs.ts";
+import { type FoundBroker, type FoundLog, findLogs } from "./found-logs.ts";
 import { isRaftFile, checkNoUnfinishedRecovery } from "./moves.ts";
 
 /** The contents of one node's directory. Examining a directory does not change its data. */
@@ -36,7 +36,9 @@ export interface ExaminedDirectory {
   /** The highest epoch of the node's brokers. */
   readonly brokerEpoch: number;
   readonly salvaged: SalvagedState;
-  /** The logs of the node's brokers, including the additional ones (docs/adr/0070). */
+  /** The node's brokers, including the additional ones (docs/adr/0070). */
+  readonly brokers: readonly FoundBroker[];
+  /** The logs that have a directory. A log may also exist only in its broker's journal. */
   readonly logs: readonly FoundLog[];
 }
 
@@ -102,13 +104,15 @@ async function examine(path: string, metadata: string): Promise<ExaminedDirector
   // A metadata directory is also the log directory if metadata.log.dir is the same as log.dirs.
   const properties = await readOwner(path);
   const salvaged = await readBest(metadata);
+  const broker = properties === null ? null : { nodeId: properties.nodeId, directory: path };
   return {
     path,
     metadata,
     nodeId: properties?.nodeId ?? null,
     brokerEpoch: properties?.brokerEpoch ?? 0,
     salvaged: { ...salvaged, clusterId: salvaged.clusterId ?? properties?.clusterId ?? null },
-    logs: properties === null ? [] : await findLogs(path, properties.nodeId),
+    brokers: broker === null ? [] : [broker],
+    logs: broker === null ? [] : await findLogs(broker),
   };
 }
 
@@ -142,7 +146,7 @@ async function withAdditionalBrokers(
   directories: readonly string[],
 ): Promise<ExaminedDirectory> {
   const { clusterId } = node.salvaged;
-  let { brokerEpoch, logs } = node;
+  let { brokerEpoch, brokers, logs } = node;
   for (const directory of directories) {
     const properties = await readOwner(directory);
     if (properties === null) continue;
@@ -152,9 +156,11 @@ async function withAdditionalBrokers(
       );
     }
     brokerEpoch = Math.max(brokerEpoch, properties.brokerEpoch);
-    logs = logs.concat(await findLogs(directory, properties.nodeId));
+    const broker = { nodeId: properties.nodeId, directory };
+    brokers = [...brokers, broker];
+    logs = logs.concat(await findLogs(broker));
   }
-  return { ...node, brokerEpoch, logs };
+  return { ...node, brokerEpoch, brokers, logs };
 }
 
 /**

@@ -1,125 +1,141 @@
 import { join } from "node:path";
-import { isFailure, type LogSink, type NodeId, type TopicId } from "@sordini/base";
-import type { FoundPartition, FoundTopic } from "@sordini/controller";
-import { type CorruptLog, type LogDirectory, type LogId, logDirectoryName } from "@sordini/storage";
+import { EpochHistory, isFailure, type LogSink, type TopicId } from "@sordini/base";
+import type { FoundPartition, FoundTopic, ReadMetadata } from "@sordini/controller";
+import {
+  type DirectoryEntry,
+  isJournalFileName,
+  isQuarantinedCopyOf,
+  type LogDirectory,
+  type LogId,
+  logDirectoryName,
+  parseLogDirectoryName,
+} from "@sordini/storage";
 import { NodeFiles } from "../files-node.ts";
 import { openLogsOffline } from "../offline-logs.ts";
 import { ServerError } from "../server-error.ts";
-import type { FoundLog, LostTopic } from "./found-logs.ts";
-
-/** The last batch of a log. Both fields are -1 if it is unknown. */
-interface LogEnd {
-  readonly leaderEpoch: number;
-  readonly endOffset: number;
-}
+import { type Candidate, chooseLeader } from "./choose-leader.ts";
+import type { ExaminedDirectory } from "./examined-directory.ts";
+import { type FoundBroker, type FoundLog, type LostTopic, lostTopicsOf } from "./found-logs.ts";
 
 /** A log after recovery. */
-interface Replica extends FoundLog, LogEnd {
-  /** The reason why the log is corrupt, or null if it is intact. */
-  readonly corruption: string | null;
+interface Replica extends FoundLog, Candidate {
+  /** Describes a corrupt log, and is null for any other. */
+  readonly corruption: Corruption | null;
 }
 
-const unknownEnd: LogEnd = { leaderEpoch: -1, endOffset: -1 };
+interface Corruption {
+  readonly reason: string;
+  /** False if neither the checkpoint nor the journal records where the log ends. */
+  readonly isEndKnown: boolean;
+  /** False if the log has neither files nor a quarantined copy. */
+  readonly isRepairable: boolean;
+}
 
 /**
- * Chooses the most advanced replica of each partition as its leader. The segment files do not show
- * which one that is: acknowledged records may be only in the journal, and a broker may discard an
- * unsynced tail at startup. This function therefore runs each broker's own log recovery first, and
- * reports its warnings to `log`.
+ * Finds the partitions that the metadata lacks, and chooses a leader for each. The segment files
+ * are not enough for that: acknowledged records, and even whole logs, may be only in the journal,
+ * and a broker may discard an unsynced tail at startup. This function therefore runs each broker's
+ * own log recovery first, and reports its warnings to `log`.
  *
  * The caller must hold the directories' locks. Throws ServerError if a directory cannot be opened,
  * or if a corrupt replica may have records that the intact ones lack.
  */
 export async function rebuildTopics(
-  topics: readonly LostTopic[],
+  { directories, metadata, names }: RebuildSources,
   log: LogSink,
 ): Promise<FoundTopic[]> {
-  const topicIds = new Set(topics.map(({ topicId }) => topicId));
-  const owners = new Map(topics.flatMap(({ logs }) => logs).map((each) => [each.directory, each]));
   let replicas: readonly Replica[] = [];
-  for (const owner of owners.values()) {
-    replicas = replicas.concat(await recoverReplicas(owner, { topicIds, log }));
+  for (const broker of directories.flatMap(({ brokers }) => brokers)) {
+    replicas = replicas.concat(await recoverReplicas(broker, log));
   }
-  const byTopic = Map.groupBy(replicas, ({ topicId }) => topicId);
-  const rebuilt: FoundTopic[] = [];
-  for (const topic of topics) {
-    rebuilt.push(await rebuildTopic(topic, byTopic.get(topic.topicId) ?? []));
-  }
-  return rebuilt;
+  return lostTopicsOf(replicas, metadata, names).map((topic) => rebuildTopic(topic, log));
+}
+
+interface RebuildSources {
+  readonly directories: readonly ExaminedDirectory[];
+  readonly metadata: ReadMetadata;
+  /** The names for the topics that the metadata lacks. */
+  readonly names: ReadonlyMap<TopicId, string>;
 }
 
 async function recoverReplicas(
-  { directory, nodeId }: Pick<FoundLog, "directory" | "nodeId">,
-  { topicIds, log }: { readonly topicIds: ReadonlySet<TopicId>; readonly log: LogSink },
+  { directory, nodeId }: FoundBroker,
+  log: LogSink,
 ): Promise<Replica[]> {
+  const files = new NodeFiles();
+  // A controller's directory has a meta.properties too, and must not become a log directory.
+  if (!(await files.list(directory)).some(isPartOfLogs)) return [];
   const opened = await openLogsOffline(directory, log, { isLocked: true });
   if (isFailure<LogDirectory>(opened)) throw new ServerError(opened.message);
-  const describe = ({ topicId, partition }: LogId, end: LogEnd, corruption: string | null) => {
-    return { directory, nodeId, topicId, partition, ...end, corruption };
-  };
-  const replicas = [
-    ...Array.from(opened.logs(), (each) => describe(each.id, endOf(each), null)),
-    ...opened
-      .corruptLogs()
-      .map(({ id, recorded, reason }) => describe(id, endOf(recorded), reason)),
-  ];
+  const readable = Array.from(opened.logs(), ({ id, logEnd, epochs }) => ({ id, logEnd, epochs }));
+  const corrupt = opened.corruptLogs();
   await opened.close();
-  return replicas.filter(({ topicId }) => topicIds.has(topicId));
+
+  const names = (await files.list(directory)).map(({ name }) => name);
+  const suffixedNames = names.filter((name) => name.includes("."));
+  const hasCopy = (id: LogId) => suffixedNames.some((name) => isQuarantinedCopyOf(id, name));
+  const replicas = readable.map(({ id, logEnd, epochs }): Replica => {
+    const condition = hasCopy(id) ? "repaired" : "intact";
+    return { ...id, directory, nodeId, logEnd, epochs, condition, corruption: null };
+  });
+  for (const { id, reason, recorded } of corrupt) {
+    const hasFiles = (await files.list(join(directory, logDirectoryName(id)))).length > 0;
+    // An interrupted repair leaves the records only in the quarantined copy.
+    const isRepairable = hasFiles || hasCopy(id);
+    const corruption = { reason, isEndKnown: recorded !== undefined, isRepairable };
+    const { logEnd, epochs } = recorded ?? { logEnd: 0, epochs: EpochHistory.empty };
+    replicas.push({ ...id, directory, nodeId, logEnd, epochs, condition: "corrupt", corruption });
+  }
+  return replicas;
 }
 
-function endOf(log: CorruptLog["recorded"]): LogEnd {
-  if (log === undefined) return unknownEnd;
-  const { logStart, logEnd, epochs } = log;
-  // A log whose records have all expired knows only the epoch at its start.
-  const lastOffset = logEnd === 0 ? -1 : Math.max(logEnd - 1, logStart);
-  return { leaderEpoch: epochs.epochOf(lastOffset), endOffset: logEnd };
+function isPartOfLogs({ name }: DirectoryEntry): boolean {
+  return isJournalFileName(name) || parseLogDirectoryName(name) !== undefined;
 }
 
-async function rebuildTopic(topic: LostTopic, replicas: readonly Replica[]): Promise<FoundTopic> {
-  const { topicId, name, partitionCount, logs } = topic;
-  const byPartition = Map.groupBy(replicas, ({ partition }) => partition);
-  const count = Math.max(partitionCount - 1, ...byPartition.keys()) + 1;
+function rebuildTopic(topic: LostTopic<Replica>, log: LogSink): FoundTopic {
+  const { topicId, name, firstPartition, partitionCount, logs } = topic;
+  const byPartition = Map.groupBy(logs, ({ partition }) => partition);
   const partitions: FoundPartition[] = [];
-  for (let partition = 0; partition < count; partition++) {
-    const ranked = await rank(byPartition.get(partition) ?? []);
+  for (let partition = firstPartition; partition < partitionCount; partition++) {
+    const found = byPartition.get(partition) ?? [];
     // A partition that has no log starts empty on a broker that has another one of the topic.
-    const best: NodeId = (ranked[0] ?? (logs[0] as FoundLog)).nodeId;
+    const fallback = (found[0] ?? logs[0]) as Replica;
+    const best = (chooseReadableLeader(found, log) ?? fallback).nodeId;
+    const others = found.map(({ nodeId }) => nodeId).toSorted((a, b) => a - b);
     partitions.push({
       partition,
-      replicas: [...new Set([best, ...ranked.map(({ nodeId }) => nodeId)])],
+      replicas: [...new Set([best, ...others])],
       best,
-      leaderEpoch: Math.max(0, ...ranked.map(({ leaderEpoch }) => leaderEpoch)),
+      leaderEpoch: Math.max(0, ...found.map(({ epochs }) => epochs.lastEpoch)),
     });
   }
   return { topicId, name, partitions };
 }
 
 /**
- * Sorts the intact replicas from the most to the least advanced. The corrupt ones follow, and their
- * brokers will replace them with copies from the leader.
+ * Chooses a leader that is not corrupt, or returns undefined if there is none. Corrupt replicas
+ * become followers, and their brokers replace them with copies from the leader. Throws ServerError
+ * if a repair could save records that the leader would lack.
  */
-async function rank(replicas: readonly Replica[]): Promise<Replica[]> {
-  const sorted = replicas.toSorted((a, b) => compareEnds(b, a) || a.nodeId - b.nodeId);
-  const intact = sorted.filter(({ corruption }) => corruption === null);
-  const corrupt = sorted.filter(({ corruption }) => corruption !== null);
-  for (const replica of corrupt) await refuseIfAhead(replica, intact[0] ?? unknownEnd);
-  return [...intact, ...corrupt];
+function chooseReadableLeader(replicas: readonly Replica[], log: LogSink): Replica | undefined {
+  const best = replicas.find(mayHaveAnyLength) ?? chooseLeader(replicas);
+  if (best === undefined || best.corruption === null) return best;
+  const name = logDirectoryName(best);
+  const path = join(best.directory, name);
+  if (best.corruption.isRepairable) {
+    throw new ServerError(
+      `${path} is corrupt, and may have records that no intact replica has: ` +
+        `${best.corruption.reason}. Run \`sordini log repair ${best.directory} ${name} --yes\` ` +
+        "and recover again. The repaired log may then become the leader, although it lacks the " +
+        "records that were corrupt.",
+    );
+  }
+  log.warn("The files of the most advanced replica are missing", { path, logEnd: best.logEnd });
+  const others = replicas.filter((replica) => replica !== best);
+  return chooseReadableLeader(others, log);
 }
 
-function compareEnds(a: LogEnd, b: LogEnd): number {
-  return a.leaderEpoch - b.leaderEpoch || a.endOffset - b.endOffset;
-}
-
-/** Throws ServerError if a repair of the corrupt replica could save records beyond `bestEnd`. */
-async function refuseIfAhead(corrupt: Replica, bestEnd: LogEnd): Promise<void> {
-  const isKnown = corrupt.endOffset !== unknownEnd.endOffset;
-  if (isKnown && compareEnds(corrupt, bestEnd) <= 0) return;
-  const name = logDirectoryName(corrupt);
-  const path = join(corrupt.directory, name);
-  if ((await new NodeFiles().list(path)).length === 0) return;
-  throw new ServerError(
-    `${path} is corrupt, and may have records that no intact replica has: ${corrupt.corruption}. ` +
-      `Run \`sordini log repair ${corrupt.directory} ${name} --yes\` and recover again. The ` +
-      "repaired log may then become the leader, although it lacks the records that were corrupt.",
-  );
+function mayHaveAnyLength({ corruption }: Replica): boolean {
+  return corruption !== null && corruption.isRepairable && !corruption.isEndKnown;
 }

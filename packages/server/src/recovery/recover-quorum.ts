@@ -37,9 +37,10 @@ export interface RecoveryPlan {
   readonly nodeId: NodeId;
   readonly clusterId: string;
   readonly metadata: ReadMetadata;
-  /** The topics that have logs on disk but are not in the metadata. */
+  /** The topics that have partitions on disk that are not in the metadata. */
   readonly lostTopics: readonly LostTopic[];
   readonly rebuildsTopics: boolean;
+  readonly names: RecoveryChoices["names"];
   /** The number of entries that are known to have existed but cannot be read from any directory. */
   readonly entriesLost: number;
 }
@@ -81,6 +82,7 @@ export function planRecovery(
       names,
     ),
     rebuildsTopics,
+    names,
     entriesLost: heldUpTo - chosen.salvaged.last.index,
   };
 }
@@ -146,7 +148,7 @@ async function writeAndMove(plan: RecoveryPlan, log: LogSink): Promise<string[]>
   const terms = directories.map(({ salvaged }) => salvaged.term);
   const indexes = directories.map(({ salvaged }) => salvaged.heldUpTo);
   const brokerEpoch = Math.max(...directories.map((directory) => directory.brokerEpoch));
-  const topics = plan.rebuildsTopics ? await rebuildTopics(plan.lostTopics, log) : [];
+  const topics = plan.rebuildsTopics ? await rebuildTopics(plan, log) : [];
   for (const directory of directories) await removeUncommitted(directory.metadata);
   const location = new LevelStoreLocation(join(staging, "log"));
   const raftFiles = new DirectoryRaftFiles(files, staging);

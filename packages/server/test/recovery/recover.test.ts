@@ -1,10 +1,10 @@
 import fs from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { utf8Encode } from "@sordini/base";
+import { type LogSink, utf8Encode } from "@sordini/base";
 import { logConfigOf } from "@sordini/broker";
 import { DirectoryRaftFiles, recoveredRecords, writeRecovered } from "@sordini/controller";
-import { emptyImage, topicConfig } from "@sordini/metadata";
+import { emptyImage, partitionOf, replayAll, topicConfig } from "@sordini/metadata";
 import { BatchBuilder, stampBatch } from "@sordini/records";
 import type { LogDirectory, PartitionLog } from "@sordini/storage";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
@@ -177,13 +177,10 @@ test("refuses an additional broker that is running or belongs to another cluster
 });
 
 /** Rebuilds the only partition of the only topic, with the directories locked. */
-async function rebuiltPartition() {
+async function rebuiltPartition(log: LogSink = silent) {
   const locked = await examineDirectories([root]);
   try {
-    const [topic] = await rebuildTopics(
-      planRecovery(locked.directories, choices).lostTopics,
-      silent,
-    );
+    const [topic] = await rebuildTopics(planRecovery(locked.directories, choices), log);
     return topic?.partitions[0];
   } finally {
     await locked.release();
@@ -198,6 +195,14 @@ test("chooses the replica whose acknowledged records are only in its journal", a
   // A power loss discards the writes to a segment that has not been synced.
   fs.truncateSync(join(path, firstSegment));
   expect(await rebuiltPartition()).toMatchObject({ best: 1001, replicas: [1001, 1] });
+});
+
+test("rebuilds a topic whose only log is only in the journal", async () => {
+  const path = await appendAndCrash(1001, 3);
+  logDirectory(1, 0);
+  for (const each of [root, path]) fs.rmSync(join(each, `${topicId}-0`), { recursive: true });
+  expect(await rebuiltPartition()).toMatchObject({ best: 1001, replicas: [1001] });
+  expect(fs.readdirSync(root)).not.toContain("checkpoint");
 });
 
 /** Opens a stopped broker's directory, as an offline tool does. */
@@ -232,14 +237,65 @@ test("a replica whose records have all been deleted is ahead of an outdated one"
   expect(await rebuiltPartition()).toMatchObject({ best: 1001 });
 });
 
+test("an intact replica leads instead of a repaired one of the same length", async () => {
+  const path = await appendAndCrash(1, 3);
+  await appendAndCrash(1001, 3);
+  await withLogs(path, (opened) => opened.flush());
+  fs.truncateSync(join(path, firstSegment));
+  await withLogs(path, (opened) => opened.repair({ topicId, partition: 0 }));
+  expect(await rebuiltPartition()).toMatchObject({ best: 1001 });
+});
+
+test("an interrupted repair of the most advanced replica must be finished first", async () => {
+  await appendAndCrash(1, 2);
+  const path = await appendAndCrash(1001, 3);
+  await withLogs(path, (opened) => opened.flush());
+  fs.renameSync(join(path, `${topicId}-0`), join(path, `${topicId}-0.1-damaged`));
+  await expect(rebuiltPartition()).rejects.toThrow(/broker-1001.* is corrupt.*log repair/);
+});
+
+test("warns if the files of the most advanced replica are gone", async () => {
+  await appendAndCrash(1, 2);
+  const path = await appendAndCrash(1001, 3);
+  await withLogs(path, (opened) => opened.flush());
+  for (const name of fs.readdirSync(join(path, `${topicId}-0`))) {
+    fs.rmSync(join(path, `${topicId}-0`, name));
+  }
+  const warn = vi.fn();
+  expect(await rebuiltPartition({ ...silent, warn })).toMatchObject({ best: 1 });
+  expect(warn).toHaveBeenCalledWith("The files of the most advanced replica are missing", {
+    path: join(path, `${topicId}-0`),
+    logEnd: 3,
+  });
+});
+
+test("rebuilds the partitions that were added to a topic in the lost metadata", async () => {
+  const first = { partition: 0, replicas: [1], best: 1, leaderEpoch: 0 };
+  const known = [{ topicId, name: "orders", partitions: [first] }];
+  const image = replayAll(
+    emptyImage,
+    recoveredRecords(emptyImage, { brokerEpoch: 0, topics: known }),
+  );
+  await appendAndCrash(1, 3);
+  await appendAndCrash(1001, 3, 1);
+  const locked = await examineDirectories([root]);
+  const plan = planRecovery(locked.directories, choices);
+  const topics = await rebuildTopics({ ...plan, metadata: { image, dropped: [] } }, silent);
+  await locked.release();
+  const recovered = replayAll(emptyImage, recoveredRecords(image, { brokerEpoch: 0, topics }));
+  expect(recovered.topics.get(topicId)?.name).toBe("orders");
+  expect(partitionOf(recovered, { topicId, partition: 0 })?.isr).toEqual([1]);
+  expect(partitionOf(recovered, { topicId, partition: 1 })?.isr).toEqual([1001]);
+});
+
 /** Leaves the files of a broker that was killed after it had acknowledged these records. */
-async function appendAndCrash(nodeId: number, recordCount: number): Promise<string> {
-  const path = logDirectory(nodeId, 0);
+async function appendAndCrash(nodeId: number, recordCount: number, partition = 0): Promise<string> {
+  const path = logDirectory(nodeId, partition);
   const running = fs.mkdtempSync(join(root, "running-"));
   fs.copyFileSync(join(path, "meta.properties"), join(running, "meta.properties"));
   const opened = (await openLogsOffline(running, silent)) as LogDirectory;
   const config = logConfigOf(topicConfig(emptyImage, "orders", { staticConfigs: new Map() }));
-  const log = (await opened.create({ topicId, partition: 0 }, config)) as PartitionLog;
+  const log = (await opened.create({ topicId, partition }, config)) as PartitionLog;
   const builder = new BatchBuilder({ bytesMax: 1_000 });
   for (let index = 0; index < recordCount; index++) builder.append({ key: null, value: null }, 1);
   const bytes = builder.build({ crc32c: systemCrc32c });
