@@ -9,7 +9,8 @@ export class AssertionError extends Error {
  * instead. Only quorum recovery catches this error, so that it can use the entries of a log up to
  * the one that fails.
  *
- * On the data path, pass a function for a message with values, so that it is built only on failure.
+ * On the data path, pass an interpolated message as a function, so that the string is built only if
+ * the assertion fails.
  */
 export function assert(condition: boolean, message: string | (() => string)): asserts condition {
   if (!condition) throw new AssertionError(typeof message === "string" ? message : message());

@@ -51,7 +51,7 @@ export function crc32cOfSuffix(
 
 /**
  * Multiplies two polynomials modulo the CRC polynomial. The highest bit represents x^0. The loop
- * uses masks instead of conditions, because a processor cannot predict random bits.
+ * uses masks instead of branches, because the CPU cannot predict a branch on random bits.
  */
 function product(a: number, b: number): number {
   let sum = 0;

@@ -135,7 +135,7 @@ describe("assessStop", () => {
     );
   const onlyBrokers = withVoters([voter(7), voter(8), voter(9)]);
 
-  test("nodes that can each stop may not be able to stop together", () => {
+  test("nodes that can stop one at a time may be unable to stop together", () => {
     expect([obstaclesOf({}, 1), obstaclesOf({}, 2)]).toEqual([[], []]);
     expect(assessStop(healthy, [1, 2])).toMatchObject([
       { code: "quorum", unavoidable: true },

@@ -27,7 +27,7 @@ export interface BrokerConfig {
   /** A random id that changes with each start of the process. */
   readonly incarnationId: Uuid;
   readonly rack: string | null;
-  /** `sordini.host.id`. Without one, the broker counts as a host of its own. */
+  /** `sordini.host.id`. If it is absent, the broker is treated as the only one on its host. */
   readonly hostId?: string | undefined;
   /** `replica.selector.class`: consumers are redirected to a follower in their rack, if any. */
   readonly selectsByRack: boolean;
@@ -62,7 +62,10 @@ export interface BrokerOptions extends PipelineOptions {
   readonly matchTopics: MatchTopics;
   /** Called on the first request to the schema registry. Without it, such requests fail. */
   readonly openSchemaRegistry?: OpenSchemaRegistry | undefined;
-  /** Lets many brokers in one process share a metadata image. Only the simulator sets it. */
+  /**
+   * Replaces the function that replays metadata entries, so that many brokers in one process can
+   * share an image. Only the simulator sets it.
+   */
   readonly applyEntries?: typeof applyEntries | undefined;
   readonly log: LogSink;
   /** The event log of this node, which a controller in the same process shares. */

@@ -22,7 +22,7 @@ describe("the session", () => {
     expect(cluster.broker(1).brokerEpoch).toBe(brokerEpoch);
   });
 
-  test("still names its controller after a request to it has timed out", async () => {
+  test("still reports the active controller after a request to it times out", async () => {
     const cluster = await TestCluster.start([1]);
     const broker = cluster.broker(1);
     cluster.network.latencyMs = 100;
@@ -32,7 +32,7 @@ describe("the session", () => {
     expect(broker.metadata.controllerId).toBe(101);
   });
 
-  test("names no controller once it has ended", async () => {
+  test("reports no active controller once it has ended", async () => {
     const cluster = await TestCluster.start([1]);
     cluster.network.moveController(-1);
     await cluster.time.until(() => cluster.broker(1).metadata.controllerId === -1, 500);

@@ -5,7 +5,7 @@ import { VirtualTime } from "./virtual-time.ts";
 
 const logCount = 3_000;
 
-/** Starts the reporter of a broker whose log number n has n bytes. */
+/** Starts the reporter of a broker whose logs have sizes from 1 to `logCount` bytes. */
 async function reporterAmong(brokerCount: number) {
   const time = new VirtualTime();
   const reports: DiskReport[] = [];

@@ -38,7 +38,7 @@ describe("producer ids", () => {
     expect(Math.min(...ids)).toBe(0);
   });
 
-  test("of transactional producers skip 0, which some clients send as a placeholder", async () => {
+  test("skip 0 for transactional producers, as some clients send it as a placeholder", async () => {
     const { ids } = new Blocks();
     expect(await vi.waitUntil(() => ids.tryTake()?.toString())).toBe("1");
   });

@@ -306,7 +306,7 @@ describe("streams", () => {
     expect(cluster.network.pushMessages - before).toBeLessThan(30);
   });
 
-  test("a record costs one push for each follower, and its high watermark none", async () => {
+  test("each follower gets one push per record, and none just for the high watermark", async () => {
     const cluster = await TestCluster.start([1, 2, 3]);
     const flights = await cluster.topic("flights", rf3);
     await cluster.at(1).produce(flights, ["first"]);

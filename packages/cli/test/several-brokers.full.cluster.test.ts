@@ -25,7 +25,10 @@ function listen(port: number): Promise<Server> {
   return new Promise((resolve) => server.listen(port, "127.0.0.1", () => resolve(server)));
 }
 
-/** Node 1 is the only controller. The port step leads from one free port to another. */
+/**
+ * Writes a server's configuration. Node 1 is the only controller. The port step is chosen so that
+ * the second broker also gets a free port.
+ */
 async function machine(nodeId: number, settings: readonly string[] = []): Promise<Machine> {
   const servers = await Promise.all([0, 0, 0].map(listen));
   const ports = servers.map((server) => (server.address() as AddressInfo).port);
@@ -200,7 +203,7 @@ test(
 );
 
 test(
-  "a broker that cannot start stops the server, and is named",
+  "if a broker cannot start, the server stops with an error that names it",
   async () => {
     const node = await machine(1);
     const occupant = await listen(node.secondPort);

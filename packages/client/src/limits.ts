@@ -29,8 +29,9 @@ export const retriedPartitionsPerMs = 40;
 /** The upper bound of that backoff. */
 export const bulkRetryDelayMsMax = 500;
 /**
- * How many times a producer reconnects to a leader before its backoff grows. The delay then stays
- * near 20 ms for as long as a failover takes, and reaches its maximum within a second.
+ * How many times a producer tries to reconnect to a leader before each increase of its backoff.
+ * This keeps the delay near 20 ms during a typical failover, but still lets it reach its maximum
+ * within a second.
  */
 export const reconnectsPerBackoffStep = 3;
 /** How long an operation must be blocked before `onWaiting` is called. */

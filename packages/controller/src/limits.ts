@@ -26,11 +26,12 @@ export const callerWaitShare = 0.8;
  * typically 256 KiB and 3 ms of work.
  */
 export const snapshotParts = { recordsMax: 1_000, bytesMax: 4 * 1024 * 1024 } as const;
-/** A snapshot above this size lengthens the interval until the next one in proportion. */
+/** Above this size, the interval between snapshots grows in proportion to the snapshot's size. */
 export const smallSnapshotBytesMax = 4 * 1024 * 1024;
 /**
- * The delay between a broken stream or a controller failover and the first probe of a broker. A
- * dying process may close its listener last, so the delay then grows by `absenceProbeGrowth`.
+ * How long the controller waits before it first probes a broker, after the session stream breaks or
+ * after a controller failover. A dying process may close its listener after its stream, so the
+ * probe is repeated, and the delay is multiplied by `absenceProbeGrowth` each time.
  */
 export const absenceProbeDelayMs = 1;
 export const absenceProbeGrowth = 4;

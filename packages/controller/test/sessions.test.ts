@@ -147,7 +147,7 @@ describe("registration", () => {
     expect([...late.image.topicIds.keys()]).toEqual(["t"]);
   });
 
-  test("brokers share a snapshot until the log no longer continues from it", async () => {
+  test("brokers share a snapshot until the entry after it is compacted", async () => {
     const { world } = await clusterOfThree({ config: { snapshotIntervalEntries: 10 } });
     const { controller } = await world.active();
     let brokerId = 3;

@@ -3,7 +3,10 @@ import { expect, test } from "vitest";
 import { smallSnapshotBytesMax } from "../src/limits.ts";
 import { SnapshotSchedule } from "../src/raft-node/snapshot-schedule.ts";
 
-/** Returns how many entries of this size make a snapshot due, after one of `snapshotBytes`. */
+/**
+ * Returns how many entries of `entryBytes` make the next snapshot due, if the previous snapshot had
+ * `snapshotBytes`.
+ */
 function entriesUntilDue(sizes: { snapshotBytes: number; entryBytes: number }): number {
   const schedule = new SnapshotSchedule({ entries: 100, bytes: 1_000 }, 0);
   schedule.begin();

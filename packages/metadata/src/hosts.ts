@@ -4,7 +4,7 @@ import type { NodeId } from "@sordini/base";
 
 export interface HostedBroker {
   readonly brokerId: NodeId;
-  /** A broker of an older version reports none, and counts as a host of its own. */
+  /** An older broker reports no host id, and is treated as the only broker on its host. */
   readonly hostId?: string | undefined;
 }
 

@@ -103,7 +103,9 @@ export class ReplicaResizer {
     return held.filter((broker) => kept.includes(broker)).map(({ brokerId }) => brokerId);
   }
 
-  /** Breaks ties in favor of the broker with the fewest replicas. */
+  /**
+   * Returns the candidate with the lowest costs. In a tie, the one with the fewest replicas wins.
+   */
   #choose(candidates: readonly PlacementBroker[], costsOf: CostsOf): PlacementBroker {
     return cheapest(candidates, (broker) => [
       ...costsOf(broker),
@@ -153,9 +155,9 @@ function followerCosts(load: Load, chosen: readonly PlacementBroker[]): CostsOf 
 }
 
 /**
- * Ranks a broker as an additional replica of a partition. A host without a replica comes first even
- * while it is down, because otherwise a restart of one machine would leave the topics created
- * meanwhile with two replicas on another.
+ * Returns the costs of adding `broker` to the `chosen` replicas of a partition. A host without a
+ * replica is preferred even while it is down. Otherwise, topics that are created while one machine
+ * restarts would get two replicas on another machine.
  */
 function spreadCosts(broker: PlacementBroker, chosen: readonly PlacementBroker[]): number[] {
   let onHost = 0;

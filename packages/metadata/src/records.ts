@@ -51,7 +51,7 @@ export interface BrokerRegistered {
   readonly directoryIds: readonly DirectoryId[];
   readonly endpoints: readonly BrokerEndpoint[];
   readonly rack: string | null;
-  /** `sordini.host.id`. It is absent if the broker or the active controller was too old for it. */
+  /** `sordini.host.id`. It is absent if the broker or the active controller predates the field. */
   readonly hostId?: string;
   /** A fenced broker cannot lead partitions or join an ISR. Every broker registers as fenced. */
   readonly fenced: boolean;

@@ -32,7 +32,7 @@ export interface Registration {
     readonly port: number;
   }[];
   readonly rack: string | null;
-  /** `sordini.host.id`. A broker of an older version reports none. */
+  /** `sordini.host.id`. An older broker does not report it. */
   readonly hostId?: string | undefined;
   readonly wasCleanShutdown: boolean;
   readonly metadataOffset: Offset;

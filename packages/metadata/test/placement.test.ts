@@ -132,7 +132,7 @@ describe("placement on shared hosts", () => {
     expect(new Set(replicas.map((id) => brokers[id]?.[field])).size).toBe(possible);
   }
 
-  test("shares a host only if there are too few, even while some are down", () => {
+  test("reuses a host only if there are too few hosts, even while some are down", () => {
     fc.assert(
       fc.property(shape, hostedBrokers, (shape, brokers) => {
         for (const replicas of place(shape, brokers)) {
@@ -152,7 +152,7 @@ describe("placement on shared hosts", () => {
     );
   });
 
-  test("is as even over hosts of equal size as over racks", () => {
+  test("balances hosts of equal size as evenly as it balances racks", () => {
     fc.assert(
       fc.property(shape, (shape) => {
         const brokers = brokersOf(shape).map((each) => ({
@@ -165,7 +165,7 @@ describe("placement on shared hosts", () => {
     );
   });
 
-  test("is the same on one host as on a host for each broker", () => {
+  test("is the same whether all brokers share a host or each has its own", () => {
     fc.assert(
       fc.property(shape, (shape) => {
         const brokers = brokersOf(shape).map((broker) => ({ ...broker, hostId: "laptop" }));
@@ -174,7 +174,7 @@ describe("placement on shared hosts", () => {
     );
   });
 
-  test("a new replication factor spans as many hosts as possible", () => {
+  test("spans as many hosts as possible after the replication factor changes", () => {
     fc.assert(
       fc.property(hostedBrokers, fc.nat(), (some, number) => {
         const brokers = some.map((broker) => ({ ...broker, live: true }));

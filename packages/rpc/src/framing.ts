@@ -7,7 +7,10 @@ import { EncodedMessage } from "./encoded.ts";
 const prefixBytes = 5;
 const lengthAtByte = 1;
 
-/** Smaller parts are copied. Writing batches of 16 KiB separately cost more than it saved. */
+/**
+ * Parts below this size are copied. In benchmarks, a separate write for each 16 KiB batch cost more
+ * than the copy.
+ */
 const separatePartBytesMin = 64 << 10;
 
 /** A frame whose consecutive parts are written to the stream without being joined first. */
@@ -51,14 +54,18 @@ export function frameOf(message: Buffer | EncodedMessage): Buffer | FrameInParts
 }
 
 /**
- * A small view of a large buffer is copied too. A client that does not read is charged only for the
- * view, which would keep the whole buffer in memory. The tail cache uses the same ratio.
+ * Returns true for a small part, and for a view of less than a quarter of its buffer. Such a view
+ * would keep the whole buffer in memory, while a slow client's budget is charged only for the view.
+ * The tail cache uses the same ratio.
  */
 function shouldCopy(part: Uint8Array): boolean {
   return part.length < separatePartBytesMin || part.length * 4 < part.buffer.byteLength;
 }
 
-/** `Buffer.concat` is slower, because it moves each tiny array out of V8's heap to read it. */
+/**
+ * Concatenates the parts. `Buffer.concat` is slower, because it moves each tiny array out of V8's
+ * heap to read it.
+ */
 function joined(parts: readonly Uint8Array[]): Buffer {
   const message = new EncodedMessage(parts);
   const bytes = Buffer.allocUnsafe(message.length);
@@ -74,8 +81,8 @@ export function isOneFrame(bytes: Buffer): boolean {
 
 /**
  * Assembles the frames of one stream. Each frame gets a new buffer of its exact size, which is
- * never reused. The buffer is allocated as soon as the prefix has arrived, so this class is not
- * meant for the requests of untrusted clients.
+ * never reused. The buffer is allocated as soon as the prefix has arrived, so an untrusted client
+ * could make it allocate a lot of memory. Do not use this class for client requests.
  */
 export class FrameAssembler {
   readonly #messageBytesMax: number;

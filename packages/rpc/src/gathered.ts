@@ -1,6 +1,7 @@
-// A message that refers to its record batches, so that a client copies them only into grpc-js's
-// frame and a broker copies only small ones (docs/adr/0071). grpc-js reads only the length of a
-// serialized message and calls its `copy`; test/gathered.test.ts fails if a new version needs more.
+// These messages refer to their record batches instead of containing copies. A client therefore
+// copies a batch only once, into grpc-js's frame, and a broker copies only small batches
+// (docs/adr/0071). grpc-js reads only the length of a serialized message and calls its `copy`;
+// test/gathered.test.ts fails if a new version needs more.
 
 import { EncodedMessage, fieldHead } from "./encoded.ts";
 

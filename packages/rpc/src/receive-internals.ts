@@ -6,7 +6,10 @@ import type { ClientHttp2Stream } from "node:http2";
 import { Socket } from "node:net";
 import { FrameAssembler, isOneFrame } from "./framing.ts";
 
-/** One of the nested objects that make up a call in grpc-js. Each has one of these links. */
+/**
+ * One of the nested objects that make up a call in grpc-js. Each layer except the innermost refers
+ * to the next through one of the first four fields.
+ */
 interface CallLayer {
   readonly call?: CallLayer;
   readonly nextCall?: CallLayer;
@@ -37,12 +40,12 @@ let sharedBuffer: Buffer | undefined;
 const noBytes = Buffer.alloc(0);
 
 /**
- * Makes a client's stream receive its messages with less work. Call it on the "metadata" event.
+ * Makes a client call receive its messages with fewer allocations. Call it on the "metadata" event.
  *
  * Normally each 64 KiB from the socket becomes a new ArrayBuffer, each 16 KiB of it passes through
- * a Readable, and grpc-js finally concatenates the pieces. Instead, Node now copies each piece into
- * a fixed buffer and frees its own at once, and grpc-js receives whole frames. Ordering,
- * backpressure, the size limit and the call's status are still handled by grpc-js.
+ * a Readable, and grpc-js finally concatenates the pieces. After this call, Node copies each piece
+ * into a shared buffer and immediately frees its own memory, and grpc-js receives whole frames.
+ * Ordering, backpressure, the size limit and the call's status are still handled by grpc-js.
  *
  * Returns false, and changes nothing, if the expected fields are missing or if a message has
  * already begun to arrive.
@@ -76,9 +79,9 @@ function innermostLayerOf(layer: CallLayer): CallLayer {
 }
 
 /**
- * Sets the fields that the `onread` option sets on a socket. Sockets and HTTP/2 streams share the
- * code that reads them. If `onRead` returns false, the stream stops granting flow-control credit
- * until it is read again.
+ * Sets the private fields on the stream that the `onread` option sets on a `net.Socket`. This works
+ * because Node reads sockets and HTTP/2 streams with the same code. If `onRead` returns false, the
+ * stream stops granting flow-control credit until it is read again.
  */
 function readIntoSharedBuffer(
   stream: ClientHttp2Stream,

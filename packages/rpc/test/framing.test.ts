@@ -40,7 +40,7 @@ test("large parts are not copied, and the small ones between them are joined", (
   expect(parts[1]).toBe(large);
 });
 
-test("a frame does not keep a buffer in memory of which it sends only a small share", () => {
+test("a small view of a large buffer is copied, so the frame does not retain the buffer", () => {
   const read = new Uint8Array(1 << 20).fill(7);
   const batch = read.subarray(0, 70_000);
   const { parts } = frameOf(new EncodedMessage([batch])) as FrameInParts;
@@ -53,7 +53,7 @@ test("a plain Buffer is framed like any other message", () => {
   expect(frameOf(message)).toEqual(plainFrame(message));
 });
 
-test("frames are assembled wherever the chunks end", () => {
+test("frames are assembled regardless of the chunk boundaries", () => {
   const messages = fc.array(fc.uint8Array({ maxLength: 40 }));
   fc.assert(
     fc.property(messages, fc.integer({ min: 1, max: 100 }), (sent, chunkBytes) => {
@@ -69,7 +69,7 @@ test("only the prefix of an oversized message is passed on, and nothing after it
   expect(frames).toEqual([largest, oversized.subarray(0, 5)]);
 });
 
-test("neither a part of a frame nor two frames count as one frame", () => {
+test("isOneFrame is false for a partial frame and for two frames", () => {
   const frame = plainFrame(Buffer.of(1));
   const chunks = [frame, frame.subarray(0, 3), frame.subarray(0, 5), Buffer.concat([frame, frame])];
   expect(chunks.map(isOneFrame)).toEqual([true, false, false, false]);

@@ -76,7 +76,7 @@ test("concurrent streams do not mix their bytes", async () => {
   expect(hexOf(received.flat())).toEqual(hexOf(calls.map(({ message }) => message)));
 });
 
-test("a stream that is not read holds back its sender, and continues when it is read", async () => {
+test("an unread stream applies backpressure, and resumes when it is read", async () => {
   const grpcOptions = { "grpc-node.flow_control_window": 65_535 };
   const { call, stream, send, install } = await openCall({ grpcOptions });
   await install();
@@ -115,7 +115,7 @@ test("an oversized message fails the call", async () => {
   expect(await once(call.resume(), "error")).toMatchObject([{ code: status.RESOURCE_EXHAUSTED }]);
 });
 
-test("a message that the end of the connection cuts short is never delivered", async () => {
+test("a message that is truncated by a closed connection is never delivered", async () => {
   const { call, stream, install } = await openCall();
   await install();
   const onData = vi.fn();

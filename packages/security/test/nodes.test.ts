@@ -42,7 +42,7 @@ describe("a caller whose certificate names a node", () => {
     expect(check(identity, { role: "controller", nodeId: 1 })).toContain("lacks the controller");
   });
 
-  test("passes as the server's additional brokers, but only in that role", () => {
+  test("may act as an additional broker of its server, but only in the broker role", () => {
     const node = { nodeId: 1, roles: ["controller"], additionalBrokerIds: [1001] } as const;
     const server = withCertificate("User:CN=node-1", node);
     expect(check(server, { role: "broker", nodeId: 1001 })).toBeNull();

@@ -9,7 +9,8 @@ import { ServerError } from "./server-error.ts";
 /**
  * Throws ServerError if `log.dirs` holds replicas of an additional broker that is not among
  * `running`. They may be the only copies of their records, so a forgotten or lowered `--brokers`
- * must not take them offline unnoticed. A drained broker has none.
+ * must not take them offline unnoticed. A drained broker has no replicas, so its directory passes
+ * this check.
  */
 export async function refuseAbandonedBrokers(
   { logDirectory }: ServerConfig,

@@ -11,7 +11,7 @@ const ampleBytes = 1 << 30;
 /** At 500 MB/s, the server allocates 10 MB of Buffers between two checks. */
 const checkMs = 20;
 
-/** The memory that is set aside for the supervisor of several brokers. */
+/** The memory that is reserved for the supervisor process if a server runs several brokers. */
 const supervisorBytes = 96 << 20;
 
 /** The number of brokers that share the cgroup of this process. */

@@ -112,7 +112,10 @@ async function runSupervisor(
   return supervise(await brokerProcesses(configs, options), options);
 }
 
-/** Runs a node in this process. Resolves to null once it is stopped, or to a fatal failure. */
+/**
+ * Runs a node in this process. Resolves to null after a clean shutdown, and otherwise to the reason
+ * for the failure.
+ */
 async function runNode(node: Omit<ServerRun, "http">): Promise<string | null> {
   const { config, log, stop } = node;
   shareMemoryLimit(config.number("sordini.broker.count"));

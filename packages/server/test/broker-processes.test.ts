@@ -29,7 +29,7 @@ async function processesFor(...extraOverrides: string[]) {
 }
 
 // A new broker has an empty directory, so it would open its listeners without TLS.
-test.each([".", "broker-1001"])("refuses less security than %s has required", async (name) => {
+test.each([".", "broker-1001"])("refuses a security downgrade in directory %s", async (name) => {
   mkdirSync(join(directory, name), { recursive: true });
   writeFileSync(join(directory, name, "required-security"), "TLS on PLAINTEXT\n");
   await expect(processesFor()).rejects.toThrow("has required TLS on PLAINTEXT before");

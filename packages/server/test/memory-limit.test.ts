@@ -33,7 +33,7 @@ test("a budget shrinks with a memory limit below 1 GiB, and never grows", () => 
   expect(limits.map((limit) => scaledToLimit(64, limit))).toEqual([16, 64, 64]);
 });
 
-test("several brokers share what the supervisor leaves of the limit", () => {
+test("several brokers divide the limit after the supervisor's share is subtracted", () => {
   const shareMiB = (count: number) => memoryShareBytes(count, 1 << 30) / 2 ** 20;
   expect([1, 2, 4].map(shareMiB)).toEqual([1024, 464, 232]);
   expect(memoryShareBytes(4, Number.POSITIVE_INFINITY)).toBe(Number.POSITIVE_INFINITY);

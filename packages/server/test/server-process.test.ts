@@ -20,7 +20,7 @@ test.each([
   expect(parseServerCommand(line.split(" "))).toBeNull();
 });
 
-test("finds the number of brokers", () => {
+test("reads --brokers from the command line", () => {
   const line = "node sordini server --brokers 2 --config a".split(" ");
   expect(parseServerCommand(line)?.overrides).toEqual(["sordini.broker.count=2"]);
 });

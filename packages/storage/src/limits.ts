@@ -18,8 +18,9 @@ export interface StorageLimits {
    */
   readonly groupBytesMax: number;
   /**
-   * A log's appends in one group are always journaled below `directBytesMin`, and always synced in
-   * their segment from `directBytesMax` on. In between, the measured costs decide (write-costs.ts).
+   * The thresholds for the total size of one log's appends in a group. Below `directBytesMin`, the
+   * journal is preferred. At or above `directBytesMax`, the appends bypass it and their segment is
+   * synced. In between, the measured costs decide (write-costs.ts).
    */
   readonly directBytesMin: number;
   readonly directBytesMax: number;

@@ -290,7 +290,10 @@ export interface CorruptLog {
   readonly id: LogId;
   /** A description of the corruption, including the affected file. */
   readonly reason: string;
-  /** The extent of a log that was corrupt at startup, if the checkpoint or journal records it. */
+  /**
+   * The offsets and leader epochs of a log that was corrupt at startup, if the checkpoint or the
+   * journal records them.
+   */
   readonly recorded?: Pick<PartitionLog, "logStart" | "logEnd" | "epochs">;
 }
 

@@ -45,8 +45,9 @@ test("a clean shutdown syncs small logs concurrently and writes no index for the
   expect(again.directory.get(logId(small))?.logEnd).toBe(20);
 });
 
-// Seed 263825224: the final checkpoint marked the outdated states of the failed one as clean. A log
-// whose recorded segment had grown was then corrupt, and any other lost its new records silently.
+// Seed 263825224: after a checkpoint had failed, the final checkpoint recorded outdated log states
+// as clean. A log whose recorded segment had grown was then reported as corrupt, and any other log
+// silently lost its new records.
 test.each([0, 1])(
   "a shutdown is not clean if the running checkpoint fails (%i earlier records)",
   async (earlier) => {

@@ -54,7 +54,7 @@ test("forgetting a file waits for a close that another call has begun", async ()
   expect(events).toEqual(["closed", "forgotten"]);
 });
 
-test("forgetting a file waits for its close from before it was opened again", async () => {
+test("forgetting a reopened file also waits for its earlier close", async () => {
   const cache = await openCache(2);
   const events: string[] = [];
   const { promise: released, resolve: release } = Promise.withResolvers<void>();

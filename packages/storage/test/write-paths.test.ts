@@ -28,7 +28,7 @@ class Load {
   readonly #clock = new TestClock();
   readonly #costs = new WriteCosts(this.#clock, defaultLimits);
 
-  /** Runs for 20 s and returns the share of the last 5 s's groups that bypassed the journal. */
+  /** Runs for 20 s, and returns the share of groups that bypassed the journal in the last 5 s. */
   directShare(
     disk: Disk,
     { sizeBytes = 512 * kibibyte, segmentCount = 1, stallMs = 0 } = {},
@@ -53,17 +53,17 @@ class Load {
   }
 }
 
-describe("large appends bypass the journal", () => {
-  test("if a sync is fast, or the disk's bandwidth is low", () => {
+describe("a large append", () => {
+  test("bypasses the journal if a sync is fast or the disk's bandwidth is low", () => {
     expect(new Load().directShare(localDisk)).toBeGreaterThan(0.98);
     expect(new Load().directShare(throttledDisk)).toBeGreaterThan(0.98);
   });
 
-  test("only to measure again if a sync takes longer than the copy", () => {
+  test("is journaled if a sync is slower than the copy, except to refresh an estimate", () => {
     expect(new Load().directShare(distantDisk)).toBeLessThan(0.02);
   });
 
-  test("not if the only journaled groups are so small that a slow sync dominates them", () => {
+  test("is journaled if a slow sync accounts for most of the measured write time", () => {
     const clock = new TestClock();
     const costs = new WriteCosts(clock, defaultLimits);
     costs.noteJournalWrite({ startMs: clock.nowMs - 5, payloadBytes: 0 });
@@ -71,22 +71,22 @@ describe("large appends bypass the journal", () => {
     expect(costs.prefersDirect({ sizeBytes: mebibyte, segmentCount: 1 })).toBe(false);
   });
 
-  test("for as long as the disk is fast", () => {
+  test("switches paths when the disk's sync time changes", () => {
     const load = new Load();
     const shares = [localDisk, distantDisk, localDisk].map((disk) => load.directShare(disk));
     expect(shares.map(Math.round)).toEqual([1, 0, 1]);
   });
 
-  test("although the event loop delays most measurements", () => {
+  test("bypasses the journal even if event-loop stalls inflate most measurements", () => {
     expect(new Load().directShare(localDisk, { stallMs: 3 })).toBeGreaterThan(0.98);
   });
 
-  test("never below the lower limit, and always from the upper limit on", () => {
+  test("is always journaled below the lower limit, and never at the upper limit", () => {
     expect(new Load().directShare(throttledDisk, { sizeBytes: 100 * kibibyte })).toBe(0);
     expect(new Load().directShare(distantDisk, { sizeBytes: 4 * mebibyte })).toBe(1);
   });
 
-  test("unless the entry that lists the log's segments would cost more than the copy", () => {
+  test("is journaled if listing the log's segments would cost more than the copy", () => {
     expect(new Load().directShare(localDisk, { segmentCount: 5_000 })).toBe(0);
   });
 });

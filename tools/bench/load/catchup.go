@@ -37,7 +37,7 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 // runCatchUp writes a backlog, and then reads it from the disk while a producer writes to the same
 // partitions at a fixed rate. One pass over the backlog is short, so passes are repeated until they
-// add up to the job's time. The first pass is a lead-in. The latency is that of the producer.
+// add up to the job's time. The first pass is not measured. The reported latency is the producer's.
 func runCatchUp(job Job, meter *Meter) {
 	ends := writeBacklog(job)
 	started := time.Now()
@@ -167,7 +167,7 @@ func (reader partitionReader) fetch(offset int64) []byte {
 }
 
 // verifyBatches checks that the batches are intact and continue from offset, and returns the offset
-// after them. It ignores a last batch that is incomplete, which Kafka sends.
+// after them. It ignores an incomplete last batch, which a Fetch response may contain.
 func verifyBatches(batches []byte, offset int64) int64 {
 	for len(batches) >= headerBytes {
 		size := lengthEnd + int(binary.BigEndian.Uint32(batches[lengthPosition:]))

@@ -1,7 +1,7 @@
 //go:build linux
 
-// Command load is the client of `npm run bench:kafka`. It puts one load on one topic of any
-// cluster that speaks Kafka's protocol. It uses little CPU time, so that the brokers set the pace
+// Command load is the client of `npm run bench:kafka`. It runs one workload against one topic of
+// any Kafka-compatible cluster. It uses little CPU time, so that the brokers are the bottleneck
 // even when they share a machine with it.
 //
 // It reads a Job as JSON from stdin, and writes a Report as JSON to stdout. Any error ends it with

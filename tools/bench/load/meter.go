@@ -17,14 +17,14 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 )
 
-// Report holds the totals of the measured time.
+// Report holds the totals for the measurement period.
 type Report struct {
 	Seconds float64 `json:"seconds"`
 	Records int64   `json:"records"`
 	// Requests counts the Produce requests, or in the mode "catch-up" the Fetch requests.
 	Requests int64 `json:"requests"`
-	// The CPU times are user and system time. The main threads are part of the brokers, and the
-	// machine includes everything.
+	// Each CPU time is the sum of user and system time. The brokers' time includes their main
+	// threads, and the machine's time includes all processes.
 	BrokerCPUSeconds     float64 `json:"brokerCpuSeconds"`
 	MainThreadCPUSeconds float64 `json:"mainThreadCpuSeconds"`
 	ClientCPUSeconds     float64 `json:"clientCpuSeconds"`
@@ -36,7 +36,8 @@ type Report struct {
 	P99Ms float64 `json:"p99Ms,omitempty"`
 }
 
-// Meter counts what finishes during calls of Measure. The load may call it from any goroutine.
+// Meter counts the records and requests that complete while Measure runs. Any goroutine may report
+// them.
 type Meter struct {
 	pids        []int
 	isMeasuring atomic.Bool

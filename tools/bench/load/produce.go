@@ -66,7 +66,7 @@ func runSteady(job Job, meter *Meter) {
 			fetches := consumer.PollFetches(context.Background())
 			check("consume", fetches.Err())
 			fetches.EachRecord(func(record *kgo.Record) {
-				// Each partition begins with a shorter record, which proved that it was ready.
+				// This skips the one-byte record that the readiness check wrote to each partition.
 				if len(record.Value) == job.RecordBytes {
 					meter.CountRecords(1)
 					meter.AddLatency(time.Since(started) - dueTimeOf(record))
@@ -77,7 +77,7 @@ func runSteady(job Job, meter *Meter) {
 	measureRunningLoad(job, meter)
 }
 
-// produceAtRate sends a share of the job's rate every millisecond, and never returns. It reports
+// produceAtRate sends the records that are due in each millisecond, and never returns. It reports
 // the time from when each record was due until its acknowledgement.
 func produceAtRate(job Job, producer *kgo.Client, started time.Time, report func(time.Duration)) {
 	template := randomValue(job)
@@ -99,8 +99,8 @@ func dueTimeOf(record *kgo.Record) time.Duration {
 	return time.Duration(binary.BigEndian.Uint64(record.Value))
 }
 
-// measureRunningLoad waits for the lead-in, and then measures. The lead-in may use a third of the
-// job's bytes.
+// measureRunningLoad waits for the lead-in, and then measures. The lead-in ends early once it has
+// produced a third of BytesMax.
 func measureRunningLoad(job Job, meter *Meter) {
 	wait := func(seconds float64, bytesMax int64) {
 		end := time.Now().Add(duration(seconds))

@@ -5,7 +5,7 @@ export interface BenchOptions {
   readonly only: readonly string[];
   /** The factor by which the amount of work is multiplied. */
   readonly scale: number;
-  /** The time that is added to every sync of the servers. */
+  /** The delay that is added to every fsync and fdatasync call in the servers. */
   readonly syncDelayMs: number;
   readonly json: boolean;
   readonly list: boolean;

@@ -5,7 +5,10 @@ import { type ClusterSize, topicPartitions } from "./scale/large-cluster.ts";
 import { measureScenarios } from "./scale/scenarios.ts";
 import { type Row, tableOf } from "./scale/table.ts";
 
-/** A broker has 3,000 replicas at the first two sizes, so its failure is the same change. */
+/**
+ * The first two sizes both have 3,000 replicas per broker, so a broker failure changes the same
+ * number of partitions in each.
+ */
 const defaultSizes = ["10x10000", "30x30000", "100x10000"];
 
 const help = `Usage: npm run bench:control-plane -- [BROKERSxPARTITIONS]...

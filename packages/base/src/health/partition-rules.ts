@@ -42,7 +42,9 @@ export function checkAssignments({ brokers, partitions }: ClusterFacts): Finding
   });
 }
 
-/** Finds partitions that would lose more replicas than necessary with one machine. */
+/**
+ * Reports partitions whose replicas share a host, although they could be spread over more hosts.
+ */
 export function checkHosts({ sharingHosts }: ClusterFacts): Finding[] {
   if (sharingHosts === undefined) return [];
   return finding("replicas-share-hosts", sharingHosts, {

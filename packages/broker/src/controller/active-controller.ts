@@ -31,8 +31,9 @@ export class ActiveController {
   }
 
   /**
-   * The id of the active controller, or -1 while it is unknown. A failed request does not make it
-   * unknown while the session lasts, because an idle broker may never send another request.
+   * The id of the active controller, or -1 while it is unknown. After a failed request, this falls
+   * back to the controller of the current session, because an idle broker may never send another
+   * request that would rediscover the controller.
    */
   get known(): NodeId {
     const address = this.#known ?? this.#inSession;

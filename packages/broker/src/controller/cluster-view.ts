@@ -190,7 +190,7 @@ export class ClusterView implements MetadataView {
     return own ?? this.setting("group.consumer.session.timeout.ms");
   }
 
-  /** The parsed values are cached for each image, because every fetch reads a setting. */
+  /** Returns a dynamic setting. It is cached per image, because every fetch reads a setting. */
   setting<K extends DynamicKey>(key: K): DynamicValue<K> {
     if (this.#settings?.image !== this.image) {
       this.#settings = { image: this.image, values: new Map() };

@@ -13,7 +13,7 @@ import type { ControllerClient } from "../controller/controller-client.ts";
 /** The interval between reports. It grows with their size, which bounds the controller's work. */
 const intervalMsMin = 5_000;
 const intervalMsPerLog = 10;
-/** The most log sizes that all brokers together send in their first reports after a failover. */
+/** The cluster-wide limit on the logs in the first disk reports after a controller failover. */
 const logsAfterFailoverMax = 10_000;
 
 export interface DiskReporterOptions {
@@ -41,8 +41,8 @@ export class DiskReporter {
   }
 
   /**
-   * Reports now, because a newly elected controller has no earlier report. The first session also
-   * starts the periodic reports.
+   * Sends a report when a session starts, because a newly elected controller has no earlier one.
+   * The first session also starts the periodic reports.
    *
    * After a controller failover, all brokers report at the same time. Each then lists only its
    * largest logs, so that the total does not grow with the cluster. The next periodic report adds

@@ -213,7 +213,8 @@ export class PartitionManager {
     }
     const { nodeId } = this.#options;
     for (const { partition, before, after } of partitions) {
-      // In a large cluster, most changes concern other brokers and would only delay the local ones.
+      // In a large cluster, most changed partitions have no replica on this broker. Queueing them
+      // would only delay the updates of the local replicas.
       const isLocal = before?.replicas.includes(nodeId) || after?.replicas.includes(nodeId);
       if (isLocal === true) this.#schedule("role", { topicId, partition });
     }

@@ -52,8 +52,9 @@ export class ProducerIds {
 
   /**
    * Returns an unused id for a transactional producer without waiting, or null if the next block
-   * has not arrived yet. It skips id 0, because every new producer of @platformatic/kafka claims
-   * that id, and the coordinator would mistake two of them for the same producer.
+   * has not arrived yet. It skips id 0, because every new @platformatic/kafka producer sends that
+   * id as a placeholder, and the coordinator would mistake it for the producer that really has id
+   * 0.
    */
   tryTake(): number | null {
     const producerId = this.#blocks.length === 0 ? null : this.#take();

@@ -220,8 +220,9 @@ export class Partition implements ReplicaView {
   }
 
   /**
-   * A follower loads its producer state while it replicates, so that commits do not wait. A load
-   * that fails or is cancelled is repeated, because an idle partition may never call this again.
+   * A follower loads its producer state while it replicates, so that commits do not wait. This
+   * method retries a load that fails or is cancelled, because it may never be called again while
+   * the partition is idle.
    */
   loadProducersAsFollower(): void {
     const { producers, log } = this;

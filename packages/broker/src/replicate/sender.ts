@@ -94,7 +94,7 @@ export class ReplicationSender implements SenderEvents, PushSender {
   #isBlocked = false;
   #isFlushing = false;
   #isClosed = false;
-  /** The partitions whose push would carry only offsets. They wait for `#offsetsTimer`. */
+  /** The partitions that have new offsets to push. They are queued when `#offsetsTimer` fires. */
   readonly #withNewOffsets = new Set<AttachedPartition>();
   #offsetsTimer: Timer | undefined;
 
@@ -160,9 +160,9 @@ export class ReplicationSender implements SenderEvents, PushSender {
   }
 
   /**
-   * Delays the push, because the partition's next records usually make it unnecessary. A push
-   * without records costs about as much as one with them. The delay is short, because consumers
-   * that fetch from the follower are waiting for this high watermark.
+   * Schedules a delayed push of the new offsets, because the partition's next records usually carry
+   * them anyway. A push without records costs about as much as one with them. The delay is short,
+   * because consumers that fetch from the follower are waiting for this high watermark.
    */
   onNewOffsets(followers: Followers): void {
     const attached = this.#attached.get(followers);

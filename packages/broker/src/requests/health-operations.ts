@@ -150,9 +150,9 @@ function selectBrokers(image: Image, { brokerId, wholeHost }: ClusterInspectionR
 }
 
 /**
- * Finds the partitions that span fewer hosts than they could. A moving partition is judged by its
- * target replicas. Only active, live brokers count as alternatives, because a balancing run can use
- * no others.
+ * Finds the partitions that span fewer hosts than they could. For a partition that is being
+ * reassigned, it checks the target replicas. Only the hosts of active, live brokers count as
+ * available, because the balancer cannot move replicas to any other broker.
  */
 async function findSharingHosts(
   { mayName }: InspectionRequest,

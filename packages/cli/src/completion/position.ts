@@ -2,7 +2,7 @@ import type { Command, Option } from "commander";
 import { findCommand, findOption, splitFlag } from "../command-tree.ts";
 import { translateHabits } from "../habits/translate.ts";
 
-/** A position tells shell completion which command, option or argument the user is typing. */
+/** The command, option or argument that the user is typing when shell completion runs. */
 export interface Position {
   readonly command: Command;
   /** The option whose value is being typed, if any. */

@@ -43,8 +43,9 @@ export async function checkStop(
 }
 
 /**
- * Throws if current metadata did not identify the node's host. Checking only that node instead
- * could report an unsafe stop as safe.
+ * Rejects a `wholeHost` check for which no brokers were selected, because checking only the given
+ * node could report an unsafe stop as safe. It does not throw if the metadata is not current,
+ * because `assessStop` reports that as an obstacle.
  */
 function refuseWholeHost({ source, brokers }: ClusterFacts, nodeId: number): void {
   if (source.kind !== "current") return;

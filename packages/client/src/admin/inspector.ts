@@ -37,7 +37,7 @@ export class Inspector {
   readonly #reports = new Map<number, Promise<Outcome<Report>>>();
   /** The error with which the brokers refused an inspection, such as a missing permission. */
   refusal: SordiniError | null = null;
-  /** The brokers that the selection has matched. An older broker reports none. */
+  /** The brokers that matched the selection. It is empty if an older broker responded. */
   selectedBrokerIds: readonly number[] = [];
 
   constructor(context: LeadersContext) {

@@ -304,7 +304,8 @@ export class Sender {
     const { nodeId } = stream.leader;
     if (this.#streams.get(nodeId) === stream) this.#streams.delete(nodeId);
     const failures = (this.#broken.get(nodeId)?.failures ?? 0) + 1;
-    // Each failure also refreshes the metadata, so this delay decides when a new leader is found.
+    // Each failure also refreshes the metadata, so this delay determines how soon the producer
+    // finds a new leader.
     const delayMs = this.#retryDelayMs(Math.ceil(failures / reconnectsPerBackoffStep));
     const retryAtMs = this.#clock.monotonicMs() + delayMs;
     this.#broken.set(nodeId, { failures, retryAtMs });

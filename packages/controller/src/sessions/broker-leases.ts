@@ -75,7 +75,10 @@ export class BrokerLeases {
     this.#leases.clear();
   }
 
-  /** Schedules a check by this deadline. It scans no leases, because every heartbeat calls it. */
+  /**
+   * Ensures that the leases are checked no later than `deadline`. Every heartbeat calls this
+   * method, so it must not iterate over the leases.
+   */
   #checkBy(deadline: Millis): void {
     if (this.#stopped) return;
     const now = this.#options.clock.monotonicMs();

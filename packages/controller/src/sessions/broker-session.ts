@@ -44,7 +44,7 @@ export interface SessionHost {
   readonly sessionTimeoutMs: number;
   readonly heartbeatIntervalMs: number;
   committed(): CommittedLog;
-  /** Returns a snapshot such that the log still holds every entry after it. */
+  /** Returns a snapshot that is recent enough for the log to hold every entry after it. */
   snapshot(): SharedSnapshot;
   /** The voters whose endpoints are in the Raft log. */
   voters(): readonly ControllerAddress[];

@@ -24,7 +24,7 @@ export interface SessionFeedOptions {
   /** The first offset that the broker needs. */
   readonly next: Offset;
   readonly committed: () => CommittedLog;
-  /** Returns a snapshot such that the log still holds every entry after it. */
+  /** Returns a snapshot that is recent enough for the log to hold every entry after it. */
   readonly snapshot: () => SharedSnapshot;
   /** Runs the callback in a later event-loop tick, unless the session has ended by then. */
   readonly soon: (callback: () => void) => void;

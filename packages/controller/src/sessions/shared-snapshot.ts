@@ -11,9 +11,9 @@ export interface SnapshotPart {
 }
 
 /**
- * A snapshot for brokers, whose parts are encoded on first use and then kept. When many brokers
- * start together, encoding the image for each of them would stall the controller for longer than
- * an election timeout.
+ * A metadata snapshot that all broker sessions share. Each part is encoded once and then cached.
+ * When many brokers start together, encoding the image for each of them would stall the controller
+ * for longer than an election timeout.
  */
 export class SharedSnapshot {
   /** The offset after the last entry that the snapshot covers. */
@@ -28,7 +28,10 @@ export class SharedSnapshot {
     this.#encodeNext();
   }
 
-  /** Returns a part, and encodes at most one more. A reader must request the parts in order. */
+  /**
+   * Returns the part at `index`, and encodes the next one if necessary to learn whether more
+   * follow. Each caller must request the parts in order.
+   */
   part(index: number): SnapshotPart {
     if (index + 1 === this.#encoded.length) this.#encodeNext();
     const records = this.#encoded[index] as Uint8Array;

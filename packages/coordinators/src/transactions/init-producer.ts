@@ -86,8 +86,9 @@ function createId(draft: Draft, command: InitProducer): ReplyTo<InitProducer> {
 }
 
 /**
- * Every new producer of @platformatic/kafka sends id 0 and epoch 0 instead of -1. If the request of
- * a second one counted as a retry, both would get the same identity and share their transactions.
+ * Every new @platformatic/kafka producer sends id 0 and epoch 0 instead of -1. If the coordinator
+ * treated a second producer's request as a retry, both producers would get the same id and epoch,
+ * and so share their transactions.
  */
 function isPlaceholder(known: ProducerIdentity | null): boolean {
   return known?.producerId === 0 && known.producerEpoch === 0;

@@ -56,7 +56,7 @@ test("a value of version 1 is read and written as Kafka does", () => {
   expect([...(encoded.value ?? [])]).toEqual([...preparedValue]);
 });
 
-test("the identity from before an expiry survives encoding", () => {
+test("the producer id and epoch from before an expiry survive encoding", () => {
   const coordinator = new Coordinator();
   coordinator.run({ ...init, known: { producerId: 7, producerEpoch: 3 } });
   const record = coordinator.log.at(-1) as TransactionRecord;

@@ -112,7 +112,7 @@ function* electWhereNeeded(
   const results: ElectedLeader[] = [];
   const candidates = candidatesOf(image);
   for (const [index, { topic, state }] of candidates.entries()) {
-    // This also yields at index 0, because listing many candidates takes as long as one step.
+    // This also yields at index 0, because building a long list of candidates uses up a tick.
     if (index % itemsPerTickMax === 0 && candidates.length > itemsPerTickMax) yield;
     const elected = elect(image, state, election);
     if ("error" in elected) continue;
@@ -126,7 +126,7 @@ function* electWhereNeeded(
 /**
  * Returns the partitions that may need an election, sorted by topic name and partition. A preferred
  * leader needs to be replaced only if it is in maintenance or draining. The controller checks for
- * elections after every change, so this must not visit the other partitions.
+ * elections after every change, so this function must not scan all partitions.
  */
 function candidatesOf(image: Image): readonly { topic: string; state: PartitionState }[] {
   const awaitingHandover = image.brokers

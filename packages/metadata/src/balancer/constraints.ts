@@ -38,9 +38,10 @@ export function otherReplicasOnHost(
 }
 
 /**
- * Returns the cost of placing the replica of `source` on `target`, which may be `source` itself. It
- * counts the partition's other replicas on that host and in that rack, and one on the same host
- * outweighs any number in the same rack. `otherReplicasInRack` is a lower bound for a whole rack.
+ * Returns the cost of placing the replica of `source` on `target`, which may be `source` itself.
+ * The cost counts the partition's other replicas on the target's host and in its rack. One replica
+ * on the same host outweighs any number in the same rack. No broker in a rack has a lower cost than
+ * `otherReplicasInRack` returns for that rack.
  */
 export function sharingCost(partition: Partition, source: Broker, target: Broker): number {
   const hostWeight = partition.replicas.length;
@@ -55,7 +56,7 @@ function keepsSpread({ partition, source, target }: ReplicaMove): boolean {
   return sharingCost(partition, source, target) <= sharingCost(partition, source, source);
 }
 
-/** Returns true if moving the replica to any broker in the target's rack worsens the spread. */
+/** Returns true if the target's rack alone makes the spread worse, whichever broker is chosen. */
 export function isPreventedByRack({ partition, source, target }: ReplicaMove): boolean {
   if (source.rack === target.rack) return false;
   const costMin = otherReplicasInRack(partition, source, target.rack);
@@ -111,7 +112,7 @@ export class DiskLimits {
     return hasSpace(broker, bytes) && usedPercent(broker, bytes) <= limitPercent;
   }
 
-  /** Returns true if the move is possible, and worsens neither the spread nor the disks. */
+  /** Returns true if the move is possible, keeps the spread and respects the disk limits. */
   allows(move: ReplicaMove): boolean {
     const { partition, target } = move;
     if (partition.replicas.includes(target)) return false;

@@ -72,7 +72,10 @@ function isRedirectable({ state }: Partition): boolean {
   return isMovedByBalancer(state) && state.leader !== -1;
 }
 
-/** Moves replicas that share a host or a rack to one that has fewer replicas of their partition. */
+/**
+ * Moves each replica that shares a host or rack with another replica of its partition to a host or
+ * rack that has fewer of them.
+ */
 export function* spreadReplicas(layout: Layout): Steps<void> {
   if (!canSpread(layout)) return;
   const limits = new DiskLimits(layout);

@@ -221,7 +221,7 @@ test("after a run, every partition spans as many hosts and racks as it can", () 
   );
 });
 
-test("a drain shares a host only if the remaining brokers have too few", () => {
+test("a drain puts two replicas on one host only if too few hosts remain", () => {
   fc.assert(
     fc.property(hostedClusters, (hosted) => {
       const cluster = applied(hosted, planFor(hosted));

@@ -29,8 +29,9 @@ export function readConfig(sources: ConfigSources): LoadedConfig {
 }
 
 /**
- * Reads the sources. A server does this only once, because a pipe would be empty the second time.
- * Throws ConfigError or PropertiesError.
+ * Reads the settings from the file, the environment and the overrides. A server does this only
+ * once, because the file may be a pipe, which would be empty the second time. Throws ConfigError or
+ * PropertiesError.
  */
 export function readSettings({ configFile, overrides, environment }: ConfigSources): RawSettings {
   const properties = applyImageConventions({
@@ -70,8 +71,8 @@ const mountedFiles: MountedFiles = {
 
 /**
  * The files of a container. A path that cannot be examined counts as present, so that a mounted
- * directory that belongs to another user stops the start instead of being ignored. So does a link
- * whose target exists only on the host.
+ * directory that belongs to another user stops the start instead of being ignored. A symbolic link
+ * whose target exists only on the host also counts as present.
  */
 export const containerFiles: MountedFiles = {
   ...mountedFiles,

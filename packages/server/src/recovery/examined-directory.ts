@@ -140,7 +140,10 @@ async function brokerDirectoriesIn(path: string): Promise<string[]> {
     .map(({ name }) => join(path, name));
 }
 
-/** A topic that is rebuilt without the logs of these brokers would lack their records. */
+/**
+ * Adds the logs and broker epochs of the node's additional brokers. A topic that is rebuilt without
+ * those logs would lack their records.
+ */
 async function withAdditionalBrokers(
   node: ExaminedDirectory,
   directories: readonly string[],

@@ -38,7 +38,10 @@ export async function findLogs({ nodeId, directory }: FoundBroker): Promise<Foun
   });
 }
 
-/** The logs do not store topic names, so an unknown one comes from `names` or is generated. */
+/**
+ * Groups the logs that are not in the metadata by topic. The logs do not store topic names, so an
+ * unknown name comes from `names` or is generated.
+ */
 export function lostTopicsOf<Log extends FoundLog>(
   logs: readonly Log[],
   { image }: ReadMetadata,

@@ -128,8 +128,8 @@ function checkNames(names: ReadonlyMap<TopicId, string>, { image }: ReadMetadata
  * Executes the plan. The chosen directory's controller becomes the only voter. The other
  * directories are emptied, so that their controllers can be added to the quorum again. The old
  * files are moved to backup subdirectories, whose paths are returned. The new log is complete
- * before any file is moved, and an interrupted recovery can be finished (moves.ts). `log` receives
- * the warnings of the log recovery that precedes a rebuild of topics.
+ * before any file is moved, and an interrupted recovery can be finished (moves.ts). If topics are
+ * rebuilt, their logs are recovered first, and `log` receives the warnings from that.
  */
 export async function executeRecovery(plan: RecoveryPlan, log: LogSink): Promise<string[]> {
   try {

@@ -16,13 +16,17 @@ import type { ProcessExit, SupervisedBroker } from "./supervisor.ts";
 
 const serverMain = createRequire(import.meta.url).resolve("@sordini/server/main");
 
-/** A broker ends its own shutdown after `shutdownMsMax`, unless its event loop is blocked. */
+/**
+ * The delay between SIGTERM and SIGKILL. A broker exits by itself after `shutdownMsMax`, unless its
+ * event loop is blocked.
+ */
 const killAfterMs = shutdownMsMax + 2_000;
 
 /**
- * Returns a process for each of `configs`. Each receives the settings that this process has read,
- * so a broker that restarts never uses an edited file that the supervisor has not checked. Throws
- * ServerError if the settings require less security than any of the brokers has required before.
+ * Returns a SupervisedBroker for each of `configs`. Each broker's process receives the settings
+ * that this process has read, so a broker that restarts never uses an edited file that the
+ * supervisor has not checked. Throws ServerError if the settings require less security than any of
+ * the brokers has required before.
  */
 export async function brokerProcesses(
   configs: readonly ServerConfig[],
@@ -58,8 +62,9 @@ export async function brokerProcesses(
 }
 
 /**
- * Each broker checks its own directory, but a new broker's is empty. It would open its listeners
- * with the weaker settings until another broker's refusal stops the server.
+ * Throws ServerError if the settings require less security than the broker's directory records.
+ * Each broker also checks this itself, but a new broker has an empty directory. It would serve with
+ * the weaker settings until another broker refuses to start and so stops the server.
  */
 async function refuseDowngrade(config: ServerConfig): Promise<void> {
   try {
@@ -70,7 +75,10 @@ async function refuseDowngrade(config: ServerConfig): Promise<void> {
   }
 }
 
-/** V8 sizes each heap as if its process had the container's memory to itself. */
+/**
+ * Returns the flag that limits a broker's heap to half of its memory share, if one is needed. By
+ * default, V8 sizes each heap as if its process had the container's memory to itself.
+ */
 function heapFlags(brokerCount: number): string[] {
   const heapBytes = memoryShareBytes(brokerCount) / 2;
   const isGiven = process.env.NODE_OPTIONS?.includes("--max-old-space-size") === true;
@@ -78,7 +86,10 @@ function heapFlags(brokerCount: number): string[] {
   return [`--max-old-space-size=${Math.floor(heapBytes / 2 ** 20)}`];
 }
 
-/** Rejects if the process could not be created. */
+/**
+ * Waits for the process to exit, and terminates it when `stop` aborts. Rejects if the process could
+ * not be spawned.
+ */
 async function waitForExit(child: ChildProcess, stop: AbortSignal): Promise<ProcessExit> {
   let timeout: NodeJS.Timeout | undefined;
   const onStop = (): void => {

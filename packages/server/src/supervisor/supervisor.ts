@@ -2,7 +2,8 @@ import { setTimeout } from "node:timers/promises";
 import type { LogSink, NodeId } from "@sordini/base";
 import { whenStopped } from "../stop-signals.ts";
 
-// The supervisor keeps the processes of a server with several brokers running (docs/adr/0070).
+// If a server runs several brokers, the supervisor starts, restarts and stops their processes
+// (docs/adr/0070).
 
 /** One of the supervised brokers. */
 export interface SupervisedBroker {
@@ -24,7 +25,7 @@ export type ProcessExit =
 export interface SupervisorOptions {
   readonly log: LogSink;
   readonly stop: AbortSignal;
-  /** Called once with the lines of all brokers, when each of them has been ready. */
+  /** Called once, when every broker has become ready, with the lines that announce them. */
   readonly onReady: (lines: readonly string[]) => void;
   readonly timing?: Timing;
 }
@@ -48,8 +49,8 @@ const defaultTiming: Timing = {
 
 /**
  * Runs the brokers until `stop` aborts, and restarts each one that exits. If a broker fails before
- * it has ever been ready, all are stopped, because that needs an operator. Resolves once every
- * process has exited: to null after a clean shutdown, and otherwise to the reason.
+ * it has ever been ready, all brokers are stopped, because an operator must fix the cause. Resolves
+ * once every process has exited: to null after a clean shutdown, and otherwise to the reason.
  */
 export async function supervise(
   brokers: readonly SupervisedBroker[],
@@ -78,7 +79,8 @@ export async function supervise(
     .map((broker) => start(broker, stopOthers));
 
   await whenStopped(stopOthers);
-  // A broker needs the active controller to hand over its partitions, and this may be the only one.
+  // The controller stops last. The brokers need an active controller for their controlled shutdown,
+  // and this server may run the only one.
   const timeout = globalThis.setTimeout(() => stopController.abort(), timing.controllerWaitMs);
   await Promise.all(others);
   clearTimeout(timeout);

@@ -50,7 +50,7 @@ test("the first broker keeps its settings, and the others derive theirs", () => 
   });
 });
 
-test("ids never collide between machines, and stay the same when the number grows", () => {
+test("ids never collide between machines, and stay the same when brokers are added", () => {
   const idsOf = (nodeId: number, count: number): number[] =>
     configsOf(
       `node.id=${nodeId}`,

@@ -212,7 +212,7 @@ async function withLogs(path: string, action: (opened: LogDirectory) => Promise<
   await opened.close();
 }
 
-test("a corrupt replica follows an intact one that has all of its records", async () => {
+test("a corrupt replica becomes a follower if an intact one has all of its records", async () => {
   const path = await appendAndCrash(1, 3);
   await appendAndCrash(1001, 3);
   await withLogs(path, (opened) => opened.flush());

@@ -217,7 +217,7 @@ export class GroupCommit<Log extends CommittedLog> {
     const { entries, controls, journaled, direct } = group;
     if (!this.#hasCapacityFor(entries)) await this.#reserve(entries);
     await allEndedOrThrow([this.#writeJournal(entries), this.#writeLogs(group)]);
-    // This must precede `#journalSyncedStates`, whose states have to reflect these entries.
+    // These callbacks must run first, so that `#journalSyncedStates` records their effects.
     for (const control of controls) if (control.entry !== null) control.onDurable();
     this.#reportDurable(journaled);
     if (direct.length > 0) {
@@ -289,7 +289,8 @@ export class GroupCommit<Log extends CommittedLog> {
       const how = { isCached: path === "page-cache" };
       for (const append of appends) log.noteWritten(append, how);
       this.#queuedBytes -= sizeBytes;
-      // A direct sync leaves nothing for a checkpoint to sync, and only its entry for recovery.
+      // After a direct sync, a checkpoint has nothing to sync and recovery reads only one journal
+      // entry, so the appends count as a single sector.
       this.#bytesSinceCheckpoint += path === "direct" ? sectorBytes : sizeBytes;
     }
     this.#tail.evict();

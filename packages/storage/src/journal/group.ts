@@ -26,7 +26,7 @@ export interface LogAppends<Log extends CommittedLog = CommittedLog> {
   readonly appends: QueuedAppend<Log>[];
   sizeBytes: number;
   requiresSync: boolean;
-  /** The path is chosen once per group, because the log's configuration may change meanwhile. */
+  /** The path is chosen once per group, because the log's config may change during the commit. */
   path: WritePath;
 }
 

@@ -3,20 +3,26 @@ import type { StorageLimits } from "../limits.ts";
 
 /** Bypassing the journal costs two syncs: one for the segment and one for a journal entry. */
 const syncsPerDirectWrite = 2;
-/** That entry lists all segments of the log. Beyond this many, only larger appends justify it. */
+/**
+ * The journal entry for a direct write lists all segments of the log. If a log has more segments
+ * than this, its minimum size for a direct write grows in proportion.
+ */
 const cheapSegmentsMax = 128;
-/** If a cost was last measured this long ago, a large append takes the path that measures it. */
+/** An estimate is stale after this long. The next large append takes the path that updates it. */
 const staleAfterMs: Millis = 1_000;
-/** A measurement counts for at least this long, and under load for at most twice as long. */
+/**
+ * The length of a RecentMinimum window. Under steady load, a sample is kept for one to two windows.
+ */
 const windowMs: Millis = 5_000;
 
 type Bounds = Pick<StorageLimits, "directBytesMin" | "directBytesMax">;
 
 /**
- * Decides whether a log's appends are copied to the journal or synced in their segment, which is
- * cheaper once the copy would take longer than the additional syncs (docs/adr/0069). It learns both
- * costs from the journal's writes: small ones show the time of a sync, and large ones the time per
- * byte. It uses recent minimums, because a busy event loop adds to most measurements.
+ * Decides whether a log's appends are copied to the journal or synced directly in their segment.
+ * The direct path is cheaper if the copy would take longer than the additional syncs
+ * (docs/adr/0069). Both costs are estimated from the durations of journal writes: small writes give
+ * the time per sync, and large writes give the time per byte. Each estimate is a recent minimum,
+ * because a busy event loop inflates most measurements.
  */
 export class WriteCosts {
   readonly #clock: Clock;
@@ -37,7 +43,8 @@ export class WriteCosts {
       this.#syncMs.add({ value: durationMs, nowMs });
       return;
     }
-    // A slow sync must not count as time per byte, or it would make direct syncs look cheap.
+    // The sync time is subtracted. Otherwise a slow sync would inflate the time per byte, and make
+    // the direct path look cheaper than it is.
     const syncMs = Number.isFinite(this.#syncMs.value) ? this.#syncMs.value : 0;
     this.#msPerByte.add({ value: Math.max(0, durationMs - syncMs) / payloadBytes, nowMs });
   }
@@ -47,8 +54,9 @@ export class WriteCosts {
     const { directBytesMin, directBytesMax } = this.#bounds;
     if (sizeBytes >= directBytesMax) return true;
     if (sizeBytes < directBytesMin * Math.max(1, segmentCount / cheapSegmentsMax)) return false;
-    // Under a steady load of large appends, each path measures only one of the two costs. The
-    // direct path ends with a small journal write.
+    // Under a steady load of large appends, each path measures only one of the two costs. A
+    // journaled write measures the time per byte, and the small journal entry of a direct write
+    // measures the sync time.
     const nowMs = this.#clock.monotonicMs();
     if (this.#msPerByte.isStale(nowMs)) return false;
     if (this.#syncMs.isStale(nowMs)) return true;
@@ -56,7 +64,11 @@ export class WriteCosts {
   }
 }
 
-/** The smallest value of the current window of time and of the previous one. */
+/**
+ * Tracks the minimum of recent samples. It keeps one minimum for the current time window and one
+ * for the previous window, and reports the lower of the two. Only `add` starts a new window, so old
+ * samples do not expire while no new ones arrive.
+ */
 class RecentMinimum {
   #current = Number.POSITIVE_INFINITY;
   #previous = Number.POSITIVE_INFINITY;

@@ -53,7 +53,7 @@ export class FileCache {
 
   /**
    * Closes the file, even if it is still being opened, because the path may be about to be reused.
-   * Also waits for the closes of that path that other calls have begun.
+   * It also waits until other calls have finished closing files at that path.
    */
   async forget(path: string): Promise<void> {
     const opening = this.#opening.get(path);

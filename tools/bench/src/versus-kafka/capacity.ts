@@ -57,12 +57,15 @@ export interface Machines {
   readonly cores: number;
 }
 
-/** Returns the cores that a cluster may count on while one of its machines is down. */
+/** Returns the cores that are usable, at the target utilization, while one machine is down. */
 export function usableCores({ count, cores }: Machines): number {
   return (count - 1) * cores * utilization;
 }
 
-/** Returns how many machines of a size supply `neededCores`. Each replica needs a machine. */
+/**
+ * Returns how many machines with this many cores are needed to supply `neededCores`, including one
+ * spare. The result is at least the replication factor.
+ */
 export function machinesFor(neededCores: number, { cores }: Pick<Machines, "cores">): number {
   return Math.max(replicationFactor, Math.ceil(neededCores / (cores * utilization)) + 1);
 }
@@ -141,8 +144,8 @@ It sends ${rough(sentMbPerS)} MB/s, or ${rough((sentMbPerS * 8) / 1000)} Gbit/s.
 }
 
 /**
- * Describes the limit of one partition, whose leader is one event loop. The leader does at least a
- * third of the work of the three replicas, and at most all of it.
+ * Describes the throughput limit of one partition, whose leader runs on a single event loop. The
+ * leader does at least a third of the work of the three replicas, and at most all of it.
  */
 export function describePartitionLimit({ large, shared }: Costs): string {
   const rangeOf = ({ perCore, mainThreadShare, unit }: Cost): string => {

@@ -20,11 +20,11 @@ const labelWidth = 92;
 const barHeight = 14;
 const barGap = 2;
 const rowPadding = 6;
-/** A bar ends at this power of two at most, so that one large factor cannot shrink all others. */
+/** Bars are truncated at this power of two, so that one outlier cannot shrink all other bars. */
 const doublingsMax = 3;
 
-// The picture has its own background, so it stays legible if a page's theme is not the system's.
-// Blue and orange remain distinct with the common kinds of color blindness.
+// The picture has its own background, so it stays legible if the page and the operating system use
+// different themes. Blue and orange remain distinct with the common kinds of color blindness.
 const style = `
 text { font: 13px system-ui, sans-serif; fill: #0f172a }
 .title { font-size: 16px; font-weight: 600 } .strong { font-weight: 600 }

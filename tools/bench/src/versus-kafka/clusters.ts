@@ -29,15 +29,15 @@ export interface MeasuredNode {
 
 export interface ClusterOptions {
   readonly usesTls: boolean;
-  /** The entry point of the server of the system `before`. */
+  /** The server's entry point in the version of Sordini that `--before` names. */
   readonly beforeProgram: string | undefined;
 }
 
 const nodeCount = 3;
 
 /**
- * Kafka's defaults keep a deleted topic on the disk for a minute. With a delay of 0, an idle broker
- * would look for deleted logs every millisecond.
+ * By default, Kafka keeps a deleted topic on disk for a minute, so these settings shorten the
+ * delay. It is not 0, because an idle broker would then check for deleted logs every millisecond.
  */
 const kafkaSettings = { "log.segment.delete.delay.ms": "500", "log.initial.task.delay.ms": "500" };
 

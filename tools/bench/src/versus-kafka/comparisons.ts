@@ -10,9 +10,9 @@ export interface Criterion {
   readonly metric: keyof Metrics;
   readonly unit: string;
   readonly better: "higher" | "lower";
-  /** The target for Sordini's default figure divided by the baseline's. */
+  /** The target for the ratio of Sordini's result, with its default settings, to the baseline's. */
   readonly target: number;
-  /** Default: `kafka`. */
+  /** The variant that Sordini is compared with. Default: `kafka`. */
   readonly baseline?: VariantName;
 }
 
@@ -47,16 +47,16 @@ function criteriaOf(partitionCount: number): readonly Criterion[] {
   ];
 }
 
-/** The median of one of Sordini's variants. */
+/** The median result of one Sordini variant for one criterion. */
 export interface Figure {
   readonly value: number;
   /** The value divided by the baseline's, or null if the baseline was not measured. */
   readonly ratio: number | null;
-  /** Whether the baseline was measured by another invocation, and so not in turn with it. */
+  /** True if the baseline comes from another invocation, so their runs were not interleaved. */
   readonly isApart: boolean;
 }
 
-/** The medians of one criterion. Each is null if it was not measured. */
+/** A criterion with the median result of each variant. A variant that was not measured is null. */
 export interface Comparison extends Criterion {
   readonly kafka: number | null;
   readonly before: Figure | null;
@@ -81,10 +81,10 @@ export function compare(results: Results): readonly Comparison[] {
       kafka: theirs?.median ?? null,
       before: figureOf("before"),
       sordini: figureOf("sordini"),
-      // Sordini without syncs is not comparable to Kafka with them.
+      // The page-cache variant does not sync, so it is not compared with a baseline that does.
       pageCache: baseline === "kafka" ? figureOf("page-cache") : null,
     };
-    // Without its own baseline, such a row would only repeat another one.
+    // If its special baseline was not measured, this row would only repeat the default row.
     if (baseline !== "kafka" && theirs === null) return [];
     if (Object.values(figures).every((figure) => figure === null)) return [];
     return [{ ...criterion, ...figures }];

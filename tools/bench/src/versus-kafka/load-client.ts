@@ -44,7 +44,7 @@ export interface ClientReport {
 
 /**
  * Runs a load on a new topic. It resolves only when the brokers have removed the topic's files, so
- * that runs neither add up on the disk nor disturb each other. Rejects if the client fails.
+ * that runs neither fill the disk nor disturb each other. Rejects if the client fails.
  */
 export async function measureLoad(load: Load, options: LoadRun): Promise<Metrics> {
   const { cluster, topicConfig } = options;
@@ -62,7 +62,10 @@ export async function measureLoad(load: Load, options: LoadRun): Promise<Metrics
   return metricsOf(load, report);
 }
 
-/** In both systems, a log's directory ends in its partition, or in `-delete` after its deletion. */
+/**
+ * Lists the directories of all partition logs. In both systems, their names end in the partition
+ * number, or in `-delete` once the log is marked for deletion.
+ */
 function logDirectoriesOf({ nodes }: MeasuredCluster): readonly string[] {
   return nodes.flatMap(({ dataDirectory }) =>
     readdirSync(dataDirectory, { withFileTypes: true })
@@ -96,11 +99,14 @@ async function runClient(load: Load, topic: string, options: LoadRun): Promise<C
     const output = await run(program, [], { input: JSON.stringify(job), timeoutMs: 0 });
     return JSON.parse(output) as ClientReport;
   } finally {
-    pidsOf(); // If a node has exited, this throws with its log, which explains more.
+    pidsOf(); // If a node has exited, this throws a more useful error that includes its log.
   }
 }
 
-/** A little of the backlog may come from a broker's own cache of its latest batches. */
+/**
+ * The minimum share of the backlog that must be read from disk. The rest may come from a broker's
+ * own cache of its latest batches.
+ */
 const diskReadShareMin = 0.8;
 
 /** Derives rates and costs. Throws if `catch-up` did not read its backlog from the disk. */

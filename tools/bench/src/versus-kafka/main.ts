@@ -1,4 +1,4 @@
-// `npm run bench:kafka`: measures Apache Kafka and Sordini in turn, and reports the ratios.
+// `npm run bench:kafka`: measures Apache Kafka and Sordini alternately, and reports the ratios.
 
 import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -50,7 +50,7 @@ async function main(options: Options): Promise<void> {
   log(describePlan(plan, options));
   if (options.action === "plan") return;
   report(await measureAndSave(plan, options), options);
-  // These lines are repeated, because the first ones have long scrolled away.
+  // The notices about skipped parts are repeated, because they have scrolled out of view by now.
   plan.skipped.forEach((sentence) => log(sentence));
 }
 

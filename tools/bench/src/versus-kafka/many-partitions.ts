@@ -9,7 +9,10 @@ import { idleSecondsOf } from "./plan.ts";
 import type { Metrics } from "./results.ts";
 import { type Condition, type Topic, untilPartitions, untilWritable } from "./topics.ts";
 
-/** Kafka refuses a request that creates 10,000 partitions, so they belong to several topics. */
+/**
+ * Kafka refuses a request that creates 10,000 partitions, so they are split into topics of this
+ * size.
+ */
 const partitionsPerTopic = 1000;
 
 /**

@@ -1,4 +1,4 @@
-// This file runs a plan: it starts and warms up the clusters, and lets the variants take turns.
+// This file runs a plan: it starts and warms up the clusters, and interleaves the variants' runs.
 
 import { rounded } from "../latency.ts";
 import { type ClusterOptions, type MeasuredCluster, startSystem } from "./clusters.ts";
@@ -20,7 +20,8 @@ export interface Measurement extends ClusterOptions {
 /** Runs the steps. Rejects at the first run that fails, after it has stopped all clusters. */
 export async function measure(steps: readonly Step[], measurement: Measurement): Promise<void> {
   await measureLoads(steps.filter(isLoad), measurement);
-  // Each of these runs has the machine to itself, and a new cluster, since load grows the heap.
+  // Each run of the `partitions` workload has the machine to itself. It also gets a new cluster,
+  // because an earlier load would have grown the heap and distorted the idle memory.
   for (const step of steps.filter((each) => !isLoad(each))) {
     await takeTurns(step, measurement, async ({ system }) => {
       await using cluster = await startSystem(system, measurement);
@@ -29,7 +30,7 @@ export async function measure(steps: readonly Step[], measurement: Measurement):
   }
 }
 
-/** All clusters stay up, so that they stay warm, but only one is loaded at a time. */
+/** Runs the loads. All clusters keep running to stay warm, but only one is under load at a time. */
 async function measureLoads(steps: readonly Step[], measurement: Measurement): Promise<void> {
   if (steps.length === 0) return;
   const { settings, onProgress } = measurement;
@@ -64,7 +65,7 @@ async function warmUp(
   }
 }
 
-/** Runs every variant once in each round, so that a drift of the machine affects all alike. */
+/** Runs each variant once per round, so that changes in machine speed affect them all equally. */
 async function takeTurns(
   { workload, variants }: Step,
   { runs, onRun }: Measurement,

@@ -6,7 +6,7 @@ export interface Settings {
   readonly measureSeconds: number;
   /** The time for which a load runs on its new topic before it is measured. */
   readonly leadInSeconds: number;
-  /** The time for which a new cluster is loaded before its first run. */
+  /** How long a new cluster is warmed up under load before its first run. */
   readonly warmUpSeconds: number;
   readonly backlogMb: number;
   readonly partitions: number;

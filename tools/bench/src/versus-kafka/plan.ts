@@ -1,7 +1,7 @@
 import type { Options, Settings } from "./options.ts";
 import { type System, type Variant, variants, type Workload } from "./workloads.ts";
 
-/** A workload, and the variants that take turns in each of its rounds. */
+/** A workload, and the variants that each run it once per round. */
 export interface Step {
   readonly workload: Workload;
   readonly variants: readonly Variant[];
@@ -47,7 +47,7 @@ function variantsOf(workload: Workload, options: Options): readonly Variant[] {
     .filter(({ system }) => system !== "before" || options.before !== undefined)
     .filter(({ defaultWorkloads }) => defaultWorkloads?.includes(workload.name) ?? true);
   const chosen = options.variants.length > 0 ? options.variants : defaults;
-  // The costs of many partitions are compared only with each system's defaults.
+  // The `partitions` workload runs only the default variant of each system.
   if (workload.mode === "partitions") return chosen.filter(({ name, system }) => name === system);
   return chosen;
 }
@@ -88,7 +88,7 @@ export function expectedSeconds(steps: readonly Step[], { runs, settings }: Opti
   return [...warmUps, ...rounds].reduce((total, seconds) => total + seconds, 0);
 }
 
-/** `failureSeconds` is a failover and a restart without any partitions. */
+/** Rough durations. `failureSeconds` is the fixed part of one failover and one restart. */
 const sordiniCosts = { startSeconds: 3, failureSeconds: 3, secondsPerPartition: 0.003 };
 const costs = {
   kafka: { startSeconds: 20, failureSeconds: 25, secondsPerPartition: 0.017 },

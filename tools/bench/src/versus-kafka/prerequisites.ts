@@ -43,7 +43,10 @@ export interface Checkout extends Disposable {
   readonly version: string;
 }
 
-/** Finds or installs the value of `--before`. Throws UsageError if it names nothing usable. */
+/**
+ * Finds or installs the version that `--before` names. Throws UsageError if it is neither a
+ * checkout nor a commit.
+ */
 export async function prepareBefore(before: string): Promise<Checkout> {
   const program = serverProgramIn(resolve(before));
   if (existsSync(program)) {

@@ -19,7 +19,9 @@ export interface Metrics {
   /** The share of the brokers' CPU time that their main threads used, from 0 to 1. */
   readonly mainThreadShare?: number;
   readonly clientCores?: number;
-  /** The cores that neither the measured brokers nor the client used, including idle clusters. */
+  /**
+   * The cores used by everything but the measured brokers and the client, such as idle clusters.
+   */
   readonly otherCores?: number;
   /** In `catch-up`, the bytes that the brokers read from the disk for each byte of the values. */
   readonly diskReadShare?: number;
@@ -48,7 +50,7 @@ export interface Machine {
   readonly diskSyncP50Ms: number;
 }
 
-/** The runs of one call of the command, which took turns on the same machine. */
+/** One invocation of the command, whose runs were interleaved on the same machine. */
 export interface Invocation {
   /** The time in ISO 8601 format. */
   readonly startedAt: string;
@@ -60,7 +62,7 @@ export interface Invocation {
 }
 
 export interface Results {
-  /** The oldest comes first. All runs of a series belong to one invocation. */
+  /** The oldest invocation comes first. All runs of a series belong to one invocation. */
   readonly invocations: readonly Invocation[];
 }
 

@@ -99,7 +99,7 @@ export function costTable(results: Results): string {
   return markdownTable([titles, ...rows]);
 }
 
-/** Returns a list that says when, on what and for how long each invocation measured. */
+/** Returns a Markdown list with the date, versions, durations and machine of each invocation. */
 export function conditionsOf({ invocations }: Results): string {
   return invocations.map(describeInvocation).join("\n");
 }

@@ -23,7 +23,7 @@ interface PartitionState {
   readonly isrNodes: readonly number[];
 }
 
-/** The last versions that identify a topic by its name. */
+/** These API versions identify a topic by its name. Later Produce versions require its id. */
 const metadataVersion = 12;
 const produceVersion = 12;
 const produceTimeoutMs = 60_000;
@@ -67,8 +67,8 @@ export async function untilWritable({ nodes }: MeasuredCluster, topic: Topic): P
 }
 
 /**
- * Like `until`, but pauses for a twentieth of the time so far. Constant polling would take CPU time
- * from the brokers, while this lengthens a measured time by 5 % at most.
+ * Works like `until`, but pauses for 5 % of the elapsed time between polls. Constant polling would
+ * take CPU time from the brokers, whereas the pauses add at most 5 % to a measured duration.
  */
 async function poll(description: string, condition: () => Promise<boolean>): Promise<void> {
   const startedMs = performance.now();
@@ -79,7 +79,7 @@ async function poll(description: string, condition: () => Promise<boolean>): Pro
   });
 }
 
-/** Returns no partitions while the node does not know the topic. */
+/** Returns the topic's partitions, or an empty list if the node does not know the topic yet. */
 async function describe(
   connection: KafkaConnection,
   { name }: Topic,

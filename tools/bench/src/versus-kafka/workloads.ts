@@ -91,7 +91,7 @@ export const workloads: readonly Workload[] = [
   },
 ];
 
-/** These loads share the warm-up of a cluster, so that the JIT compilers see every path. */
+/** The warm-up time is divided among these loads, so that the JIT compiles all hot paths. */
 export const warmUpLoads: readonly Load[] = loads.filter(({ name }) =>
   ["bulk-rf3", "many-waiting", "steady"].includes(name),
 );

@@ -28,7 +28,7 @@ describe("the capacity model", () => {
     );
   });
 
-  test("only the main thread's share of the work needs more brokers", () => {
+  test("the number of brokers depends on the main thread's share of the CPU time", () => {
     expect(brokersFor({ cores: 8 }, costs)).toBe(4);
     expect(describePartitionLimit(costs)).toContain("200 to 600 MB/s");
   });
@@ -40,7 +40,7 @@ describe("the capacity model", () => {
     expect(example).toContain("stores 100 MB/s, or 8.6 TB");
   });
 
-  test("a missing workload is named", () => {
+  test("the error for a missing workload names it", () => {
     expect(() => costsOf(resultsOf())).toThrow("needs results of bulk-rf1");
   });
 });

@@ -4,7 +4,7 @@ import type { VariantName } from "../../src/versus-kafka/workloads.ts";
 
 export const { settings } = parseOptions([]);
 
-/** Returns a run for each of the metrics. */
+/** Returns one run for each set of metrics. */
 export function runsOf(workload: string, variant: VariantName, ...all: Metrics[]): Run[] {
   return all.map((metrics) => ({ workload, variant, metrics }));
 }

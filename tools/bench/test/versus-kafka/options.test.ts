@@ -41,7 +41,7 @@ describe("the plan", () => {
       [workload.name, ...variants.map(({ name }) => name)].join(" "),
     );
 
-  test("Kafka syncs only for single records, and many partitions use only the defaults", () => {
+  test("kafka-fsync runs only for single records, and partitions only with defaults", () => {
     expect(stepsOf("--only bulk-rf3 --only one-by --only partitions --before main")).toEqual([
       "bulk-rf3 kafka before sordini page-cache",
       "one-by-one kafka kafka-fsync before sordini page-cache",
@@ -49,7 +49,7 @@ describe("the plan", () => {
     ]);
   });
 
-  test("a variant that is named runs in every load", () => {
+  test("a variant that --variant selects runs every load", () => {
     expect(stepsOf("--only bulk --only partitions --variant kafka-fsync")).toEqual([
       "bulk-rf1 kafka-fsync",
       "bulk-rf3 kafka-fsync",

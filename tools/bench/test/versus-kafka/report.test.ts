@@ -15,7 +15,7 @@ const results = resultsOf(
 );
 
 describe("comparisons", () => {
-  test("a ratio divides the medians", () => {
+  test("a ratio is Sordini's median divided by Kafka's", () => {
     expect(compare(results)[0]).toMatchObject({
       kafka: 100,
       before: { ratio: 1.3 },
@@ -24,7 +24,7 @@ describe("comparisons", () => {
     });
   });
 
-  test("Kafka with syncs is a second baseline, only for Sordini with syncs", () => {
+  test("kafka-fsync is a baseline only for the Sordini variants that sync", () => {
     const rows = compare(
       resultsOf(
         runsOf("one-by-one", "kafka", { recordsPerS: 2000 }),
@@ -50,7 +50,7 @@ describe("comparisons", () => {
 });
 
 describe("tables", () => {
-  test("each ratio is judged in the direction of its metric", () => {
+  test("a target is a minimum or a maximum, depending on its metric", () => {
     expect(cellsOf(ratioTable(results)).map(([, ...figures]) => figures)).toEqual([
       ["Kafka", "Before", "Sordini", "Target", "Sordini, page cache"],
       ["100", "130 (1.30)", "200 (2.00)", "≥ 1.8: met", "300 (3.00)"],
@@ -59,7 +59,7 @@ describe("tables", () => {
     ]);
   });
 
-  test("a ratio is marked if its figures were not measured in turn", () => {
+  test("a ratio is marked if its figures come from different invocations", () => {
     const later = invocationOf(runsOf("bulk-rf3", "sordini", { mbPerS: 250 }), "2026-01-02");
     const table = ratioTable(merge(results, later));
     expect(table).toContain("250 (2.50†)");

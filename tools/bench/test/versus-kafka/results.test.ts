@@ -68,7 +68,7 @@ describe("the client's report", () => {
     diskReadBytes: 2e9,
   };
 
-  test("becomes rates and costs", () => {
+  test("is converted to rates and costs", () => {
     expect(metricsOf(catchUp, report)).toEqual({
       recordsPerS: 500_000,
       mbPerS: 500,

@@ -21,7 +21,10 @@ export function drawStorage(chance: Chance): Partial<StorageLimits> {
   };
 }
 
-/** In one seed of four, batches are large enough to bypass the journal (docs/adr/0069). */
+/**
+ * Lowers the thresholds for one seed in four, so that the simulator's small batches can bypass the
+ * journal (docs/adr/0069).
+ */
 export function drawDirectSyncs(chance: Chance): Partial<StorageLimits> {
   const { directBytesMin, directBytesMax } = defaultLimits;
   if (!chance.isHit(0.25)) return { directBytesMin, directBytesMax };

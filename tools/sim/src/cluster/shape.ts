@@ -155,10 +155,11 @@ export type ShapeOverrides = Partial<Omit<Shape, NestedKey>> & {
 /** Draws a shape, applies the overrides, and adjusts the values that depend on each other. */
 export function drawShape(chance: Chance, overrides: ShapeOverrides = {}): Shape {
   const random = drawValues(chance);
-  // These are drawn last, so that the remembered seeds keep their other values.
+  // These values are drawn last, so that recorded seeds still produce the same earlier values.
   const autoJoin = chance.isHit(0.125);
   const directSyncs = drawDirectSyncs(chance);
-  // One seed in six has hosts. These three values affect the fewest remembered seeds.
+  // One seed in six has hosts. The values 0, 6 and 7 were chosen to change the fewest recorded
+  // seeds.
   const hosts = [0, 6, 7].includes(chance.between(0, 17)) ? chance.pick([2, 2, 3]) : 0;
   const drawn = {
     ...random,

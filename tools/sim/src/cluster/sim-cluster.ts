@@ -105,7 +105,7 @@ export class SimCluster implements ClusterView, Listeners {
   readonly #imageListeners: (() => void)[] = [];
   /** Called when a node's process exits by itself, so that the nemesis can restart it. */
   onNodeDied: (node: SimNode) => void = () => undefined;
-  /** Called while a node logs that its log directory has gone offline. */
+  /** Called synchronously when a node logs that its log directory has gone offline. */
   onDirectoryOffline: (node: SimNode) => void = () => undefined;
 
   constructor(options: SimClusterOptions) {

@@ -126,8 +126,9 @@ export class Nemesis {
   }
 
   /**
-   * A broker may handle an injected error only after the faults have ended (seed 90001032). A
-   * directory that goes offline without such an error is a bug, so that broker is not restarted.
+   * Restarts a broker whose directory goes offline because an injected error surfaces after the
+   * faults have ended (seed 90001032). If no error was injected, an offline directory is a bug, so
+   * the broker is not restarted.
    */
   #restartAfterLateError(node: SimNode): void {
     if (node.disk.injectedErrors === 0) return;

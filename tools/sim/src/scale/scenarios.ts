@@ -13,16 +13,16 @@ import { withoutRealWorld } from "../world/forbidden.ts";
 import { type ClusterSize, LargeCluster } from "./large-cluster.ts";
 import { addWork, noWork, type Work, WorkMeter } from "./work-meter.ts";
 
-/** What one scenario has cost, including the heartbeats during its `windowMs`. */
+/** The work that one scenario caused, including the heartbeats during its `windowMs`. */
 export interface Measurement {
   readonly scenario: ScenarioName;
   /** The metadata records that were committed. This is the size of the change. */
   readonly records: number;
   /** The work of the controller that is active at the end. */
   readonly controller: Work;
-  /** The total work of the brokers, except the one that fails and returns. */
+  /** The total work of the brokers, except the one that is killed and restarted. */
   readonly brokers: Work;
-  /** The work of the broker that fails and returns. */
+  /** The work of the broker that is killed and restarted. */
   readonly victim: Work;
 }
 

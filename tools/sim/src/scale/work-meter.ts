@@ -12,7 +12,7 @@ export interface Work {
   messages: number;
   /** The metadata that a broker has received, as entries or as a snapshot. */
   metadataBytes: number;
-  /** The log sizes in a broker's first disk report of each session. Later ones are periodic. */
+  /** The number of logs in the first disk report of each session. Later reports are not counted. */
   logSizes: number;
   cpuMs: number;
 }

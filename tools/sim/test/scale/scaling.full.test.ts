@@ -6,10 +6,11 @@ import {
 } from "../../src/scale/scenarios.ts";
 import { tableOf } from "../../src/scale/table.ts";
 
-// A broker has the same number of replicas in both clusters, so each scenario is the same change.
+// Both clusters have the same number of replicas per broker, so each scenario changes the same
+// number of partitions in both.
 const small = { brokers: 3, partitions: 200 };
 const large = { brokers: 30, partitions: 2_000 };
-/** The one record that deletes the topic stands for this many partitions. */
+/** Deleting the topic takes a single record, but affects this many partitions. */
 const deletedPartitions = 10;
 
 let inSmall: readonly Measurement[];
@@ -33,7 +34,7 @@ test.each<ScenarioName>([
   "broker failure",
   "broker return",
   "controller failover",
-])("%s: the work of a node follows the records, not the partitions", (name) => {
+])("%s: a node's work grows with the change, not with the cluster", (name) => {
   const [before, after] = measured(name);
   expect(after.records).toBeLessThanOrEqual(1.1 * before.records);
   const changed = name === "delete it" ? deletedPartitions : after.records;

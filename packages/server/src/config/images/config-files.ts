@@ -44,8 +44,9 @@ export function otherFileProperties(
   const mountedFiles = [imageConfigFile, `${mountedConfigDirectory(input)}/server.properties`];
   const paths = [...mountedFiles, ...otherConfigFiles];
   if (named !== imageConfigFile && texts.isReplaced(named)) {
-    // A script that edits one of the image's copies must not hide a mounted file. The other copies
-    // may differ, because Kafka's own configuration directory has several files to choose from.
+    // If a start script edits and names one of the image's copies of the default file, a mounted
+    // file must not be ignored silently. The remaining copies may differ, because Kafka's own
+    // configuration directory has several files to choose from.
     if (paths.includes(named)) checkSameText(texts, [...mountedFiles, named]);
     return [];
   }
@@ -71,7 +72,7 @@ function checkSameText(texts: ConfigTexts, paths: readonly string[]): void {
   }
 }
 
-/** Reads each configuration file at most once. Its methods throw ConfigError if that fails. */
+/** Reads each configuration file at most once. Its methods throw ConfigError if a read fails. */
 class ConfigTexts {
   readonly #files: MountedFiles;
   readonly #texts = new Map<string, string>();

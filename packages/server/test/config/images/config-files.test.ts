@@ -44,7 +44,7 @@ test.each([imageConfigFile, bitnamiFile])(
   },
 );
 
-test("a start command may choose one of the files in a mounted directory of Kafka", () => {
+test("a start command may choose one of the files in a mounted Kafka config directory", () => {
   const named = "/opt/kafka/config/kraft/server.properties";
   const mounted = { [named]: standalone, "/opt/kafka/config/server.properties": withAcls };
   expect(loadInImage({}, mounted, named).config.nodeId).toBe(2);

@@ -33,8 +33,9 @@ export function findRemovedReplica(
 
 /**
  * Checks the result of a balancing run while all brokers are up (L13). Every partition must span as
- * many hosts and racks as it can, which may rule out even counts. Without either, the replicas of
- * each topic, all replicas and the preferred leaders must be within one of even.
+ * many hosts and racks as it can, which may make an even distribution impossible. If there are
+ * neither several hosts nor several racks, the brokers' counts must differ by at most one, for each
+ * topic's replicas, for all replicas and for preferred leaders.
  */
 export function findImbalance(image: Image): string | null {
   const active = brokersOf(image).filter(

@@ -2,14 +2,15 @@ import type { NodeId } from "@sordini/base";
 import { brokersOf, emptyImage, type Image, partitionOf } from "@sordini/metadata";
 import { InvariantViolation, type NodeView, type StateChecker } from "../cluster-view.ts";
 
-/** The client of the Kafka listener assigns the replicas of these topics itself. */
+/** The simulated Kafka client creates these topics with manual replica assignments. */
 const manuallyAssigned = /^kafka-/;
 
 type HostOf = (brokerId: NodeId) => string | undefined;
 
 /**
  * Checks that each new partition spans as many hosts as it can (I71). It takes the hosts from the
- * shape, so it also notices a host id that was dropped from a registration.
+ * simulation's shape and not from the metadata, so it also notices a host id that was dropped from
+ * a registration.
  */
 export class PlacementChecker implements StateChecker {
   readonly name = "Placement";
