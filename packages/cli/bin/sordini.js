@@ -6,10 +6,13 @@ import "@sordini/server/enable-compile-cache";
 void start(); // The bundle is CommonJS, so there is no top-level await.
 
 async function start() {
-  // As process 1 of a container, a server must handle stop signals from the very start.
   const [command, tool] = process.argv.slice(2);
   const isServer = command === "server" || (command === "kafka" && tool === "server-start");
-  if (isServer) (await import("@sordini/server/stop-signals")).listenForStop();
+  if (isServer) {
+    // As process 1 of a container, a server must handle stop signals from the very start.
+    (await import("@sordini/server/stop-signals")).listenForStop();
+    await (await import("@sordini/server/prepare-process")).prepareServerProcess();
+  }
   (await import("@sordini/server/own-sources")).resolveOwnSources();
   await import("../src/main.ts");
 }

@@ -1,5 +1,4 @@
-import { setImmediate } from "node:timers/promises";
-import type { runServer } from "@sordini/server";
+import type { runServer } from "@sordini/server/run";
 import { Exit } from "./errors.ts";
 
 /**
@@ -7,13 +6,7 @@ import { Exit } from "./errors.ts";
  * flags. Throws `Exit` when the server has stopped.
  */
 export async function becomeServer(...args: Parameters<typeof runServer>): Promise<never> {
-  const { preloadBuiltins, restartWithServerFlags } = await import("@sordini/server/node-flags");
-  // Restarting the process would discard a pending stop signal, so let it arrive first.
-  const { listenForStop } = await import("@sordini/server/stop-signals");
-  const stop = listenForStop();
-  await setImmediate();
-  if (!stop.aborted) restartWithServerFlags();
-  preloadBuiltins();
-  const server = await import("@sordini/server");
+  await (await import("@sordini/server/prepare-process")).prepareServerProcess();
+  const server = await import("@sordini/server/run");
   throw new Exit(await server.runServer(...args));
 }

@@ -1,4 +1,3 @@
-import { sordiniVersion } from "@sordini/server/version";
 import { Command } from "commander";
 import { withDebug } from "./command.ts";
 import { brokerCanStop } from "./commands/broker-can-stop.ts";
@@ -84,15 +83,11 @@ import { userList } from "./commands/user-list.ts";
 import { userSet } from "./commands/user-set.ts";
 import { withConnectionOptions } from "./connection/options.ts";
 import type { Context } from "./context.ts";
-import { oneLine } from "./errors.ts";
+import { configureTree, rootCommand } from "./root-command.ts";
 
 /** Builds the command tree. Most commands are `NOUN VERB`, and the most common are top-level. */
 export function createProgram(context: Context): Command {
-  const program = new Command("sordini")
-    .description("Run and manage Sordini, a Kafka-compatible replicated event log.")
-    .version(sordiniVersion(), "-V, --version");
-  withConnectionOptions(withDebug(program), { isListed: true });
-
+  const program = rootCommand();
   program.commandsGroup("Servers:");
   program.addCommand(dev(context)).addCommand(server(context)).addCommand(health(context));
   program.commandsGroup("Records:");
@@ -112,7 +107,7 @@ export function createProgram(context: Context): Command {
     "after",
     "\nRun `sordini help COMMAND` for a command's options and examples.",
   );
-  prepare(program, context);
+  configureTree(program, context);
   return program;
 }
 
@@ -243,22 +238,4 @@ function localNoun(name: string, summary: string, verbs: readonly Command[]): Co
   const command = new Command(name).description(summary);
   for (const verb of verbs) command.addCommand(verb);
   return withDebug(command);
-}
-
-/** Applies shared settings recursively, because commands from `addCommand` do not inherit them. */
-function prepare(command: Command, context: Context): void {
-  command
-    .exitOverride()
-    .enablePositionalOptions() // Keeps a parent command from consuming its child's -b.
-    .helpCommand(command.parent !== null && command.commands.length > 0)
-    .configureHelp({ helpWidth: 80 })
-    .configureOutput({
-      writeOut: (text) => context.stdout.write(text),
-      writeErr: (text) => context.stderr.write(text),
-      outputError: (text, write) => {
-        const message = oneLine(text.replace(/^error: /, ""));
-        write(`sordini: ${message} (see --help)\n`);
-      },
-    });
-  for (const child of command.commands) prepare(child, context);
 }

@@ -3,7 +3,6 @@ import { isDebugged } from "./command.ts";
 import type { Context } from "./context.ts";
 import { explain } from "./errors.ts";
 import { translateHabits } from "./habits/translate.ts";
-import { createProgram } from "./program.ts";
 
 /** Runs the arguments that follow `sordini`. Resolves to the exit code and never rejects. */
 export async function run(commandLine: readonly string[], context: Context): Promise<number> {
@@ -11,6 +10,7 @@ export async function run(commandLine: readonly string[], context: Context): Pro
   context.stdout.on("error", () => undefined);
   context.stderr.on("error", () => undefined);
   let chosen: Command | undefined;
+  const createProgram = await loadProgram(commandLine);
   const program = createProgram(context).hook("preAction", (_, command) => {
     chosen = command;
   });
@@ -23,4 +23,10 @@ export async function run(commandLine: readonly string[], context: Context): Pro
     if (text !== null) context.stderr.write(`${text}\n`);
     return exitCode;
   }
+}
+
+async function loadProgram([command]: readonly string[]): Promise<(context: Context) => Command> {
+  const mayStartServer = command === "server" || command === "kafka";
+  if (mayStartServer) return (await import("./server-program.ts")).createServerProgram;
+  return (await import("./program.ts")).createProgram;
 }

@@ -135,6 +135,21 @@ test("sordini server stops on a signal that arrives during startup", () => {
   expect(ended).toMatchObject({ status: 0, signal: null, stdout: "" });
 });
 
+test("sordini server loads neither the other commands nor the SDK", () => {
+  const hook =
+    "data:text/javascript,import{registerHooks}from'node:module';registerHooks({load(u,c,n){" +
+    "console.log(u);return n(u,c)}})";
+  const { stdout } = spawnSync(
+    process.execPath,
+    ["--import", hook, binary, "server", "--config", "no/such.properties"],
+    { encoding: "utf8", timeout: 30_000 },
+  );
+  const loaded = stdout.split("\n");
+  expect(loaded.filter((url) => /packages\/client\/|\/program\.ts/.test(url))).toEqual([]);
+  // The re-execution comes early enough for the command to be loaded only once.
+  expect(loaded.filter((url) => url.endsWith("/commands/server.ts"))).toHaveLength(1);
+});
+
 test("sordini server reports an unreadable configuration file in one line", async () => {
   const { exitCode, stdout, stderr } = await sordini(["server", "--config", "no/such.properties"]);
   expect([exitCode, stdout]).toEqual([1, ""]);

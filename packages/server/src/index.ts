@@ -7,7 +7,6 @@ export type { ServerConfig } from "./config/server-config.ts";
 export { NodeFiles } from "./files-node.ts";
 export { openLogsOffline } from "./offline-logs.ts";
 export { systemCrc32c } from "./ports/crc.ts";
-export { runServer } from "./run-server.ts";
 export { type RunningServer, startServer } from "./server.ts";
 export { ServerError } from "./server-error.ts";
 export { tuneProcess } from "./node-flags.ts";

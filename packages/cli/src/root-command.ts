@@ -1,0 +1,32 @@
+import { sordiniVersion } from "@sordini/server/version";
+import { Command } from "commander";
+import { withDebug } from "./command.ts";
+import { withConnectionOptions } from "./connection/options.ts";
+import type { Context } from "./context.ts";
+import { oneLine } from "./errors.ts";
+
+/** Creates the `sordini` command without any subcommands. */
+export function rootCommand(): Command {
+  const root = new Command("sordini")
+    .description("Run and manage Sordini, a Kafka-compatible replicated event log.")
+    .version(sordiniVersion(), "-V, --version");
+  return withConnectionOptions(withDebug(root), { isListed: true });
+}
+
+/** Applies shared settings recursively, because commands from `addCommand` do not inherit them. */
+export function configureTree(command: Command, context: Context): void {
+  command
+    .exitOverride()
+    .enablePositionalOptions() // Keeps a parent command from consuming its child's -b.
+    .helpCommand(command.parent !== null && command.commands.length > 0)
+    .configureHelp({ helpWidth: 80 })
+    .configureOutput({
+      writeOut: (text) => context.stdout.write(text),
+      writeErr: (text) => context.stderr.write(text),
+      outputError: (text, write) => {
+        const message = oneLine(text.replace(/^error: /, ""));
+        write(`sordini: ${message} (see --help)\n`);
+      },
+    });
+  for (const child of command.commands) configureTree(child, context);
+}
