@@ -3,7 +3,7 @@
 // cache is also written after the program has run for a while (docs/adr/0008).
 import { readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire, getCompileCacheDir } from "node:module";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { debuglog } from "node:util";
 import { Script } from "node:vm";
 import { crc32 } from "node:zlib";
@@ -40,11 +40,14 @@ export function run(path: string): void {
   // Node applies source maps only to modules that its own loader has loaded.
   if (cache === undefined || process.sourceMapsEnabled) return void nodeRequire(path);
   const directory = dirname(path);
-  const load = (file: string): unknown => {
-    const known = loaded.get(file);
+  // The files require each other hundreds of times. Building a path each time would start V8's
+  // optimizing compiler, which adds 5 MB to the memory of an idle server.
+  const load = (name: string): unknown => {
+    const known = loaded.get(name);
     if (known !== undefined) return known.module.exports;
+    const file = join(directory, name);
     const fresh = compile(file, cache);
-    loaded.set(file, fresh);
+    loaded.set(name, fresh);
     fresh.script.runInThisContext()(
       fresh.module.exports,
       requireSibling,
@@ -55,11 +58,9 @@ export function run(path: string): void {
     return fresh.module.exports;
   };
   const requireSibling = (name: string): unknown =>
-    name.startsWith("./") && name !== "./code-cache.js"
-      ? load(join(directory, name))
-      : nodeRequire(name);
+    name.startsWith("./") && name !== "./code-cache.js" ? load(name) : nodeRequire(name);
   process.once("exit", cacheLoadedCode);
-  load(path);
+  load(`./${basename(path)}`);
 }
 
 /** Stores the bytecode of the files that are not cached yet. */
