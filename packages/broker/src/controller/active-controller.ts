@@ -20,7 +20,7 @@ export class ActiveController {
   #voters: readonly ControllerAddress[] = [];
   #candidates: readonly ControllerAddress[];
   #known: ControllerAddress | undefined;
-  #inSession: ControllerAddress | undefined;
+  #sessionAddress: ControllerAddress | undefined;
   #rotation = 0;
 
   /** `configured` is `controller.quorum.voters`. */
@@ -36,7 +36,7 @@ export class ActiveController {
    * request that would rediscover the controller.
    */
   get known(): NodeId {
-    const address = this.#known ?? this.#inSession;
+    const address = this.#known ?? this.#sessionAddress;
     // The configuration may still list this address under the id of a node that was replaced.
     const listed = this.#candidates.find((each) => isSameEndpoint(each, address));
     return (listed ?? address)?.nodeId ?? -1;
@@ -69,7 +69,7 @@ export class ActiveController {
 
   /** Records the controller with which the broker has a session, or that the session has ended. */
   setSession(address: ControllerAddress | undefined): void {
-    this.#inSession = address;
+    this.#sessionAddress = address;
   }
 
   /**

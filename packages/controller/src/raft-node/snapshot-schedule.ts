@@ -13,7 +13,7 @@ export class SnapshotSchedule {
   #entries = 0;
   #bytes = 0;
   /** The factor by which the last snapshot's size lengthens the interval. */
-  #stretch = 1;
+  #intervalFactor = 1;
 
   constructor(interval: { readonly entries: number; readonly bytes: number }, newest: Index) {
     this.#interval = interval;
@@ -25,7 +25,9 @@ export class SnapshotSchedule {
     this.#entries += applied.length;
     for (const { body } of applied) if (body.kind === "records") this.#bytes += body.payload.length;
     const { entries, bytes } = this.#interval;
-    const due = this.#entries >= entries * this.#stretch || this.#bytes >= bytes * this.#stretch;
+    const due =
+      this.#entries >= entries * this.#intervalFactor ||
+      this.#bytes >= bytes * this.#intervalFactor;
     return due && !this.#writing;
   }
 
@@ -38,7 +40,7 @@ export class SnapshotSchedule {
   /** Records a written snapshot. Returns the previous one, up to which to compact, or null. */
   written({ index }: { readonly index: Index }, sizeBytes: number): Index | null {
     this.#writing = false;
-    this.#stretch = Math.max(1, sizeBytes / smallSnapshotBytesMax);
+    this.#intervalFactor = Math.max(1, sizeBytes / smallSnapshotBytesMax);
     const before = this.#newest;
     this.#newest = Math.max(before, index);
     return before === 0 ? null : before;

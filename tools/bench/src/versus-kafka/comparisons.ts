@@ -32,7 +32,7 @@ function criteriaOf(partitionCount: number): readonly Criterion[] {
     { ...records, label: "Single records, 1 producer", workload: "one-by-one", target: 0.75 },
     {
       ...records,
-      label: "The same, if Kafka syncs too",
+      label: "Single records, Kafka syncing",
       workload: "one-by-one",
       baseline: "kafka-fsync",
       target: 1.5,
@@ -53,7 +53,7 @@ export interface Figure {
   /** The value divided by the baseline's, or null if the baseline was not measured. */
   readonly ratio: number | null;
   /** True if the baseline comes from another invocation, so their runs were not interleaved. */
-  readonly isApart: boolean;
+  readonly isFromOtherRun: boolean;
 }
 
 /** A criterion with the median result of each variant. A variant that was not measured is null. */
@@ -73,9 +73,9 @@ export function compare(results: Results): readonly Comparison[] {
     const figureOf = (variant: VariantName): Figure | null => {
       const ours = summarize(results, { workload, variant }, metric);
       if (ours === null) return null;
-      if (theirs === null) return { value: ours.median, ratio: null, isApart: false };
-      const isApart = ours.startedAt !== theirs.startedAt;
-      return { value: ours.median, ratio: ours.median / theirs.median, isApart };
+      if (theirs === null) return { value: ours.median, ratio: null, isFromOtherRun: false };
+      const isFromOtherRun = ours.startedAt !== theirs.startedAt;
+      return { value: ours.median, ratio: ours.median / theirs.median, isFromOtherRun };
     };
     const figures = {
       kafka: theirs?.median ?? null,

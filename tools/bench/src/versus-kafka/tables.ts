@@ -34,17 +34,17 @@ export function ratioTable(results: Results): string {
   ]);
   const notes = ["Each figure is a median, and its ratio to Kafka's follows in parentheses."];
   const figures = comparisons.flatMap((each) => [each.before, each.sordini, each.pageCache]);
-  if (figures.some((figure) => figure?.isApart === true)) {
-    notes.push("A ratio with † compares figures that were not measured in turn.");
+  if (figures.some((figure) => figure?.isFromOtherRun === true)) {
+    notes.push("A ratio with † compares figures from separate runs of the benchmark.");
   }
   return `${table}\n\n${notes.join(" ")}`;
 }
 
 function formatFigure(figure: Figure | null): string {
   if (figure === null) return "";
-  const { value, ratio, isApart } = figure;
+  const { value, ratio, isFromOtherRun } = figure;
   if (ratio === null) return formatNumber(value);
-  return `${formatNumber(value)} (${ratio.toFixed(2)}${isApart ? "†" : ""})`;
+  return `${formatNumber(value)} (${ratio.toFixed(2)}${isFromOtherRun ? "†" : ""})`;
 }
 
 function formatTarget(comparison: Comparison): string {

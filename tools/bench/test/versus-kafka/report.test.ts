@@ -19,7 +19,7 @@ describe("comparisons", () => {
     expect(compare(results)[0]).toMatchObject({
       kafka: 100,
       before: { ratio: 1.3 },
-      sordini: { value: 200, ratio: 2, isApart: false },
+      sordini: { value: 200, ratio: 2, isFromOtherRun: false },
       pageCache: { ratio: 3 },
     });
   });
@@ -64,7 +64,7 @@ describe("tables", () => {
     const table = ratioTable(merge(results, later));
     expect(table).toContain("250 (2.50†)");
     expect(table).toContain("300 (3.00)");
-    expect(table).toContain("not measured in turn");
+    expect(table).toContain("from separate runs");
   });
 
   test("without Kafka there are figures, but no ratios, verdicts or empty columns", () => {

@@ -15,11 +15,11 @@ const columns: Readonly<Record<string, (row: Row) => number>> = {
   messages: ({ controller }) => controller.messages,
   "KB sent": ({ brokers, victim }) => (brokers.metadataBytes + victim.metadataBytes) / 1_000,
   "log sizes": ({ brokers, victim }) => brokers.logSizes + victim.logSizes,
-  "CPU ms": ({ controller }) => controller.cpuMs,
+  "controller CPU ms": ({ controller }) => controller.cpuMs,
   "Each broker: visits": ({ brokers, size }) => brokers.visits / (size.brokers - 1),
   "messages sent": ({ brokers, size }) => brokers.messages / (size.brokers - 1),
   "KB received": ({ brokers, size }) => brokers.metadataBytes / 1_000 / (size.brokers - 1),
-  "ms of CPU": ({ brokers, size }) => brokers.cpuMs / (size.brokers - 1),
+  "broker CPU ms": ({ brokers, size }) => brokers.cpuMs / (size.brokers - 1),
 };
 
 /** Formats the rows as a Markdown table, in which the rows of a scenario are adjacent. */
