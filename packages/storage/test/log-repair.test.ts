@@ -96,6 +96,18 @@ describe("one bad byte", () => {
   });
 });
 
+test("keeps the leader epochs of the records that are lost", async () => {
+  const { files, bases } = await written();
+  for (const base of bases) files.plant(segment(base), new Uint8Array());
+  const opened = await openOn(files);
+  const { report } = await repaired(opened.directory);
+  expect(report.lostRanges).toEqual([{ from: 0, to: 40 }]);
+  expect(opened.directory.get(logId(0))?.epochs.entries).toEqual([
+    { epoch: 1, start: 0 },
+    { epoch: 3, start: 20 },
+  ]);
+});
+
 test("lost first segments and a torn last segment are reported with the right ranges", async () => {
   const { files, bases } = await written();
   const [, second, third] = bases as [number, number, number];

@@ -162,12 +162,21 @@ class Salvage {
   async #fillTo(offset: Offset, out: RepairedSegment, target: File | null): Promise<void> {
     while (this.#next < offset) {
       const from = this.#next;
-      const to = Math.min(offset, from + segmentOffsetsLimit);
+      const to = Math.min(offset, from + segmentOffsetsLimit, this.#nextEpochStart(from));
       const epoch = Math.max(this.#epochs.lastEpoch, 0);
       const bytes = emptyBatch({ from, to, epoch }, this.#options.crc32c);
       await this.#write(bytes, { from, to }, { out, target });
-      this.#lostRanges.push({ from, to });
+      this.#addLostRange({ from, to });
     }
+  }
+
+  /**
+   * A batch has only one epoch, so an empty one must end where the next epoch starts. The repaired
+   * log would otherwise appear to diverge from the other replicas.
+   */
+  #nextEpochStart(offset: Offset): Offset {
+    const next = this.#options.state.epochs.entries.find(({ start }) => start > offset);
+    return next?.start ?? Number.MAX_SAFE_INTEGER;
   }
 
   /**
@@ -181,11 +190,17 @@ class Salvage {
     const range = { from: baseOffset, to: nextOffset };
     await this.#write(bytes, range, { out, target });
     if (viewOf(bytes).getInt32(recordCountAtByte) === 0) {
-      this.#lostRanges.push(range);
+      this.#addLostRange(range);
       return;
     }
     this.#keptBatches += 1;
     this.#keptBytes += bytes.length;
+  }
+
+  /** Adds a range to the report, and merges it with the previous one if they are adjacent. */
+  #addLostRange({ from, to }: OffsetRange): void {
+    const adjacent = this.#lostRanges.at(-1)?.to === from ? this.#lostRanges.pop() : undefined;
+    this.#lostRanges.push({ from: adjacent?.from ?? from, to });
   }
 
   /** Writes a batch. Its epoch comes from the log's history if possible, and never decreases. */
