@@ -45,7 +45,7 @@ export function readMetadata({ snapshotPayload, entries }: SalvagedState): ReadM
 export interface FoundTopic {
   readonly topicId: TopicId;
   readonly name: string;
-  /** In order. They follow the partitions that the metadata has, if any. */
+  /** The partitions are sorted by number, and start after those in the metadata. */
   readonly partitions: readonly FoundPartition[];
 }
 

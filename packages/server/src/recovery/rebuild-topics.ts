@@ -19,16 +19,10 @@ import { type FoundBroker, type FoundLog, type LostTopic, lostTopicsOf } from ".
 
 /** A log after recovery. */
 interface Replica extends FoundLog, Candidate {
-  /** Describes a corrupt log, and is null for any other. */
-  readonly corruption: Corruption | null;
-}
-
-interface Corruption {
-  readonly reason: string;
-  /** False if neither the checkpoint nor the journal records where the log ends. */
+  /** Why the log is corrupt or missing. It is absent if the log is readable. */
+  readonly reason?: string;
+  /** False if neither the checkpoint nor the journal records where a corrupt log ends. */
   readonly isEndKnown: boolean;
-  /** False if the log has neither files nor a quarantined copy. */
-  readonly isRepairable: boolean;
 }
 
 /**
@@ -67,24 +61,30 @@ async function recoverReplicas(
   if (!(await files.list(directory)).some(isPartOfLogs)) return [];
   const opened = await openLogsOffline(directory, log, { isLocked: true });
   if (isFailure<LogDirectory>(opened)) throw new ServerError(opened.message);
-  const readable = Array.from(opened.logs(), ({ id, logEnd, epochs }) => ({ id, logEnd, epochs }));
-  const corrupt = opened.corruptLogs();
-  await opened.close();
-
   const names = (await files.list(directory)).map(({ name }) => name);
   const suffixedNames = names.filter((name) => name.includes("."));
   const hasCopy = (id: LogId) => suffixedNames.some((name) => isQuarantinedCopyOf(id, name));
-  const replicas = readable.map(({ id, logEnd, epochs }): Replica => {
-    const condition = hasCopy(id) ? "repaired" : "intact";
-    return { ...id, directory, nodeId, logEnd, epochs, condition, corruption: null };
+  const replicas = Array.from(opened.logs(), ({ id, logEnd, epochs, sizeBytes }): Replica => {
+    const condition = hasCopy(id) ? "suspect" : "intact";
+    return { ...id, directory, nodeId, logEnd, epochs, sizeBytes, condition, isEndKnown: true };
   });
-  for (const { id, reason, recorded } of corrupt) {
+  const corruptLogs = opened.corruptLogs();
+  await opened.close();
+
+  for (const { id, reason, recorded } of corruptLogs) {
     const hasFiles = (await files.list(join(directory, logDirectoryName(id)))).length > 0;
-    // An interrupted repair leaves the records only in the quarantined copy.
-    const isRepairable = hasFiles || hasCopy(id);
-    const corruption = { reason, isEndKnown: recorded !== undefined, isRepairable };
-    const { logEnd, epochs } = recorded ?? { logEnd: 0, epochs: EpochHistory.empty };
-    replicas.push({ ...id, directory, nodeId, logEnd, epochs, condition: "corrupt", corruption });
+    replicas.push({
+      ...id,
+      directory,
+      nodeId,
+      logEnd: recorded?.logEnd ?? 0,
+      epochs: recorded?.epochs ?? EpochHistory.empty,
+      sizeBytes: 0,
+      // An interrupted repair leaves the records only in the quarantined copy.
+      condition: hasFiles || hasCopy(id) ? "corrupt" : "missing",
+      reason,
+      isEndKnown: recorded !== undefined,
+    });
   }
   return replicas;
 }
@@ -119,23 +119,28 @@ function rebuildTopic(topic: LostTopic<Replica>, log: LogSink): FoundTopic {
  * if a repair could save records that the leader would lack.
  */
 function chooseReadableLeader(replicas: readonly Replica[], log: LogSink): Replica | undefined {
-  const best = replicas.find(mayHaveAnyLength) ?? chooseLeader(replicas);
-  if (best === undefined || best.corruption === null) return best;
-  const name = logDirectoryName(best);
-  const path = join(best.directory, name);
-  if (best.corruption.isRepairable) {
-    throw new ServerError(
-      `${path} is corrupt, and may have records that no intact replica has: ` +
-        `${best.corruption.reason}. Run \`sordini log repair ${best.directory} ${name} --yes\` ` +
-        "and recover again. The repaired log may then become the leader, although it lacks the " +
-        "records that were corrupt.",
-    );
+  const unmeasured = replicas.find((each) => each.condition === "corrupt" && !each.isEndKnown);
+  if (unmeasured !== undefined) throw needsRepair(unmeasured);
+  const choice = chooseLeader(replicas);
+  if (choice === undefined) return undefined;
+  const { leader, latest, keptEnd } = choice;
+  if (leader?.condition === "corrupt") throw needsRepair(leader);
+  if (keptEnd < latest.logEnd) {
+    log.warn("The files of the most advanced replica are missing", {
+      path: join(latest.directory, logDirectoryName(latest)),
+      lostFrom: keptEnd,
+      lostTo: latest.logEnd,
+    });
   }
-  log.warn("The files of the most advanced replica are missing", { path, logEnd: best.logEnd });
-  const others = replicas.filter((replica) => replica !== best);
-  return chooseReadableLeader(others, log);
+  return leader;
 }
 
-function mayHaveAnyLength({ corruption }: Replica): boolean {
-  return corruption !== null && corruption.isRepairable && !corruption.isEndKnown;
+function needsRepair(replica: Replica): ServerError {
+  const { directory, reason } = replica;
+  const name = logDirectoryName(replica);
+  return new ServerError(
+    `${join(directory, name)} is corrupt, and may have records that no intact replica has: ` +
+      `${reason}. Run \`sordini log repair ${directory} ${name} --yes\` and recover again. The ` +
+      "repaired log may then become the leader, although it lacks the records that were corrupt.",
+  );
 }

@@ -12,24 +12,37 @@ function replicaOf(nodeId: number, records: readonly number[], ledEpoch?: number
   let epochs = EpochHistory.empty;
   for (const [start, epoch] of records.entries()) epochs = epochs.assign({ epoch, start });
   if (ledEpoch !== undefined) epochs = epochs.assign({ epoch: ledEpoch, start: records.length });
-  return { nodeId, condition: "intact", records, logEnd: records.length, epochs };
+  return { nodeId, condition: "intact", records, logEnd: records.length, epochs, sizeBytes: 1 };
 }
 
 test("a leader that wrote nothing wins over a deposed leader that wrote later", () => {
   const deposed = replicaOf(1, [5, 6]);
   const last = replicaOf(2, [5, 5, 5], 7);
-  expect(chooseLeader([deposed, last])).toBe(last);
+  expect(chooseLeader([deposed, last])?.leader).toBe(last);
 });
 
 test("a corrupt former leader yields to an intact replica with the same records", () => {
   const corrupt: Replica = { ...replicaOf(1, [5, 5], 7), condition: "corrupt" };
   const intact = replicaOf(2, [5, 5]);
-  expect(chooseLeader([corrupt, intact])).toBe(intact);
+  expect(chooseLeader([corrupt, intact])?.leader).toBe(intact);
 });
 
 test("a log that continues the last leader's log is not truncated", () => {
   const longer = replicaOf(2, [5, 5, 5]);
-  expect(chooseLeader([replicaOf(1, [5], 6), longer])).toBe(longer);
+  expect(chooseLeader([replicaOf(1, [5], 6), longer])?.leader).toBe(longer);
+});
+
+test("a missing log still shows which replica has diverged", () => {
+  const latest: Replica = { ...replicaOf(3, [5, 5, 5], 7), condition: "missing" };
+  const leader = replicaOf(2, [5, 5]);
+  const deposed = replicaOf(1, [5, 6, 6, 6]);
+  expect(chooseLeader([deposed, leader, latest])).toEqual({ latest, leader, keptEnd: 2 });
+});
+
+test("of two logs that were once corrupt, the one with fewer gaps leads", () => {
+  const repaired: Replica = { ...replicaOf(1, [5, 5]), condition: "suspect" };
+  const replaced: Replica = { ...repaired, nodeId: 2, sizeBytes: 2 };
+  expect(chooseLeader([repaired, replaced])?.leader).toBe(replaced);
 });
 
 const steps = fc.array(
@@ -46,7 +59,7 @@ test("the chosen replica has every committed record, whatever the history", () =
     for (const { action, nodeId } of history) {
       partition[action](nodeId);
       const { replicas, committed } = partition;
-      expect(chooseLeader(replicas)?.records.slice(0, committed.length)).toEqual(committed);
+      expect(chooseLeader(replicas)?.leader?.records.slice(0, committed.length)).toEqual(committed);
     }
   });
   fc.assert(property, { numRuns: 1_000 });

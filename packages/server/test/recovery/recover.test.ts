@@ -265,7 +265,8 @@ test("warns if the files of the most advanced replica are gone", async () => {
   expect(await rebuiltPartition({ ...silent, warn })).toMatchObject({ best: 1 });
   expect(warn).toHaveBeenCalledWith("The files of the most advanced replica are missing", {
     path: join(path, `${topicId}-0`),
-    logEnd: 3,
+    lostFrom: 2,
+    lostTo: 3,
   });
 });
 
