@@ -6,7 +6,7 @@ import type { EpochHistory, NodeId, Offset } from "@sordini/base";
  * - `intact`: The log is readable, and there is no sign of earlier corruption.
  * - `suspect`: The log is readable, but was corrupt once. A repair may have left gaps in it.
  * - `corrupt`: The log cannot lead until it has been repaired.
- * - `missing`: The log's files are gone. Only its end offset and its epochs are known.
+ * - `missing`: The log's segment files are gone. Only its end offset and its epochs are known.
  */
 const conditions = ["intact", "suspect", "corrupt", "missing"] as const;
 
@@ -34,7 +34,7 @@ export interface Choice<T> {
  * The longest log of the latest leader epoch has every committed record. This also holds if that
  * epoch wrote nothing, because a leader can commit the records of earlier epochs. The leader is a
  * log that matches as much of that one as possible. Among several, the function prefers the one in
- * the best condition, then the longest one, and then the largest one, which has the fewest gaps.
+ * the best condition, then the longest one, and then the largest one, as gaps take no space.
  */
 export function chooseLeader<T extends Candidate>(candidates: readonly T[]): Choice<T> | undefined {
   const [latest] = candidates.toSorted(

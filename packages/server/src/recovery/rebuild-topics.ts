@@ -9,6 +9,7 @@ import {
   type LogId,
   logDirectoryName,
   parseLogDirectoryName,
+  parseSegmentName,
 } from "@sordini/storage";
 import { NodeFiles } from "../files-node.ts";
 import { openLogsOffline } from "../offline-logs.ts";
@@ -72,7 +73,8 @@ async function recoverReplicas(
   await opened.close();
 
   for (const { id, reason, recorded } of corruptLogs) {
-    const hasFiles = (await files.list(join(directory, logDirectoryName(id)))).length > 0;
+    const entries = await files.list(join(directory, logDirectoryName(id)));
+    const hasSegments = entries.some(({ name }) => parseSegmentName(name)?.kind === "log");
     replicas.push({
       ...id,
       directory,
@@ -81,7 +83,7 @@ async function recoverReplicas(
       epochs: recorded?.epochs ?? EpochHistory.empty,
       sizeBytes: 0,
       // An interrupted repair leaves the records only in the quarantined copy.
-      condition: hasFiles || hasCopy(id) ? "corrupt" : "missing",
+      condition: hasSegments || hasCopy(id) ? "corrupt" : "missing",
       reason,
       isEndKnown: recorded !== undefined,
     });
@@ -131,6 +133,10 @@ function chooseReadableLeader(replicas: readonly Replica[], log: LogSink): Repli
       lostFrom: keptEnd,
       lostTo: latest.logEnd,
     });
+  }
+  if (leader?.condition === "suspect" && replicas.length > 1) {
+    const path = join(leader.directory, logDirectoryName(leader));
+    log.warn("A log that was once corrupt becomes the leader", { path });
   }
   return leader;
 }

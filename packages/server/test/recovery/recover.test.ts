@@ -226,7 +226,11 @@ test("a corrupt replica that may be ahead must be repaired first", async () => {
   fs.rmSync(join(path, "checkpoint"));
   await expect(rebuiltPartition()).rejects.toThrow(/broker-1001.* is corrupt.*log repair/);
   await withLogs(path, (opened) => opened.repair({ topicId, partition: 0 }));
-  expect(await rebuiltPartition()).toMatchObject({ best: 1001 });
+  const warn = vi.fn();
+  expect(await rebuiltPartition({ ...silent, warn })).toMatchObject({ best: 1001 });
+  expect(warn).toHaveBeenCalledWith("A log that was once corrupt becomes the leader", {
+    path: join(path, `${topicId}-0`),
+  });
 });
 
 test("a replica whose records have all been deleted is ahead of an outdated one", async () => {
@@ -258,9 +262,8 @@ test("warns if the files of the most advanced replica are gone", async () => {
   await appendAndCrash(1, 2);
   const path = await appendAndCrash(1001, 3);
   await withLogs(path, (opened) => opened.flush());
-  for (const name of fs.readdirSync(join(path, `${topicId}-0`))) {
-    fs.rmSync(join(path, `${topicId}-0`, name));
-  }
+  fs.rmSync(join(path, firstSegment));
+  fs.writeFileSync(join(path, firstSegment.replace(".log", ".producers")), "");
   const warn = vi.fn();
   expect(await rebuiltPartition({ ...silent, warn })).toMatchObject({ best: 1 });
   expect(warn).toHaveBeenCalledWith("The files of the most advanced replica are missing", {
