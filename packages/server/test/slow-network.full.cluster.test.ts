@@ -13,10 +13,11 @@ function slowProxy({ port, targetPort }: ProxiedListener): ListenerProxy {
   const server = createServer((socket) => {
     // The nodes reset connections as they start and stop, and reconnect by themselves.
     socket.on("error", () => {});
-    setTimeout(
+    const delay = setTimeout(
       () => pipeline(socket, connect(targetPort, "127.0.0.1"), socket, () => {}),
       connectMs,
     );
+    socket.on("close", () => clearTimeout(delay));
   });
   return {
     open: async () => void (await once(server.listen(port, "127.0.0.1"), "listening")),
