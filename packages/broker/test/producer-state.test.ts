@@ -220,6 +220,19 @@ test("the producers of a partition are described with their last timestamps", as
   ]);
 });
 
+test("each replica describes its own producers, and other brokers name the leader", async () => {
+  const cluster = await TestCluster.start([1, 2, 3]);
+  const a = await cluster.topic("a", { replicas: [1, 2] });
+  await send(cluster, a, { id: 7 });
+  const describeOn = (id: number) =>
+    cluster.broker(id).api.describeProducers([a], callFrom("test"));
+  expect(await describeOn(2)).toMatchObject([[{ producerId: 7, lastSequence: 0 }]]);
+  expect(await describeOn(2)).toEqual(await describeOn(1));
+  expect(await describeOn(3)).toMatchObject([
+    { error: "NOT_LEADER_OR_FOLLOWER", currentLeader: { leaderId: 1 } },
+  ]);
+});
+
 test("a replay that retention overtakes starts again (B47)", async () => {
   const log = { logStart: 0, logEnd: 4, loadSnapshot: async () => null };
   const read = async ({ offset }: { offset: number }) => {

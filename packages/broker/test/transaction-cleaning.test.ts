@@ -3,6 +3,7 @@ import { BatchBuilder, iterateBatches } from "@sordini/records";
 import { expect, test } from "vitest";
 import type { FetchedPartition } from "../src/api.ts";
 import { checkSequences } from "../src/replicas/sequence-check.ts";
+import { callFrom } from "./client.ts";
 import { cleanerBackoffMs, committedRecordsOf, TransactionalTopic } from "./transactional-topic.ts";
 
 const retentionMs = 500;
@@ -123,7 +124,9 @@ test("a replica that copies a compacted log has the same view and producer state
 
   await topic.cluster.shutdown(1);
   await topic.cluster.time.advance(50);
-  expect(topic.leader.activeProducers()).toMatchObject([
+  const { api } = topic.cluster.broker(topic.leaderId);
+  const [producers] = (await api.describeProducers([topic.ref], callFrom("test"))) as unknown[];
+  expect(producers).toMatchObject([
     { producerId: 7, lastSequence: 3 },
     { producerId: 8, lastSequence: 0 },
   ]);

@@ -144,10 +144,10 @@ const calls: readonly ToolCall[] = [
     line: `${transactionsTool} abort --topic payments --partition 0 --start-offset 0`,
     prints: /^$/,
   },
-  {
-    line: `${transactionsTool} describe-producers --topic payments --partition 0 --broker-id 2`,
+  ...[1, 2, 3].map((id) => ({
+    line: `${transactionsTool} describe-producers --topic payments --partition 0 --broker-id ${id}`,
     prints: /None$/,
-  },
+  })),
   { line: `${transactionsTool} forceTerminateTransaction --transactionalId refunds`, prints: /^$/ },
   {
     line: `${transactionsTool} describe-producers --topic refunds --partition 0`,

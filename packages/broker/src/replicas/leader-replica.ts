@@ -39,7 +39,7 @@ import {
   asStorageError,
   type TimedOffset,
 } from "@sordini/storage";
-import type { Acks, ActiveProducer, PartitionFailure } from "../api.ts";
+import type { Acks, PartitionFailure } from "../api.ts";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import { type PendingAppend, ProduceWaiters } from "./produce-waiters.ts";
 import type { ProducerStateManager, ProducerView } from "./producer-state-manager.ts";
@@ -236,20 +236,6 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   /** Returns undefined if the producer is unknown, or if the log is offline. */
   transactionStateOf(producerId: number): ProducerTransactionState | undefined {
     return this.#producers.table?.transactionStateOf(producerId);
-  }
-
-  /** Returns the idempotent producers that have not expired, longest idle first. */
-  activeProducers(): readonly ActiveProducer[] | Failure {
-    const { table } = this.#producers;
-    if (table === null) return this.logOfflineError();
-    return Array.from(table.snapshot().entries(), (entry) => ({
-      producerId: entry.producerId,
-      producerEpoch: entry.epoch,
-      lastSequence: entry.batches.at(-1)?.lastSequence ?? -1,
-      lastTimestamp: entry.lastTimestamp,
-      coordinatorEpoch: entry.coordinatorEpoch,
-      transactionStart: table.transactionStateOf(entry.producerId)?.transactionStart ?? null,
-    }));
   }
 
   /**

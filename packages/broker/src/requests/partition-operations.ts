@@ -18,6 +18,7 @@ import type {
 import { isByTime } from "../fetch/list-offsets.ts";
 import { entriesPerStepMax } from "../limits.ts";
 import { scheduleProduce } from "../produce/produce-slices.ts";
+import { findActiveProducers } from "../replicas/active-producers.ts";
 import { findLeaderReplica } from "../replicas/find-leader.ts";
 import type { LeaderReplica } from "../replicas/leader-replica.ts";
 import { fetchedPartitions, producedPartitions } from "./measure-rules.ts";
@@ -193,7 +194,7 @@ export const deleteRecords = operation<
   },
 });
 
-/** Lists the idempotent producers of each partition, the least recently active first. */
+/** Lists the idempotent producers of each local replica, the least recently active first. */
 export const describeProducers = operation<
   readonly PartitionRef[],
   readonly (readonly ActiveProducer[] | PartitionFailure)[]
@@ -201,10 +202,7 @@ export const describeProducers = operation<
   authorize: eachItem(onTopicOf("read")),
   cost: (partitions) => partitions.length,
   handle: (partitions, { core, pause }) =>
-    mapInSlices(partitions, pause, (partition) => {
-      const leader = findLeaderReplica(core, { ...partition, leaderEpoch: -1 });
-      return isFailure<LeaderReplica>(leader) ? leader : leader.activeProducers();
-    }),
+    mapInSlices(partitions, pause, (partition) => findActiveProducers(core, partition)),
 });
 
 export interface InitProducerRequest {
