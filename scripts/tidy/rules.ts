@@ -95,6 +95,7 @@ export const packageRules: Readonly<Record<string, PackageRule>> = {
       "server",
       "testing",
       "records",
+      "compression",
       "storage",
       "security",
       "streams",

@@ -1,4 +1,4 @@
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
 import type { DumpedBatch } from "@sordini/storage/log-dump";
 import { describedCommand } from "../command.ts";
 import type { Context } from "../context.ts";
@@ -21,20 +21,36 @@ const columns: readonly Column<DumpedBatch>[] = [
   { title: "CRC", value: ({ crcValid }) => (crcValid ? "ok" : "BAD") },
 ];
 
+interface Options {
+  readonly output: OutputFormat;
+  readonly records?: boolean;
+}
+
 /** `sordini log dump FILE` */
 export function logDump(context: Context): Command {
+  const recordsOption = new Option(
+    "--records",
+    "Print the records, including aborted ones, in the format that `produce -i jsonl` reads",
+  );
   return describedCommand("dump", {
     summary: "Show the record batches in a segment file. Exits with code 1 if it is corrupt.",
     examples: [
       "sordini log dump data/5b0f…-0/00000000000000000000.log",
       "sordini log dump 00000000000000000000.log -o jsonl | jq 'select(.crcValid | not)'",
+      "sordini log dump 00000000000000000000.log --records > records.jsonl",
     ],
   })
     .argument("<file>", "The segment file (NAME.log)")
     .addOption(outputOption())
-    .action(async (file: string, { output }: { readonly output: OutputFormat }) => {
+    .addOption(recordsOption.conflicts("output"))
+    .action(async (file: string, { output, records }: Options) => {
       const { batches, failure, sizeBytes } = await readBatches(file);
-      await printListing(context, output, { items: batches, columns });
+      if (records === true) {
+        const { printSegmentRecords } = await import("../output/segment-records.ts");
+        await printSegmentRecords(context.stdout, { path: file, batches });
+      } else {
+        await printListing(context, output, { items: batches, columns });
+      }
       if (failure !== null) throw failure;
       checkIntact(file, { batches, sizeBytes });
     });
