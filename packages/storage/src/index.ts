@@ -13,7 +13,7 @@ export {
 export { defaultLimits, type StorageLimits } from "./limits.ts";
 export { logDirectoryName, parseLogDirectoryName, parseSegmentName } from "./log/names.ts";
 export { isJournalFileName } from "./journal/journal.ts";
-export { isQuarantinedCopyOf } from "./log/removed-logs.ts";
+export { isQuarantinedCopyOf, repairDirectoryName } from "./log/removed-logs.ts";
 export { yieldToEventLoop } from "./ports/event-loop.ts";
 export { adviceFor } from "./ports/advice.ts";
 export * from "./ports/files.ts";

@@ -47,6 +47,16 @@ export function chooseLeader<T extends Candidate>(candidates: readonly T[]): Cho
   return { latest, leader, keptEnd: leader === undefined ? 0 : commonEndOf(leader, latest) };
 }
 
+/**
+ * Returns the offset from which `follower` may have records that `leader` lacks, or undefined if it
+ * has none. A leader that was once corrupt may have gaps anywhere.
+ */
+export function firstOffsetAtRisk(follower: Candidate, leader: Candidate): Offset | undefined {
+  if (follower === leader || follower.condition === "missing") return undefined;
+  const offset = leader.condition === "intact" ? commonEndOf(follower, leader) : 0;
+  return offset < follower.logEnd ? offset : undefined;
+}
+
 /** Logs that have the same epoch at an offset are identical up to that offset (KIP-101). */
 function commonEndOf(a: Candidate, b: Candidate): Offset {
   const endMax = Math.min(a.logEnd, b.logEnd);

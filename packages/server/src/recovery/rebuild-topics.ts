@@ -10,11 +10,13 @@ import {
   logDirectoryName,
   parseLogDirectoryName,
   parseSegmentName,
+  repairDirectoryName,
 } from "@sordini/storage";
 import { NodeFiles } from "../files-node.ts";
 import { openLogsOffline } from "../offline-logs.ts";
 import { ServerError } from "../server-error.ts";
-import { type Candidate, chooseLeader } from "./choose-leader.ts";
+import { backUpReplicas, type RecordsAtRisk } from "./back-up-replicas.ts";
+import { type Candidate, chooseLeader, firstOffsetAtRisk } from "./choose-leader.ts";
 import type { ExaminedDirectory } from "./examined-directory.ts";
 import { type FoundBroker, type FoundLog, type LostTopic, lostTopicsOf } from "./found-logs.ts";
 
@@ -30,10 +32,12 @@ interface Replica extends FoundLog, Candidate {
  * Finds the partitions that the metadata lacks, and chooses a leader for each. The segment files
  * are not enough for that: acknowledged records, and even whole logs, may be only in the journal,
  * and a broker may discard an unsynced tail at startup. This function therefore runs each broker's
- * own log recovery first, and reports its warnings to `log`.
+ * own log recovery first, and reports its warnings to `log`. Finally, it backs up the records that
+ * the chosen leaders may lack.
  *
  * The caller must hold the directories' locks. Throws ServerError if a directory cannot be opened,
- * or if a corrupt replica may have records that the intact ones lack.
+ * or if a corrupt replica may have records that the intact ones lack. Throws FileError if a backup
+ * cannot be written.
  */
 export async function rebuildTopics(
   { directories, metadata, names }: RebuildSources,
@@ -43,7 +47,10 @@ export async function rebuildTopics(
   for (const broker of directories.flatMap(({ brokers }) => brokers)) {
     replicas = replicas.concat(await recoverReplicas(broker, log));
   }
-  return lostTopicsOf(replicas, metadata, names).map((topic) => rebuildTopic(topic, log));
+  const rebuilt = lostTopicsOf(replicas, metadata, names).map((topic) => rebuildTopic(topic, log));
+  const atRisk = rebuilt.flatMap((each) => each.atRisk);
+  await backUpReplicas(atRisk, log);
+  return rebuilt.map(({ topic }) => topic);
 }
 
 interface RebuildSources {
@@ -75,6 +82,8 @@ async function recoverReplicas(
   for (const { id, reason, recorded } of corruptLogs) {
     const entries = await files.list(join(directory, logDirectoryName(id)));
     const hasSegments = entries.some(({ name }) => parseSegmentName(name)?.kind === "log");
+    // An interrupted repair leaves the records only in the quarantined copy.
+    const isBeingRepaired = hasCopy(id) && suffixedNames.includes(repairDirectoryName(id));
     replicas.push({
       ...id,
       directory,
@@ -82,8 +91,7 @@ async function recoverReplicas(
       logEnd: recorded?.logEnd ?? 0,
       epochs: recorded?.epochs ?? EpochHistory.empty,
       sizeBytes: 0,
-      // An interrupted repair leaves the records only in the quarantined copy.
-      condition: hasSegments || hasCopy(id) ? "corrupt" : "missing",
+      condition: hasSegments || isBeingRepaired ? "corrupt" : "missing",
       reason,
       isEndKnown: recorded !== undefined,
     });
@@ -95,15 +103,21 @@ function isPartOfLogs({ name }: DirectoryEntry): boolean {
   return isJournalFileName(name) || parseLogDirectoryName(name) !== undefined;
 }
 
-function rebuildTopic(topic: LostTopic<Replica>, log: LogSink): FoundTopic {
+function rebuildTopic(
+  topic: LostTopic<Replica>,
+  log: LogSink,
+): { topic: FoundTopic; atRisk: RecordsAtRisk[] } {
   const { topicId, name, firstPartition, partitionCount, logs } = topic;
   const byPartition = Map.groupBy(logs, ({ partition }) => partition);
   const partitions: FoundPartition[] = [];
+  const atRisk: RecordsAtRisk[] = [];
   for (let partition = firstPartition; partition < partitionCount; partition++) {
     const found = byPartition.get(partition) ?? [];
+    const leader = chooseReadableLeader(found, log);
+    if (leader !== undefined) atRisk.push(...recordsAtRisk(found, leader));
     // A partition that has no log starts empty on a broker that has another one of the topic.
     const fallback = (found[0] ?? logs[0]) as Replica;
-    const best = (chooseReadableLeader(found, log) ?? fallback).nodeId;
+    const best = (leader ?? fallback).nodeId;
     const others = found.map(({ nodeId }) => nodeId).toSorted((a, b) => a - b);
     partitions.push({
       partition,
@@ -112,7 +126,16 @@ function rebuildTopic(topic: LostTopic<Replica>, log: LogSink): FoundTopic {
       leaderEpoch: Math.max(0, ...found.map(({ epochs }) => epochs.lastEpoch)),
     });
   }
-  return { topicId, name, partitions };
+  return { topic: { topicId, name, partitions }, atRisk };
+}
+
+function recordsAtRisk(replicas: readonly Replica[], leader: Replica): RecordsAtRisk[] {
+  return replicas.flatMap((replica) => {
+    const fromOffset = firstOffsetAtRisk(replica, leader);
+    if (fromOffset === undefined) return [];
+    const path = join(replica.directory, logDirectoryName(replica));
+    return [{ path, leader: leader.nodeId, fromOffset, toOffset: replica.logEnd }];
+  });
 }
 
 /**
@@ -133,10 +156,6 @@ function chooseReadableLeader(replicas: readonly Replica[], log: LogSink): Repli
       lostFrom: keptEnd,
       lostTo: latest.logEnd,
     });
-  }
-  if (leader?.condition === "suspect" && replicas.length > 1) {
-    const path = join(leader.directory, logDirectoryName(leader));
-    log.warn("A log that was once corrupt becomes the leader", { path });
   }
   return leader;
 }

@@ -1,7 +1,11 @@
 import { EpochHistory } from "@sordini/base";
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
-import { type Candidate, chooseLeader } from "../../src/recovery/choose-leader.ts";
+import {
+  type Candidate,
+  chooseLeader,
+  firstOffsetAtRisk,
+} from "../../src/recovery/choose-leader.ts";
 
 /** A replica in a model of a partition. Each record is represented by its leader epoch. */
 interface Replica extends Candidate {
@@ -60,6 +64,20 @@ test("the chosen replica has every committed record, whatever the history", () =
       partition[action](nodeId);
       const { replicas, committed } = partition;
       expect(chooseLeader(replicas)?.leader?.records.slice(0, committed.length)).toEqual(committed);
+    }
+  });
+  fc.assert(property, { numRuns: 1_000 });
+});
+
+test("whichever replica leads, exactly the records that it lacks are at risk", () => {
+  const property = fc.property(steps, (history) => {
+    const partition = new Partition();
+    for (const { action, nodeId } of history) partition[action](nodeId);
+    for (const leader of partition.replicas) {
+      for (const follower of partition.replicas) {
+        const firstLacking = follower.records.findIndex((each, at) => each !== leader.records[at]);
+        expect(firstOffsetAtRisk(follower, leader) ?? -1).toBe(firstLacking);
+      }
     }
   });
   fc.assert(property, { numRuns: 1_000 });

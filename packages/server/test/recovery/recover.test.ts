@@ -6,7 +6,7 @@ import { logConfigOf } from "@sordini/broker";
 import { DirectoryRaftFiles, recoveredRecords, writeRecovered } from "@sordini/controller";
 import { emptyImage, partitionOf, replayAll, topicConfig } from "@sordini/metadata";
 import { BatchBuilder, stampBatch } from "@sordini/records";
-import type { LogDirectory, PartitionLog } from "@sordini/storage";
+import { type LogDirectory, type PartitionLog, repairDirectoryName } from "@sordini/storage";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { NodeFiles } from "../../src/files-node.ts";
 import { LevelStoreLocation } from "../../src/level-store.ts";
@@ -228,10 +228,47 @@ test("a corrupt replica that may be ahead must be repaired first", async () => {
   await withLogs(path, (opened) => opened.repair({ topicId, partition: 0 }));
   const warn = vi.fn();
   expect(await rebuiltPartition({ ...silent, warn })).toMatchObject({ best: 1001 });
-  expect(warn).toHaveBeenCalledWith("A log that was once corrupt becomes the leader", {
-    path: join(path, `${topicId}-0`),
+  expect(warn).toHaveBeenCalledWith("Backed up records that the new leader may lack", {
+    path: backupsIn(root)[0],
+    leader: 1001,
+    fromOffset: 0,
+    toOffset: 2,
   });
 });
+
+test("backs up only the segments in which a replica diverges from the leader", async () => {
+  await appendSegments(1, [5, 6]);
+  const diverged = await appendSegments(1001, [5, 5, 5]);
+  const behind = await appendSegments(2001, [5]);
+  expect(await rebuiltPartition()).toMatchObject({ best: 1 });
+  expect([...backupsIn(root), ...backupsIn(behind)]).toEqual([]);
+
+  const original = segmentsIn(join(diverged, `${topicId}-0`));
+  expect(original).toHaveLength(3);
+  await withLogs(diverged, async (opened) => opened.get({ topicId, partition: 0 })?.truncateTo(1));
+  expect(backupsIn(diverged).map(segmentsIn)).toEqual([original.slice(1)]);
+});
+
+test("stops and removes its backups if one of them cannot be written", async () => {
+  await appendSegments(1, [5, 6]);
+  const paths = [await appendSegments(1001, [5, 5]), await appendSegments(2001, [5, 5])];
+  const { copyFile } = fs.promises;
+  vi.spyOn(fs.promises, "copyFile")
+    .mockImplementationOnce(copyFile)
+    .mockRejectedValueOnce(Object.assign(new Error("no space left"), { code: "ENOSPC" }));
+  await expect(rebuiltPartition()).rejects.toThrow(/-backup.*no space left/);
+  expect(paths.flatMap(backupsIn)).toEqual([]);
+});
+
+function backupsIn(directory: string): string[] {
+  const names = fs.readdirSync(directory).filter((name) => name.endsWith("-backup"));
+  return names.map((name) => join(directory, name));
+}
+
+function segmentsIn(directory: string) {
+  const names = fs.readdirSync(directory).filter((name) => name.endsWith(".log"));
+  return names.toSorted().map((name) => ({ name, bytes: fs.readFileSync(join(directory, name)) }));
+}
 
 test("a replica whose records have all been deleted is ahead of an outdated one", async () => {
   await appendAndCrash(1, 2);
@@ -255,7 +292,16 @@ test("an interrupted repair of the most advanced replica must be finished first"
   const path = await appendAndCrash(1001, 3);
   await withLogs(path, (opened) => opened.flush());
   fs.renameSync(join(path, `${topicId}-0`), join(path, `${topicId}-0.1-damaged`));
+  fs.mkdirSync(join(path, repairDirectoryName({ topicId, partition: 0 })));
   await expect(rebuiltPartition()).rejects.toThrow(/broker-1001.* is corrupt.*log repair/);
+});
+
+test("an old quarantined copy of a missing log is not an interrupted repair", async () => {
+  await appendSegments(1, [5, 5]);
+  const path = await appendSegments(1001, [5, 5, 5]);
+  fs.rmSync(join(path, `${topicId}-0`), { recursive: true });
+  fs.mkdirSync(join(path, `${topicId}-0.1-damaged`));
+  expect(await rebuiltPartition()).toMatchObject({ best: 1 });
 });
 
 test("warns if the files of the most advanced replica are gone", async () => {
@@ -292,23 +338,44 @@ test("rebuilds the partitions that were added to a topic in the lost metadata", 
   expect(partitionOf(recovered, { topicId, partition: 1 })?.isr).toEqual([1001]);
 });
 
+const logConfig = logConfigOf(topicConfig(emptyImage, "orders", { staticConfigs: new Map() }));
+
 /** Leaves the files of a broker that was killed after it had acknowledged these records. */
 async function appendAndCrash(nodeId: number, recordCount: number, partition = 0): Promise<string> {
   const path = logDirectory(nodeId, partition);
   const running = fs.mkdtempSync(join(root, "running-"));
   fs.copyFileSync(join(path, "meta.properties"), join(running, "meta.properties"));
   const opened = (await openLogsOffline(running, silent)) as LogDirectory;
-  const config = logConfigOf(topicConfig(emptyImage, "orders", { staticConfigs: new Map() }));
-  const log = (await opened.create({ topicId, partition }, config)) as PartitionLog;
-  const builder = new BatchBuilder({ bytesMax: 1_000 });
-  for (let index = 0; index < recordCount; index++) builder.append({ key: null, value: null }, 1);
-  const bytes = builder.build({ crc32c: systemCrc32c });
-  stampBatch(bytes, 0, { baseOffset: 0, leaderEpoch: 0 });
-  log.append({ bytes, baseOffset: 0, nextOffset: recordCount });
+  const log = (await opened.create({ topicId, partition }, logConfig)) as PartitionLog;
+  appendBatch(log, { recordCount, leaderEpoch: 0 });
   await opened.flush();
   fs.cpSync(running, path, { recursive: true });
   await opened.close();
   return path;
+}
+
+/** Creates a log that has one segment with one record for each of these leader epochs. */
+async function appendSegments(nodeId: number, leaderEpochs: readonly number[]): Promise<string> {
+  const path = logDirectory(nodeId, 0);
+  fs.rmdirSync(join(path, `${topicId}-0`));
+  await withLogs(path, async (opened) => {
+    const config = { ...logConfig, segmentBytesMax: 100 };
+    const log = (await opened.create({ topicId, partition: 0 }, config)) as PartitionLog;
+    for (const leaderEpoch of leaderEpochs) appendBatch(log, { recordCount: 1, leaderEpoch });
+  });
+  return path;
+}
+
+function appendBatch(
+  log: PartitionLog,
+  { recordCount, leaderEpoch }: { recordCount: number; leaderEpoch: number },
+): void {
+  const builder = new BatchBuilder({ bytesMax: 1_000 });
+  for (let index = 0; index < recordCount; index++) builder.append({ key: null, value: null }, 1);
+  const bytes = builder.build({ crc32c: systemCrc32c });
+  const baseOffset = log.logEnd;
+  stampBatch(bytes, 0, { baseOffset, leaderEpoch });
+  log.append({ bytes, baseOffset, nextOffset: baseOffset + recordCount });
 }
 
 // A rebuilt topic would otherwise lack the records in these logs.
