@@ -1,7 +1,7 @@
 import fs from "node:fs";
 import { dirname, join } from "node:path";
 import type { LogSink, NodeId, Offset } from "@sordini/base";
-import { parseSegmentName, withFile } from "@sordini/storage";
+import { type Files, parseSegmentName, withFile } from "@sordini/storage";
 import { NodeFiles, withFileErrors } from "../files-node.ts";
 
 /** A range of a follower's log that the leader of a rebuilt partition may lack. */
@@ -19,35 +19,38 @@ export interface RecordsAtRisk {
  * ignore, and logs a warning for each backup. The followers may delete the originals once they
  * start, so the backups keep a wrong choice of leader from destroying records (docs/adr/0073).
  *
- * Rejects with FileError. It first removes its backups, so that a retry needs no additional space.
+ * The copies have temporary names until all are complete. If one fails, the function removes them
+ * and rejects with FileError.
  */
 export async function backUpReplicas(
   ranges: readonly RecordsAtRisk[],
   log: LogSink,
 ): Promise<void> {
-  const suffix = `.${Date.now()}-backup`;
+  const files = new NodeFiles();
   try {
-    for (const range of ranges) await copySegments(range, range.path + suffix);
+    for (const range of ranges) await copySegments(files, range);
   } catch (error) {
-    const files = new NodeFiles();
     // The original error is more useful than one from the cleanup.
-    await Promise.allSettled(ranges.map(({ path }) => files.remove(path + suffix)));
+    await Promise.allSettled(ranges.map(({ path }) => files.remove(temporaryPathOf(path))));
     throw error;
   }
   for (const range of ranges) {
-    const path = range.path + suffix;
+    const path = `${range.path}.${Date.now()}-backup`;
+    await files.rename({ from: temporaryPathOf(range.path), to: path });
+    await files.syncDirectory(dirname(path));
     log.warn("Backed up records that the new leader may lack", { ...range, path });
   }
 }
 
-async function copySegments({ path, fromOffset }: RecordsAtRisk, backup: string): Promise<void> {
-  const files = new NodeFiles();
+async function copySegments(files: Files, { path, fromOffset }: RecordsAtRisk): Promise<void> {
   const segments = (await files.list(path)).flatMap(({ name }) => {
     const parsed = parseSegmentName(name);
     return parsed?.kind === "log" ? [{ name, baseOffset: parsed.baseOffset }] : [];
   });
   const baseOffsets = segments.map(({ baseOffset }) => baseOffset).toSorted((a, b) => a - b);
   const firstBaseOffset = baseOffsets.findLast((each) => each <= fromOffset) ?? 0;
+  const backup = temporaryPathOf(path);
+  await files.remove(backup); // A killed recovery may have left an incomplete copy.
   await files.makeDirectory(backup);
   for (const { name, baseOffset } of segments) {
     if (baseOffset < firstBaseOffset) continue;
@@ -58,5 +61,8 @@ async function copySegments({ path, fromOffset }: RecordsAtRisk, backup: string)
     await withFile(files, { path: copy, mode: "write" }, (file) => file.sync());
   }
   await files.syncDirectory(backup);
-  await files.syncDirectory(dirname(backup));
+}
+
+function temporaryPathOf(logPath: string): string {
+  return `${logPath}.backup.tmp`;
 }

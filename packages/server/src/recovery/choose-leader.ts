@@ -14,6 +14,7 @@ const conditions = ["intact", "suspect", "corrupt", "missing"] as const;
 export interface Candidate {
   readonly nodeId: NodeId;
   readonly condition: (typeof conditions)[number];
+  readonly logStart: Offset;
   readonly logEnd: Offset;
   readonly epochs: EpochHistory;
   readonly sizeBytes: number;
@@ -25,16 +26,17 @@ export interface Choice<T> {
   /** Undefined if every log is missing. */
   readonly leader: T | undefined;
   /** The offset up to which the leader matches `latest`. */
-  readonly keptEnd: Offset;
+  readonly commonEnd: Offset;
 }
 
 /**
  * Chooses a leader without knowing the ISR. Returns undefined if there is no candidate.
  *
- * The longest log of the latest leader epoch has every committed record. This also holds if that
- * epoch wrote nothing, because a leader can commit the records of earlier epochs. The leader is a
- * log that matches as much of that one as possible. Among several, the function prefers the one in
- * the best condition, then the longest one, and then the largest one, as gaps take no space.
+ * If no log was lost or corrupted, the longest log of the latest leader epoch has every committed
+ * record. This also holds if that epoch wrote nothing, because a leader can commit the records of
+ * earlier epochs. The function chooses the replica that shares the longest prefix with that log,
+ * and skips missing replicas. It breaks ties by condition, then by log end offset, and then by size
+ * in bytes, because a log with gaps is smaller.
  */
 export function chooseLeader<T extends Candidate>(candidates: readonly T[]): Choice<T> | undefined {
   const [latest] = candidates.toSorted(
@@ -44,20 +46,27 @@ export function chooseLeader<T extends Candidate>(candidates: readonly T[]): Cho
   const [leader] = candidates
     .filter(({ condition }) => condition !== "missing")
     .toSorted((a, b) => commonEndOf(b, latest) - commonEndOf(a, latest) || byPreference(a, b));
-  return { latest, leader, keptEnd: leader === undefined ? 0 : commonEndOf(leader, latest) };
+  return { latest, leader, commonEnd: leader === undefined ? 0 : commonEndOf(leader, latest) };
 }
 
 /**
  * Returns the offset from which `follower` may have records that `leader` lacks, or undefined if it
- * has none. A leader that was once corrupt may have gaps anywhere.
+ * has none. An intact leader has deleted the records before its log start offset on purpose, but a
+ * leader that was once corrupt may have lost records anywhere.
  */
 export function firstOffsetAtRisk(follower: Candidate, leader: Candidate): Offset | undefined {
   if (follower === leader || follower.condition === "missing") return undefined;
-  const offset = leader.condition === "intact" ? commonEndOf(follower, leader) : 0;
+  const isIntact = leader.condition === "intact";
+  const safeEnd = isIntact ? Math.max(leader.logStart, commonEndOf(follower, leader)) : 0;
+  const offset = Math.max(safeEnd, follower.logStart);
   return offset < follower.logEnd ? offset : undefined;
 }
 
-/** Logs that have the same epoch at an offset are identical up to that offset (KIP-101). */
+/**
+ * Returns the end offset (exclusive) of the prefix that both logs share. Logs that have the same
+ * epoch at an offset are identical up to that offset (KIP-101), so they can diverge only where an
+ * epoch starts.
+ */
 function commonEndOf(a: Candidate, b: Candidate): Offset {
   const endMax = Math.min(a.logEnd, b.logEnd);
   const epochStarts = [...a.epochs.entries, ...b.epochs.entries].map(({ start }) => start);

@@ -72,9 +72,20 @@ async function recoverReplicas(
   const names = (await files.list(directory)).map(({ name }) => name);
   const suffixedNames = names.filter((name) => name.includes("."));
   const hasCopy = (id: LogId) => suffixedNames.some((name) => isQuarantinedCopyOf(id, name));
-  const replicas = Array.from(opened.logs(), ({ id, logEnd, epochs, sizeBytes }): Replica => {
+  const replicas = Array.from(opened.logs(), (each): Replica => {
+    const { id, logStart, logEnd, epochs, sizeBytes } = each;
     const condition = hasCopy(id) ? "suspect" : "intact";
-    return { ...id, directory, nodeId, logEnd, epochs, sizeBytes, condition, isEndKnown: true };
+    return {
+      ...id,
+      directory,
+      nodeId,
+      logStart,
+      logEnd,
+      epochs,
+      sizeBytes,
+      condition,
+      isEndKnown: true,
+    };
   });
   const corruptLogs = opened.corruptLogs();
   await opened.close();
@@ -88,6 +99,7 @@ async function recoverReplicas(
       ...id,
       directory,
       nodeId,
+      logStart: 0,
       logEnd: recorded?.logEnd ?? 0,
       epochs: recorded?.epochs ?? EpochHistory.empty,
       sizeBytes: 0,
@@ -114,7 +126,7 @@ function rebuildTopic(
   for (let partition = firstPartition; partition < partitionCount; partition++) {
     const found = byPartition.get(partition) ?? [];
     const leader = chooseReadableLeader(found, log);
-    if (leader !== undefined) atRisk.push(...recordsAtRisk(found, leader));
+    if (leader !== undefined) atRisk.push(...rangesToBackUp(found, leader, log));
     // A partition that has no log starts empty on a broker that has another one of the topic.
     const fallback = (found[0] ?? logs[0]) as Replica;
     const best = (leader ?? fallback).nodeId;
@@ -129,12 +141,20 @@ function rebuildTopic(
   return { topic: { topicId, name, partitions }, atRisk };
 }
 
-function recordsAtRisk(replicas: readonly Replica[], leader: Replica): RecordsAtRisk[] {
+/** A corrupt replica needs only a warning, because its broker quarantines the files. */
+function rangesToBackUp(
+  replicas: readonly Replica[],
+  leader: Replica,
+  log: LogSink,
+): RecordsAtRisk[] {
   return replicas.flatMap((replica) => {
     const fromOffset = firstOffsetAtRisk(replica, leader);
     if (fromOffset === undefined) return [];
     const path = join(replica.directory, logDirectoryName(replica));
-    return [{ path, leader: leader.nodeId, fromOffset, toOffset: replica.logEnd }];
+    const range = { path, leader: leader.nodeId, fromOffset, toOffset: replica.logEnd };
+    if (replica.condition !== "corrupt") return [range];
+    log.warn("A corrupt replica has records that the new leader may lack", range);
+    return [];
   });
 }
 
@@ -145,22 +165,22 @@ function recordsAtRisk(replicas: readonly Replica[], leader: Replica): RecordsAt
  */
 function chooseReadableLeader(replicas: readonly Replica[], log: LogSink): Replica | undefined {
   const unmeasured = replicas.find((each) => each.condition === "corrupt" && !each.isEndKnown);
-  if (unmeasured !== undefined) throw needsRepair(unmeasured);
+  if (unmeasured !== undefined) throw repairRequiredError(unmeasured);
   const choice = chooseLeader(replicas);
   if (choice === undefined) return undefined;
-  const { leader, latest, keptEnd } = choice;
-  if (leader?.condition === "corrupt") throw needsRepair(leader);
-  if (keptEnd < latest.logEnd) {
+  const { leader, latest, commonEnd } = choice;
+  if (leader?.condition === "corrupt") throw repairRequiredError(leader);
+  if (commonEnd < latest.logEnd) {
     log.warn("The files of the most advanced replica are missing", {
       path: join(latest.directory, logDirectoryName(latest)),
-      lostFrom: keptEnd,
+      lostFrom: commonEnd,
       lostTo: latest.logEnd,
     });
   }
   return leader;
 }
 
-function needsRepair(replica: Replica): ServerError {
+function repairRequiredError(replica: Replica): ServerError {
   const { directory, reason } = replica;
   const name = logDirectoryName(replica);
   return new ServerError(

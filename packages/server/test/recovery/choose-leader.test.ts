@@ -16,7 +16,15 @@ function replicaOf(nodeId: number, records: readonly number[], ledEpoch?: number
   let epochs = EpochHistory.empty;
   for (const [start, epoch] of records.entries()) epochs = epochs.assign({ epoch, start });
   if (ledEpoch !== undefined) epochs = epochs.assign({ epoch: ledEpoch, start: records.length });
-  return { nodeId, condition: "intact", records, logEnd: records.length, epochs, sizeBytes: 1 };
+  return {
+    nodeId,
+    condition: "intact",
+    records,
+    logStart: 0,
+    logEnd: records.length,
+    epochs,
+    sizeBytes: 1,
+  };
 }
 
 test("a leader that wrote nothing wins over a deposed leader that wrote later", () => {
@@ -40,10 +48,10 @@ test("a missing log still shows which replica has diverged", () => {
   const latest: Replica = { ...replicaOf(3, [5, 5, 5], 7), condition: "missing" };
   const leader = replicaOf(2, [5, 5]);
   const deposed = replicaOf(1, [5, 6, 6, 6]);
-  expect(chooseLeader([deposed, leader, latest])).toEqual({ latest, leader, keptEnd: 2 });
+  expect(chooseLeader([deposed, leader, latest])).toEqual({ latest, leader, commonEnd: 2 });
 });
 
-test("of two logs that were once corrupt, the one with fewer gaps leads", () => {
+test("if two suspect logs have the same end offset, the one with more bytes leads", () => {
   const repaired: Replica = { ...replicaOf(1, [5, 5]), condition: "suspect" };
   const replaced: Replica = { ...repaired, nodeId: 2, sizeBytes: 2 };
   expect(chooseLeader([repaired, replaced])?.leader).toBe(replaced);

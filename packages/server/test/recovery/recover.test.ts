@@ -256,12 +256,38 @@ test("stops and removes its backups if one of them cannot be written", async () 
   vi.spyOn(fs.promises, "copyFile")
     .mockImplementationOnce(copyFile)
     .mockRejectedValueOnce(Object.assign(new Error("no space left"), { code: "ENOSPC" }));
-  await expect(rebuiltPartition()).rejects.toThrow(/-backup.*no space left/);
+  await expect(rebuiltPartition()).rejects.toThrow(/backup.*no space left/);
   expect(paths.flatMap(backupsIn)).toEqual([]);
 });
 
+test("reports a diverged replica that is corrupt, but does not copy it", async () => {
+  await appendSegments(1, [5, 6]);
+  const path = await appendSegments(1001, [5, 5, 5]);
+  fs.truncateSync(join(path, firstSegment));
+  const warn = vi.fn();
+  await rebuiltPartition({ ...silent, warn });
+  expect(warn).toHaveBeenCalledWith("A corrupt replica has records that the new leader may lack", {
+    path: join(path, `${topicId}-0`),
+    leader: 1,
+    fromOffset: 1,
+    toOffset: 3,
+  });
+  expect(backupsIn(path)).toEqual([]);
+});
+
+test("replaces the incomplete backup of a recovery that was killed", async () => {
+  await appendSegments(1, [5, 6]);
+  const path = await appendSegments(1001, [5, 5]);
+  const incomplete = join(path, `${topicId}-0.backup.tmp`);
+  fs.mkdirSync(incomplete);
+  fs.writeFileSync(join(incomplete, "partial.log"), "");
+  await rebuiltPartition();
+  const original = segmentsIn(join(path, `${topicId}-0`));
+  expect(backupsIn(path).map(segmentsIn)).toEqual([original.slice(1)]);
+});
+
 function backupsIn(directory: string): string[] {
-  const names = fs.readdirSync(directory).filter((name) => name.endsWith("-backup"));
+  const names = fs.readdirSync(directory).filter((name) => name.includes("backup"));
   return names.map((name) => join(directory, name));
 }
 
@@ -276,6 +302,7 @@ test("a replica whose records have all been deleted is ahead of an outdated one"
     await opened.get({ topicId, partition: 0 })?.raiseLogStart(3);
   });
   expect(await rebuiltPartition()).toMatchObject({ best: 1001 });
+  expect(backupsIn(root)).toEqual([]);
 });
 
 test("an intact replica leads instead of a repaired one of the same length", async () => {
