@@ -31,6 +31,9 @@ export const transactionalIdLengthMax = 1_000;
  * prepared to decompress this much. A batch must fit into one message between brokers.
  */
 export const recordBatchBytesMax = 128 << 20;
+
+/** The largest batch of a coordinator: enough for a group of 10,000 members of 1 kB each. */
+export const coordinatorBatchBytesMax = 10 * 1024 * 1024;
 /**
  * The largest snapshot or checkpoint that a node receives or reads into memory. It is enough for
  * the metadata of about 10 million partitions, or the checkpoint of a million logs.

@@ -167,8 +167,6 @@ export const maintenanceDelayMsMax = 3_600_000;
 export const entryRepeatsMax = 4;
 /** The bytes that a coordinator replays in one event-loop tick: about a thousand records. */
 export const coordinatorReplayBytesPerTick = 128 * 1024;
-/** The largest batch of a coordinator: enough for a group of 10,000 members of 1 kB each. */
-export const coordinatorBatchBytesMax = 10 * 1024 * 1024;
 /** The uncommitted commands, and bytes, at which a coordinator shard rejects client requests. */
 export const coordinatorCommandsInFlightMax = 10_000;
 export const coordinatorBytesInFlightMax = 16 * 1024 * 1024;

@@ -198,6 +198,7 @@ test(
     const [, topic = ""] = /\(4 partitions on disk\), which becomes (\S+)/.exec(output) ?? [];
     await serve(node, 2);
     expect(await countRecords(node, [topic])).toBe(4);
+    expect(await run(node, `config describe --topic ${topic}`)).toMatch(/^retention\.ms +-1/m);
   },
   timeoutMs,
 );

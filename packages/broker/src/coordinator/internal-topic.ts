@@ -1,9 +1,16 @@
-import { type Failure, failure, isFailure, type Millis, type NodeId } from "@sordini/base";
+import {
+  coordinatorBatchBytesMax,
+  type Failure,
+  failure,
+  isFailure,
+  type Millis,
+  type NodeId,
+} from "@sordini/base";
 import { type CreateTopics, type PartitionState, topicByName } from "@sordini/metadata";
 import type { DeadlineWheel } from "../admission/deadlines.ts";
 import type { ClusterView } from "../controller/cluster-view.ts";
 import type { ControllerClient } from "../controller/controller-client.ts";
-import { coordinatorBatchBytesMax, internalTimeoutMs, metadataCatchUpMsMax } from "../limits.ts";
+import { internalTimeoutMs, metadataCatchUpMsMax } from "../limits.ts";
 import { Conditions } from "./conditions.ts";
 
 /** Describes the compacted topic in which one kind of coordinator stores its state. */

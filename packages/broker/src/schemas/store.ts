@@ -1,4 +1,11 @@
-import { type Failure, failure, isFailure, type Millis, type Offset } from "@sordini/base";
+import {
+  coordinatorBatchBytesMax,
+  type Failure,
+  failure,
+  isFailure,
+  type Millis,
+  type Offset,
+} from "@sordini/base";
 import { schemasTopic } from "@sordini/base/schemas";
 import {
   emptyImage,
@@ -15,7 +22,7 @@ import type { Compression } from "@sordini/records";
 import { CoordinatorRuntime } from "../coordinator/runtime.ts";
 import type { CoordinatorShard } from "../coordinator/shard.ts";
 import type { ShardHandler } from "../coordinator/state-machine.ts";
-import { coordinatorBatchBytesMax, internalTimeoutMs } from "../limits.ts";
+import { internalTimeoutMs } from "../limits.ts";
 import { type LeaderReplica, leaderReplicaOf } from "../replicas/leader-replica.ts";
 import type { SchemaRegistryPorts } from "./api.ts";
 import { findTopicProblem, schemasTopicSpec } from "./topic.ts";

@@ -168,7 +168,9 @@ function describeLostTopic(
     return `${what}, which the metadata lacks; use --rebuild-topics to keep the records`;
   }
   const what = `topic ${topicId} (${counted(partitionCount, "partition")} on disk)`;
-  if (rebuildsTopics) return `the name and settings of ${what}, which becomes ${name}`;
+  if (rebuildsTopics) {
+    return `the name and settings of ${what}, which becomes ${name} with unlimited retention`;
+  }
   return `${what}, which is missing from the metadata; --rebuild-topics keeps it as ${name}`;
 }
 

@@ -1,4 +1,5 @@
-import { MalformedError, type NodeId, type TopicId } from "@sordini/base";
+import { coordinatorBatchBytesMax, MalformedError, type NodeId, type TopicId } from "@sordini/base";
+import { schemasTopic } from "@sordini/base/schemas";
 import {
   decodeRecords,
   emptyImage,
@@ -82,7 +83,7 @@ export function recoveredRecords(
     ...imageToRecords(image).map((record) => withEpochGap(record, epochGap)),
     ...found.topics
       .filter(({ topicId }) => image.topics.get(topicId) === undefined)
-      .map(topicRecord),
+      .flatMap((topic) => [topicRecord(topic), ...configRecords(topic)]),
     ...found.topics.flatMap((topic) => partitionRecords(topic, lastBrokerEpoch)),
     { kind: "brokerEpochGiven", v: 1, lastBrokerEpoch },
     { kind: "producerIdsGiven", v: 1, nextProducerId },
@@ -102,6 +103,29 @@ function withEpochGap(record: MetadataRecord, gap: number): MetadataRecord {
 
 function topicRecord({ topicId, name }: FoundTopic): MetadataRecord {
   return { kind: "topic", v: 1, topicId, name, internal: isInternalTopic(name) };
+}
+
+/**
+ * Returns the configs of a rebuilt topic. Its own configs are lost, and the cluster's defaults
+ * could delete its records before an operator restores them, so retention is turned off. A topic
+ * that stores a coordinator's state must also be compacted and accept large batches.
+ */
+function configRecords({ name }: FoundTopic): MetadataRecord[] {
+  const isCoordinatorTopic = isInternalTopic(name) || name === schemasTopic;
+  const configs = {
+    "cleanup.policy": isCoordinatorTopic ? "compact" : "delete",
+    "retention.ms": "-1",
+    "retention.bytes": "-1",
+    ...(isCoordinatorTopic && { "max.message.bytes": String(coordinatorBatchBytesMax) }),
+  };
+  const resource = { type: "topic", name } as const;
+  return Object.entries(configs).map(([key, value]) => ({
+    kind: "configSet",
+    v: 1,
+    resource,
+    key,
+    value,
+  }));
 }
 
 /**

@@ -8,6 +8,7 @@ import {
   partitionOf,
   possibleRemovalEpochOf,
   provenRemovalEpochOf,
+  topicConfig,
 } from "@sordini/metadata";
 import { MemoryKeyValueStoreLocation } from "@sordini/storage-testing";
 import { expect, test } from "vitest";
@@ -149,6 +150,26 @@ test("a recovered directory can vote, and all epochs skip a gap", async () => {
     leaderEpoch: 10_047,
   });
   expect(after.lastBrokerEpoch).toBe(10_040);
+});
+
+test.each([
+  ["orders", "delete"],
+  ["__consumer_offsets", "compact"],
+  ["__transaction_state", "compact"],
+  ["_schemas", "compact"],
+])("the cluster's defaults cannot delete records of the rebuilt topic %s", (name, policy) => {
+  const partitions = [{ partition: 0, replicas: [1], best: 1, leaderEpoch: 0 }];
+  const found = { brokerEpoch: 0, topics: [{ topicId, name, partitions }] };
+  const { image } = applyBatch(emptyImage, recoveredRecords(emptyImage, found));
+  const staticConfigs = new Map([
+    ["log.cleanup.policy", "compact,delete"],
+    ["log.retention.bytes", "1000"],
+  ]);
+  expect(topicConfig(image, name, { staticConfigs })).toMatchObject({
+    cleanupPolicy: policy,
+    retentionMs: -1,
+    retentionBytes: -1,
+  });
 });
 
 test("a second rebuild of a topic exceeds the epochs of the first, even without batches", () => {
