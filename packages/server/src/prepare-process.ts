@@ -5,8 +5,9 @@ import { listenForStop } from "./stop-signals.ts";
 let prepared: Promise<void> | null = null;
 
 /**
- * Re-executes this process if it lacks the server's Node flags. Call it before loading other code,
- * which would otherwise be loaded twice. Further calls do nothing.
+ * Installs the stop signal handlers, re-executes this process if it lacks the server's Node flags,
+ * and preloads Node's built-in modules. Call it before loading other code, which would otherwise be
+ * loaded twice. Further calls do nothing.
  */
 export function prepareServerProcess(): Promise<void> {
   prepared ??= prepare();

@@ -36,7 +36,7 @@ export async function checkStop(
   if (inspector.refusal?.retriable === false) throw inspector.refusal;
   requireKnown(facts, nodeId);
   const { selectedBrokerIds } = inspector;
-  if (wholeHost && selectedBrokerIds.length === 0) requireKnownHost(facts, nodeId);
+  if (wholeHost && selectedBrokerIds.length === 0) rejectWholeHostCheck(facts, nodeId);
   const nodeIds = selectedBrokerIds.length > 0 ? selectedBrokerIds : [nodeId];
   const obstacles = assessStop(facts, nodeIds);
   return { nodeId, nodeIds, canStop: obstacles.length === 0, obstacles };
@@ -47,7 +47,7 @@ export async function checkStop(
  * node could report an unsafe stop as safe. It does not throw if the metadata is not current,
  * because `assessStop` reports that as an obstacle.
  */
-function requireKnownHost({ source, brokers }: ClusterFacts, nodeId: number): void {
+function rejectWholeHostCheck({ source, brokers }: ClusterFacts, nodeId: number): void {
   if (source.kind !== "current") return;
   if (brokers.some((broker) => broker.nodeId === nodeId)) {
     const message = "The brokers are too old to check a whole host. Upgrade them first";

@@ -171,8 +171,9 @@ class Salvage {
   }
 
   /**
-   * A batch has only one epoch, so an empty one must end where the next epoch starts. The repaired
-   * log would otherwise appear to diverge from the other replicas.
+   * Returns the start of the first leader epoch after `offset`. A batch has only one epoch, so an
+   * empty batch that fills a gap must not extend into the next epoch. The repaired log
+   * would otherwise appear to diverge from the other replicas.
    */
   #nextEpochStart(offset: Offset): Offset {
     const next = this.#options.state.epochs.entries.find(({ start }) => start > offset);
