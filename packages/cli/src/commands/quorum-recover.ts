@@ -168,9 +168,7 @@ function describeLostTopic(
     return `${what}, which the metadata lacks; use --rebuild-topics to keep the records`;
   }
   const what = `topic ${topicId} (${counted(partitionCount, "partition")} on disk)`;
-  if (rebuildsTopics) {
-    return `the name and settings of ${what}, which becomes ${name} with unlimited retention`;
-  }
+  if (rebuildsTopics) return `the name and settings of ${what}, which becomes ${name}`;
   return `${what}, which is missing from the metadata; --rebuild-topics keeps it as ${name}`;
 }
 

@@ -110,13 +110,16 @@ function topicRecord({ topicId, name }: FoundTopic): MetadataRecord {
  * could delete its records before an operator restores them, so retention is turned off. A topic
  * that stores a coordinator's state must also be compacted and accept large batches.
  */
-function configRecords({ name }: FoundTopic): MetadataRecord[] {
+function configRecords({ name, partitions }: FoundTopic): MetadataRecord[] {
   const isCoordinatorTopic = isInternalTopic(name) || name === schemasTopic;
+  // This is the default of `transaction.state.log.min.isr`, unless there are too few replicas.
+  const minIsr = partitions.every(({ replicas }) => replicas.length >= 2) ? "2" : "1";
   const configs = {
     "cleanup.policy": isCoordinatorTopic ? "compact" : "delete",
     "retention.ms": "-1",
     "retention.bytes": "-1",
     ...(isCoordinatorTopic && { "max.message.bytes": String(coordinatorBatchBytesMax) }),
+    ...(name === "__transaction_state" && { "min.insync.replicas": minIsr }),
   };
   const resource = { type: "topic", name } as const;
   return Object.entries(configs).map(([key, value]) => ({

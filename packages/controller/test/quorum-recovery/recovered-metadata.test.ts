@@ -172,6 +172,17 @@ test.each([
   });
 });
 
+test.each([
+  { replicas: [1, 2, 3], minInsyncReplicas: 2 },
+  { replicas: [1], minInsyncReplicas: 1 },
+])("a rebuilt transaction log on $replicas has a safe minimum ISR", ({ replicas, ...expected }) => {
+  const name = "__transaction_state";
+  const partitions = [{ partition: 0, replicas, best: 1, leaderEpoch: 0 }];
+  const found = { brokerEpoch: 0, topics: [{ topicId, name, partitions }] };
+  const { image } = applyBatch(emptyImage, recoveredRecords(emptyImage, found));
+  expect(topicConfig(image, name, { staticConfigs: new Map() })).toMatchObject(expected);
+});
+
 test("a second rebuild of a topic exceeds the epochs of the first, even without batches", () => {
   const partitions = [{ partition: 0, replicas: [1], best: 1, leaderEpoch: 0 }];
   const topics = [{ topicId, name: "idle", partitions }];

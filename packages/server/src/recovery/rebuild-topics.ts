@@ -36,8 +36,8 @@ interface Replica extends FoundLog, Candidate {
  * the chosen leaders may lack.
  *
  * The caller must hold the directories' locks. Throws ServerError if a directory cannot be opened,
- * or if a corrupt replica may have records that the intact ones lack. Throws FileError if a backup
- * cannot be written.
+ * if a name matches no rebuilt topic, or if a corrupt replica may have records that the intact ones
+ * lack. Throws FileError if a backup cannot be written.
  */
 export async function rebuildTopics(
   { directories, metadata, names }: RebuildSources,
@@ -47,7 +47,9 @@ export async function rebuildTopics(
   for (const broker of directories.flatMap(({ brokers }) => brokers)) {
     replicas = replicas.concat(await recoverReplicas(broker, log));
   }
-  const rebuilt = lostTopicsOf(replicas, metadata, names).map((topic) => rebuildTopic(topic, log));
+  const lostTopics = lostTopicsOf(replicas, metadata, names);
+  checkNamesAreUsed(names, lostTopics);
+  const rebuilt = lostTopics.map((topic) => rebuildTopic(topic, log));
   const atRisk = rebuilt.flatMap((each) => each.atRisk);
   await backUpReplicas(atRisk, log);
   return rebuilt.map(({ topic }) => topic);
@@ -115,6 +117,17 @@ function isPartOfLogs({ name }: DirectoryEntry): boolean {
   return isJournalFileName(name) || parseLogDirectoryName(name) !== undefined;
 }
 
+/** A topic cannot be renamed later, so a mistyped topic id must stop the recovery. */
+function checkNamesAreUsed(names: RebuildSources["names"], topics: readonly LostTopic[]): void {
+  for (const [topicId, name] of names) {
+    if (topics.some((topic) => topic.topicId === topicId && topic.name === name)) continue;
+    throw new ServerError(
+      `Cannot name topic ${topicId} "${name}": no topic with that id is being rebuilt. ` +
+        "Run the command without --yes to list the ids.",
+    );
+  }
+}
+
 function rebuildTopic(
   topic: LostTopic<Replica>,
   log: LogSink,
@@ -153,7 +166,7 @@ function rangesToBackUp(
     const path = join(replica.directory, logDirectoryName(replica));
     const range = { path, leader: leader.nodeId, fromOffset, toOffset: replica.logEnd };
     if (replica.condition !== "corrupt") return [range];
-    log.warn("A corrupt replica has records that the new leader may lack", range);
+    log.warn("A corrupt replica may have records that the leader lacks", range);
     return [];
   });
 }

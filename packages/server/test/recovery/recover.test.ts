@@ -177,10 +177,11 @@ test("refuses an additional broker that is running or belongs to another cluster
 });
 
 /** Rebuilds the only partition of the only topic, with the directories locked. */
-async function rebuiltPartition(log: LogSink = silent) {
+async function rebuiltPartition(log: LogSink = silent, names = choices.names) {
   const locked = await examineDirectories([root]);
   try {
-    const [topic] = await rebuildTopics(planRecovery(locked.directories, choices), log);
+    const plan = planRecovery(locked.directories, { ...choices, names });
+    const [topic] = await rebuildTopics(plan, log);
     return topic?.partitions[0];
   } finally {
     await locked.release();
@@ -203,6 +204,13 @@ test("rebuilds a topic whose only log is only in the journal", async () => {
   for (const each of [root, path]) fs.rmSync(join(each, `${topicId}-0`), { recursive: true });
   expect(await rebuiltPartition()).toMatchObject({ best: 1001, replicas: [1001] });
   expect(fs.readdirSync(root)).not.toContain("checkpoint");
+});
+
+test("refuses a name for a topic id that is not being rebuilt", async () => {
+  await appendSegments(1, [5]);
+  const mistyped = new Map([[topicId.toLowerCase(), "orders"]]);
+  await expect(rebuiltPartition(silent, mistyped)).rejects.toThrow(/^Cannot name topic .*orders/);
+  expect(await rebuiltPartition(silent, new Map([[topicId, "orders"]]))).toMatchObject({ best: 1 });
 });
 
 /** Opens a stopped broker's directory, as an offline tool does. */
@@ -266,7 +274,7 @@ test("reports a diverged replica that is corrupt, but does not copy it", async (
   fs.truncateSync(join(path, firstSegment));
   const warn = vi.fn();
   await rebuiltPartition({ ...silent, warn });
-  expect(warn).toHaveBeenCalledWith("A corrupt replica has records that the new leader may lack", {
+  expect(warn).toHaveBeenCalledWith("A corrupt replica may have records that the leader lacks", {
     path: join(path, `${topicId}-0`),
     leader: 1,
     fromOffset: 1,
