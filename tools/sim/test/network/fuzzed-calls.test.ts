@@ -116,11 +116,13 @@ interface Target<Service extends Record<string, Method>> {
   readonly node: number;
   readonly service: Service;
   readonly handlers: Handlers<Service>;
+  /** Request fields that are set after decoding, so that flipped bits cannot change them. */
+  readonly fixed?: object;
 }
 
 /** Sends a request and waits for its outcome. Rejects on an error that would end the node. */
 async function invoke<Service extends Record<string, Method>>(
-  { node, service, handlers }: Target<Service>,
+  { node, service, handlers, fixed }: Target<Service>,
   name: keyof Service & string,
   bytes: Uint8Array,
 ): Promise<void> {
@@ -131,6 +133,7 @@ async function invoke<Service extends Record<string, Method>>(
   } catch {
     return; // grpc-js fails such a call before it reaches the handler.
   }
+  Object.assign(request, fixed);
   const guarded = new InputGuard(log, () => small.world.nowMs).guard(service, handlers);
   const handler = guarded[name] as UnaryHandler<Method>;
   let outcome: { readonly fault?: unknown } | null = null;
@@ -344,20 +347,20 @@ describe("a node responds to any request", () => {
     });
     const mode = fc.oneof(fc.constantFrom("active", "maintenance", "draining"), name);
     // A change that took effect would move the replicas that the other tests use.
-    const dryRun = { validateOnly: fc.constant(true), timeoutMs };
+    const fixed = { validateOnly: true, enabled: false };
     await fuzz(
       () => {
         const handlers = moveHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
-        return { node: 1, service: moveService, handlers };
+        return { node: 1, service: moveService, handlers, fixed };
       },
       {
-        alterMoves: fc.record({ partitions: few(target), ...dryRun }),
-        alterReplicationFactor: fc.record({ topic: name, replicationFactor: brokerId, ...dryRun }),
+        alterMoves: fc.record({ partitions: few(target), timeoutMs }),
+        alterReplicationFactor: fc.record({ topic: name, replicationFactor: brokerId, timeoutMs }),
         listMoves: nothing,
         describeMoves: nothing,
         planBalance: fc.record({ drain: few(brokerId) }),
-        setBalancing: fc.record({ enabled: fc.constant(false), timeoutMs }),
-        setBrokerMode: fc.record({ brokerId, mode, ...dryRun }),
+        setBalancing: fc.record({ timeoutMs }),
+        setBrokerMode: fc.record({ brokerId, mode, timeoutMs }),
       },
     );
   });
@@ -371,12 +374,12 @@ describe("a node responds to any request", () => {
     await fuzz(
       () => {
         const handlers = quotaHandlers(small.cluster.brokerAt(1)?.api as never, listenerName);
-        return { node: 1, service: quotaService, handlers };
+        // A quota that took effect would throttle the other tests.
+        return { node: 1, service: quotaService, handlers, fixed: { validateOnly: true } };
       },
       {
         describeQuotas: fc.record({ filter: entity }),
-        // A quota that took effect would throttle the other tests.
-        alterQuotas: fc.record({ alterations, validateOnly: fc.constant(true), timeoutMs }),
+        alterQuotas: fc.record({ alterations, timeoutMs }),
       },
     );
   });
