@@ -15,6 +15,9 @@ export const securityLevel = 4;
 /** From this level on, partitions can be reassigned and brokers have modes (docs/adr/0049). */
 export const reassignmentLevel = 5;
 
+/** From this level on, partitions have eligible leader replicas (KIP-966). */
+export const faultToleranceLevel = 6;
+
 /**
  * The lowest level at which each record kind may be written. Give a new kind the next unused level.
  * Its planner must check the finalized level and keep the old behaviour below that level.
@@ -57,6 +60,7 @@ export const newestMetadataVersion = Math.max(
   newerConfigsLevel,
   transactionsLevel,
   securityLevel,
+  faultToleranceLevel,
   ...Object.values(levelOfKind),
 );
 
