@@ -26,3 +26,4 @@ export * from "./security.ts";
 export * from "./steps.ts";
 export * from "./transactions.ts";
 export * from "./types.ts";
+export * from "./progress.ts";

@@ -89,6 +89,9 @@ export class SimDisk {
   #refusal: StoreRefusal | null = null;
   #openRefusal: FileErrorCode | null = null;
   #stalledUntilMs: Millis = 0;
+  #slowdownMs: Millis = 0;
+  /** Resumes the operations that wait for a hung disk. It is null unless the disk hangs. */
+  #hung: (() => void)[] | null = null;
   /** The number of errors injected into the current process. After one, the process may exit. */
   injectedErrors = 0;
 
@@ -166,7 +169,25 @@ export class SimDisk {
     if (this.#process !== null) this.#stalledUntilMs = this.#process.monotonicMs() + forMs;
   }
 
+  /** Blocks all operations until `recover` is called, even those of a later process. */
+  hang(): void {
+    this.#hung ??= [];
+  }
+
+  /** Makes every sync, rename and removal take this much longer until `recover` is called. */
+  slowDown(byMs: Millis): void {
+    this.#slowdownMs = byMs;
+  }
+
+  /** Ends `hang` and `slowDown`. */
+  recover(): void {
+    this.#slowdownMs = 0;
+    for (const resume of this.#hung ?? []) resume();
+    this.#hung = null;
+  }
+
   heal(): void {
+    this.recover();
     this.#errorAfterSync = null;
     this.#errors = [];
     this.isFull = false;
@@ -185,13 +206,19 @@ export class SimDisk {
     this.#users.check(operation);
     this.#checkErrors(kind, path);
     const latencyMs = this.#latencyMs(operation, process);
-    if (latencyMs === null) return;
-    return this.#users.track(operation, process.sleep(latencyMs)).then(() => {
+    if (latencyMs === null && this.#hung === null) return;
+    return this.#users.track(operation, this.#wait(process, latencyMs ?? 0)).then(() => {
       this.#checkErrors(kind, path);
       if (kind !== "sync" || this.#errorAfterSync?.synced.test(path) !== true) return;
       this.failNext(this.#errorAfterSync.error);
       this.#errorAfterSync = null;
     });
+  }
+
+  #wait(process: SimProcess, latencyMs: Millis): Promise<void> {
+    const hung = this.#hung;
+    if (hung === null) return process.sleep(latencyMs);
+    return new Promise((resolve) => hung.push(() => void process.sleep(latencyMs).then(resolve)));
   }
 
   /** Returns how long the operation takes, or null if it completes immediately. */
@@ -242,7 +269,7 @@ export class SimDisk {
 
   #delayMs(process: SimProcess): Millis {
     const { min, max, spike, spikeProbability } = this.#syncMs;
-    const stalled = Math.max(0, this.#stalledUntilMs - process.monotonicMs());
+    const stalled = this.#slowdownMs + Math.max(0, this.#stalledUntilMs - process.monotonicMs());
     if (this.#chance.isHit(spikeProbability)) return stalled + spike;
     return stalled + this.#chance.within(min, max);
   }
@@ -267,7 +294,7 @@ export class SimDisk {
   async #syncStore(): Promise<void> {
     const process = this.#process;
     if (process === null) return new Promise(() => undefined);
-    await process.sleep(this.#delayMs(process));
+    await this.#wait(process, this.#delayMs(process));
     try {
       this.#checkErrors("sync", "the key-value store");
     } catch (error) {

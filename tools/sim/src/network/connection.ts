@@ -18,6 +18,7 @@ export interface ConnectionHost {
   readonly world: World;
   listener(node: NodeId, listenerRole: ListenerRole, host?: string): SimProcess | undefined;
   isBlocked(from: NodeId, to: NodeId): boolean;
+  isListenerBlocked(from: NodeId, to: NodeId): boolean;
   latencyMs(from: NodeId, to: NodeId, side: Side): Millis;
   abortMs(from: NodeId, to: NodeId): Millis;
   chance(from: NodeId, to: NodeId): Chance;
@@ -158,7 +159,7 @@ export class Connection {
   resume(): void {
     for (const side of ["client", "server"] as const) {
       const direction = this.#directions[side];
-      if (direction.stalledAtMs === null || this.#network.isBlocked(...this.#ends(side))) continue;
+      if (direction.stalledAtMs === null || this.#isBlocked(side)) continue;
       direction.stalledAtMs = null;
       for (const { atMs } of direction.queue) this.#schedule(side, atMs);
     }
@@ -191,12 +192,18 @@ export class Connection {
     const [oldest] = direction.queue;
     if (this.#state === "gone" || direction.stalledAtMs !== null) return;
     if (oldest === undefined || oldest.atMs > this.#network.world.nowMs) return;
-    if (this.#network.isBlocked(...this.#ends(to))) this.#stall(to);
+    if (this.#isBlocked(to)) this.#stall(to);
     else {
       direction.queue.shift();
       oldest.callback();
       this.#checkDrained(to);
     }
+  }
+
+  #isBlocked(side: Side): boolean {
+    const { from, to, listenerRole } = this.#options;
+    if (listenerRole === "broker" && this.#network.isListenerBlocked(from.nodeId, to)) return true;
+    return this.#network.isBlocked(...this.#ends(side));
   }
 
   #checkDrained(to: Side): void {

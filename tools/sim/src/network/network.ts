@@ -50,6 +50,8 @@ export class Network implements ConnectionHost {
   readonly #isListening: Network["listener"];
   readonly #connections = new Set<Connection>();
   readonly #blocked = new Set<LinkKey>();
+  /** The directions in which connections to the broker listener carry no messages. */
+  readonly #blockedListeners = new Set<LinkKey>();
   readonly #late = new Map<LinkKey, LinkDelay>();
   readonly #chances = new Map<LinkKey, Chance>();
   #connectionCount = 0;
@@ -84,7 +86,17 @@ export class Network implements ConnectionHost {
     for (const connection of this.#connections) connection.resume();
   }
 
+  /** Blocks only the connections that `from` opens to the broker listener of `to`. */
+  blockListener(from: NodeId, to: NodeId): void {
+    this.#blockedListeners.add(linkKeyOf(from, to));
+  }
+
+  isListenerBlocked(from: NodeId, to: NodeId): boolean {
+    return this.#blockedListeners.has(linkKeyOf(from, to));
+  }
+
   unblockAll(): void {
+    this.#blockedListeners.clear();
     this.#blocked.clear();
     for (const connection of this.#connections) connection.resume();
   }

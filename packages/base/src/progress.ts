@@ -1,0 +1,78 @@
+import { livenessCheckMs } from "./limits.ts";
+import type { Millis } from "./types.ts";
+
+// Nodes measure how long their disks and links take, and compare the results (docs/adr/0076).
+
+/** A shorter latency is never a reason to avoid a node, however fast its peers are. */
+export const slowMsMin: Millis = 250;
+/** How many times slower than its peers a node must be before it is avoided. */
+export const slowFactor = 4;
+
+/** The window has 2.5 s of samples, and a latency is sustained if 2 s of them reach it. */
+const windowSamples = 2_500 / livenessCheckMs;
+const sustainedSamples = 2_000 / livenessCheckMs;
+
+/** The recent latency of a disk or a link. An operation that is pending counts with its age. */
+export interface Latency {
+  /** The latency was at least this high for most of the window, so one spike does not count. */
+  readonly sustainedMs: Millis;
+  /** The highest latency in the window. */
+  readonly peakMs: Millis;
+}
+
+/**
+ * Returns true if `ownMs` is slow, and several times slower than more than half of `peersMs`. It
+ * is therefore false if all nodes are slow, or if there are no peers.
+ */
+export function isMuchSlower(ownMs: Millis, peersMs: readonly Millis[]): boolean {
+  if (ownMs < slowMsMin) return false;
+  return 2 * peersMs.filter((peerMs) => ownMs >= slowFactor * peerMs).length > peersMs.length;
+}
+
+/** Times operations that run one after another. */
+export class OperationTimer {
+  #startMs: Millis | null = null;
+  #lastMs: Millis = 0;
+  #longestMs: Millis = 0;
+  /** When the last operation ended. */
+  endedAtMs: Millis = Number.NEGATIVE_INFINITY;
+
+  get isPending(): boolean {
+    return this.#startMs !== null;
+  }
+
+  /** Starts an operation. The retry of a pending operation keeps the original start. */
+  start(now: Millis): void {
+    this.#startMs ??= now;
+  }
+
+  end(now: Millis): void {
+    this.#lastMs = now - (this.#startMs ?? now);
+    this.#longestMs = Math.max(this.#longestMs, this.#lastMs);
+    this.#startMs = null;
+    this.endedAtMs = now;
+  }
+
+  /** Returns the longest time among the pending operation, the last one and any not yet sampled. */
+  sample(now: Millis): Millis {
+    const sampleMs = Math.max(this.#longestMs, this.#lastMs, now - (this.#startMs ?? now));
+    this.#longestMs = 0;
+    return sampleMs;
+  }
+}
+
+/**
+ * Summarizes one sample per `livenessCheckMs`. It counts samples instead of time, so that a pause
+ * of the measuring process is only one spike.
+ */
+export class LatencyWindow {
+  readonly #samples = Array.from({ length: windowSamples }, () => 0);
+
+  /** Adds a sample and returns the summary, in whole milliseconds. */
+  add(sampleMs: Millis): Latency {
+    this.#samples.shift();
+    this.#samples.push(Math.round(sampleMs));
+    const sorted = this.#samples.toSorted((a, b) => b - a);
+    return { sustainedMs: sorted[sustainedSamples - 1] as Millis, peakMs: sorted[0] as Millis };
+  }
+}
