@@ -1,4 +1,4 @@
-import type { EpochEnd, Offset } from "@sordini/base";
+import type { Epoch, EpochEnd, Offset } from "@sordini/base";
 import type { AttachResult, LogView, Position } from "./types.ts";
 
 // The point where a follower's log diverges from the leader's is found by comparing leader epochs.
@@ -43,4 +43,21 @@ export function truncationPoint(followerLog: LogView, leaderEnd: EpochEnd): Offs
   const end = ours.epoch === leaderEnd.epoch ? Math.min(ours.end, leaderEnd.end) : ours.end;
   // The end is -1 if the follower has no epoch that low. Then the whole log is truncated.
   return Math.max(end, logStart);
+}
+
+/**
+ * Tells a consumer where `epoch` ends (KIP-320): the log's largest epoch that does not exceed it,
+ * with its end offset. An epoch whose records have all been deleted ends where the log's history
+ * begins, as in Kafka.
+ *
+ * Both fields are -1 only if `epoch` is -1 or above the partition's current `leaderEpoch`, and so
+ * cannot belong to this log. Clients react to -1 with `auto.offset.reset`, which can skip records.
+ */
+export function epochEndForConsumer(
+  { epochs, logEnd }: Pick<LogView, "epochs" | "logEnd">,
+  { epoch, leaderEpoch }: { readonly epoch: Epoch; readonly leaderEpoch: Epoch },
+): EpochEnd {
+  if (epoch === -1 || epoch > leaderEpoch) return { epoch: -1, end: -1 };
+  const found = epochs.endOf({ epoch, logEnd });
+  return found.epoch === -1 ? { epoch, end: epochs.entries[0]?.start ?? logEnd } : found;
 }

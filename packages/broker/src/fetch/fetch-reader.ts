@@ -184,11 +184,11 @@ function checkEpoch(
   { offset, lastEpoch = -1 }: FetchPartition,
 ): PartitionFailure | null {
   if (lastEpoch < 0) return null;
-  if (replica.endOf(Number.MAX_SAFE_INTEGER).epoch < lastEpoch) {
+  const diverging = replica.endOf(lastEpoch);
+  if (diverging.epoch === -1) {
     return failure("OFFSET_OUT_OF_RANGE", `${replica.name} has not reached epoch ${lastEpoch}`);
   }
   if (offset <= replica.logStart) return null;
-  const diverging = replica.endOf(lastEpoch);
   if (diverging.epoch === lastEpoch && diverging.end >= offset) return null;
   const message = `${replica.name} has no record of epoch ${lastEpoch} at offset ${offset - 1}`;
   return { ...failure("OFFSET_OUT_OF_RANGE", message), diverging, bounds: boundsOf(replica) };

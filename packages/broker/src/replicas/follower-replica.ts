@@ -17,6 +17,7 @@ import {
   type AbortedBatches,
   attachResponseArrived,
   beginAttach,
+  epochEndForConsumer,
   type Follower,
   type FollowerAction,
   followerDurable,
@@ -421,7 +422,7 @@ export class FollowerReplica implements Role, ReadableReplica {
   }
 
   endOf(epoch: Epoch): EpochEnd {
-    return this.#log.epochs.endOf({ epoch, logEnd: this.logEnd });
+    return epochEndForConsumer(this.#log, { epoch, leaderEpoch: this.#state.leaderEpoch });
   }
 
   toReadError(error: unknown): Failure {

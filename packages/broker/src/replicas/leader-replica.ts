@@ -19,6 +19,7 @@ import {
   brokersChanged,
   checkIsr,
   clientHighWatermark,
+  epochEndForConsumer,
   type IsrProposal,
   type Leader,
   leaderDurable,
@@ -325,7 +326,7 @@ export class LeaderReplica implements Role, Leadership, ReadableReplica {
   }
 
   endOf(epoch: Epoch): EpochEnd {
-    return this.#log.epochs.endOf({ epoch, logEnd: this.#log.logEnd });
+    return epochEndForConsumer(this.#log, { epoch, leaderEpoch: this.#state.leaderEpoch });
   }
 
   epochOf(offset: Offset): Epoch {

@@ -32,7 +32,7 @@ export interface ReadableReplica {
   knowsOffset(offset: Offset): boolean;
   /** See `PartitionLog.read`. */
   read(request: ReadRequest): ReadResult | Promise<ReadResult>;
-  /** Returns the log's largest epoch that does not exceed `epoch`, with its end offset. */
+  /** Tells a consumer where a leader epoch ends. See `epochEndForConsumer`. */
   endOf(epoch: Epoch): EpochEnd;
   /** Converts a failed read into the client's error. Rethrows anything but a storage error. */
   toReadError(error: unknown): Failure;

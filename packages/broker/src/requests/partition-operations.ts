@@ -155,8 +155,6 @@ export const findEpochEnds = operation<
     mapInSlices(partitions, pause, (requested) => {
       const leader = findLeaderReplica(core, requested);
       if (isFailure<LeaderReplica>(leader)) return leader;
-      // A later epoch than the leader's belongs to another log, such as that of a deleted topic.
-      if (requested.epoch > leader.state.leaderEpoch) return { epoch: -1, end: -1 };
       return leader.endOf(requested.epoch);
     }),
 });

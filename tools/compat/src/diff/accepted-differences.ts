@@ -374,12 +374,11 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   {
     request: "An epoch or timeout of -2, where -1 means none",
     kafka: "Accepts it",
-    sordini: "Returns an error or no offset",
+    sordini: "Returns an error",
     reason: "The value has no meaning in the protocol.",
     patterns: [
       "Fetch v* | *.currentLeaderEpoch = -2 | *.errorCode: NONE -> FENCED_LEADER_EPOCH",
       "Fetch v17 | *.currentLeaderEpoch = -2 | nodeEndpoints: absent -> *",
-      "OffsetForLeaderEpoch v* | *.leaderEpoch = -2 | *.{leaderEpoch,endOffset}: * -> absent",
       "ConsumerGroupHeartbeat v* | rebalanceTimeoutMs = -2 | errorCode: NONE -> INVALID_REQUEST",
     ],
   },
