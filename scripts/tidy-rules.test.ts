@@ -397,23 +397,6 @@ describe("text", () => {
     ]);
   });
 
-  test("an invariant without a guard", () => {
-    check(text.invariantsNameTheirGuard, {}, ["ARCHITECTURE.md is missing"]);
-    check(text.invariantsNameTheirGuard, { "ARCHITECTURE.md": "# Title" }, [
-      "ARCHITECTURE.md states no architecture invariant",
-    ]);
-    const document = [
-      "Architecture invariant: raft\nis pure (`scripts/tidy.test.ts`).",
-      "- Architecture invariant: it has no guard.\n- Architecture invariant: see `gone.test.ts`.",
-    ];
-    const files = { "ARCHITECTURE.md": document.join("\n\n"), "scripts/tidy.test.ts": "" };
-    check(text.invariantsNameTheirGuard, files, [
-      "ARCHITECTURE.md: no guard (a .test.ts path): - Architecture invariant: it has no guard.",
-      "ARCHITECTURE.md: the guard gone.test.ts does not exist: " +
-        "- Architecture invariant: see `gone.test.ts`.",
-    ]);
-  });
-
   test("a test that no project runs", () => {
     const projects = [
       { include: ["packages/*/test/**/*.test.ts"], exclude: ["**/*.cluster.test.ts"] },

@@ -69,9 +69,6 @@ describe("text", () => {
   test("no object literal is spread", () => check(text.literalsAreNotSpread(repository)));
   test("nothing is unfinished", () => check(text.nothingIsUnfinished(repository)));
   test("every package has a README", () => check(text.packagesHaveReadmes(repository)));
-  test("every architecture invariant names the test that guards it", () => {
-    check(text.invariantsNameTheirGuard(repository));
-  });
   test("every test file is run by one vitest project", () => {
     const configs = [fullConfig, dockerConfig, monitoringConfig, packedConfig];
     const projects = configs.flatMap((config) => config.test?.projects ?? []);

@@ -309,8 +309,12 @@ function entriesOf(user: Package, root: Package): string[] {
     ...scriptFiles(user.manifest.scripts).map((path) => prefix + path.replace(/^\.\//, "")),
     ...scriptFiles(root.manifest.scripts),
     ...toolEntries.filter(() => user.directory === ""),
+    ...user.files.map(({ path }) => path).filter((path) => path.startsWith(plantedBugs)),
   ];
 }
+
+// The simulator loads every file of this directory.
+const plantedBugs = "tools/sim/src/mutants/planted/";
 
 // Vitest or Helm loads these files itself.
 const toolEntries = [

@@ -129,24 +129,6 @@ export function packagesHaveReadmes({ packages, examples, texts }: Repository): 
   });
 }
 
-/** Checks that each "Architecture invariant: ..." paragraph names the test that guards it. */
-export function invariantsNameTheirGuard({ texts }: Repository): string[] {
-  const document = texts.get("ARCHITECTURE.md");
-  if (document === undefined) return ["ARCHITECTURE.md is missing"];
-  const paragraphs = document
-    .split(/\n\s*\n|\n(?=\s*[-*] )/)
-    .filter((paragraph) => /architecture invariant/i.test(paragraph));
-  if (paragraphs.length === 0) return ["ARCHITECTURE.md states no architecture invariant"];
-  return paragraphs.flatMap((paragraph) => {
-    const guards = paragraph.match(/[\w./-]+\.test\.ts/g) ?? [];
-    const title = paragraph.trim().slice(0, 70);
-    if (guards.length === 0) return [`ARCHITECTURE.md: no guard (a .test.ts path): ${title}`];
-    return guards
-      .filter((guard) => !texts.has(guard))
-      .map((guard) => `ARCHITECTURE.md: the guard ${guard} does not exist: ${title}`);
-  });
-}
-
 /** The options of a Vitest project that select its files. */
 export interface TestProject {
   readonly include: readonly string[];

@@ -50,7 +50,7 @@ async function run(chosen: readonly Mutant[], options: MutantsOptions): Promise<
       nowMs: () => performance.now(),
       onProgress: (result) => {
         const { mutant, finding } = result;
-        if (options.remember && finding !== null) rememberSeed(mutant.name, finding.seed);
+        if (options.focus && finding !== null) rememberSeed(mutant.name, finding.seed);
         process.stderr.write(`${describeProgress(result)}\n`);
       },
     });

@@ -248,9 +248,7 @@ function drawValues(chance: Chance): Omit<Shape, "hosts"> {
     hasForeignRegistry: chance.isHit(0.3),
     usesSerdes: chance.isHit(0.4),
     hasCopartitionedGroup: chance.between(1, 13) === 13,
-    // One seed in six has a Streams app. These three numbers were chosen so that the seeds in
-    // mutant-seeds.json got no app, and so kept finding their planted bugs.
-    streamsHosts: [5, 7, 15].includes(chance.between(0, 17)) ? chance.pick([2, 3]) : 0,
+    streamsHosts: chance.isHit(1 / 6) ? chance.pick([2, 3]) : 0,
     instanceFaults,
   };
 }

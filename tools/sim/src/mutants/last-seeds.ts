@@ -1,12 +1,13 @@
-import { readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 
-// Stores the seed that last caught each planted bug. It is only a hint, because a change to the
-// production code can change the schedule of a seed. The search then continues at seed 1.
+// This module caches the seed that last caught each planted bug, in a file that git ignores. A seed
+// is only a hint, because a change to the code can change its schedule.
 
 const file = new URL("../../mutant-seeds.json", import.meta.url);
 
 /** Returns the stored seeds by mutant name. */
 export function readLastSeeds(): Map<string, number> {
+  if (!existsSync(file)) return new Map();
   return new Map(Object.entries(JSON.parse(readFileSync(file, "utf8")) as Record<string, number>));
 }
 

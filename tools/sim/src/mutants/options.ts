@@ -1,5 +1,5 @@
 import { parseArgs } from "node:util";
-import { refuse, UsageError } from "../cli/flags.ts";
+import { UsageError } from "../cli/flags.ts";
 import type { Mutant } from "./mutant.ts";
 
 export interface MutantsOptions {
@@ -7,7 +7,6 @@ export interface MutantsOptions {
   readonly only: readonly string[];
   readonly seedsMax: number;
   readonly jobs: number;
-  readonly remember: boolean;
   /** False to ignore the focus of each bug. */
   readonly focus: boolean;
   readonly json: boolean;
@@ -23,7 +22,6 @@ Options:
   --only NAME[,NAME]  plant only these bugs; may be repeated
   --seeds-max N       a bug survives if seeds 1 to N do not expose it (default: 5000)
   --jobs N            number of bugs to search for in parallel (default: 2)
-  --remember          store the seeds that catch the bugs in mutant-seeds.json, to try them first
   --no-focus          use ordinary scenarios, even for bugs that declare a focus (much slower)
   --json              print all results as one JSON object on the last line of stdout
   --list              print the bugs and the invariants that they violate
@@ -36,14 +34,10 @@ was caught and none of those seeds failed without a bug, 1 otherwise, and 2 for 
 /** Parses the command line. Throws UsageError. */
 export function parseMutantsOptions(args: readonly string[]): MutantsOptions {
   const values = parse(args);
-  if (values["no-focus"] === true) {
-    refuse(values, { names: ["remember"], reason: "cannot be combined with --no-focus" });
-  }
   return {
     only: (values.only ?? []).flatMap((names) => names.split(",")).filter((name) => name !== ""),
     seedsMax: countOf(values["seeds-max"], { option: "--seeds-max", fallback: 5000 }),
     jobs: countOf(values.jobs, { option: "--jobs", fallback: 2 }),
-    remember: values.remember ?? false,
     focus: values["no-focus"] !== true,
     json: values.json ?? false,
     list: values.list ?? false,
@@ -67,7 +61,6 @@ function parse(args: readonly string[]) {
         only: { type: "string", multiple: true },
         "seeds-max": { type: "string" },
         jobs: { type: "string" },
-        remember: { type: "boolean" },
         "no-focus": { type: "boolean" },
         json: { type: "boolean" },
         list: { type: "boolean" },

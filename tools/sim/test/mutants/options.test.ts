@@ -8,7 +8,6 @@ test("the defaults are all bugs, 5000 seeds and two jobs", () => {
     only: [],
     seedsMax: 5000,
     jobs: 2,
-    remember: false,
     focus: true,
     json: false,
     list: false,
@@ -25,7 +24,6 @@ test("--only accepts lists and may be repeated", () => {
 test.each([
   [["--jobs", "0"], "--jobs 0: expected a positive whole number"],
   [["--seeds-max", "many"], "--seeds-max many: expected a positive whole number"],
-  [["--no-focus", "--remember"], "--remember cannot be combined with --no-focus"],
   [["--seed", "1"], "Unknown option '--seed'"],
 ])("%j is rejected", (args, message) => {
   expect(() => parseMutantsOptions(args)).toThrow(UsageError);

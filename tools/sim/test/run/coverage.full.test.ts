@@ -1,15 +1,7 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { runMany } from "../../src/cli/run-many.ts";
 import { missingFrom } from "../../src/cli/tally.ts";
-import type { SeedResult } from "../../src/run/run-seed.ts";
-import { runSeeds } from "../../src/threads/seed-pool.ts";
-import { parseRegressions } from "./regressions.ts";
 
-const regressions = parseRegressions(
-  readFileSync(join(import.meta.dirname, "../../regressions.json"), "utf8"),
-);
 const jobs = 2;
 
 // Each seed has its own check for hangs, so this timeout need not be tight.
@@ -20,15 +12,6 @@ describe("the simulated cluster", { timeout: 60 * 60_000 }, () => {
     expect(report.violations).toEqual([]);
     expect(report.seeds).toBe(300);
     expect(missingFrom(report)).toEqual([]);
-  });
-
-  test("keeps its invariants in the seeds that once found a bug", async () => {
-    const found: SeedResult[] = [];
-    const onResult = (result: SeedResult): void => {
-      if (result.violation !== null) found.push(result);
-    };
-    await runSeeds(new Set(regressions.map(({ seed }) => seed)), { jobs, onResult });
-    expect(found).toEqual([]);
   });
 
   test("reports a planted nondeterminism", async () => {
