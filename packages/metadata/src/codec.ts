@@ -193,6 +193,10 @@ const partitionFields = { topicId: uuid, partition: count };
 const replicaFields = { replicas: list(count), reassignment: optional(reassignment) };
 const leaderFields = {
   isr: list(count),
+  elr: optional(list(count)),
+  lastKnownElr: optional(list(count)),
+  recoveryEpoch: optional(count),
+  recoveryLogStart: optional(count),
   leader: leaderId,
   leaderEpoch: count,
   partitionEpoch: count,

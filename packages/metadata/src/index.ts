@@ -23,11 +23,13 @@ export {
 } from "./effective-configs.ts";
 export * from "./delta.ts";
 export { type DiskReport, type DiskUsage, type DiskUsages, diskUsageOf } from "./disk-usage.ts";
+export { awaitedReplicas, completeReplicas } from "./eligibility.ts";
 export * from "./forwarded-commands.ts";
 export * from "./hosts.ts";
 export * from "./image.ts";
 export { type AddressBits, anyAddress, parseAddress } from "./ip-addresses.ts";
 export * from "./limits.ts";
+export { type LogSummary, mostCompleteLog } from "./log-comparison.ts";
 export * from "./metadata-version.ts";
 export * from "./transaction-version.ts";
 export * from "./persistent-list.ts";

@@ -1,4 +1,4 @@
-import type { BrokerEpoch, DirectoryId, Epoch, NodeId, TopicId, Uuid } from "@sordini/base";
+import type { BrokerEpoch, DirectoryId, Epoch, NodeId, Offset, TopicId, Uuid } from "@sordini/base";
 import type { ConfigResourceType } from "@sordini/configs";
 import type { Acl } from "./acls/acl.ts";
 import type { QuotaSet } from "./quotas/entities.ts";
@@ -127,8 +127,19 @@ export interface PartitionState {
   readonly reassignment?: Reassignment;
   /** The latest removal of each broker that a move has taken a replica from. Replay derives it. */
   readonly removals?: readonly ReplicaRemoval[] | undefined;
-  /** The in-sync replicas, sorted. They are always a non-empty subset of `replicas`. */
+  /**
+   * The in-sync replicas, sorted. The last member stays while it is fenced, because its process may
+   * return. The list is empty once that process is known to have ended.
+   */
   readonly isr: readonly NodeId[];
+  /** The eligible leader replicas: those outside `isr` with all committed records (KIP-966). */
+  readonly elr?: readonly NodeId[] | undefined;
+  /** The replicas that were eligible until they may have lost unsynced or corrupt records. */
+  readonly lastKnownElr?: readonly NodeId[] | undefined;
+  /** The leader epoch of the latest election that compared logs (docs/adr/0074). */
+  readonly recoveryEpoch?: Epoch | undefined;
+  /** The log start offset that the winner of that election must reach, if it was below it. */
+  readonly recoveryLogStart?: Offset | undefined;
   /** A member of `isr`, or -1 if the partition has no leader. */
   readonly leader: NodeId;
   /** Incremented on each change of `leader`, including to -1, and when a replica is removed. */

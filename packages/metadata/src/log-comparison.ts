@@ -1,0 +1,71 @@
+import type { Epoch, EpochStart, NodeId, Offset } from "@sordini/base";
+
+// When no in-sync process of a partition has survived, the controller elects a leader by comparing
+// the replicas' logs (docs/adr/0074). `test/election-model.ts` checks these rules exhaustively.
+
+/** The part of a replica's log that an election compares. */
+export interface LogSummary {
+  readonly brokerId: NodeId;
+  readonly logStart: Offset;
+  readonly logEnd: Offset;
+  /**
+   * The log's leader epochs, in order. The last one may have no records. The list may omit offsets
+   * that the replica knows to be committed, except the last of them.
+   */
+  readonly epochs: readonly EpochStart[];
+}
+
+/**
+ * Returns the log with the latest leader epoch, and then the highest log end offset. Among equal
+ * logs it returns the first trusted one. Returns undefined if no log is trusted.
+ *
+ * `trusted` lists the replicas that have all committed records unless their disk is faulty. Another
+ * replica wins only if its log extends a trusted one. Its later epoch alone proves nothing, because
+ * a leader can commit the records of an earlier epoch without writing any (figure 8 of the Raft
+ * paper). By default, all replicas are trusted.
+ */
+export function mostCompleteLog<T extends LogSummary>(
+  logs: readonly T[],
+  trusted: readonly NodeId[] = logs.map(({ brokerId }) => brokerId),
+): T | undefined {
+  const references = withoutPrefixes(logs.filter(({ brokerId }) => trusted.includes(brokerId)));
+  const candidates = logs.filter(
+    (log) =>
+      references.includes(log) ||
+      (log.epochs.length > 0 && references.some((each) => containsLog(log, each))),
+  );
+  const [latest] = candidates.toSorted(byEpochAndEnd);
+  if (latest === undefined) return undefined;
+  // The latest epoch may have no records, and another log may continue an earlier epoch there.
+  const extensions = withoutPrefixes(candidates.filter((log) => containsLog(log, latest)));
+  const [best = latest] = extensions.sort(byEpochAndEnd);
+  return references.find((log) => containsLog(log, best)) ?? best;
+}
+
+/**
+ * Returns true if `prefix` has no record that `log` lacks, apart from deleted ones. Logs with the
+ * same epoch at an offset are identical up to that offset (KIP-101).
+ */
+export function containsLog(log: LogSummary, prefix: LogSummary): boolean {
+  if (log.logEnd < prefix.logEnd) return false;
+  if (log === prefix || prefix.logEnd === 0) return true;
+  const last = Math.max(prefix.logEnd - 1, prefix.logStart);
+  const [first] = log.epochs;
+  if (first === undefined) return true;
+  if (first.start >= prefix.logEnd) return first.epoch >= epochAt(prefix, prefix.logEnd - 1);
+  return epochAt(log, last) === epochAt(prefix, last);
+}
+
+function withoutPrefixes<T extends LogSummary>(logs: readonly T[]): T[] {
+  return logs.filter(
+    (log) => !logs.some((other) => other.logEnd > log.logEnd && containsLog(other, log)),
+  );
+}
+
+function byEpochAndEnd(a: LogSummary, b: LogSummary): number {
+  return epochAt(b, b.logEnd) - epochAt(a, a.logEnd) || b.logEnd - a.logEnd;
+}
+
+function epochAt({ epochs }: LogSummary, offset: Offset): Epoch {
+  return epochs.findLast(({ start }) => start <= offset)?.epoch ?? -1;
+}
